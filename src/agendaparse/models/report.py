@@ -39,16 +39,18 @@ class Recommendation(Record):
     to: str | None = Field(default=None, description="Body it is addressed to, or null.")
     text: str = Field(description="The text without its lead-in, verbatim.")
     clauses: tuple[Clause, ...] = Field(default=(), description="Its lettered or numbered clauses.")
-    where: Evidence = ()
     lead_in: str | None = Field(
         default=None,
         description="The words or subheading that introduce it ('Cabinet is asked to note:'), verbatim, or null.",
     )
+    where: Evidence = ()
 
     @property
     def full_text(self) -> str:
         """The lead-in and the text. Only the lead-in may say whether the clauses are to be noted or approved."""
-        return f"{self.lead_in} {self.text}" if self.lead_in else self.text
+        if not self.lead_in or self.text.startswith(self.lead_in):  # a correction may have put it in the text
+            return self.text
+        return f"{self.lead_in} {self.text}"
 
 
 class ReportParagraph(Record):

@@ -28,6 +28,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.payments import money_in
 from agendaparse.grouping import group_pairs
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
+from agendaparse.models import Recommendation
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -328,9 +329,9 @@ def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[
     ]  # fmt: skip
     for report in sorted(reports or records["reports", item["id"]][:1], key=_report_order):
         yield _Step("report", report, report["title"])
-        yield from (
-            _Step("recommendation", one, one["text"]) for one in recommendations if one["report"] == report["id"]
-        )
+        for row in recommendations:
+            if row["report"] == report["id"]:
+                yield _Step("recommendation", row, Recommendation(lead_in=row["lead_in"], text=row["text"]).full_text)
     minuted = item["taken_with"] or item["id"]
     for row in {row["declaration"]: row for row in records["interests", minuted]}.values():
         text = ": ".join(filter(None, (row["name"], row["interest"])))

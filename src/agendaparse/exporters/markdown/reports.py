@@ -55,11 +55,16 @@ def _recommendations(recommendations: Sequence[Recommendation]) -> Iterator[str]
     if recommendations:
         yield "## Recommendations" if len(recommendations) > 1 else "## Recommendation"
     for entry in recommendations:
-        if entry.to:
+        if entry.to and entry.to not in (entry.lead_in or ""):
             yield f"To {md.inline(entry.to)}:"
         clauses = [f"({clause.label}) {clause.text}" for clause in entry.clauses]
         only_clauses = clauses and md.comparable("".join(clauses)) == md.comparable(entry.text)
-        yield md.bullets(clauses) if only_clauses else md.paragraph(entry.text)
+        if not only_clauses:
+            yield md.paragraph(entry.full_text)
+            continue
+        if entry.lead_in:
+            yield md.paragraph(entry.lead_in)
+        yield md.bullets(clauses)
 
 
 def _part(part: Part) -> Iterator[str]:

@@ -17,19 +17,22 @@ from agendaparse.extractors.reports.flow_blocks import (
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import is_key_decision_mark
 from agendaparse.grammar.reports.appendices import heads_appendix, read_appendix
 from agendaparse.grammar.reports.contact_labels import CONTACT_SENTENCE, CONTACTS_LABEL
-from agendaparse.grammar.reports.headings import is_opening_heading, split_number
+from agendaparse.grammar.reports.headings import heads_alternatives, is_opening_heading, split_number
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import (
     body_in_subheading,
     read_lead_in,
     reads_as_recommendation,
+    reads_as_statement,
     starts_with_lead_in,
 )
 
@@ -102,8 +105,12 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
     """Whether a block after the clauses is not one of them: a plain heading, a signature, a contact or commentary."""
     if section.kind != "recommendations" or not section.blocks:
         return False
+    if heads_alternatives(block.text) and not (block.label and _is_led_into(section)):
+        return True
     if block.label is not None:
         return _is_next_numbered_heading(section, block)
+    if _continues_sentence(section, block):
+        return False
     if _heads_new_list(section, block, following) or _is_outside_frame(section, block, following):
         return True
     if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
@@ -123,6 +130,13 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
     if ends_clauses or _AFTER_RECOMMENDATIONS.match(block.text):
         return not _clauses_resume(section, following)
     return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
+
+
+def _continues_sentence(section: ReportSection, block: Block) -> bool:
+    """Whether a block has the rest of the last sentence: "... be delegated to the" / "Director of Place"."""
+    if not section.blocks or block.label is not None or section.blocks[-1].text.endswith((" and", " or")):
+        return False
+    return judge_break(section.blocks[-1].text, block.text) >= Break.LOWER_CASE
 
 
 def _is_form_field(text: str) -> bool:
@@ -153,11 +167,21 @@ def _is_next_numbered_heading(section: ReportSection, block: Block) -> bool:
 def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether a short line with a colon follows the last clause, and statements numbered from the start follow it."""
     below, last = next(iter(following), None), section.blocks[-1]
-    if not (block.text.endswith(":") and last.numeral and last.text.endswith(".") and isinstance(below, Block)):
+    if not (block.text.endswith(":") and last.text.endswith(".") and isinstance(below, Block)):
         return False
-    first_clause = next(one for one in section.blocks if one.numeral is not None)
-    restarts = last is not first_clause and below.label == first_clause.label
+    first_clause = next((clause for clause in section.blocks if clause.numeral is not None), None)
+    if first_clause is None or first_clause is last:
+        restarts = below.numeral == "1" and _is_complete(section, block)
+    else:
+        restarts = last.numeral is not None and below.label == first_clause.label
     return restarts and _is_plain_title(block) and not reads_as_recommendation(below.text)
+
+
+def _is_complete(section: ReportSection, heading: Block) -> bool:
+    """Whether the last sentence is finished, and does not announce what a heading such as "Conditions" lists."""
+    text = section.blocks[-1].text
+    announcing = {"following", "follow", "below", *words_of(heading.text)[-1:]}
+    return text.endswith(".") and announcing.isdisjoint(words_of(text))
 
 
 def _is_next_field(section: ReportSection, block: Block) -> bool:
@@ -220,7 +244,7 @@ def _is_in_recommendations(
         return known.to is None and (own is None or block.emphasis < own.emphasis)
     if known is not None or own is None or is_opening_heading(block.text):
         return False
-    if read_lead_in(block.text):  # "The Council is asked to:"
+    if read_lead_in(block.text) or _continues_sentence(section, block):  # "The Council is asked to:"
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
@@ -245,6 +269,8 @@ def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[Rep
     clause = last_clause(section)
     if (block.label or "").startswith("(") or (clause is not None and is_next_label(clause.label, block.label)):
         return True
+    if clause is not None and block.numeral in ("a", "i") and not section.blocks[-1].text.endswith("."):
+        return True  # the first sub-clause
     return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
 
 
@@ -315,20 +341,23 @@ def _is_outside_frame(section: ReportSection, block: Block, following: Flow) -> 
 
 def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> bool:
     """Whether a short line that nothing emphasises starts the next section, as in plain text."""
-    if (
-        is_heading(block)
-        or block.bullet
-        or block.word_count > _MAX_PLAIN_HEADING_WORDS
-        or not block.text[-1:].isalpha()
-    ):
+    if is_heading(block) or block.bullet or block.word_count > _MAX_PLAIN_HEADING_WORDS:
         return False
-    if is_opening_heading(block.text):
+    if is_opening_heading(block.text) and not block.text.endswith("."):
         return True
+    if not block.text[-1:].isalpha() or not section.blocks[-1].text.endswith("."):
+        return False
+    if reads_as_recommendation(block.text):
+        return False
     below = following[0] if following else None
-    if not isinstance(below, Block) or below.label is not None or not section.blocks[-1].text.endswith("."):
+    if not isinstance(below, Block):
+        return _is_plain_title(block) and not _clauses_resume(section, following)
+    if reads_as_recommendation(below.text):
         return False
-    if reads_as_recommendation(block.text) or reads_as_recommendation(below.text):
-        return False
+    if below.label is not None:
+        return _is_plain_title(block) and _is_complete(section, block) and reads_as_statement(below.text)
+    if is_name(block.text) and is_job_title(below.text):
+        return True
     after_clauses = not block.lines and section.blocks[-1].label is not None and not _clauses_resume(section, following)
     return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
 

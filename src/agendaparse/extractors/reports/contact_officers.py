@@ -14,7 +14,7 @@ from agendaparse.extractors.reports.structure import TextLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
-from agendaparse.grammar.reports.contact_labels import CONTACTS_LABEL, names_other_people
+from agendaparse.grammar.reports.contact_labels import CONTACT_SENTENCE, CONTACTS_LABEL, names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine
 from agendaparse.grammar.reports.contact_names import name_with_role
 from agendaparse.grammar.reports.contacts import find_details, find_emails, find_telephones
@@ -46,10 +46,13 @@ def contact_lines(segments: Segmentation) -> list[list[TextLine]]:
     return [group for group in groups if group]
 
 
-def closing_lines(sections: Sequence[ReportSection]) -> list[TextLine]:
-    """The last paragraphs of a report, such as "This report was written by Jo Reed, who ..."."""
-    blocks = [block for section in sections[-_CLOSING_PARAGRAPHS:] for block in section.blocks]
-    return [ContactLine(block.text, block.sources) for block in blocks[-_CLOSING_PARAGRAPHS:]]
+def closing_lines(segments: Segmentation) -> list[TextLine]:
+    """The paragraphs that may say whom to ask: the last ones, and "For more details contact ..." under the title."""
+    sections = segments.sections
+    first = [*segments.unlabelled, *(block for section in sections[:1] for block in section.blocks[:1])]
+    last = [block for section in sections[-_CLOSING_PARAGRAPHS:] for block in section.blocks]
+    blocks = [*(block for block in first if CONTACT_SENTENCE.match(block.text)), *last[-_CLOSING_PARAGRAPHS:]]
+    return [ContactLine(block.text, block.sources) for block in blocks]
 
 
 def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:

@@ -72,7 +72,7 @@ class _FlowBuilder:
         """Add a working copy in a new row, or beside the previous block."""
         last = self._last_block
         if last is not None and last.position.grid is None:
-            if block.text.startswith("RECOMMENDED") and last.text.endswith((" is", " are")):  # a lead-in on two lines
+            if _wraps_before_recommendation(last, block):
                 self.flow[-1] = replace(last, text=f"{last.text} {block.text}", sources=last.sources + block.sources)
                 return
             if last.is_left_of(block):
@@ -136,6 +136,16 @@ class _FlowBuilder:
         mark_labels([cells for cells in rows if cells])
         self.flow.extend(block for cells in rows for cell in cells for block in cell)
         self.row += 1
+
+
+def _wraps_before_recommendation(above: Block, block: Block) -> bool:
+    """Whether a line that could head recommendations is the end of a lead-in, or of "OPTIONS NOT / RECOMMENDED"."""
+    if block.label is not None or not block.text.startswith(("RECOMMEND", "Recommend", "recommend")):
+        return False
+    if block.text.startswith("RECOMMENDED") and above.text.endswith((" is", " are")):
+        return True
+    is_unfinished = above.text.casefold().endswith((" not", " for", " for the", " to the"))
+    return is_unfinished and above.emphasis == block.emphasis and known_heading(block) is not None
 
 
 def _cell_blocks(cell: Cell) -> list[Block]:

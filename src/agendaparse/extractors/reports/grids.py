@@ -209,7 +209,9 @@ def _is_form(rows: Rows) -> bool:
     colons = sum(row[0].text.endswith(":") for row in split_rows)
     if len(rows) <= _MAX_FORM_ROWS and colons >= max(2, _MOST * len(split_rows)):
         return True
-    return len(rows) >= 2 and all(map(_alternates, rows)) and not _has_header(rows)
+    has_title = len(rows[0]) == 1 and any(map(_starts_with_label, rows[1:]))
+    fields = rows[1:] if has_title else rows
+    return len(fields) >= 2 and all(map(_alternates, fields)) and not _has_header(fields)
 
 
 def _is_summary_sheet(rows: Rows) -> bool:

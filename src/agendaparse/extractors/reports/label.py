@@ -72,7 +72,7 @@ def label_report(
         appendices=appendices,
         background_papers=background_papers,
         contacts=contact_lines(segments),
-        closing_lines=closing_lines(sections),
+        closing_lines=closing_lines(segments),
         signatures=signatures,
         tables=tables,
         applications=label_report_applications(items, title_block.title or listed_title, title_block.header, advice),

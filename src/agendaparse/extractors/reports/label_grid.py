@@ -10,8 +10,11 @@ from agendaparse.extractors.reports.flow_blocks import run_in_heading
 from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORDS
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.names.parse import is_job_title, starts_with_person
+from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import (
@@ -26,6 +29,7 @@ from agendaparse.grammar.reports.labels import (
 )
 from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
+from agendaparse.grammar.reports.title_lines import line_kind, subject_after_form_name
 from agendaparse.grammar.text import fold
 
 _FIELD_OF_SECTION: dict[str, Field] = {
@@ -67,8 +71,10 @@ class _LabelGrid:
         labels = [block for block in blocks if label_field(block.text) is not None]
         others = [block for block in blocks if label_field(block.text) is None and block.word_count > 1]
         self.bold_labels = _bold_share(labels) > _MIN_BOLD_LABELS and _bold_share(others) < _MAX_BOLD_VALUES
-        fields = {label.field for block in blocks if (label := read_label(block.text)) is not None}
-        self.has_known_label, self.has_title_label = bool(fields), "title" in fields
+        known = [label for block in blocks if (label := read_label(block.text)) is not None]
+        self.has_known_label = bool(known)
+        self.has_title_label = any(label.field == "title" for label in known)
+        self.omits_colons = sum(map(_lacks_colon, known)) > 1
         firsts = [cells[0][0] for cells in rows if len(cells) > 1]
         count = sum(self._label(block) is not None for block in firsts)
         short = all(block.word_count <= MAX_LABEL_WORDS and block.text[-1:] != "." for block in firsts)
@@ -195,12 +201,14 @@ class _LabelGrid:
         text = block.text
         if not text[:1].isalpha() or is_release_status(text):
             return None
+        if not self.has_title_label and subject_after_form_name(text):
+            return None
         known = read_label(text)
         if known is not None and not known.value:
             return known
         is_lead = known is not None and known.label == block.lead.rstrip(" :")
-        is_author = known is not None and known.field == "author" and known.marked  # "Responsible Director: ..."
-        if not (is_lead or is_author):
+        is_author = known is not None and known.field in ("author", "report_author") and known.marked
+        if not (is_lead or is_author):  # "Author" is also a heading for contacts
             heading, rest = run_in_heading(block) or (text, "")
             if (section := read_heading(heading)) is not None:
                 return _section_as_label(section.kind, heading, rest)
@@ -211,7 +219,20 @@ class _LabelGrid:
             return replace(unknown, field=known.field) if known is not None and " " in known.label else unknown
         if known is not None and (is_lead or known.marked or fold(known.label) in RUN_ON_LABELS):
             return None if known.field == "purpose" and not is_status(known.value) else known
-        return _unmarked_label(block, known, unknown) or self._label_by_style(block, unknown)
+        if unknown is not None and (inner := _label_after_council(text)) is not None:
+            return inner
+        if known is not None and (_has_typical_value(known) or self._has_lost_emphasis(block, known)):
+            return known
+        if text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS:
+            return LabelText(text, "other", "", known=False)
+        return self._label_by_style(block, unknown)
+
+    def _has_lost_emphasis(self, block: Block, label: LabelText) -> bool:
+        """Whether a line of converted text is a label and a value: "Directorate Place", but not "Budget Review"."""
+        if block.lines or block.kind == "heading" or block.word_count > MAX_LABEL_WORDS:
+            return False
+        may_start_title = label.field == "other" or " " not in label.label
+        return label.value[:1].isupper() and (self.omits_colons or not may_start_title)
 
     def _label_by_style(self, block: Block, unknown: LabelText | None) -> LabelText | None:
         """A label that the vocabulary lacks, emphasised as the known ones are."""
@@ -241,17 +262,34 @@ def _section_as_label(kind: str, heading: str, rest: str) -> LabelText | None:
     return LabelText(heading.rstrip(" :"), field, rest) if field else None
 
 
-def _unmarked_label(block: Block, known: LabelText | None, unknown: LabelText | None) -> LabelText | None:
-    """A label that follows the council's name, has lost its bold type in a conversion, or is a question."""
-    text = block.text
-    inner = next((label for label, _ in split_labels(text)[1:] if label), "") if unknown is not None else ""
+def _label_after_council(text: str) -> LabelText | None:
+    """The label in a line such as "Ambry Council Agenda Item: 4"."""
+    inner = next((label for label, _ in split_labels(text)[1:] if label), "")
     if inner and is_council_name(text.partition(inner)[0]):
         return LabelText(inner, label_field(inner) or "other", text.partition(":")[2].strip())
-    is_short_plain_text = not block.lines and block.kind != "heading" and block.word_count <= MAX_LABEL_WORDS
-    if known is not None and is_short_plain_text and known.value[:1].isupper():
-        return known
-    is_question = text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS
-    return LabelText(text, "other", "", known=False) if is_question else None
+    return None
+
+
+def _lacks_colon(label: LabelText) -> bool:
+    """Whether only a space separates a label from its value, although the two do not form a phrase."""
+    return not label.marked and len(label.value) > 1 and fold(label.label) not in RUN_ON_LABELS
+
+
+def _has_typical_value(label: LabelText) -> bool:
+    """Whether the value shows that the words before it are a label, without a colon: "Portfolio Holder Cllr Ash"."""
+    value = label.value
+    if label.field == "status":
+        return line_kind(value) in ("status", "release")
+    if label.field == "portfolio_holder":
+        return starts_with_person(value)
+    if label.field in ("contact", "report_author"):
+        is_whole = fold(label.label).endswith((" officer", "author", " by"))  # unlike "Contact Centre Review"
+        return is_whole and _names_officer(value)
+    return False
+
+
+def _names_officer(text: str) -> bool:
+    return text[:1].isupper() and (starts_contact(text) or is_job_title(text) or bool(find_details(text)))
 
 
 def _label_by_position(text: str) -> LabelText | None:

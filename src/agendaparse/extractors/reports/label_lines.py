@@ -15,6 +15,7 @@ from agendaparse.extractors.reports.title_block.extent import starts_margin_head
 from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grouping import group_consecutive
 
 _SAME_EDGE_PT = 5.0
@@ -157,6 +158,8 @@ def _continued_cell(above: Cells, row: Sequence[Block], value_edge: float | None
         return above[-1]
     if len(row) > 1:
         return None
+    if _names_another_meeting(label, block):
+        return above[-1]
     if len(above) > 1 and _completes_label(above[0][-1], block):
         return above[0]
     is_indented = value_edge is not None and (block.number_left or 0.0) > value_edge - 2 * _SAME_EDGE_PT
@@ -176,6 +179,14 @@ def _completes_label(above: Block, block: Block) -> bool:
     if above.text.endswith((":", "?")) or not block.text.endswith((":", "?")):
         return False
     return follows_below(above, block, _MAX_LINE_STEP) and abs(block.left - above.lines[-1].box.x0) < _SAME_EDGE_PT
+
+
+def _names_another_meeting(above: Block, block: Block) -> bool:
+    """Whether a line such as "Council - 2 July 2031" is one more value of "Also considered by"."""
+    label = read_label(above.text)
+    if label is None or label.field != "also_considered_by" or is_heading(block):
+        return False
+    return ":" not in block.text and line_kind(block.text) == "meeting"
 
 
 def _names_another_person(above: Block, block: Block) -> bool:

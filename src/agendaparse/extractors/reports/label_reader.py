@@ -11,6 +11,7 @@ from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numb
 from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS, LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.title_block.extent import find_extent
 from agendaparse.grammar.field_types import names_member
+from agendaparse.grammar.names.posts import has_job_word, is_name
 from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_names import name_with_role
@@ -166,7 +167,7 @@ class LabelReader:
             self.section = None
         elif self.section is not None and not self.section.items:
             self.section.labelled = True
-        fields = split_labels(label.value, block.bold_spans)
+        fields = _with_full_job_titles(split_labels(label.value, block.bold_spans))
         for inner, value in with_full_committee_name(fields) if label.field == "committee" else fields:
             field = label.field if inner is None else label_field(inner) or "other"
             at_end = not self.in_title_block or self._is_date_of_writing(inner or label.label)
@@ -196,6 +197,25 @@ class LabelReader:
         self.found.sections.append(section)
         if section.kind not in TITLE_BLOCK_SECTIONS:
             self.in_title_block = False
+
+
+def _with_full_job_titles(fields: Sequence[tuple[str | None, str]]) -> list[tuple[str | None, str]]:
+    """Give a job title back its last word if the next label took it: "Ann Ash, Parks" and "Officer Email"."""
+    repaired = list(fields[:1])
+    for label, value in fields[1:]:
+        previous_label, previous_value = repaired[-1]
+        word, _, shorter = (label or "").partition(" ")
+        if fold(word) == "officer" and label_field(shorter) is not None and _lacks_job_word(previous_value):
+            repaired[-1] = (previous_label, f"{previous_value} {word}")
+            repaired.append((shorter, value))
+        else:
+            repaired.append((label, value))
+    return repaired
+
+
+def _lacks_job_word(value: str) -> bool:
+    last = value.rpartition(" ")[2]
+    return last.isalpha() and not (has_job_word(last) or is_name(value))
 
 
 def _is_beside(block: Block, label: Block) -> bool:

@@ -14,12 +14,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
-from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations
+from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.recommendations import (
     body_in_subheading,
     body_name,
     closing_verb,
+    is_lead_in_heading,
     read_lead_in,
     reads_as_recommendation,
     split_lead_in,
@@ -32,6 +33,7 @@ _SUB_CLAUSE_INDENT_PT = 8.0
 _MAX_LEAD_IN_WORDS = 40
 _MAX_SUBHEADING_WORDS = 8
 _MAX_STATUS_WORDS = 2
+_NEUTRAL_WORDS = frozenset(words_of("it is are also further asked recommended requested invited that the to -"))
 _NO_RECOMMENDATION = regex.compile(
     r"\W*(?:none|yes|no|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE
 )
@@ -39,9 +41,10 @@ _NO_RECOMMENDATION = regex.compile(
 
 @dataclass
 class _Draft:
-    """The blocks addressed to one body."""
+    """The blocks addressed to one body, and the words that introduce them."""
 
     to: str | None
+    lead_ins: list[str] = field(default_factory=list)
     parts: list[Block] = field(default_factory=list)
 
 
@@ -114,7 +117,8 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
         if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
-            found.append(RecommendationText(to, text, _clauses(parts), sources_of(draft.parts)))
+            lead_in = " ".join(draft.lead_ins) or None
+            found.append(RecommendationText(to, lead_in, text, _clauses(parts), sources_of(draft.parts)))
     return found
 
 
@@ -132,9 +136,8 @@ def _starts_with_name(text: str, name: str) -> bool:
 
 
 def _split_by_body(section: ReportSection) -> list[_Draft]:
-    """Split a section at each lead-in that addresses another body, and drop the lead-ins."""
-    addressed = (body_name(section.to) or section.to) if section.to else read_lead_in(section.title or "")
-    drafts = [_Draft(addressed or None)]
+    """Split a section at each lead-in that addresses another body."""
+    drafts = [_Draft(_addressee_in_heading(section), _lead_in_in_heading(section))]
     blocks = [block for block in section.blocks if block.label or any(map(str.isalnum, block.text))]  # no ornaments
     verbs = {(read_lead_in(block.text), verb) for block in blocks if (verb := closing_verb(block.text))}
     for block in blocks:
@@ -150,9 +153,31 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
             _start(drafts[-1], block, None, ())
         elif not body:
             draft.parts.append(block)
-        elif body != draft.to:
-            drafts.append(_Draft(body))
+        elif body != draft.to or not _repeats_lead_in(draft, block):
+            drafts.append(_Draft(body, [block.text]))
     return [draft for draft in drafts if draft.parts]
+
+
+def _addressee_in_heading(section: ReportSection) -> str | None:
+    """The body in "Recommendations to Council" or "Cabinet is asked to". "Recommendations for action" has none."""
+    if section.to is None:
+        return read_lead_in(section.title or "") or None
+    is_abbreviation = section.to.isupper() and not (section.title or "").isupper()
+    return body_name(section.to) or (section.to if is_abbreviation else body_in_subheading(section.to))
+
+
+def _lead_in_in_heading(section: ReportSection) -> list[str]:
+    """The heading with its colon, if it is also a lead-in: "Recommendations for Cabinet to note:"."""
+    title = section.title or ""
+    printed = f"{title}:" if section.heading is not None and f"{title}:" in section.heading.text else title
+    _, words = split_run_in(printed) or ("", printed)  # "RECOMMENDATIONS: Cabinet is asked to:"
+    return [words] if is_lead_in_heading(words) else []
+
+
+def _repeats_lead_in(draft: _Draft, block: Block) -> bool:
+    """Whether a second lead-in to a body asks for the same as the first: "Cabinet is also asked to:"."""
+    different = set(words_of(" ".join(draft.lead_ins))).symmetric_difference(words_of(block.text))
+    return different <= _NEUTRAL_WORDS.union(words_of(draft.to or ""))
 
 
 def _addresses_another_body(draft: _Draft, block: Block) -> bool:
@@ -172,14 +197,15 @@ def _lead_in_body(block: Block, *, started: bool) -> str | None:
 
 
 def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequence[Block]) -> None:
-    """Give an empty draft its first block, without the lead-in that the block is or starts with."""
+    """Give an empty draft its first block, which may be a lead-in or start with one."""
     to, rest = split_lead_in(block.text) if lead_in_body is None else (lead_in_body, "")
     draft.to = draft.to or to or None
     if lead_in_body is not None:
-        return
-    if rest == block.text or any(is_next_label(block.label, other.label) for other in blocks):
+        draft.lead_ins.append(block.text)
+    elif rest == block.text or any(is_next_label(block.label, other.label) for other in blocks):
         draft.parts.append(block)  # in a series of clauses, each may repeat "Members are asked to"
     elif rest:
+        draft.lead_ins.append(block.text.removesuffix(rest).strip())
         draft.parts.append(with_text(block, rest))
 
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection
 from dataclasses import replace
+from functools import cached_property
 from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Position, Role, RoleName, Table
@@ -16,6 +17,8 @@ from agendaparse.extractors.reports.flow_blocks import (
     number_and_title,
     number_stem,
     run_in_heading,
+    run_in_kind,
+    section_kind_of,
     with_text,
     working_copy,
 )
@@ -37,10 +40,10 @@ from agendaparse.grammar.numbers.labels import integers_in, is_next_label
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
-from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
+from agendaparse.grammar.reports.headings import is_opening_heading, may_head_recommendations, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
-from agendaparse.grammar.reports.recommendations import reads_as_recommendation
+from agendaparse.grammar.reports.recommendations import reads_as_recommendation, split_recommendation_cue
 from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
 from agendaparse.layout.page_breaks import is_footnote
@@ -67,6 +70,7 @@ _MAX_CONTACT_LINE_WORDS = 12
 _MAX_RUN_IN_CHARS = 140  # before the colon of a run-in heading
 _MAX_RUN_IN_WORDS = 7
 _MAX_LINE_WORDS, _MAX_SENTENCE_WORDS = 30, 12  # of an unlabelled line of the title block
+_MIN_SENTENCE_WORDS = 4
 _SAME_EDGE_PT = 3
 
 
@@ -330,8 +334,34 @@ class _Segmenter(LabelReader):
             grouped = above is not None and (above.kind == "implications" or (above.run_in and above.kind == "topic"))
             return split if emphasised and grouped else None
         is_reason = heading.kind == "reason" and above is not None and above.kind == "recommendations"
-        expected = self.in_title_block or heading.kind in _LISTS or is_reason
+        expected = self.in_title_block or heading.kind in _LISTS or is_reason or self._has_only_run_in_headings()
         return split if emphasised or (expected and ":" in block.text[: len(split[0]) + 3]) else None
+
+    def _has_only_run_in_headings(self) -> bool:
+        return all(section.run_in or section.heading is None for section in self.found.sections)
+
+    def read_unheaded_recommendation(self, index: int, block: Block) -> bool:
+        """In a report without a heading for them, start the recommendations at a paragraph that says that it is one."""
+        split = None if block.bullet else split_recommendation_cue(block.text)
+        if split is None or self._has_recommendations_heading:
+            return False
+        cue, text = split
+        if not cue and not self._is_conclusion(index):
+            return False
+        heading = read_heading(cue)
+        section = ReportSection("recommendations", block, title=cue, to=heading.to if heading else None, run_in=True)
+        self.open_section(section, with_text(block, text))
+        return True
+
+    def _is_conclusion(self, index: int) -> bool:
+        """Whether a paragraph is near the end of the body, in a report that labels no other as its recommendation."""
+        if index < len(self.flow) - _LOOKAHEAD or (self.section is not None and self.section.kind != "body"):
+            return False
+        return not any(isinstance(item, Block) and run_in_kind(item) == "recommendations" for item in self.flow)
+
+    @cached_property
+    def _has_recommendations_heading(self) -> bool:
+        return any(_may_head_recommendations(item) for item in self.flow if isinstance(item, Block))
 
     def read_run_in_heading(self, index: int, block: Block) -> bool:
         """Start a section at a paragraph such as "Summary: The swings ..."."""
@@ -373,11 +403,17 @@ class _Segmenter(LabelReader):
             self.open_section(ReportSection("body"))
         if self.section is not None:
             return self.add_to_section(block)
-        if index < self.title_block_end or not _is_body_text(block):
+        if index < self.title_block_end or not (_is_body_text(block) or self._is_sentence_below_title(block)):
             self.found.unlabelled.append(block)
         else:
             self._start_body(block)
         return True
+
+    def _is_sentence_below_title(self, block: Block) -> bool:
+        """Whether a short sentence such as "The lease ends in May." follows the labels and a possible title."""
+        if not (self.found.labels and block.text.endswith(".")) or block.word_count < _MIN_SENTENCE_WORDS:
+            return False
+        return line_kind(block.text) == "subject" and any(map(may_be_title, self.found.unlabelled))
 
     def _start_body(self, block: Block) -> None:
         """Start the body at its first paragraph, under the last unlabelled line if that is its heading."""
@@ -388,6 +424,12 @@ class _Segmenter(LabelReader):
             self.open_section(ReportSection("body", heading, *number_and_title(heading)), block)
         else:
             self.open_section(ReportSection("body"), block)
+
+
+def _may_head_recommendations(block: Block) -> bool:
+    if is_heading(block) and (section_kind_of(block) == "recommendations" or may_head_recommendations(block.text)):
+        return True
+    return block.lead != "" and run_in_kind(block) == "recommendations"
 
 
 def _is_emphasised_start(block: Block, heading: str) -> bool:
@@ -455,6 +497,7 @@ _STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
     (_Segmenter.start_unheaded_contacts, "is a name with a telephone number or e-mail address below it"),
     (_Segmenter.read_heading_block, "is styled or worded as a heading"),
     (_Segmenter.read_run_in_heading, "starts with a run-in heading"),
+    (_Segmenter.read_unheaded_recommendation, "says that it is a recommendation, and no heading does"),
     (_Segmenter.read_bold_run_in, "starts with bold words and a colon, aligned with the headings"),
     (_Segmenter.read_text, "is under this heading"),
 )

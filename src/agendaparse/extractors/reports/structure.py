@@ -56,9 +56,10 @@ class EqualityRow(NamedTuple):
 
 
 class RecommendationText(NamedTuple):
-    """A recommendation without its lead-in, and the body it is addressed to."""
+    """A recommendation with the body it is addressed to, and the words that introduce it."""
 
     to: str | None
+    lead_in: str | None
     text: str
     clauses: Sequence[LabelledText]
     sources: Sequence[Block]
@@ -140,7 +141,7 @@ class ReportStructure:
         blocks: Every block with its role, in reading order.
         title_choice: Which reading of the title block was chosen.
         contacts: Groups of lines that name contact officers; each group is read on its own.
-        closing_lines: The last paragraphs, which may say in a sentence whom to ask.
+        closing_lines: The paragraphs that may say in a sentence whom to ask.
         tables: The data tables that no other field holds.
     """
 

@@ -188,6 +188,13 @@ _OPENING = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ALTERNATIVES = regex.compile(
+    r"""
+    (?:any\s)? (?: (?:other|alternative|rejected)\soptions? | alternatives | options(?=\s(?:considered|rejected|not)) )
+    (?:\s(?:considered|rejected|and|but|not|recommended))* \s?(?::|$)      # Other options considered and rejected
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _CAPITALS = regex.compile(r"\p{Lu}{4}[\p{Lu} ()/&]{1,60}?(?= (?:\p{Lu}\p{Ll}|\d\. |\(?[a-z\d]\) |• ))")
 _MERGED_KINDS = ("recommendations", "reason", "summary", "purpose", "contacts", "background_papers")
 _MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
@@ -345,6 +352,11 @@ def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | 
 def is_opening_heading(text: str) -> bool:
     """Whether a heading is one that the text of a report may start with, so that it is not the title."""
     return _OPENING.fullmatch(tidy_heading(text)) is not None or heads_case_part(text)
+
+
+def heads_alternatives(text: str) -> bool:
+    """Whether a text is or starts with the heading of the options that a report does not recommend."""
+    return _ALTERNATIVES.match(text) is not None
 
 
 def heads_case_part(text: str) -> bool:

@@ -41,7 +41,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
      " which name of the no involved directly to report relate", ""),
     ("wards", "ward division|affected", "electoral community member councillor specific", ""),
     ("portfolio_holder", "portfolio member councillor aelod", "cabinet lead executive responsible holder name of area"
-     " arweiniol portffolio", ""),
+     " accountable arweiniol portffolio", ""),
     ("job_title", "job post role", "title contact officer", ""),
     ("date", "date dyddiad", f"meeting {' '.join(BODY_NOUNS)} decision authority hearing"
      " report of the time y cyfarfod to be considered", ""),

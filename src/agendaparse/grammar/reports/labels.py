@@ -148,7 +148,8 @@ def label_field(text: str) -> Field | None:
     if _KEY_QUESTION.fullmatch(text):
         return "key_decision"
     words = _label_words(text) if len(text) <= _MAX_LABEL_CHARS else ()
-    if not words or words[0] in _ARTICLES or words[-1] in _ARTICLES:
+    is_form_name = words == ("officer", "report")  # in the other order, these words label a contact
+    if not words or words[0] in _ARTICLES or words[-1] in _ARTICLES or is_form_name:
         return _KNOWN.meanings().get(words)
     if (found := _KNOWN.meanings().get(words) or _COMPOSED.read(words)) is not None or "/" not in text:
         return found

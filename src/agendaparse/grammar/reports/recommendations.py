@@ -117,6 +117,9 @@ _RECOMMENDING = regex.compile(
     """,
     regex.IX,
 )
+_STATEMENT = regex.compile(
+    r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s\w+ed\b))\s"
+)
 _ACTION = regex.compile(
     r"""
       \bbe\s+(?!asked|recommended|invited|requested|advised)\p{L}+(?:ed|en)\b                  # be granted
@@ -130,9 +133,39 @@ _CLOSING_VERB = regex.compile(rf"\b(?P<verb>{_DECIDE})s?(?:\s(?:that|to|{_FOLLOW
 _PREPOSITION = regex.compile(r"^(?:for|to)\s+", regex.IGNORECASE)
 _ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
 _QUALIFIER = regex.compile(r",\s+(?:having|taking|subject|in\s+accordance)\b.*", regex.IGNORECASE | regex.DOTALL)
-_AROUND_NAME = regex.compile(  # "In view of this, Cabinet", "to Council that", "Cabinet to note"
-    rf"^(?:in|for|having|after|(?:subject|further|pursuant)\sto)\s[^,]*,\s | ^to\s | \s(?:that|to\s{_DECIDE})$",
+_BEFORE_NAME = regex.compile(
+    r"""
+    ^(?:that,?\s)?
+    (?: (?: in | for | on | as | if | with | having | after | given | following | based | taking | noting | considering
+          | (?:subject|further|pursuant|due)\sto | accordingly | therefore | finally | consequently | additionally
+        )\b[^,]*,\s                                                 # In view of this, Cabinet
+    )*+
+    (?:(?:(?:the\s)?following\s)?to\s)?                             # [recommends] the following to Council
+    """,
     regex.IX,
+)
+_AFTER_NAME = regex.compile(
+    rf"""
+      (?:,\s|\s\()(?:in|on|for|with|by|under|after|following)\s                 # Cabinet, on this advice
+    | [\s(](?i:that|to|as|having|taking|acting|subject|should|{_DECIDE}s?)\b    # Cabinet to note
+    | \s(?:in\s(?:accordance|consultation|its)|for\s(?:recommendation|approval|decision|noting|information))\b
+    | (?<=\b(?=\p{{Lu}}){BODY_NOUN})\s                                       # Cabinet decides
+      (?!(?i:and|or|of|for|on|sub|member|lead|{ANY_BODY_NOUN})s?\b)\p{{Ll}}
+    """,
+    regex.VERBOSE,
+)
+_CUE = regex.compile(
+    r"""
+      (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{1,2})?)) (?:\s?:[-–]?|\s[-–—]) \s+   # Recommendation 2:
+    | (?P<cue>(?i:recommendations?\sto\s)[^:.]{3,60}+):\s+                    # Recommendation to Council:
+    | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
+    | (?=It\sis\s(?:therefore\s)?(?i:recommended)\sthat\s)                    # It is recommended that
+    """,
+    regex.VERBOSE,
+)
+_INTRODUCING_WORD = regex.compile(  # "Cabinet is asked to", "Recommendations for noting"
+    rf"\b(?:that|asked|invited|(?:is|are)\srecommended|(?:to\s|we\s){_DECIDE}|resolves|for\s(?:noting|approval))\b",
+    regex.IGNORECASE,
 )
 _BODY_WORDS = regex.compile(  # or a person who takes decisions
     rf"\b(?:{ANY_BODY_NOUN}|governors|governing\s+body|leader|mayor|portfolio\s+holder|director|officer)s?\b", regex.IX
@@ -179,6 +212,17 @@ def split_lead_in(text: str) -> tuple[str, str]:
     return "", text
 
 
+def split_recommendation_cue(text: str) -> tuple[str, str] | None:
+    """Split "Recommendation 2: Buy salt." into its cue and the rest. "It is recommended that ..." has an empty cue."""
+    match = _CUE.match(text)
+    return (match["cue"] or "", text[match.end() :]) if match else None
+
+
+def is_lead_in_heading(heading: str) -> bool:
+    """Whether a heading starts the sentence of its recommendations, or says what to do with them."""
+    return _INTRODUCING_WORD.search(heading) is not None
+
+
 def closing_verb(text: str) -> str | None:
     """The verb at the end of a lead-in that says what to do with its clauses: "note" in "That Cabinet notes:"."""
     match = _CLOSING_VERB.search(text[-_MAX_LEAD_IN_CHARS:])
@@ -195,9 +239,15 @@ def reads_as_recommendation(text: str) -> bool:
     return _RECOMMENDING.match(text) is not None
 
 
+def reads_as_statement(text: str) -> bool:
+    """Whether text starts by stating a fact: "The roof has failed", but not "The roof is replaced"."""
+    return _STATEMENT.match(text) is not None
+
+
 def body_name(text: str) -> str | None:
     """The name of a body as it is addressed, without its article; None for "Members" and the like."""
-    name = _ARTICLE.sub("", _AROUND_NAME.sub("", _QUALIFIER.sub("", text).strip(" :-–,"))).strip()
+    name = _ARTICLE.sub("", _BEFORE_NAME.sub("", text.strip(" :-–,")))
+    name = _AFTER_NAME.split(name, maxsplit=1)[0].strip(" ,")
     if not name or name.casefold() in _NOT_A_BODY or not _BODY_WORDS.search(name):
         return None
     return name

@@ -148,7 +148,13 @@ _ITEM_PREFIX = regex.compile(
 _STARTS_WITH_BODY = regex.compile(
     rf"(?P<body>(?:\p{{Lu}}[\p{{L}}’']*,?\s+(?:(?:and|&|of)\s+)?){{1,5}}?{COMMITTEE})\s+\p{{L}}"
 )
-_FORM_PREFIX = regex.compile(r"(?:decision|cabinet|committee)\s+report\s*:\s+(?=\S+\s+\S)", regex.IGNORECASE)
+_FORM_PREFIX = regex.compile(
+    r"""
+    (?:(?:decision|cabinet|committee|board|officer(?:['’]?s)?)\s+)? (?:report|paper)    # Officer Report
+    (?:\s+(?:\d{1,2}|[A-Z]))? (?:\s?:|\s[-–—]) \s+                                      # Report 2:
+    """,
+    regex.IX,
+)
 _ITEM_BEFORE_DATE = regex.compile(r"(?:agenda\s+)?item\s+(?:no\.?\s*)?\d{1,2}[a-z]?\s+", regex.IGNORECASE)
 _NEXT_LINE = regex.compile(rf"(?<=(?i:{BODY_NOUN})|20\d\d) (?=\p{{Lu}})")
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
@@ -320,6 +326,8 @@ def split_merged_lines(text: str) -> list[str]:
 
 def _starts_line(text: str, *, after_council: bool) -> bool:
     label = read_label(text)
+    if label is not None and label.field == "committee" and is_date_line(label.value):
+        return False  # the last word of a name: "Executive Board - 4 May 2031"
     if label is not None and label.value and (label.marked or label.field == "author"):
         return True
     return after_council and line_kind(split_merged_lines(text)[0]) == "meeting"
@@ -332,10 +340,13 @@ def without_presenter(title: str) -> str:
     return title[: len(subject)] if subject and is_presenter else title
 
 
-def without_form_name(title: str) -> str:
-    """Remove the name of the form from a title: "Decision Report: Skate park" is "Skate park"."""
-    match = _FORM_PREFIX.match(title)
-    return title[match.end() :] if match else title
+def subject_after_form_name(text: str) -> str | None:
+    """The subject in a heading such as "Report: Skate park". None for any other line, such as "Report - May 2031"."""
+    match = _FORM_PREFIX.match(text)
+    if match is None:
+        return None
+    subject = text[match.end() :]
+    return subject if line_kind(subject) in ("subject", "person", "department") else None
 
 
 def without_ward_members(value: str) -> str:

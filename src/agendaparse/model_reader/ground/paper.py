@@ -229,8 +229,10 @@ def _recommendations(pointers: Sequence[str], ground: Grounder) -> Iterator[mode
     for span in filter(None, map(ground.span, pointers)):
         block = span.fragments[0].entry.block if len(span.fragments) == 1 else None
         text = span.text.removeprefix(f"{block.label} ") if block and block.label else span.text  # a paragraph's number
-        text = split_lead_in(text)[1] or text
-        yield models.Recommendation(text=text, clauses=tuple(clauses_in(span, ground)), where=ground.where(span))
+        rest = split_lead_in(text)[1] or text
+        lead_in = text.removesuffix(rest).strip() or None
+        clauses = tuple(clauses_in(span, ground))
+        yield models.Recommendation(lead_in=lead_in, text=rest, clauses=clauses, where=ground.where(span))
 
 
 def _contacts(contacts: Sequence[answer.Contact], ground: Grounder) -> Iterator[models.Contact]:

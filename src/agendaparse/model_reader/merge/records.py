@@ -82,7 +82,7 @@ def completed_agenda(
 
 def completed_recommendations(ours: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
     """Give the model's recommendations the rules' addressees and lead-ins."""
-    return _with_rules_lead_ins(completed(ours, rules, lambda one: text_key(one.text), ["to"]), rules)
+    return _with_rules_lead_ins(completed(ours, rules, lambda one: text_key(one.text), ["to", "lead_in"]), rules)
 
 
 def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[models.MinuteItem]) -> dict[int, int]:

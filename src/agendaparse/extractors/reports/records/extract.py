@@ -139,17 +139,19 @@ def _part(part: BodyPart, ctx: Context) -> Part:
 def _recommendations(printed: Sequence[RecommendationText], ctx: Context) -> tuple[Recommendation, ...]:
     """Build the recommendations. One that is printed twice becomes one model that cites both pages."""
     found: list[Recommendation] = []
-    for one in printed:
-        where = ctx.where(one.sources)
-        index = next((i for i, other in enumerate(found) if _is_repeat(other, one)), None)
+    for entry in printed:
+        where = ctx.where(entry.sources)
+        index = next((i for i, other in enumerate(found) if _is_repeat(other, entry)), None)
         if index is None:
-            clauses = tuple(Clause(label=c.label, text=c.text, where=ctx.where(c.sources)) for c in one.clauses)
-            found.append(Recommendation(to=one.to, text=one.text, clauses=clauses, where=where))
+            clauses = tuple(Clause(label=c.label, text=c.text, where=ctx.where(c.sources)) for c in entry.clauses)
+            found.append(
+                Recommendation(to=entry.to, lead_in=entry.lead_in, text=entry.text, clauses=clauses, where=where)
+            )
             continue
         first = found[index]
         pages = {citation.page for citation in first.where}
         where = (*first.where, *(citation for citation in where if citation.page not in pages))
-        found[index] = first.model_copy(update={"to": first.to or one.to, "where": where})
+        found[index] = first.model_copy(update={"to": first.to or entry.to, "where": where})
     return tuple(found)
 
 

@@ -10,6 +10,7 @@ from agendaparse.document import Block, Role, RoleName
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.reports.sections import LabelledValue, Segmentation
 from agendaparse.extractors.reports.structure import TextLine, TitleBlock
+from agendaparse.extractors.reports.title_block.authors import author_candidates
 from agendaparse.extractors.reports.title_block.identity import (
     Identity,
     listed_first,
@@ -20,12 +21,10 @@ from agendaparse.extractors.reports.title_block.identity import (
 from agendaparse.extractors.reports.title_block.key_decision import find_key_decision
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import REPORT_LABELS
-from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.answers import ticked_option
 from agendaparse.grammar.reports.contact_lines import ContactLine
-from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.label_words import Field
 from agendaparse.grammar.reports.labels import is_release_status, is_status
 from agendaparse.grammar.reports.markings import is_access_label
@@ -34,7 +33,6 @@ from agendaparse.grammar.reports.meeting_lines import (
     EMPTY_VALUES,
     body_and_date,
     is_date_line,
-    parse_author_line,
 )
 from agendaparse.grammar.reports.member_reports import read_member_heading
 from agendaparse.grammar.reports.title_lines import (
@@ -43,8 +41,7 @@ from agendaparse.grammar.reports.title_lines import (
     read_item_value,
     read_paper_number,
     split_item_prefix,
-    split_subject,
-    without_form_name,
+    subject_after_form_name,
     without_ward_members,
 )
 from agendaparse.grammar.text import fold
@@ -63,7 +60,8 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
     labels = segments.head_labels
     for line in identity.title_blocks:
         line.set_role(Role(RoleName.TITLE, "follows its label" if line.value_of else "is set as the title"))
-    prefix, title = split_item_prefix(without_form_name(_with_item_word(identity)))
+    printed_title = _with_item_word(identity)
+    prefix, title = split_item_prefix(subject_after_form_name(printed_title) or printed_title)
     item, item_title = split_item_prefix(f"item {_first(labels, 'agenda_item')}")  # "Agenda item 7: Skate park"
     has_listed_title = any(entry.kind == "title" and entry.label in REPORT_LABELS for entry in labels)
     status, release = _status(labels, identity.committee)
@@ -77,7 +75,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         committee=identity.committee,
         date=identity.date,
         agenda_item=chooser.choose("agenda_item", numbers),
-        author=chooser.choose("author", _authors(segments, identity)),
+        author=chooser.choose("author", author_candidates(segments, identity)),
         status=status,
         purpose=max((entry.value for entry in labels if entry.kind == "purpose"), key=len, default="") or None,
         classification=_classification(segments, release),
@@ -168,24 +166,6 @@ def _item_numbers(segments: Segmentation, identity: Identity) -> Iterator[str | 
     before_title = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
     stamps = map(item_stamp, _printed_lines(segments.unlabelled))
     return chain(labelled[:1] if labelled else _values(segments.head_labels, "agenda_item"), before_title, stamps)
-
-
-def _authors(segments: Segmentation, identity: Identity) -> Iterator[str]:
-    """The candidates for the author: labelled values, then lines that are a person or a post."""
-    labels = segments.head_labels
-    for value in (*_values(labels, "author"), *_values(labels, "report_author")):
-        full_text = _before_contact_details(parse_author_line(value).author)
-        author, subject = split_subject(full_text)
-        yield author if subject == identity.title else full_text
-    lines = [line.text for line in segments.unlabelled if not any(line is used for used in identity.lines)]
-    yield from () if labels else filter(starts_with_person, lines)
-    yield from (text for text in lines if line_kind(text) == "post" and not names_portfolio_holder(text))
-
-
-def _before_contact_details(text: str) -> str:
-    """An author without the telephone number or e-mail address that follows without a label."""
-    start = min((detail.start for detail in find_details(text)), default=0)
-    return text[:start].rstrip(" ,;-–") if start and text[:start].rstrip()[-1] not in ":(." else text
 
 
 def _status(labels: Sequence[LabelledValue], committee: str | None) -> tuple[str | None, str | None]:

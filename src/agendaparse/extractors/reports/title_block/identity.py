@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import pairwise
+from itertools import chain, pairwise
 from operator import itemgetter
 
 from agendaparse.document import Block, RoleName
@@ -30,6 +30,7 @@ from agendaparse.grammar.reports.title_lines import (
     read_item_value,
     read_meeting_line,
     split_subject,
+    subject_after_form_name,
 )
 from agendaparse.grammar.text import fold
 
@@ -93,9 +94,13 @@ def _completed_from_other_labels(
     later_committee, later_date = _labelled_meeting(list(filter(_names_later_body, labels)), chooser)
     authors = [parse_author_line(entry.value) for entry in labels if entry.kind == "author"]
     dates = (identity.date, later_date, _writing_date(labels), *(one.date for one in authors))
+    subjects = chain(
+        (subject_after_form_name(f"{entry.label}: {entry.value}") for entry in labels),  # "Report" beside the title
+        (split_subject(line.author)[1] for line in authors),
+    )
     return replace(
         identity,
-        title=identity.title or chooser.choose("title", (split_subject(one.author)[1] for one in authors)),
+        title=identity.title or chooser.choose("title", subjects),
         committee=identity.committee or later_committee or chooser.choose("committee", (a.committee for a in authors)),
         date=next(filter(None, dates), None),
     )

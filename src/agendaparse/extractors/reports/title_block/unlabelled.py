@@ -16,7 +16,8 @@ from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.grammar.field_types import is_plausible_title
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.phrases import words_of
-from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.headings import is_opening_heading
+from agendaparse.grammar.reports.labels import label_field, read_unknown_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, title_case
 from agendaparse.grammar.reports.title_lines import (
     LineKind,
@@ -25,6 +26,8 @@ from agendaparse.grammar.reports.title_lines import (
     line_kind,
     names_deciding_member,
     read_meeting_line,
+    split_item_prefix,
+    subject_after_form_name,
 )
 from agendaparse.grammar.text import fold, join_lines
 
@@ -41,6 +44,9 @@ _TITLE_SCORES: dict[LineKind, float] = {
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
+_NAMED_BONUS = 4.0  # for "Report: Skate park"
+_FIELD_PENALTY = 0.5  # for a plain line that may be a field, or the first heading of the body
+_MAX_FIELD_LABEL_WORDS = 3
 _MIN_SCORE = 0.1  # so that any candidate beats no title
 _IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
 _DEPARTMENT_PENALTY = 0.2  # for a line that could name a department
@@ -125,6 +131,8 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
 
 def is_likely_title(line: Block) -> bool:
     """Whether a line is set as a heading and reads as the subject of a report, not as its department or form."""
+    if subject_after_form_name(line.text):
+        return True
     if not (is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")):
         return False
     return not is_department_name(line.text) and body_in_form_name(line.text) is None
@@ -144,9 +152,19 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
     score = _LABELLED_SCORE if line.field_label is not None else _TITLE_SCORES[line_kind(line.text)]
     if not is_heading(line) or line.text.startswith("("):
         score = max(score - _PLAIN_PENALTY, _MIN_SCORE)
+    if subject_after_form_name(line.text):
+        score += _NAMED_BONUS
+    elif not is_heading(line) and (_may_be_field(line.text) or is_opening_heading(line.text)):
+        score -= _FIELD_PENALTY
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
+
+
+def _may_be_field(text: str) -> bool:
+    """Whether a line has the shape of a label with its value: "Circulation: General"."""
+    label = read_unknown_label(text)
+    return label is not None and len(label.label.split()) <= _MAX_FIELD_LABEL_WORDS and not split_item_prefix(text)[0]
 
 
 def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
