@@ -30,6 +30,7 @@ from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import (
     body_in_subheading,
+    is_verb_subheading,
     read_lead_in,
     reads_as_recommendation,
     reads_as_statement,
@@ -109,7 +110,7 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return True
     if block.label is not None:
         return _is_next_numbered_heading(section, block)
-    if _continues_sentence(section, block):
+    if _continues_sentence(section, block) or is_verb_subheading(block.text):
         return False
     if _heads_new_list(section, block, following) or _is_outside_frame(section, block, following):
         return True
@@ -248,6 +249,8 @@ def _is_in_recommendations(
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
+    if is_verb_subheading(block.text):
+        return True
     if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
         return True  # "GRANT subject to conditions"
     if _subheads_clause(section, following) or _subheads_recommendation(section, block, following):
@@ -345,9 +348,9 @@ def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> 
         return False
     if is_opening_heading(block.text) and not block.text.endswith("."):
         return True
-    if not block.text[-1:].isalpha() or not section.blocks[-1].text.endswith("."):
-        return False
-    if reads_as_recommendation(block.text):
+    last = section.blocks[-1]
+    is_finished = last.text.endswith(".") or (last.bullet and last.text[-1:].isalnum())
+    if not is_finished or not block.text[-1:].isalpha() or reads_as_recommendation(block.text):
         return False
     below = following[0] if following else None
     if not isinstance(below, Block):
@@ -356,9 +359,9 @@ def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> 
         return False
     if below.label is not None:
         return _is_plain_title(block) and _is_complete(section, block) and reads_as_statement(below.text)
-    if is_name(block.text) and is_job_title(below.text):
+    if _is_plain_title(block) and is_job_title(below.text) and not below.text.endswith("."):  # a signature
         return True
-    after_clauses = not block.lines and section.blocks[-1].label is not None and not _clauses_resume(section, following)
+    after_clauses = last.label is not None and not _clauses_resume(section, following)
     return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
 
 

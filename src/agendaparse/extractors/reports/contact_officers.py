@@ -16,7 +16,7 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import CONTACT_SENTENCE, CONTACTS_LABEL, names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine
-from agendaparse.grammar.reports.contact_names import name_with_role
+from agendaparse.grammar.reports.contact_names import name_with_role, split_people
 from agendaparse.grammar.reports.contacts import find_details, find_emails, find_telephones
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label
@@ -84,7 +84,9 @@ def _names_contact(entry: LabelledValue, following: LabelledValue | None) -> boo
     if (entry.kind == "contact" and not may_be_site) or find_details(value):
         return True
     has_details = following is not None and following.kind in ("email", "telephone")
-    first = _SEPARATOR.split(value)[0]
+    if entry.kind == "report_author" and has_details:
+        return True
+    first = next(split_people(_SEPARATOR.split(value)[0]))
     is_named = name_with_role(first)[0] is not None or is_name(first, is_expected=has_details)
     return (entry.kind != "author" or has_details) and is_named
 

@@ -272,7 +272,8 @@ def _label_after_council(text: str) -> LabelText | None:
 
 def _lacks_colon(label: LabelText) -> bool:
     """Whether only a space separates a label from its value, although the two do not form a phrase."""
-    return not label.marked and len(label.value) > 1 and fold(label.label) not in RUN_ON_LABELS
+    words = fold(label.label)
+    return not label.marked and len(label.value) > 1 and not (words in RUN_ON_LABELS or words.endswith("by"))
 
 
 def _has_typical_value(label: LabelText) -> bool:
@@ -282,8 +283,8 @@ def _has_typical_value(label: LabelText) -> bool:
         return line_kind(value) in ("status", "release")
     if label.field == "portfolio_holder":
         return starts_with_person(value)
-    if label.field in ("contact", "report_author"):
-        is_whole = fold(label.label).endswith((" officer", "author", " by"))  # unlike "Contact Centre Review"
+    if label.field in ("contact", "author", "report_author"):
+        is_whole = fold(label.label).endswith((" officer", "author", "by"))  # unlike "Contact Centre Review"
         return is_whole and _names_officer(value)
     return False
 

@@ -7,7 +7,14 @@ from functools import cached_property
 from itertools import islice
 
 from agendaparse.document import Block, Table
-from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, with_text
+from agendaparse.extractors.reports.flow_blocks import (
+    Flow,
+    is_heading,
+    is_numbered,
+    known_heading,
+    run_in_kind,
+    with_text,
+)
 from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS, LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.title_block.extent import find_extent
 from agendaparse.grammar.field_types import names_member
@@ -21,6 +28,7 @@ from agendaparse.grammar.reports.labels import (
     LabelText,
     is_meeting_date_label,
     is_release_status,
+    is_status,
     label_field,
     read_label,
     read_unknown_label,
@@ -100,6 +108,8 @@ class LabelReader:
             label = read_unknown_label(block.text)
         if label is None or label.field == "purpose":
             return False
+        if label.field == "status" and not is_status(label.value) and run_in_kind(block) == "recommendations":
+            return False  # "Decision required: To buy salt."
         if not (label.value or beside):
             is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
             return is_late_heading and self._read_value_below(index, block, label)

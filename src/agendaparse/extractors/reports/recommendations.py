@@ -21,6 +21,7 @@ from agendaparse.grammar.reports.recommendations import (
     body_name,
     closing_verb,
     is_lead_in_heading,
+    is_verb_subheading,
     read_lead_in,
     reads_as_recommendation,
     split_lead_in,
@@ -146,6 +147,8 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
         if body is not None and sum(to == body for to, _ in verbs) > 1 and draft.to in (None, body):
             draft.to = body or None
             draft.parts.append(block)  # only the lead-ins say which clauses are to be noted, and which approved
+        elif block.label is None and block is not blocks[-1] and _heads_group(block):
+            drafts.append(_Draft(draft.to, [block.text] if draft.parts else [*draft.lead_ins, block.text]))
         elif not draft.parts:
             _start(draft, block, body, blocks)
         elif body is None and _addresses_another_body(draft, block):
@@ -156,6 +159,11 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
         elif body != draft.to or not _repeats_lead_in(draft, block):
             drafts.append(_Draft(body, [block.text]))
     return [draft for draft in drafts if draft.parts]
+
+
+def _heads_group(block: Block) -> bool:
+    """Whether a subheading such as "To approve" has the verb of its clauses. With a colon, it starts their text."""
+    return is_verb_subheading(block.text) and not block.text.endswith(":")
 
 
 def _addressee_in_heading(section: ReportSection) -> str | None:

@@ -33,17 +33,21 @@ from agendaparse.extractors.reports.sections import (
     set_levels,
 )
 from agendaparse.extractors.reports.title_block.extent import is_status_banner
-from agendaparse.extractors.reports.title_block.unlabelled import is_likely_title, may_be_title
+from agendaparse.extractors.reports.title_block.unlabelled import is_likely_title, may_be_title, reads_as_subject
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import starts_contact
-from agendaparse.grammar.numbers.labels import integers_in, is_next_label
+from agendaparse.grammar.numbers.labels import integers_in, is_next_label, parse_label
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, may_head_recommendations, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
-from agendaparse.grammar.reports.recommendations import reads_as_recommendation, split_recommendation_cue
+from agendaparse.grammar.reports.recommendations import (
+    reads_as_recommendation,
+    reads_as_statement,
+    split_recommendation_cue,
+)
 from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
 from agendaparse.grammar.text import fold
 from agendaparse.layout.page_breaks import is_footnote
@@ -296,7 +300,16 @@ class _Segmenter(LabelReader):
             return False
         if not self.found.labels:
             return True
-        return not is_opening_heading(block.text) and not (may_be_title(block) and self._has_title())
+        if is_opening_heading(block.text):
+            return False
+        has_title = self._has_title() or (_is_prose(self._next_item(index)) and self._has_plain_title())
+        return not (has_title and may_be_title(block))
+
+    def _has_plain_title(self) -> bool:
+        """Whether a subject without emphasis is directly above the first label, which gives the author."""
+        first = self.found.labels[0]
+        above = (line for line in self.found.unlabelled if line.position.row == first.label_block.position.row - 1)
+        return first.kind in ("author", "report_author") and any(map(reads_as_subject, above))
 
     def _has_item_number(self, index: int, block: Block) -> bool:
         """Whether a heading's number is that of the agenda item, because the report's own numbers start below it."""
@@ -372,6 +385,9 @@ class _Segmenter(LabelReader):
         is_sub_paragraph = self.section is not None and _SUB_NUMBER.fullmatch(block.numeral or "") is not None
         if is_sub_paragraph and heading.kind in ("implication", "topic", "implications"):
             return False
+        in_options = self.section is not None and "option" in fold(self.section.title or "")
+        if in_options and fold(split[0]) == "recommended" and not block.lead and self._has_recommendations_heading:
+            return False  # the verdict on one option
         section = ReportSection(heading.kind, block, block.numeral, split[0], heading.to, run_in=True)
         self.open_section(section, with_text(block, split[1]))
         return True
@@ -468,10 +484,13 @@ def _ends_section(section: ReportSection, block: Block, following: Flow) -> bool
 
 def _follows_complete_recommendation(section: ReportSection, block: Block) -> bool:
     """Whether a plain paragraph follows a run-in recommendation that was complete in its first paragraph."""
-    if not section.run_in or section.kind != "recommendations" or block.label is not None:
+    if not section.run_in or section.kind != "recommendations":
         return False
-    complete = len(section.blocks) == 1 and section.blocks[0].text.endswith(".")
-    return complete and not block.text.casefold().startswith(("that ", "to "))
+    if len(section.blocks) != 1 or not section.blocks[0].text.endswith("."):
+        return False
+    if block.label is not None:
+        return is_numbered(block) and parse_label(section.blocks[0].text) is None and reads_as_statement(block.text)
+    return not block.text.casefold().startswith(("that ", "to "))
 
 
 def _starts_next_row(section: ReportSection, block: Block) -> bool:

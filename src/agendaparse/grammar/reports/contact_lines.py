@@ -33,6 +33,7 @@ from agendaparse.grammar.reports.contact_labels import (
 from agendaparse.grammar.reports.contact_names import PUNCTUATION, split_name_and_role, split_people
 from agendaparse.grammar.reports.contacts import (
     find_details,
+    find_telephones,
     join_broken_addresses,
 )
 
@@ -90,8 +91,9 @@ def read_contact_lines(lines: Iterable[ContactLine[T]], *, only_contacts: bool =
         lines: Printed lines in order.
         only_contacts: Whether the lines are a cell or section for contacts, so that a name needs no label.
     """
-    reader: _ContactReader[T] = _ContactReader(only_contacts)
     form = list(_as_form_lines(lines, only_contacts))
+    telephones = sum(len(find_telephones(line.text)) for line in form) if only_contacts else 0
+    reader: _ContactReader[T] = _ContactReader(only_contacts, telephones)
     for index, line in enumerate(form):
         if not (only_contacts or reader.expected) and _heads_details(form, index):
             reader.expected = "name"
@@ -192,8 +194,9 @@ def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactL
 class _ContactReader(Generic[T]):
     """Assigns labelled and unlabelled fields to contacts, line by line."""
 
-    def __init__(self, only_contacts: bool) -> None:
+    def __init__(self, only_contacts: bool, telephones: int) -> None:
         self.only_contacts = only_contacts
+        self.telephones = telephones  # how many numbers the cell or section has
         self.found: list[ContactFields[T]] = []
         self.groups: list[list[ContactFields[T]]] = []  # people who are named together, before their details
         self.signatory: ContactFields[T] | None = None  # the last person, if the name is a signature
@@ -277,7 +280,7 @@ class _ContactReader(Generic[T]):
             return
         local, count = _LOCAL_NUMBER.search(words) if trusted else None, len(self.found)
         words = words[: local.start()].rstrip(PUNCTUATION) if local else words
-        for part in [words] if self.role_separator else split_people(words):
+        for part in [words] if self.role_separator else split_people(words, self.telephones):
             self._read_person(part, line, trusted=trusted)
         if len(self.found) > count + 1:
             self.groups.append(self.found[count:])

@@ -21,8 +21,12 @@ _OF = regex.compile(r"\s+of\s+(?:the\s+)?")
 _BETWEEN_NAMES = regex.compile(r" (?:or|and|&) | ?/ ?|, (?=[^,]{3,40} or )")
 
 
-def split_people(text: str) -> Iterator[str]:
-    """Split "Ann Ash or Bob Elm, Clerk" between the people. Any other text is one part."""
+def split_people(text: str, telephones: int = 0) -> Iterator[str]:
+    """Split "Ann Ash or Bob Elm, Clerk" between the people. A comma separates them if each has a telephone."""
+    names = text.split(", ")
+    if len(names) == telephones and all(map(is_name, names)):  # otherwise the second may be a service: "Street Scene"
+        yield from names
+        return
     start = 0
     for link, (name, following) in zip(
         _BETWEEN_NAMES.finditer(text), pairwise(_BETWEEN_NAMES.split(text)), strict=True

@@ -12,6 +12,7 @@ from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLR, RANK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LABELS, Field
+from agendaparse.grammar.reports.meeting_lines import is_date_line, title_case
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import WordList, cached
@@ -204,7 +205,10 @@ def read_label(text: str) -> LabelText | None:
     for separator in _SEPARATOR.finditer(text[: _MAX_LABEL_CHARS + 4]):
         label = text[: separator.start()]
         if field := label_field(label) or ("portfolio_holder" if _PORTFOLIO_POST.fullmatch(label) else None):
-            return LabelText(label + "?" * ("?" in separator.group()), field, text[separator.end() :].lstrip(" .:"))
+            value = text[separator.end() :].lstrip(" .:")
+            if field == "other" and ":" not in text and is_committee(title_case(label)) and is_date_line(value):
+                return None  # "Scrutiny Committee - 4 May 2031" names the meeting
+            return LabelText(f"{label}?" if "?" in separator.group() else label, field, value)
     return _read_unpunctuated(text)
 
 

@@ -112,6 +112,7 @@ _RECOMMENDING = regex.compile(
     rf"""
     (?:that|to)\s
     | (?:grant|refuse|approve|note|agree|authorise|delegate|endorse|adopt|confirm|defer|permit|consider|recommend)s?\b
+    | (?:accept|allocate|appoint|ask|award|increase|instruct|receive|request|set|support)s?\s(?:the|an?|that)\s
     | (?:approval|refusal|minded\s+to|conditional)\b.{{0,30}}(?:subject\s+to|conditions?|permission|approve|grant|$)
     | [^.:]{{0,120}}\b{_IS_ASKED}\b
     """,
@@ -137,10 +138,12 @@ _BEFORE_NAME = regex.compile(
     r"""
     ^(?:that,?\s)?
     (?: (?: in | for | on | as | if | with | having | after | given | following | based | taking | noting | considering
-          | (?:subject|further|pursuant|due)\sto | accordingly | therefore | finally | consequently | additionally
+          | (?:subject|further|pursuant|due)\sto | to(?=\s(?!the\s)(?-i:\p{Ll}))
+          | accordingly | therefore | finally | consequently | additionally
         )\b[^,]*,\s                                                 # In view of this, Cabinet
     )*+
     (?:(?:(?:the\s)?following\s)?to\s)?                             # [recommends] the following to Council
+    (?:(?:the\s)?members\sof\s(?!the\s(?:committee|council)$))?     # Members of the Audit Committee
     """,
     regex.IX,
 )
@@ -154,12 +157,17 @@ _AFTER_NAME = regex.compile(
     """,
     regex.VERBOSE,
 )
+_NOT_IN_NAME = regex.compile(r"(?<!\b(?:of|for|and|on|in)|[,&])\sthe\s")  # "Because the Council"
+_VERB_SUBHEADING = regex.compile(
+    rf"(?:(?:items|matters)\s)?(?:to\s{_DECIDE}|for\s(?:noting|approval|decision|agreement)):?", regex.IGNORECASE
+)
 _CUE = regex.compile(
     r"""
       (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{1,2})?)) (?:\s?:[-–]?|\s[-–—]) \s+   # Recommendation 2:
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{3,60}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
-    | (?=It\sis\s(?:therefore\s)?(?i:recommended)\sthat\s)                    # It is recommended that
+    | (?=(?:It\sis|I|We)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)      # It is recommended that
+    | (?=(?:Members|(?:The\s)?(?:Committee|Council|Cabinet|Board))\s(?:is|are)\s(?i:asked|recommended)\sto\b)
     """,
     regex.VERBOSE,
 )
@@ -223,6 +231,11 @@ def is_lead_in_heading(heading: str) -> bool:
     return _INTRODUCING_WORD.search(heading) is not None
 
 
+def is_verb_subheading(text: str) -> bool:
+    """Whether a line only says what to do with the clauses below it: "To note", "For approval"."""
+    return _VERB_SUBHEADING.fullmatch(text) is not None
+
+
 def closing_verb(text: str) -> str | None:
     """The verb at the end of a lead-in that says what to do with its clauses: "note" in "That Cabinet notes:"."""
     match = _CLOSING_VERB.search(text[-_MAX_LEAD_IN_CHARS:])
@@ -248,7 +261,7 @@ def body_name(text: str) -> str | None:
     """The name of a body as it is addressed, without its article; None for "Members" and the like."""
     name = _ARTICLE.sub("", _BEFORE_NAME.sub("", text.strip(" :-–,")))
     name = _AFTER_NAME.split(name, maxsplit=1)[0].strip(" ,")
-    if not name or name.casefold() in _NOT_A_BODY or not _BODY_WORDS.search(name):
+    if not name or name.casefold() in _NOT_A_BODY or not _BODY_WORDS.search(name) or _NOT_IN_NAME.search(name):
         return None
     return name
 

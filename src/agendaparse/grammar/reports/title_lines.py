@@ -151,7 +151,7 @@ _STARTS_WITH_BODY = regex.compile(
 _FORM_PREFIX = regex.compile(
     r"""
     (?:(?:decision|cabinet|committee|board|officer(?:['’]?s)?)\s+)? (?:report|paper)    # Officer Report
-    (?:\s+(?:\d{1,2}|[A-Z]))? (?:\s?:|\s[-–—]) \s+                                      # Report 2:
+    (?:\s+(?:\d{1,2}|[A-Z]))? (?:\s?:|\s[-–—]|(?<=\d)\.) \s+                            # Report 2:
     """,
     regex.IX,
 )

@@ -10,6 +10,7 @@ from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import is_name, is_name_with_post
 from agendaparse.grammar.reports.answers import ticked_option
+from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import name_with_role
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.labels import label_field
@@ -78,6 +79,7 @@ def _starts_author(above: str, line: str, below: str) -> bool:
 
 
 def _before_contact_details(text: str) -> str:
-    """An author without the telephone number or e-mail address that follows without a label."""
+    """An author without the telephone number or e-mail address that follows, unless that is in brackets."""
     start = min((detail.start for detail in find_details(text)), default=0)
-    return text[:start].rstrip(" ,;-–") if start and text[:start].rstrip()[-1] not in ":(." else text
+    author = TRAILING_LABEL.sub("", text[:start]).rstrip(" ,;-–")
+    return author if author and not author.endswith((":", "(")) else text

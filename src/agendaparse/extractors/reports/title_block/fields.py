@@ -76,7 +76,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         date=identity.date,
         agenda_item=chooser.choose("agenda_item", numbers),
         author=chooser.choose("author", author_candidates(segments, identity)),
-        status=status,
+        status=status or _unlabelled_status(segments.unlabelled),
         purpose=max((entry.value for entry in labels if entry.kind == "purpose"), key=len, default="") or None,
         classification=_classification(segments, release),
         key_decision=find_key_decision(segments),
@@ -175,6 +175,12 @@ def _status(labels: Sequence[LabelledValue], committee: str | None) -> tuple[str
     labels = [entry for entry in labels if entry.value != release]
     purpose = _first(labels, "purpose")
     return _first(labels, "status") or (purpose if purpose and is_status(purpose) else None), release
+
+
+def _unlabelled_status(lines: Sequence[Block]) -> str | None:
+    """A line such as "For decision". Several such lines are the options of a form."""
+    found = [line.text for line in lines if line_kind(line.text) == "status" and fold(line.text).startswith("for ")]
+    return found[0] if len(found) == 1 and found[0].replace(" ", "").isalpha() else None
 
 
 def _classification(segments: Segmentation, release_in_status: str | None) -> str | None:

@@ -130,10 +130,13 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
 
 
 def is_likely_title(line: Block) -> bool:
-    """Whether a line is set as a heading and reads as the subject of a report, not as its department or form."""
-    if subject_after_form_name(line.text):
-        return True
-    if not (is_heading(line) and may_be_title(line) and line_kind(line.text) in ("subject", "person")):
+    """Whether a line reads as the subject of a report, and is set as a heading or starts with "Report:"."""
+    return subject_after_form_name(line.text) is not None or (is_heading(line) and reads_as_subject(line))
+
+
+def reads_as_subject(line: Block) -> bool:
+    """Whether a line reads as the subject of a report, and not as its department or form."""
+    if not (may_be_title(line) and line_kind(line.text) in ("subject", "person")):
         return False
     return not is_department_name(line.text) and body_in_form_name(line.text) is None
 
