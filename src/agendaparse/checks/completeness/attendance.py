@@ -15,7 +15,7 @@ from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
-from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, PRESIDER, VICE
+from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, PRESIDER, VICE, VICE_CHAIR_MARK
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
@@ -36,7 +36,6 @@ _CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sente
     (?! \s of \s (?!the\s{OWN_BODY}) | \s \p{{Ll}}{{3,}} (?<=\bthe\s\w+\s(?-i:\p{{Ll}}+ed)) \b )"""
 )
 _TITLE_OR_LIST = regex.compile(r"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|councillors|apolog)")
-_VICE_CHAIR = regex.compile(rf"\({VICE}{CHAIR}\)", regex.IGNORECASE)
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
@@ -86,7 +85,7 @@ def _lost_roles(minutes: Minutes, preamble: str) -> dict[str, str | None]:
     chair = next((one for one in _CHAIR.finditer(text) if not (is_committee and one["civic"])), None)
     return {
         "chair": None if "chair" in roles else _line_of(chair),
-        "vice-chair": None if "vice_chair" in roles else _line_of(_VICE_CHAIR.search(preamble)),
+        "vice-chair": None if "vice_chair" in roles else _line_of(VICE_CHAIR_MARK.search(preamble)),
     }
 
 

@@ -16,12 +16,11 @@ from agendaparse.grammar.meetings.editions import date_change
 from agendaparse.grammar.names.attendees import is_formal, surname
 from agendaparse.grammar.names.members import members_in
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.titles import CHAIR, VICE
+from agendaparse.grammar.names.titles import CHAIR, VICE_CHAIR_MARK
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import AgendaPack, Diagnostic
 
 _CHAIR = regex.compile(rf"\({CHAIR}\)", regex.IGNORECASE)
-_VICE_CHAIR = regex.compile(rf"\({VICE}{CHAIR}\)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"(?:committee\s)?member(?:s|ship)\b", regex.IGNORECASE)
 _PAGE_RANGE = regex.compile(
     r"""
@@ -92,7 +91,7 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
     printed = {
         "committee": None if meeting and meeting.committee else committee_line(sheet.blocks),
         "chair": None if "chair" in roles else first_line_with(_CHAIR, lines),
-        "vice-chair": None if "vice_chair" in roles else first_line_with(_VICE_CHAIR, lines),
+        "vice-chair": None if "vice_chair" in roles else first_line_with(VICE_CHAIR_MARK, lines),
         "membership": None if pack.membership else _membership_heading(text),
         "a member": _line_with_lost_member(pack, lines),
         "page ranges": _unused_range(pack, text),

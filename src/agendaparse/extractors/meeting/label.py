@@ -16,7 +16,7 @@ from agendaparse.extractors.membership.label import ListedMember, find_members, 
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.names.members import is_council_meeting
+from agendaparse.grammar.names.members import mentions_committee
 from agendaparse.grammar.text import folded_words
 from agendaparse.split import Paper
 
@@ -74,7 +74,7 @@ def label_front_sheet(
     sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(_items_of(run)), default=None)
     if not sheets:
         top = (one.text for paper in papers[:1] for one in islice(blocks_in(paper.items), MAX_TITLE_BLOCKS))
-        body = next((text for text in top if not is_council_meeting(text) and is_committee(text)), None)
+        body = next((text for text in top if mentions_committee(text) and is_committee(text)), None)
         return FrontSheet(members=with_roles(_membership(None, papers), None, body))
     items = _items_of(sheets)
     if agenda is None or not agenda.is_read_from(items) or (_is_supplement(sheets) and not agenda.supplement):

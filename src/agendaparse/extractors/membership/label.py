@@ -8,13 +8,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import groupby
+from itertools import chain, groupby, takewhile
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from agendaparse.document import Block, Box
 from agendaparse.document.rows import TextCell, group_into_columns, in_one_column
 from agendaparse.extractors.common.front_lines import is_before_items
-from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, rows_of_lines
+from agendaparse.extractors.membership.columns import MemberCell, apply_headings, heads_councillors, is_header_row
+from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, has_bullet, rows_of_lines
 from agendaparse.grammar.attendance.membership import (
     MembershipLabel,
     SectionRole,
@@ -22,11 +23,12 @@ from agendaparse.grammar.attendance.membership import (
     read_list_label,
 )
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
-from agendaparse.grammar.names.attendees import is_plausible_list
-from agendaparse.grammar.names.cells import is_column_header
+from agendaparse.grammar.names.attendees import is_confirmed, is_plausible_list
+from agendaparse.grammar.names.columns import ColumnKind, gives_parties, is_column_header, sole_remark, stated_ward
 from agendaparse.grammar.names.entries import plural_office, without_descriptions
 from agendaparse.grammar.names.members import (
     LONE_INITIAL,
+    announced_column,
     ends_list,
     is_certain_member,
     is_chair_by_surname,
@@ -34,12 +36,11 @@ from agendaparse.grammar.names.members import (
     is_role_or_party,
     is_vacancy,
     members_in,
-    mentions_wards,
     role_of,
     roles_at,
 )
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
-from agendaparse.grammar.names.person import CHAIR_ROLES
+from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role
 from agendaparse.grammar.names.words import SURNAMES_TOO
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.text import fold
@@ -62,6 +63,7 @@ class ListedMember(NamedTuple):
     role: MemberRole
     party: str | None
     line: Block
+    ward: str | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -69,7 +71,7 @@ class _MembershipSection:
     """Names that share a role and a party.
 
     Attributes:
-        names_in_columns: False if its label says that the later columns are wards or portfolios.
+        later_columns: What its label says is beside the names ("Councillors and Wards"), or None.
         left: Where its column begins, in points; 0 if it is the first.
         office: The office that its label gives to every name ("Councillors:").
         trusted: Whether a name without a title is accepted.
@@ -85,7 +87,7 @@ class _MembershipSection:
     office: str | None = None
     trusted: bool = False
     has_surnames: bool = False
-    names_in_columns: bool = True
+    later_columns: ColumnKind | None = None
     left: float = 0.0
     rows: list[list[TextCell]] = field(default_factory=list)
     strays: int = 0
@@ -109,19 +111,42 @@ class _MembershipList:
     strays: int = 0  # rows between those with names
     page: int = 0
 
+    @property
+    def roles_lead(self) -> bool:
+        """Whether "Chair" on a line of its own heads a name: the list has started, and all its names had a label."""
+        return bool(self.active) and all(section.role in CHAIR_ROLES for section in self.sections if section.rows)
+
     def section_at(self, segment: TextCell) -> _MembershipSection | None:
         return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
 
 
 def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     """Find the membership: the first list under a heading, or else the first run of councillors."""
-    lists = (one for _, part in groupby(lines, key=is_before_items) for one in _read_lists(rows_of_lines(list(part))))
+    parts = [list(apply_headings(rows_of_lines(list(part)))) for _, part in groupby(lines, key=is_before_items)]
+    if len(parts) == 1 and (members := _list_alone(parts[0])):
+        return members
+    lists = (found for rows in parts for found in _read_lists(rows, _MembershipList()))
     for found in sorted(lists, key=lambda one: not one.headed):
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
         if is_long_enough and _is_plausible(found, members):
             return members
     return []
+
+
+def _list_alone(rows: Sequence[list[TextCell]]) -> list[ListedMember]:
+    """The members in a text that is nothing but a list, and so needs no heading: "Cllr Ash (Chair), Cllr Elm"."""
+    if not all(is_header_row(row) or read_list_label(row[0].text) or _has_names(row) for row in rows):
+        return []
+    found = _MembershipList(headed=True)
+    _activate(found, _MembershipSection(trusted=True))
+    members = _members(_read_lists(rows, found)[0])
+    is_marked = any(is_confirmed(member.person) or member.role != "member" for member in members)
+    return members if len(members) >= (MIN_UNDER_HEADING if is_marked else MIN_WITHOUT_HEADING) else []
+
+
+def _has_names(cells: Sequence[TextCell]) -> bool:
+    return any(members_in(cell.text, trusted=True) for cell in cells)
 
 
 def with_roles(members: Sequence[ListedMember], council: str | None, body: str | None) -> list[ListedMember]:
@@ -135,10 +160,12 @@ def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bo
     return is_plausible_list([member.person for member in members], lines, found.strays)
 
 
-def _read_lists(rows: Sequence[list[TextCell]]) -> list[_MembershipList]:
-    lists = [_MembershipList()]
+def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[_MembershipList]:
+    lists = [first]
     for index, row in enumerate(rows):
-        labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row)
+        labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row, lists[-1])
+        if not lists[-1].active and heads_councillors(row) and not _can_start(lists[-1], row, labels):
+            labels = {0: MembershipLabel("member", "", is_heading=True)}
         if not lists[-1].active:
             if not _can_start(lists[-1], row, labels):
                 continue
@@ -154,15 +181,16 @@ def _is_surname_like_party(found: _MembershipList, cell: TextCell) -> bool:
     return section is not None and bool(section.office and section.rows) and section.party is None
 
 
-def _labels_in(row: Sequence[TextCell]) -> dict[int, MembershipLabel]:
+def _labels_in(row: Sequence[TextCell], found: _MembershipList) -> dict[int, MembershipLabel]:
     """The labels of a row by position. "Labour" or "Chair" after a name describes that person and is no label."""
     labels: dict[int, MembershipLabel] = {}
     for index, segment in enumerate(row):
         label = read_list_label(segment.text)
         if label is None:
             continue
-        follows_name = any(members_in(before.text, trusted=True) for before in row[:index])
-        under_name = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
+        follows_name = _has_names(row[:index])
+        is_plain_role = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
+        under_name = is_plain_role and not found.roles_lead
         if ":" in segment.text or not (under_name or (follows_name and is_role_or_party(segment.text))):
             labels[index] = label
     return labels
@@ -187,6 +215,8 @@ def _read_row(
 ) -> None:
     """Start the sections of a row's labels, and give each section its share of the row's other text."""
     _start_sections(found, row, labels)
+    if is_header_row(list(row)):
+        return
     texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
     cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
     if found.headed and any(is_chair_by_surname(cell.text) for cell in cells):
@@ -222,14 +252,14 @@ def _new_section(
     inherits_role = label.role is None and (above.role == "substitute" or not label.party)
     role: SectionRole = label.role or (above.role if inherits_role else "member")
     keeps_office = not above.rows or label.party is not None
+    announced = next(filter(None, (announced_column(cell.text) for cell in row)), None)
     section = _MembershipSection(
         role,
         label.party or (above.party if label.role is None or role in CHAIR_ROLES else None),
         label.office or (above.office if keeps_office and role in ("member", "substitute") else None),
         trusted=label.names_follow or above.trusted,
         has_surnames=above.has_surnames,
-        names_in_columns=not any(mentions_wards(one.text) for one in row)
-        and (label.is_heading or above.names_in_columns),
+        later_columns=announced or (None if label.is_heading else above.later_columns),
         left=_left_edge(found, segment, row, labels_in_row),
     )
     section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
@@ -265,7 +295,11 @@ def _add_row(
 ) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
-    if not ended and any(_is_listed(section, cell, below) for cell in cells):
+    ended = ended or _is_agenda_header(cells)
+    if _is_role_below_name(section, cells):
+        name = section.rows[-1][0]
+        section.rows[-1] = [replace(name, text=f"{name.text}\t{cells[0].text}")]
+    elif not ended and any(_is_listed(section, cell, below) for cell in cells):
         found.strays += section.strays
         if not section.rows and (len(section.people(cells[0])) == 1 or cells[0].text.endswith(";")):
             section.office = section.office or office_in(plural_office(cells[0].text) or "")
@@ -281,6 +315,20 @@ def _add_row(
             found.active.remove(section)
 
 
+def _is_agenda_header(cells: Sequence[TextCell]) -> bool:
+    """Whether a row heads the table of items: "No. | Item | Pages"."""
+    return len(cells) > 1 and any(fold(cell.text) in ("item", "agenda item", "subject") for cell in cells)
+
+
+def _is_role_below_name(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
+    """Whether a line is "Chair" below the first name, or "Vice-Chair" below the second."""
+    expected = {1: "chair", 2: "vice_chair"}.get(len(section.rows))
+    if expected is None or section.strays or len(cells) > 1 or parse_role(cells[0].text) != expected:
+        return False
+    above = section.rows[-1]
+    return len(above) == 1 and [person.role for person in section.people(above[0])] == [None]
+
+
 def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[TextCell]) -> bool:
     """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
     if not (people := section.people(cell)):
@@ -292,6 +340,8 @@ def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[Text
     if not section.rows:
         return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
     previous = section.rows[-1][0]
+    if has_bullet(cell) and not has_bullet(previous) and _is_titled(previous):  # the points of a portfolio
+        return starts_with_person(cell.text)
     bottom = previous.block.lines[-1].box.bottom if previous.block.lines else cell.box.top
     if not section.strays and continues_overleaf(previous, cell) and (section.office or not _is_titled(previous)):
         return True
@@ -313,12 +363,8 @@ def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
 def _members(found: _MembershipList) -> list[ListedMember]:
     members: dict[tuple[str, str], ListedMember] = {}
     for section in sorted(found.sections, key=lambda one: one.order):
-        for person, cell in _people_in(section) if section.role != "advising" else ():
-            role = role_of(person, section.role)
-            if role is not None:
-                named = replace(person, role=None) if role == section.role else person  # the label gives the role
-                member = ListedMember(named, role, person.party or section.party, cell.block)
-                members.setdefault((fold(person.name), role), member)
+        for member in _members_of(section) if section.role != "advising" else ():
+            members.setdefault((fold(member.person.name), member.role), member)
     chairs = {name for name, role in members if role in CHAIR_ROLES}
     listed = [member for (name, role), member in members.items() if role != "member" or name not in chairs]
     unchaired = listed if CHAIRS.added and all(one.role != "chair" for one in listed) else []
@@ -328,7 +374,24 @@ def _members(found: _MembershipList) -> list[ListedMember]:
     return [one._replace(role="chair") if one is holder else one for one in listed]
 
 
-def _people_in(section: _MembershipSection) -> list[tuple[PersonText, TextCell]]:
+def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
+    """The people of a section with their roles, parties and wards. A column's heading outranks other evidence."""
+    listed = _people_in(section)
+    councillors = [person for person, _ in listed if person.office] or [person for person, _ in listed]
+    with_parties = set(councillors) if gives_parties(councillors) else set()
+    for person, cell in listed:
+        if (role := role_of(person, section.role)) is None:
+            continue
+        party = cell.party or person.party or section.party
+        if party is None and person in with_parties:
+            party = sole_remark(person)
+        remarks = (*person.notes, person.position or "", cell.text[: person.start].rpartition(":")[0])
+        ward = cell.ward or next(filter(None, map(stated_ward, remarks)), None)
+        named = replace(person, has_role_label=True) if role == section.role else person
+        yield ListedMember(named, role, party, cell.block, ward)
+
+
+def _people_in(section: _MembershipSection) -> list[tuple[PersonText, MemberCell]]:
     """The people of a section. If only the last has a post, and it is a proper officer's, that is a signature."""
     cells = list(_name_cells(section))
     found = ((person, cell) for cell in cells for person in section.people(cell))
@@ -338,16 +401,28 @@ def _people_in(section: _MembershipSection) -> list[tuple[PersonText, TextCell]]
     return people[:-1] if is_signed else people
 
 
-def _name_cells(section: _MembershipSection) -> Iterator[TextCell]:
+def _name_cells(section: _MembershipSection) -> Iterator[MemberCell]:
     """The names of a section, column by column, each with the role or party printed beside it after a tab."""
     columns = _columns(section.rows)
-    for column in (one for one in columns if _holds_names(section, one, columns)):
-        for cell in column:
-            row = next(row for row in section.rows if cell in row)
-            after = row[row.index(cell) + 1 :]
-            end = next((index for index, one in enumerate(after) if is_certain_member(one.text)), len(after))
-            qualifiers = [one.text for one in after[:end] if is_role_or_party(one.text)]
-            yield replace(cell, text="\t".join([cell.text, *qualifiers]))
+    name_columns = [column for column in columns if _holds_names(section, column, columns)]
+    rows = {id(cell): row for row in section.rows for cell in row}
+    for cell in chain.from_iterable(name_columns):
+        row = rows[id(cell)]
+        after = takewhile(lambda other: not is_certain_member(other.text), row[row.index(cell) + 1 :])
+        text = "\t".join([cell.text, *(other.text for other in after if is_role_or_party(other.text))])
+        if isinstance(cell, MemberCell):
+            yield replace(cell, text=text)
+        else:
+            beside = [other.text for other in row if other is not cell] if len(name_columns) == 1 else []
+            yield MemberCell(text, cell.page, cell.box, cell.block, ward=_ward_among(beside, section))
+
+
+def _ward_among(texts: Sequence[str], section: _MembershipSection) -> str | None:
+    """The ward in the cells beside a name, if its own words or the section's label say that it is one."""
+    unknown = [text for text in texts if not is_role_or_party(text)]
+    if section.later_columns == "ward" and len(unknown) == 1:
+        return unknown[0]
+    return next(filter(None, map(stated_ward, unknown)), None)
 
 
 def _columns(rows: Sequence[Sequence[TextCell]]) -> list[list[TextCell]]:
@@ -365,13 +440,15 @@ def _holds_names(
     section: _MembershipSection, column: Sequence[TextCell], columns: Sequence[Sequence[TextCell]]
 ) -> bool:
     """Whether a column lists people. Wards and organisations can look like names, but are not written like them."""
-    if len(columns) == 1 or any(_is_titled(cell) for cell in column):
+    if len(columns) == 1 or any(isinstance(cell, MemberCell) or _is_titled(cell) for cell in column):
         return True
+    if any(isinstance(other[0], MemberCell) for other in columns):  # a heading says where the names are
+        return all([cell] in section.rows for cell in column)
     if any(2 * sum(starts_with_person(cell.text) for cell in other) > len(other) for other in columns):
         return all([cell] in section.rows for cell in column)
     if column is columns[0]:
         return True
-    if not section.names_in_columns:
+    if section.later_columns is not None:
         return False
     named = [cell for cell in column if section.people(cell) and not is_role_or_party(cell.text)]
     enough = min(NAME_COLUMN_SHARE * len(column), max(2, len(column) - 1))  # one odd cell does not lose the others

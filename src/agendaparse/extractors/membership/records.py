@@ -25,4 +25,6 @@ def _member(listed: ListedMember, ctx: Context) -> Member:
         raw=normalise(text.raw),
         where=where,
     )
-    return Member(person=person, role=listed.role, party=normalise(listed.party) if listed.party else None, where=where)
+    party = normalise(listed.party) if listed.party else None
+    ward = normalise(listed.ward) if listed.ward else None
+    return Member(person=person, role=listed.role, party=party, ward=ward, where=where)

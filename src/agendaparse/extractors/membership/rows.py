@@ -5,7 +5,7 @@ Only positions are used, so a list reads the same whether it is a tagged table, 
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block
@@ -15,7 +15,9 @@ from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
-from agendaparse.grammar.names.person import CHAIR_ROLES
+from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role
+from agendaparse.grammar.names.words import PARTIES, SURNAMES_TOO
+from agendaparse.grammar.numbers.labels import BULLETS, DASH_BULLETS
 from agendaparse.grammar.sentences import has_open_bracket, with_bracket_closed, without_brackets
 from agendaparse.grammar.text import join_lines
 
@@ -27,15 +29,31 @@ LOOK_AHEAD = 12  # segments among which the end of a bracket is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 
 _LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
+_BULLET = regex.compile(rf"^[{DASH_BULLETS}{BULLETS}o]\s+(?=\p{{Lu}})")
+_RULE = regex.compile(r"^[-=_~]{2,}+\s*|(?<![-=_~])\s?[-=_~]{2,}+$")  # "--- Members ---"
 _LAST_INITIAL = regex.compile(r"\s\p{Lu}\.?$")
+_WHOLE_ENTRIES = {*PARTIES, "agenda", "quorum"} - SURNAMES_TOO
 _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 
 
 def rows_of_lines(lines: Sequence[Block]) -> list[list[TextCell]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
-    printed = [segment for row in group_into_rows(_placed(lines)) for segment in row]
+    printed = [segment for row in group_into_rows(_placed(lines)) for segment in _without_markup(row)]
     segments = (replace(segment, text=_LIST_NUMBER.sub("", segment.text)) for segment in _join_wrapped(printed))
     return group_into_rows(segment for segment in segments if any(map(str.isalpha, segment.text)))
+
+
+def has_bullet(cell: TextCell) -> bool:
+    """Whether a line is printed with a bullet."""
+    return _BULLET.match(cell.block.text) is not None
+
+
+def _without_markup(row: Sequence[TextCell]) -> Iterator[TextCell]:
+    """The cells without typed rules and bullets. A dash is no bullet if it only links a cell to the one before."""
+    for cell in row:
+        text = _RULE.sub("", _BULLET.sub("", cell.text) if has_bullet(row[0]) else cell.text)
+        if text:
+            yield cell if text == cell.text else replace(cell, text=text)
 
 
 def _placed(lines: Sequence[Block]) -> list[TextCell]:
@@ -100,6 +118,8 @@ def _continues(above: TextCell, segment: TextCell, later: Sequence[TextCell]) ->
         return True
     if text.startswith("("):
         return len(text) < MAX_REMARK_CHARS and "quorum" not in text.lower()
+    if has_bullet(above) and has_bullet(segment):
+        return False
     if _wraps_label(above, segment):
         return True
     is_unfinished = ends_mid_phrase(above.text, Ending.NAME) or _breaks_name(above, segment)
@@ -130,8 +150,14 @@ def _breaks_name(above: TextCell, segment: TextCell) -> bool:
         return True
     if len(before) == 1:
         return _fills_cell(above, segment) and " " not in segment.text
-    has_fragment = " " not in before[-1].strip() or " " not in after[0].strip(" .,")
+    has_fragment = _is_part_of_name(before[-1]) or _is_part_of_name(after[0])
     return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
+
+
+def _is_part_of_name(entry: str) -> bool:
+    """Whether an entry at a line break is one word that is incomplete by itself, unlike "Chair" or "Agenda"."""
+    word = entry.strip(" .,:")
+    return " " not in word and parse_role(word) is None and word.lower() not in _WHOLE_ENTRIES
 
 
 def _fills_cell(above: TextCell, segment: TextCell) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
+from agendaparse.grammar.meetings.nouns import DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
 from agendaparse.grammar.names.words import PARTIES
@@ -47,10 +47,16 @@ COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
 
 _HEADING = regex.compile(
     rf"""(?x)
-    (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {BODY_NOUN} \s+ member (?: s | ship )   # "Planning Committee Members"
+    (?: (?: section | part ) \s \w{{1,2}} \s? [:.–-] \s )? (?: list \s of \s )?  # "Section 1: List of Members"
+    (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {DECIDING_NOUN} \s+ member (?: s | ship )   # "Planning Committee Members"
+      | member (?: s | ship )? \s+ (?: list | summoned )
+      | (?: councillors | members ) \s+ on \s+ (?: the | this ) \s+ {DECIDING_NOUN}
+      | (?: trustees | governors ) (?= : | $ )
       | (?: councillors | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
-      | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} | \s+ \d[\d/-]+ )?  # "Membership 2030/31"
+      | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} )?
       | voting\s+members
+      | (?: the\s+ )? members \s+ of \s+ (?: the | this ) \s+ {MEETING_NOUN} \s+
+        (?P<verb> are ) (?= \s (?-i: \p{{Lu}} \p{{Ll}} ) )
       | (?: the\s+ )? members (?: \s+ of \s+ (?: the\s+ )? (?! (?: the\s+ )? (?: public | press ) ) [^:(.]{{3,80}} )?
       | the \s+ (?: attendance | presence ) \s+ of \s+ the \s+ following \b [^:]{{0,90}}
       | (?: the\s+ )? {MEETING_NOUN} \s+ (?P<verb> comprises | consists\s+of )
@@ -59,6 +65,7 @@ _HEADING = regex.compile(
           (?: \s* :? \s* (?: (?: the | all | chair\p{{L}}* | and ) \s+ )*
               (?: members \b [^:(]{{0,90}} | councillors (?= \P{{L}}*$ | \s+ (?: of | on ) \b ) [^:(]{{0,90}} ) )? )
     )
+    (?: \s+ \d{{4}} [\d/-]* )?                                       # "Membership 2030/31"
     (?: \s* \( [^()]{{1,40}} \) ){{0,2}} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
     """,
     regex.IGNORECASE,
@@ -86,6 +93,7 @@ _GROUP_HEADING = regex.compile(
 )
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
+_CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s){{2,4}}\((?i:{CHAIR})\)")  # "Members Ann Ash (Chair), Bo Elm"
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
 MAX_LABEL_CHARS = 80
@@ -132,7 +140,9 @@ def _heading_label(text: str) -> MembershipLabel | None:
     if match is None:
         return None
     words, rest = match.group(), text[match.end() :].strip()
-    if (rest and not match["colon"] and not match["verb"]) or (_VERB.search(words) and not match["colon"]):
+    is_delimited = match["colon"] or match["verb"]
+    runs_into_names = words.endswith(" ") and not match["addressed"] and _CHAIR_FIRST.match(rest)
+    if not is_delimited and (_VERB.search(words) or (rest and not runs_into_names)):
         return None
     if COUNCILLOR.fullmatch(rest.strip(" :")):  # "Members of the Committee - Councillors"
         words, rest = text, ""

@@ -53,11 +53,6 @@ _GROUP = regex.compile(
     ) (?:\s*\(\d+\))? :?"""
 )
 _COUNT = regex.compile(r"(?r)\s*(?:\(\d+\))?\s*:?$")
-_COLUMN_HEADER = regex.compile(
-    r"(?:names?|job\s+title|title|role|position|post|designation|organisation|representing|portfolios?|wards?|party|"
-    r"divisions?|(?:political\s+)?group|department|status|initials)(?:\s*/\s*\p{L}+)?:?|councillor|member|officer",
-    regex.IGNORECASE,
-)
 _ROLE_BEFORE_NAME = regex.compile(rf"\((?i:{VICE}?{CHAIR})\)(?=\s\p{{Lu}})")  # "(Chair) Ann Ash"
 _PRESIDES = regex.compile(rf"\b{PRESIDER}\b", regex.IGNORECASE)
 
@@ -148,11 +143,6 @@ def is_group_heading(text: str) -> bool:
 def may_be_ward(text: str) -> bool:
     """Whether a text can be either a ward or a person: "Alder Holt Ward", "Mary Jane Ward"."""
     return text.lower().endswith(" ward") and not is_titled(text) and len(text.split()[0].strip(".")) > 1
-
-
-def is_column_header(text: str) -> bool:
-    """Whether a text is a usual heading of a column in a list of people: "Name", "Job title"."""
-    return _COLUMN_HEADER.fullmatch(text) is not None
 
 
 def forename_last(text: str) -> list[PersonText]:

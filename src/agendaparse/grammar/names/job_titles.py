@@ -69,7 +69,7 @@ def separate_post(line: str) -> str:
     For example "Adam Birch Secretary" and "Olu Moss Member of the Public". Use it only under an attendance label.
     """
     name, colon, post = line.partition(":")
-    if colon and "\t" not in name and TITLED_NAME.fullmatch(name.strip()):  # "Councillor Ann Ash: Hazelmoor Trust"
+    if colon and "\t" not in name and _is_name_before_colon(line):
         return f"{name.strip()}\t{post.strip()}"
     words = line.split() if _ONE_POST.search(line) is None else []
     for at in range(2, min(5, len(words))):
@@ -79,6 +79,12 @@ def separate_post(line: str) -> str:
         if starts_with_post(words[at:], name.isupper()) and name_shaped(name) and not _ends_name(name, *words[at:]):
             return f"{name}\t{' '.join(words[at:])}"
     return line
+
+
+def _is_name_before_colon(line: str) -> bool:
+    """Whether what looks like a label is a person: "Councillor Ann Ash: Hazelmoor Trust", "Ann Ash: Chair"."""
+    name, _, post = line.partition(":")
+    return TITLED_NAME.fullmatch(name.strip()) is not None or (parse_role(post) is not None and name_shaped(name))
 
 
 def _ends_name(before: str, word: str, *rest: str) -> bool:

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.attendees import is_mostly_names
+from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
@@ -45,6 +46,9 @@ _NOT_DISTINCTIVE = frozenset("and annual committee extraordinary full meeting sp
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
 )
+_GROUP_LABEL = regex.compile(  # "Employer representatives: Ann Ash"
+    r"(?i)^(?:[\p{L}'’-]+\s){1,3}(?:members|representatives|governors|trustees)(?:\s\(\d+\))?:\s*"
+)
 _VACANCY = regex.compile(r"\b(?:vacan(?:t|cy|cies)|tbc|to be (?:confirmed|appointed|advised))\b", regex.IGNORECASE)
 _CO_OPTED = regex.compile(
     r"""(?x) \b (?: co-?\s?opt
@@ -58,7 +62,7 @@ _HAS_SEAT = regex.compile(rf"\b{SENIOR_POST}", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
     rf"(?i)(?:(?:{RANK}|town|parish)\s+)*(?:{PROPER_OFFICER}|(?:borough|city|county)\s+solicitor)\b"
 )
-_AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?:wards|divisions|portfolios)\W*$", regex.IGNORECASE)
+_AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?P<heading>wards|divisions|portfolios)\W*$", regex.IGNORECASE)
 _AFTER_THE_LIST = regex.compile(
     r"\b(?:despatch|publi(?:sh|cation)|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE
 )
@@ -75,6 +79,8 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     if _SALUTATION.match(text):
         return []
     text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
+    if trusted:
+        text = _GROUP_LABEL.sub("", text)
     if text.count(":") > 1:
         text = _COLON_BETWEEN_NAMES.sub(";", text)
     found = read_entry(text, is_certain=is_rare_name(text)) if trusted or office else parse_people(text)
@@ -119,9 +125,9 @@ def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
     return "co_opted" if section == "member" and co_opted else section
 
 
-def is_council_meeting(body: str | None) -> bool:
-    """Whether the body that meets may be the whole council."""
-    return _COMMITTEE.search(body or "") is None
+def mentions_committee(text: str | None) -> bool:
+    """Whether a name or title speaks of a committee or the cabinet. A "Committee Room" does not count."""
+    return _COMMITTEE.search(text or "") is not None
 
 
 def roles_at(
@@ -129,7 +135,8 @@ def roles_at(
 ) -> list[str | None]:
     """Correct the listed roles: a chair of a named body has that role only if it meets, and nobody else has it."""
     names = [body, *regex.split(r"(?i),| and | & ", body or "")]  # "Planning" is short for "Planning and Highways"
-    own = [_key_words(name) for name in ([body, council, "Council"] if is_council_meeting(body) else names) if name]
+    is_council = not mentions_committee(body)
+    own = [_key_words(name) for name in ([body, council, "Council"] if is_council else names) if name]
     subjects = [words - {"sub", *COMMITTEE_NOUNS} for words in own]  # and for "Planning Panel"
     posts = [_chair_post(person, role) for person, role in listed]
     roles = [None if post else role for post, (_, role) in zip(posts, listed, strict=True)]
@@ -137,10 +144,24 @@ def roles_at(
     for index, post in ((index, post) for index, post in enumerate(posts) if post):
         role = parse_role(post["role"])
         may_be_ward = role == listed[index][1] and post["body"].lower() != "council"  # "(Chair, North Area)"
-        is_own = _key_words(post["body"]) in (own if _COMMITTEE.search(post["body"]) else subjects)
+        is_own = _key_words(post["body"]) in (own if mentions_committee(post["body"]) else subjects)
+        is_own = is_own or (not is_council and _is_short_for(post["body"], body or "") and _is_only(role, posts))
         if role not in stated and (may_be_ward or (is_own and role not in roles)):
             roles[index] = role
     return roles
+
+
+def _is_short_for(short: str, body: str) -> bool:
+    """Whether a name is the end of a body's name or its initials: "Pension Board", "F&GP Committee"."""
+    short_words = [word for word in folded_words(short) if word not in _NOT_DISTINCTIVE]
+    words = [word for word in folded_words(body) if word not in _NOT_DISTINCTIVE]
+    if not short_words:
+        return False
+    return words[-len(short_words) :] == short_words or "".join(short_words) == "".join(word[0] for word in words)
+
+
+def _is_only(role: str | None, posts: Sequence[regex.Match[str] | None]) -> bool:
+    return sum(parse_role(post["role"]) == role for post in posts if post) == 1
 
 
 def _key_words(body: str) -> set[str]:
@@ -151,7 +172,9 @@ def _chair_post(person: PersonText, role: str | None) -> regex.Match[str] | None
     """A person's post as the chair of a named body, unless a label or other words give them a role."""
     if role in (None, "member"):
         return CHAIR_OF.match(person.position or "")
-    post = CHAIR_OF.search(person.raw) if role == person.role and not _JOINT.search(person.raw) else None
+    if person.has_role_label or role != person.role or _JOINT.search(person.raw):
+        return None
+    post = CHAIR_OF.search(person.raw)
     if post is None or ATTENDING.match(post["body"]) or has_digits(post["body"]):
         return None
     rest = regex.split(r"[(),]", person.raw.replace(post.group(), ",").replace(person.name, ","))
@@ -180,9 +203,10 @@ def is_chair_by_surname(text: str) -> bool:
     return surname.istitle() and _CHAIR_MARK.fullmatch(role) is not None
 
 
-def mentions_wards(label: str) -> bool:
-    """Whether a label announces wards or portfolios beside the names: "Councillors and Wards"."""
-    return _AND_WARDS.search(label) is not None
+def announced_column(label: str) -> ColumnKind | None:
+    """What a label says is printed beside the names: "ward" for "Councillors and Wards"."""
+    match = _AND_WARDS.search(label)
+    return column_kind(match["heading"]) if match else None
 
 
 def is_role_or_party(text: str) -> bool:

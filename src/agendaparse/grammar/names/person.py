@@ -46,7 +46,7 @@ ROLES: tuple[tuple[str, str], ...] = (
     ("chair", rf"{VICE}?(?:{PRESIDER}|lord\s+{CIVIC_HEAD}|leader\s+of\s+the\s+council)\s+in\s+the\s+chair"),
     ("vice_chair", rf"(?:{VICE}|(?:v[./]?|is)[\s\-]*)(?:{_CHAIR}|gadeirydd)"),
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
-    ("chair", rf"{_CHAIR}|(?:co|joint)[\s\-]{CHAIR}"),
+    ("chair", rf"{_CHAIR}|(?:co|joint|independent|committee)[\s\-]{CHAIR}"),
     ("chair", r"(?-i:Ch)"),
     ("vice_chair", r"(?-i:V[./ -]?Ch)"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
@@ -75,6 +75,7 @@ class PersonText:
         raw: The text the person was read from.
         start: Where `raw` begins.
         end: Where it ends.
+        has_role_label: Whether a label such as "Chair:" gives the role, whatever post follows the name.
     """
 
     name: str
@@ -89,6 +90,7 @@ class PersonText:
     raw: str = ""
     start: int = 0
     end: int = 0
+    has_role_label: bool = False
 
 
 MEMBERS: WordList[str] = WordList("members")

@@ -488,6 +488,8 @@ def apply_post(person: PersonText, post: str) -> PersonText:
     if (role_match := ROLE_AT_END.search(post)) is not None and (role := parse_role(role_match["role"])) in CHAIR_ROLES:
         person, post = replace(person, role=role), post[: role_match.start()]  # "Leader of the Council (Chair)"
     person, post = _without_key(person, post)
+    if post.lower() in PARTIES:
+        return replace(person, party=post)
     own = person.position
     person, _ = apply_qualifier(person, _BODY_LETTERS.sub("", post), post=True) if post else (person, False)
     return replace(person, position=own or (post if person.position or person.role == "member" else None))

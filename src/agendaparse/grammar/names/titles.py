@@ -52,6 +52,7 @@ CIVIC_STYLE = (
 
 CHAIR = any_title_case(CHAIR_WORDS)
 VICE = r"(?:(?:Vice|Deput[ey]|Dirprwy|Leas)[\s-]*|Is-)"
+VICE_CHAIR_MARK = regex.compile(rf"\({VICE}{CHAIR}\)", regex.IGNORECASE)
 CHAIR_OF: regex.Pattern[str] = regex.compile(  # "Chairman of the Council", "Vice-Chair, Housing Panel"
     rf"""(?ix) \b (?P<article>the\s+)? (?P<role>{VICE}?{CHAIR}|trustee)
     (?: \s+of | (?P<comma>,) | (?P<dash>:|\s[-–—]) ) \s+ (?:the\s+)?

@@ -14,7 +14,7 @@ from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.known import find_known
-from agendaparse.grammar.names.members import is_council_meeting, roles_at
+from agendaparse.grammar.names.members import mentions_committee, roles_at
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
 from agendaparse.grammar.names.titles import CHAIR, CHAIR_OF, CIVIC_HEAD, CIVIC_STYLE, VICE
@@ -144,7 +144,7 @@ def remove_absent_chair(body: str | None, roster: Roster) -> None:
     """Take the role from an absent chair if another presided, or if they chair the council and a committee met."""
     for entry in [one for one in roster.entries if one.is_absent_chair]:
         chaired = (post["body"].lower() for block in entry.sources for post in CHAIR_OF.finditer(block.text))
-        if roster.has_presider or (not is_council_meeting(body) and any(one.startswith("council") for one in chaired)):
+        if roster.has_presider or (mentions_committee(body) and any(one.startswith("council") for one in chaired)):
             entry.role, entry.person = None, replace(entry.person, role=None)
 
 
@@ -203,10 +203,10 @@ def _words_beside(person: PersonText, lists: Sequence[Block]) -> Iterator[str]:
         yield from (before, after.partition(";")[0] if after.startswith(",") else "") if name else ()
 
 
-def apply_civic_office(title: str, roster: Roster) -> None:
+def apply_civic_office(roster: Roster) -> None:
     """At a meeting of the full council, take the mayor or speaker who is listed first as the chair."""
     first = next((one for one in roster.entries if one.status != "officer"), None)
-    if first is None or roster.has_presider or not is_council_meeting(title):
+    if first is None or roster.has_presider:
         return
     offices = (first.position or "", first.person.office or "", *first.person.notes)
     if first.status == "present" and any(map(_MAYOR.fullmatch, offices)):

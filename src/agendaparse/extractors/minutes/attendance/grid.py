@@ -15,7 +15,6 @@ from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.cells import (
     MAX_ACRONYM,
     continues,
-    is_column_header,
     is_description,
     is_group_heading,
     is_initialled,
@@ -26,9 +25,10 @@ from agendaparse.grammar.names.cells import (
     is_titled_as_chair,
     may_be_ward,
 )
+from agendaparse.grammar.names.columns import column_kind, is_column_header
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role, post_kind
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC, NOBLE_HONORIFIC
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
@@ -44,6 +44,7 @@ _MORE_PEOPLE = regex.compile(rf"[;(]|\b{ANY_TITLE}\b|,$")
 _BUSINESS_HEADER = regex.compile(  # of the table that holds the minutes themselves
     r"(?:(?:item|action|point|what|who|when|minute|subject|no\.)s?[\s/]*){2,}", regex.IGNORECASE
 )
+_TITLE_IN_PLACE = regex.compile(rf"{NOBLE_HONORIFIC} \S+")
 _OFFICE_CELL = regex.compile(rf"(?:{CLLR}|{COMMON_HONORIFIC})\.?", regex.IGNORECASE)
 
 
@@ -253,7 +254,7 @@ def _description_columns(
     for at, column in enumerate(texts):
         if titled[at] or not column or 2 * sum(map(is_initialled, column)) > len(column):
             continue
-        headed = any(header.aligned_with(columns[at]) and not _heads_names(header) for header in headers)
+        headed = any(header.aligned_with(columns[at]) and column_kind(header.text) != "name" for header in headers)
         if any(before not in described and texts[before] for before in range(at)):
             beside_titles = any(titled[before] and len(texts[before]) > 1 for before in range(at))
             describes = headed or beside_titles or _describes_names_before(column)
@@ -286,10 +287,6 @@ def _describes_names_after(column: Sequence[str], columns: Sequence[Sequence[str
     return untitled and len(columns) == 2 and all(map(is_titled, columns[1]))
 
 
-def _heads_names(header: ListSpan) -> bool:
-    return header.text.lower().startswith(("name", "councillor", "member", "officer"))
-
-
 def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[GridCell]:
     """Give each description to the name before it in its row, or else to the name after it."""
     names: list[GridCell] = []
@@ -299,11 +296,10 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
             _continue_post(names, pending)
             pending = []
         text = cell.span.text
-        is_standalone = is_titled(text) or name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
         beside = bool(names) and names[-1].last_row >= cell.row and names[-1].column < cell.column
         describes = beside and (_is_linked(names[-1], cell) or (is_description(text) and not is_prose(text)))
         is_alike = beside and _has_own_post(text) and _has_own_post(names[-1].span.text)
-        if is_standalone or is_alike or not (cell.column in described or describes):
+        if _is_standalone(cell, described) or is_alike or not (cell.column in described or describes):
             cell.posts, pending = pending, []
             names.append(cell)
         elif beside:
@@ -312,6 +308,14 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
             pending.append(cell)
     _continue_post(names, pending)
     yield from names
+
+
+def _is_standalone(cell: GridCell, described: set[int]) -> bool:
+    """Whether a cell is a person or a label wherever it is. In a column of wards, "Lady Moor" is one of them."""
+    text = cell.span.text
+    if is_titled(text):
+        return cell.column not in described or _TITLE_IN_PLACE.fullmatch(text) is None
+    return name_after_title(text) > 0 or (text.endswith(":") and is_unknown_label(text))
 
 
 def _has_own_post(text: str) -> bool:

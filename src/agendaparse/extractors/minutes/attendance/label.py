@@ -46,6 +46,7 @@ from agendaparse.grammar.meetings.minutes_words import APOLOGIES_TITLE
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import is_group_heading, is_titled
+from agendaparse.grammar.names.members import mentions_committee
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.titles import ANY_TITLE, VICE
 from agendaparse.grammar.sentences import sentence_end
@@ -126,10 +127,17 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     apply_listed_post(outline.preamble, roster)
-    title = next((one.text for one in outline.preamble if "minutes" in one.text.lower()), "")
-    apply_civic_office(f"{body or ''} {title}", roster)  # the title may name a committee that was not extracted
+    if not _is_committee_meeting(outline):
+        apply_civic_office(roster)
     remove_absent_chair(body, roster)
     return roster
+
+
+def _is_committee_meeting(outline: Outline) -> bool:
+    """Whether a committee met. The title may show this without naming it: "Minutes of the Committee"."""
+    body = outline.meeting.committee
+    title = next((block.text for block in outline.preamble if "minutes" in block.text.lower()), None)
+    return mentions_committee(title) or (body is not None and mentions_committee(body.name))
 
 
 def _is_attendance_label(heading: OutlineItem) -> bool:

@@ -250,6 +250,8 @@ def is_unknown_label(text: str) -> bool:
         return True
     if _MEMBER_WORDS.search(words) or words.lower() in PARTIES or post_kind(words) == "paid":
         return False
+    if parse_role(text[label.end() :]) is not None:  # "Ann Ash: Chair"
+        return False
     return parse_role(words) is None and not is_job_title(words)
 
 

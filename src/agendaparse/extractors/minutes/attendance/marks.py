@@ -9,7 +9,7 @@ from itertools import zip_longest
 from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.names.cells import is_column_header
+from agendaparse.grammar.names.columns import is_column_header
 
 MarkKey = Mapping[str, AttendanceKind]
 """What each mark means."""

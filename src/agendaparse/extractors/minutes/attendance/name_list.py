@@ -114,7 +114,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
         is_visiting_chair = status == "also_present" and person.role == "chair" and roster.has_presider
         role = names.role if is_visiting_chair else _role_at_meeting(person, status, kind) or names.role
-        named = replace(person, role=None) if role and role == names.role else person  # the label gives the role
+        named = replace(person, has_role_label=True) if role and role == names.role else person
         attendee = Attendee(named, status, role, position, person.substituting_for, sources, listed_as=kind)
         attendee.starred = any(line.text.endswith("*") for line in own)
         roster.add(attendee, list_start=list_start)

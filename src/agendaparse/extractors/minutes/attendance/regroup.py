@@ -14,7 +14,8 @@ from agendaparse.extractors.minutes.attendance.sections import ListSection
 from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, split_at_labels
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.cells import forename_last, is_column_header, is_description, is_one_person, is_titled
+from agendaparse.grammar.names.cells import forename_last, is_description, is_one_person, is_titled
+from agendaparse.grammar.names.columns import is_column_header
 from agendaparse.grammar.names.person import ends_with_member
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 

@@ -1,0 +1,69 @@
+"""What is printed beside the names in a list of people: the headings of its columns, wards and parties."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Literal, cast
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.job_titles import ATTENDING
+from agendaparse.grammar.names.person import TITLED_NAME, PersonText, is_job_title
+
+ColumnKind = Literal["name", "ward", "party", "role", "other"]
+
+MIN_KNOWN_PARTIES = 2  # entries from which a list is taken to print a party after each name
+
+_HEADING = regex.compile(
+    r"""(?ix)
+      (?: (?P<name> (?: (?:full|councillor|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:councillor|member) )
+        | (?P<ward> (?:electoral\s+)? (?:ward|division) (?:s|\(s\))? (?: \s+ (?:name|represented) )?
+                  | (?:district\s+)? electoral \s+ area )
+        | (?P<party> (?:political\s+)? (?:party|group) | (?:political|party) \s+ (?:affiliation|group) )
+        | (?P<role> (?:committee\s+)? role | (?:job\s+)? title | position | post | designation | status )
+        | (?P<other> organisation | representing | portfolios? | department | initials )
+      ) (?: (?:\s*/\s*|\s+or\s+) \p{L}+ )? :?                                  # "Ward / Division"
+    | (?P<name> councillor | member | officer )"""
+)
+_WARD = regex.compile(
+    r"""(?x) (?i:ward|division) \s*[:–-]\s* (?P<ward> \p{Lu}.+ )                # "Ward: Mill"
+    | (?P<ward> (?i:ward) \s \d{1,2} \b .* )                                   # "Ward 3 - Mill"
+    | (?i: (?:member|councillor) \s for \s (?:the\s)? )?+
+      (?P<ward> \p{Lu} [^():\t]{1,60} \s (?i:ward|division) )                  # "Member for Mill Ward"
+    """
+)
+
+
+def column_kind(heading: str) -> ColumnKind | None:
+    """What the column under a heading holds: "party" for "Political Group". None for any other text."""
+    match = _HEADING.fullmatch(heading)
+    return cast("ColumnKind", match.lastgroup) if match else None
+
+
+def is_column_header(text: str) -> bool:
+    """Whether a text is a usual heading of a column in a list of people: "Name", "Job title"."""
+    return column_kind(text) is not None
+
+
+def stated_ward(text: str) -> str | None:
+    """The ward in a text that says it is one: "Mill Ward", "Ward: Mill". "Cllr Jo Ward" is a person."""
+    match = _WARD.fullmatch(text.strip(" ()-–,.:"))
+    if match is None or TITLED_NAME.search(match["ward"]) or is_job_title(match["ward"]):
+        return None
+    return str(match["ward"])
+
+
+def gives_parties(people: Sequence[PersonText]) -> bool:
+    """Whether each name has a party or one other remark in its place: "Ash (Labour), Elm (Green), Fir (Our Town)"."""
+    known = [person for person in people if person.party]
+    if len(known) < MIN_KNOWN_PARTIES or any(map(sole_remark, known)):
+        return False
+    return all(person.party or person.role or sole_remark(person) for person in people)
+
+
+def sole_remark(person: PersonText) -> str | None:
+    """The only words after a name, if they are a proper name and no post or ward: "Our Town"."""
+    remarks = [remark for remark in (*person.notes, person.position) if remark]
+    if len(remarks) != 1 or not remarks[0][0].isupper():
+        return None
+    remark = remarks[0]
+    return None if is_job_title(remark) or stated_ward(remark) or ATTENDING.match(remark) else remark

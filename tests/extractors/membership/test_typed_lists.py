@@ -1,0 +1,93 @@
+"""Membership lists as people type them, and what is printed beside the names."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.front_sheets import context, printed, read_membership
+from tests.extractors.membership.test_membership_layouts import front_sheet
+
+THREE = [("Ann Ash", "chair"), ("Bo Elm", "member"), ("Cy Oak", "member")]
+
+
+def members(text, committee="Parks Committee"):
+    title = f"Hazelmoor District Council\n\n{committee}\n\nDate: 4 March 2031"
+    return agendaparse.parse_text(f"{title}\n\n{text}\n\nAGENDA\n\n1. Apologies\n\n2. Minutes\n\n3. Pier\n").membership
+
+
+def described(found):
+    return [(member.person.name, member.ward, member.party) for member in found]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Members\n- Ann Ash (Chair)\n- Bo Elm\n- Cy Oak",
+        "Members\nAnn Ash, Chair\nBo Elm\nCy Oak",
+        "Members\nAnn Ash: Chair\nBo Elm: Member\nCy Oak: Member",
+        "Membership\nChair\nAnn Ash\nMembers\nBo Elm\nCy Oak",
+        "Members\nAnn Ash\nChair\nBo Elm\nCy Oak",
+        "--- Member list ---\nAnn Ash - Chair\nBo Elm\nCy Oak",
+        "Board Members\nIndependent Chair: Ann Ash\nEmployer representatives: Bo Elm\nTenant members: Cy Oak",
+        "The members of the committee are Ann Ash (Chair), Bo Elm and Cy Oak.",
+        "Members Ann Ash (Chair), Bo Elm, Cy Oak",
+        "Members\nCllr Ann Ash (Chair)\n- Clean Air\nCllr Bo Elm\nCllr Cy Oak",
+    ],
+)
+def test_a_typed_list(text):
+    assert [(member.person.name, member.role) for member in members(text)] == THREE
+
+
+@pytest.mark.parametrize(
+    ("lines", "names"),
+    [
+        (["Cllr Ash (Chair), Cllr Elm"], ["Ash", "Elm"]),
+        (["Ann Ash - Chair", "Bo Elm"], ["Ann Ash", "Bo Elm"]),
+        (["Hazel Moor", "Alder Holt"], []),
+    ],
+)
+def test_a_list_alone_needs_no_heading(lines, names):
+    sheet = printed(f"72 {70 + 14 * row} {line}" for row, line in enumerate(lines))
+    assert [member.person.name for member in read_membership([sheet], context())] == names
+
+
+def test_headings_decide_what_the_cells_are():
+    table = "| Ward | Councillor | Group |\n|-|-|-|\n| Lady Moor | Ann Ash | Our Town |\n| Alder Holt | Bo Elm | |"
+    assert described(members(table)) == [("Ann Ash", "Lady Moor", "Our Town"), ("Bo Elm", "Alder Holt", None)]
+
+
+def test_wrapped_cells_and_repeated_headings():
+    diagram = """#Membership
+Name        Ward             Name        Ward
+Ann Ash     Upper Alder      Cy Oak      Birch Green
+            Holt
+Bo Elm      Cedar Park       Di Yew      Quay
+"""
+    wards = [member.ward for member in read_membership([front_sheet(diagram)], context())]
+    assert wards == ["Upper Alder Holt", "Cedar Park", "Birch Green", "Quay"]
+
+
+@pytest.mark.parametrize(
+    ("others", "remark", "ward", "party"),
+    [
+        (" (Labour)", " (Our Town)", None, "Our Town"),
+        ("", " (Our Town)", None, None),
+        (" (Labour)", " (Deputy Leader)", None, None),
+        (" (Labour)", " (Mill Ward)", "Mill Ward", None),
+        ("", " - Member for Mill Division", "Mill Division", None),
+    ],
+)
+def test_a_remark_after_a_name(others, remark, ward, party):
+    found = members(f"Members:\n\nCllr Ann Ash{others}\nCllr Bo Elm{remark}\nCllr Cy Oak{others}")
+    assert described(found)[1] == ("Bo Elm", ward, party)
+
+
+@pytest.mark.parametrize(
+    ("post", "committee", "role"),
+    [
+        ("Harbour Board", "Joint Harbour Board", "chair"),
+        ("P&R Committee", "Policy and Resources Committee", "chair"),
+        ("Planning Committee", "Planning Policy Committee", "member"),
+    ],
+)
+def test_a_chair_of_this_body_by_a_short_name(post, committee, role):
+    assert members(f"Members:\n\nCllr Ann Ash (Chair, {post})\nCllr Bo Elm\nCllr Cy Oak", committee)[0].role == role
