@@ -16,6 +16,12 @@ ENTRIES = (
         "Read them on the page. A sum of the cells with `is_payment` leaves them out.",
     ),
     CatalogueEntry(
+        "table-scale-unclear",
+        "warning",
+        "Some figures of a table may be thousands or millions of pounds, so their `pounds` is null.",
+        "Read the scale on the page, and multiply `number` by it.",
+    ),
+    CatalogueEntry(
         "rag-summary-mismatch",
         "warning",
         "The printed totals of a RAG table differ from the count of its rows.",

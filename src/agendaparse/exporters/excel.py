@@ -22,7 +22,9 @@ from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_scale
+from agendaparse.grammar.tables.money_columns import is_identifier_header, read_money
+from agendaparse.models import Table
 
 MAX_ROWS: Final = 1_048_576
 """Excel's limit for a sheet, including the header row."""
@@ -33,6 +35,8 @@ TRUNCATION_MARK: Final = " […]"
 
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
+_LEADING_ZERO = regex.compile(r"0\d")
+_SCALE_SUFFIXES: Final = {"£000": '"k"', "£m": '"m"', "£bn": '"bn"'}
 _CONTROL = regex.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
 
 
@@ -141,15 +145,47 @@ def _write_printed_tables(book: Any, rowset: Rowset) -> Iterator[_Summary]:
         if table.columns:
             names = (*table.columns, *[""] * (width - len(table.columns)), "file")
             sheet.append(list(_header_cells(sheet, tuple(_cell("", name) for name in names))))
-        for row in table.rows:
-            _append(sheet, [*map(_number_or_text, row), *[None] * (width - len(row)), _cell("file", source)])
+        for row in _printed_rows(sheet, table, title):
+            _append(sheet, [*row, *[None] * (width - len(row)), _cell("file", source)])
         yield _Summary(sheet.title, len(table.rows), 0, _cell("", f"{title or 'Table'} ({source or 'no name'})"))
 
 
-def _number_or_text(text: str) -> Any:
-    """Convert a plain number. One with a unit ("£5", "4%") stays text, so that the unit is not lost."""
-    amount = read_amount(text)
-    return amount.number if amount and amount.unit is None else _cell("", text)
+def _printed_rows(sheet: Any, table: Table, title: str | None) -> Iterator[list[Any]]:
+    """The cells of a printed table, with amounts and counts as numbers."""
+    money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
+    rows = [list(enumerate(zip(row, cells, strict=True))) for row, cells in zip(table.rows, money, strict=True)]
+    # "£1.2m" and "£500k" add up only in pounds.
+    in_pounds = {column for row in rows for column, (text, cell) in row if cell.amount and has_own_scale(text)}
+    references = {0, *(column for column, header in enumerate(table.columns) if is_identifier_header(header))}
+    for row in rows:
+        values = []
+        for column, (text, (amount, _, _)) in row:
+            if amount is None or _stays_text(text, amount, may_be_reference=column in references):
+                values.append(_cell("", text))
+            elif column in in_pounds and amount.pounds is not None:
+                values.append(_number_cell(sheet, Amount(amount.pounds, "£"), 2 if amount.pounds % 1 else 0))
+            else:
+                values.append(_number_cell(sheet, amount, decimal_places(text)))
+        yield values
+
+
+def _stays_text(text: str, amount: Amount, *, may_be_reference: bool) -> bool:
+    """Whether a number that is not money would lose something: "4%", "1.2m", cheque "000123", paragraph "2.10"."""
+    if amount.pounds is not None:
+        return False
+    has_unit = "%" in text or has_own_scale(text)
+    return has_unit or _LEADING_ZERO.match(text) is not None or (may_be_reference and ("." in text or "(" in text))
+
+
+def _number_cell(sheet: Any, amount: Amount, places: int) -> Any:
+    """A number in a format that shows its decimals, and its currency and scale if it is money."""
+    from openpyxl.cell import WriteOnlyCell
+
+    cell = WriteOnlyCell(sheet, value=amount.number)
+    digits = f"{0:.{places}f}"
+    suffix = _SCALE_SUFFIXES.get(amount.unit or "", "")
+    cell.number_format = digits if amount.pounds is None else f'"£"#,##{digits}{suffix}'
+    return cell
 
 
 def _header_cells(sheet: Any, names: tuple[str, ...]) -> Iterator[Any]:

@@ -115,6 +115,24 @@ class Section(MarkdownMixin, Record):
         """All text of the section as plain text, with an empty line between blocks."""
         return "\n\n".join(block.full_text for block in self.blocks)
 
+    @property
+    def tables(self) -> tuple[Table, ...]:
+        """The tables in `blocks`, each with the caption, unit and notes that are printed beside it."""
+        from agendaparse.grammar.tables.captions import TextLine, choose_title, find_caption_lines
+
+        blocks = self.blocks
+        tables = {index: block.table for index, block in enumerate(blocks) if block.table is not None}
+        if not tables:
+            return ()
+        lines = [TextLine(block.text, block.kind == "heading") if block.table is None else None for block in blocks]
+        for index, caption in find_caption_lines(lines).items():
+            table = tables[index]
+            beside = None if caption.title is None else blocks[caption.title].full_text
+            title, unit = choose_title(table.title, beside, is_explicit=caption.is_explicit)
+            notes = filter(None, (unit, table.notes, *(blocks[at].full_text for at in caption.notes)))
+            tables[index] = table.model_copy(update={"title": title, "notes": " ".join(notes) or None})
+        return tuple(tables.values())
+
     @model_validator(mode="after")
     def _in_order(self) -> Section:
         if (self.first_page is None) != (self.last_page is None):

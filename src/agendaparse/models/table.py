@@ -53,7 +53,7 @@ class Table(MarkdownMixin, Record):
 
         Returns:
             A frame with the column names of `to_records`. `frame.attrs["units"]` has the unit of each column for which
-            one is known: "£", "£000", "£m" or "%". The numbers are not multiplied by it.
+            one is known: "£", "£000", "£m", "£bn" or "%". The numbers are not multiplied by it.
 
         Raises:
             ImportError: pandas is not installed.

@@ -6,9 +6,10 @@ from agendaparse.document import Document, DocumentLayout
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
-from agendaparse.grammar.tables.columns import column_role, is_known_header, names_unit
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout import lay_out

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.numbers.amounts import Amount, column_of_amounts, read_amount, unit_of
+from agendaparse.grammar.numbers.amounts import Amount, column_of_amounts, read_amount
+from agendaparse.grammar.numbers.units import unit_of
 
 
 @pytest.mark.parametrize(

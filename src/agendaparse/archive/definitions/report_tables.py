@@ -137,7 +137,7 @@ REPORT_TABLES: Final = (
             ("header", TEXT, "Header of the column."),
             ("text", TEXT, "The cell, verbatim; empty if it has only a colour."),
             ("number", DECIMAL, "Numeric value, negative if in brackets; null for text."),
-            ("unit", TEXT, "Unit of the number, from the cell, its column or its table: `£`, `£000`, `£m` or `%`."),
+            ("unit", TEXT, "Unit of the number, from its cell, row, column or table: `£`, `£000`, `£m`, `£bn` or `%`."),
             ("pounds", DECIMAL, "Amount in pounds, with thousands and millions multiplied out; null if not money."),
             ("is_total", BOOLEAN, "True when its row is a total or a balance."),
             ("is_payment", BOOLEAN, "True for the amount paid (with VAT, if printed) in a row of a list of payments."),

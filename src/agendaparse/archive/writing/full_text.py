@@ -10,8 +10,8 @@ from itertools import groupby
 from agendaparse import models
 from agendaparse.archive.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.archive.writing.collect import Row, RowNode, table_text
-from agendaparse.grammar.numbers.amounts import SCALE
-from agendaparse.grammar.tables.money_columns import column_units
+from agendaparse.grammar.numbers.units import SCALE, unit_of
+from agendaparse.grammar.tables.money_columns import column_units, unclear_scale
 from agendaparse.grammar.text import WORD, words_in
 from agendaparse.grouping import group_pairs
 from agendaparse.text.passages import Passage, passages_of
@@ -97,17 +97,18 @@ def _add_other_tables(paper: RowNode, pack: models.AgendaPack) -> None:
     for index, section in enumerate(pack.sections):
         if section.kind in ("minutes", "report") or id(section) in in_reports:
             continue
-        for number, block in enumerate(section.blocks):
-            table = block.table
-            if table is None:
-                continue
+        blocks = [(number, block) for number, block in enumerate(section.blocks) if block.table is not None]
+        for (number, block), table in zip(blocks, section.tables, strict=True):
             if _has_money(table) or (table.colours and not any(map(in_rag_rows.issuperset, filter(any, table.rows)))):
                 owner = replace(paper.text_owners[f"{paper.id}/sections/{index}"], where=block.where)
                 owner.add_cells(table, f"blocks/{number}/table")
 
 
 def _has_money(table: models.Table) -> bool:
-    return any(unit in SCALE for unit in column_units(table.columns, table.rows, (table.title, table.notes)))
+    parts = (table.columns, table.rows, (table.title, table.notes))
+    if any(unit in SCALE for unit in column_units(*parts)) or unclear_scale(*parts):
+        return True
+    return any(unit_of(text) in SCALE for row in table.rows for text in row if "£" in text)
 
 
 def _spaced_words(text: str) -> str:

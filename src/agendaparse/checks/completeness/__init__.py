@@ -17,6 +17,7 @@ from agendaparse.checks.completeness.parts import check_parts
 from agendaparse.checks.completeness.payments import check_payment_tables, check_payments
 from agendaparse.checks.completeness.printed import with_blocks
 from agendaparse.checks.completeness.reports import check_report
+from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.checks.completeness.tables import check_tables
 from agendaparse.models import AgendaPack, Diagnostic
 
@@ -36,6 +37,7 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
         found += about("reports", check_report(report, blocks))
     found += [one for paper in pack.sections if paper.kind != "minutes" for one in check_payment_tables(paper)]
+    found += check_scales(pack)
     found += check_tables(pack)
     if pack.parts is None:
         reported = {(table.part, table.where[:1]) for table in found if table.code == "table-unclaimed"}

@@ -13,10 +13,13 @@ from weakref import WeakKeyDictionary
 from agendaparse import models
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.cell_colours import cell_colours, mark_colour
+from agendaparse.extractors.common.stacked_rows import stacked_rows
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.tables.colours import GRADES, name_colour
-from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header, names_unit
-from agendaparse.grammar.tables.money_columns import names_money
+from agendaparse.grammar.tables.columns import FIGURE, column_role, is_known_header
+from agendaparse.grammar.tables.money_columns import counts_or_measures, is_row_of_units, names_money
 from agendaparse.grammar.tables.payments import has_money
 from agendaparse.grammar.tables.periods import is_period
 from agendaparse.grammar.tables.status import COLOUR_WORDS
@@ -29,7 +32,11 @@ _YEAR = regex.compile(
 _FINANCIAL_YEAR = regex.compile(r"20\d\d ?[-/–] ?(?:20)?\d\d")
 _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
 _BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
+_NO_FIGURE = regex.compile(r"(?i)[-–—]|n/?a|nil|none|tb[acd]|free(?: of charge)?|no (?:charge|fee|cost)")
+_AMOUNT = regex.compile(r"[-(]?(?:\d{1,3}(?:,\d{3})+(?:\.\d+)?|(?:0|\d{3,9})\.\d+)\)?")  # unlike "1.2" or "31.03"
+_MINUS_SIGNS = ("-", "–", "−")
 MAX_HEADER_ROWS = 3
+MAX_ROWS_TO_UNITS = 7  # in a header that ends with a row of units
 MIN_CAPTION_COLUMNS = 4
 MAX_GROUP_WORDS = 25  # of the heading of a group of rows
 MAX_HEADER_WORDS = 5  # of a header that is not one of the usual ones
@@ -148,16 +155,34 @@ def has_content(cell: Cell) -> bool:
 
 
 def visible_text(cell: Cell) -> str:
-    """The text of a cell, or else a lone symbol that layout took for a bullet ("●", "►")."""
+    """The text of a cell, with what layout took for a bullet: a lone symbol ("●", "►"), or a minus sign."""
+    if cell.blocks and cell.blocks[0].label in _MINUS_SIGNS and read_amount(cell.text):
+        return f"-{cell.text}"
     return cell.text or "".join(block.label for block in cell.blocks if block.label)
 
 
 def read_printed(table: Table) -> TableText | None:
     """The title, headers and rows of a table as text; None if it is empty."""
     header = read_header(table)
-    body = ([c for c in cells.values() if c.row >= header.rows] for cells in cells_by_column(table)[header.rows :])
+    body = (
+        [cell for cell in cells.values() if cell.row == row or _is_repeated(cell, header)]
+        for row, cells in enumerate(cells_by_column(table)[header.rows :], header.rows)
+    )
     text = table_text(table, header, body)
     return text if text.rows or text.columns else None
+
+
+def _is_repeated(cell: Cell, header: TableHeader) -> bool:
+    """Whether a cell that spans rows is shown in each. An amount is not, because it would count several times."""
+    if cell.row < header.rows:
+        return False
+    amount = read_amount(cell.text)
+    name = header.columns[cell.column]
+    if amount is None or amount.unit == "%":
+        return True
+    if amount.unit or names_money(name):
+        return False
+    return cell.column == 0 or counts_or_measures(name) or _YEAR.fullmatch(cell.text) is not None
 
 
 def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]) -> TableText:
@@ -171,8 +196,10 @@ def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]
         for cell in cells:
             row[cell.column] = visible_text(cell)
         coloured = {c.column: named[c.row, c.column] for c in cells if (c.row, c.column) in named} if named else {}
-        if any(row) or coloured:
-            rows.append(row)
+        if not any(row) and not coloured:
+            continue
+        for line in stacked_rows(cells, table.width) or [row]:
+            rows.append(line)
             colours.append(coloured)
             pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
     with_colour = {column for _, column in named}
@@ -202,10 +229,21 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
     first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
     if count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:])):
         count = first + 1
-    count = max(count, _count_rows_above_numbers(rows))
+    count = max(count, _count_rows_above_numbers(rows), _count_rows_to_units(rows))
     while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
         count -= 1  # the heading of the first group, unless it is a caption above the column headers
     return count
+
+
+def _count_rows_to_units(rows: Sequence[Sequence[Cell]]) -> int:
+    """How many rows there are down to a row of units ("£000") that is above all figures; 0 if there is none."""
+    for count, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
+        if _has_figure(row):
+            break
+        is_group = count > 1 and any(cell.text and cell.column == 0 for cell in row)  # "Income | £ | £"
+        if not is_group and is_row_of_units(["", *(cell.text for cell in row if cell.column)]):
+            return count
+    return 0
 
 
 def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
@@ -213,8 +251,8 @@ def _count_marked_rows(rows: Sequence[Sequence[Cell]]) -> int:
     top = rows[: min(MAX_HEADER_ROWS, len(rows) - 1)]
     for count, row in enumerate(top):
         filled = [cell for cell in row if cell.text]
-        if not filled:
-            return count
+        if not filled or sum(_AMOUNT.fullmatch(cell.text) is not None for cell in filled) > 1:
+            return count  # the first row of each page may be tagged as a header, whatever it holds
         if all(cell.header for cell in filled) or _names_years_or_units(filled):
             continue
         if any(map(_is_numeric, filled)) or not _is_emphasised(filled, rows):
@@ -250,11 +288,22 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
     for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
         filled = [cell for cell in row if cell.text]
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
-        if dated or any(_is_numeric(cell) and any(map(str.isdecimal, cell.text)) for cell in filled):
+        starts_body = count and _starts_body(filled, rows[count - 1]) and any(map(_has_figure, rows[count:]))
+        if dated or starts_body or _has_figure(filled):
             return count if count and _has_many_numbers(rows[count:]) else 0
         if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(filled)):
             return 0
     return 0
+
+
+def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
+    """Whether a labelled row without figures is data: it has "Free" or "n/a", or is plain below a complete header."""
+    if len(row) < 2 or row[0].column > 0 or any(names_unit(cell.text) or is_period(cell.text) for cell in row[1:]):
+        return False
+    if any(_NO_FIGURE.fullmatch(cell.text) for cell in row[1:]):
+        return True
+    is_below_header = all(cell.colspan == 1 and (cell.bold or cell.header) for cell in above[1:])
+    return len(above) > 1 and is_below_header and not any(cell.bold or cell.header for cell in row[1:])
 
 
 def _has_one_status(row: Sequence[Cell]) -> bool:
@@ -266,6 +315,10 @@ def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
     cells = [cell for row in rows for cell in row if cell.text]
     needed = ceil(NUMERIC_SHARE * len(cells))
     return len(list(islice(filter(_is_numeric, cells), needed))) == needed
+
+
+def _has_figure(row: Sequence[Cell]) -> bool:
+    return any(_is_numeric(cell) and has_digits(cell.text) for cell in row)
 
 
 def _is_numeric(cell: Cell) -> bool:

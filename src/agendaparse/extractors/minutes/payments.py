@@ -18,7 +18,9 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.printed_tables import TableText, read_printed
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.numbers.units import scales_in
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket
+from agendaparse.grammar.tables.captions import TextLine, find_caption_lines
 from agendaparse.grammar.tables.money_columns import (
     are_payment_headers,
     ends_with_purpose,
@@ -150,6 +152,26 @@ def find_tables(title: str | None, heading: Sequence[Block], body: Sequence[Bloc
         heading: The blocks of its heading.
         body: The blocks under the heading.
     """
+    tables = _read_tables(title, heading, body)
+    return _with_units(tables, body) if tables else []
+
+
+def _with_units(tables: Sequence[MinuteTable], body: Sequence[Block]) -> list[MinuteTable]:
+    """Add to the notes of each table the lines beside it that give its scale."""
+    lines = [TextLine(block.text, block.emphasised) if block.table is None else None for block in body]
+    units: dict[int, list[Block]] = {}
+    for index, caption in find_caption_lines(lines).items():
+        beside = (body[at] for at in (caption.title, *caption.notes) if at is not None)
+        units[id(body[index])] = [block for block in beside if scales_in(block.text)]
+    found = []
+    for text, blocks in tables:
+        added = [] if scales_in(text.title or "") else [line for block in blocks for line in units.get(id(block), ())]
+        notes = (*text.notes, *(line.text for line in added))
+        found.append(MinuteTable(text._replace(notes=notes), [*blocks, *added]))
+    return found
+
+
+def _read_tables(title: str | None, heading: Sequence[Block], body: Sequence[Block]) -> list[MinuteTable]:
     texts = [title or "", *(block.full_text for block in body)]
     has_table = any(block.table is not None for block in body)
     may_list = has_table or is_about_finance(texts[0])

@@ -4,33 +4,27 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import lru_cache
-from typing import Literal, NamedTuple
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS, Unit
 from agendaparse.grammar.values import parse_float, parse_int
 
-Unit = Literal["£", "£000", "£m", "%"]
-"""Pounds, thousands or millions of pounds, or per cent."""
-
-SCALE: dict[str, int] = {"£": 1, "£000": 1_000, "£m": 1_000_000}
-
 _AMOUNT = regex.compile(
-    r"""
-    (?P<open>\()? \s* (?P<sign>[-–−+])? \s* (?P<pound>£)? \s* (?P<sign2>[-–−+])? \s*     # (£ or -£ or £-
-    (?P<number> \d{1,3}(?:,\d{3})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*              # 1,250.50
-    (?P<scale>k|m|million)? \s* (?P<percent>%)? \s* (?P<close>\))? \s* (?P<after>[-–−]|CR\.?)?  # "CR" is a credit
+    rf"""
+    (?P<pound> £ \s*+ (?=\() )? (?P<open>\()? \s*+                                     # £( or (
+    (?P<sign>[-‐‑–−+])? \s*+ (?P<pound>£)? \s*+ (?P<sign2>[-‐‑–−+])? \s*+              # -£ or £-
+    (?P<number> \d{{1,3}}(?:,\d{{3}})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*+        # 1,250.50
+    (?P<close>\))? (?P<scale>{SCALE_WORD})? \s*+ (?P<percent>%)? \s*+ (?P<close>\))?    # (1.2)m or (1.2m)
+    \s*+ (?P<after>[-–−]|CR\.?)? [*†]{{0,3}}                                           # a credit; a footnote
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _MISTYPED = regex.compile(  # or wrapped in a narrow cell: "£9.5 0", "£1, 200.00", "£36,00", "£45-20"
     r"£ ?(?P<pounds>\d{1,3}(?:(?:, ?|[. ])\d{3}){1,3}|\d[\d,]{0,12})(?P<mark> ?\. ?|[,:-])(?P<pence>\d ?\d)"
 )
-_UNITS: tuple[tuple[Unit, regex.Pattern[str]], ...] = (
-    ("£m", regex.compile(r"£\s*m(?:illions?|n)?\b", regex.IGNORECASE)),
-    ("£000", regex.compile(r"£\s*[‘’'`]?\s*(?:000|k\b)|£\s*thousands?\b", regex.IGNORECASE)),
-    ("%", regex.compile(r"%|\bper ?cent(?:age)?\b", regex.IGNORECASE)),
-    ("£", regex.compile(r"£(?!\s*\d)")),  # "over £500" is an amount, not a unit
-)
+_DECIMALS = regex.compile(r"\.(\d{1,9})")
+_OWN_SCALE = regex.compile(rf"(?i){SCALE_WORD}")
 
 
 class Amount(NamedTuple):
@@ -45,22 +39,13 @@ class Amount(NamedTuple):
         return round(self.number * SCALE[self.unit], 2) if self.unit in SCALE else None
 
 
-def unit_of(*texts: str | None) -> Unit | None:
-    """The unit named in the first of these texts that has one, such as a column header, a title or a note."""
-    for text in texts:
-        for unit, pattern in _UNITS if text else ():
-            if pattern.search(text or ""):
-                return unit
-    return None
-
-
 @lru_cache(maxsize=2048)  # each reading of a list of payments tests the same cells
 def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """Parse a cell that holds only an amount; None for any other cell.
 
     Args:
         text: The cell.
-        unit: The unit of the column. A unit in the cell takes precedence.
+        unit: The unit of the column. A unit in the cell takes precedence, but "1.2m" is money only in a column of it.
     """
     if not any(map(str.isdecimal, text)):
         return None
@@ -72,14 +57,25 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
         return None
     if match["open"] or any(sign and sign != "+" for sign in (match["sign"], match["sign2"], match["after"])):
         number = -number
-    scale = (match["scale"] or "").lower()
+    scale = (match["scale"] or "").casefold()
     if match["percent"]:
         unit = "%"
     elif scale:
-        unit = "£000" if scale == "k" else "£m"
+        unit = SCALE_WORDS.get(scale) if match["pound"] or unit in SCALE else None
     elif match["pound"] and unit not in SCALE:
         unit = "£"
     return Amount(number, unit)
+
+
+def decimal_places(text: str) -> int:
+    """How many decimals a printed amount has."""
+    match = _DECIMALS.search(text)
+    return len(match[1]) if match else 0
+
+
+def has_own_scale(text: str) -> bool:
+    """Whether a printed amount ends with a scale, or what looks like one: "£12k", "1.2m"."""
+    return _OWN_SCALE.search(text) is not None
 
 
 def _retyped(text: str) -> str:

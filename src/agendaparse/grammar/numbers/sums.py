@@ -5,19 +5,20 @@ from __future__ import annotations
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS
 from agendaparse.grammar.values import parse_float
 
-_SCALES = {"k": 10**3, "thousand": 10**3, "m": 10**6, "mn": 10**6, "million": 10**6, "bn": 10**9, "billion": 10**9}
+_FRACTIONS = {"¼": ".25", "½": ".5", "¾": ".75"}
 _SUM = regex.compile(
-    r"""
+    rf"""
     (?P<pound> £\s? | \bGBP\s? | (?<![\d,.]) )
-    (?P<whole> \d{1,3} (?: ,\d{3} | ,?\s000 ){1,4}                                            # £1,250, £120, 000
-             | (?<=£\s?) \d{1,3} (?: \s\d{3} ){1,4}                                           # £12 500
-             | \d{1,12} )
-    (?P<fraction> \.\d{1,6} )?
-    (?! [,.]?\d )                                                                             # but not £1,25
-    (?: \s? (?P<scale> thousand | million | billion | k | mn? | bn ) \b )?                    # £1.2m, £3 million
-    (?P<word> \spounds\b )?                                                                   # 500 pounds
+    (?P<whole> \d{{1,3}} (?: ,\d{{3}} | ,?\s000 ){{1,4}}                # £1,250, £120, 000
+             | (?<=£\s?) \d{{1,3}} (?: \s\d{{3}} ){{1,4}}               # £12 500
+             | \d{{1,12}} | (?<=£) (?=[¼½¾]) )
+    (?: (?P<fraction> \.\d{{1,6}} ) | \s? (?P<fraction> [¼½¾] ) )?
+    (?! [,.]?\d )                                                       # but not £1,25
+    (?: [-‐‑\s]? (?P<scale> {SCALE_WORD} ) (?: (?<=ion) s )? \b )?      # £1.2m, £3 million, £3-million
+    (?P<word> \spounds\b )?                                             # 500 pounds
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -34,7 +35,9 @@ def sums_in(text: str | None) -> list[float]:
     for low, high in pairwise(numbers):
         if (low["pound"] or high["word"]) and _is_range(low, high):
             scales |= {low: _scale(low) or _scale(high), high: _scale(high)}
-    return [round(_number(found) * _SCALES.get(scales[found], 1), 2) for found in numbers if found in scales]
+    return [
+        round(_number(found) * SCALE[SCALE_WORDS.get(scales[found], "£")], 2) for found in numbers if found in scales
+    ]
 
 
 def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
@@ -48,7 +51,8 @@ def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
 
 
 def _number(found: regex.Match[str]) -> float:
-    return parse_float("".join(filter(str.isdecimal, found["whole"])) + (found["fraction"] or "")) or 0.0
+    fraction = found["fraction"] or ""
+    return parse_float("0" + "".join(filter(str.isdecimal, found["whole"])) + _FRACTIONS.get(fraction, fraction)) or 0.0
 
 
 def _scale(found: regex.Match[str]) -> str:

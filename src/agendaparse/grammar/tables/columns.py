@@ -187,15 +187,6 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
 )  # fmt: skip
 _KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
 
-_UNIT = regex.compile(
-    r"""\(?\s*(?:
-          (?:all\s+)?(?:figures|amounts|values|sums|numbers)\s+(?:are\s+)?(?:shown\s+)?in\s+.{1,30}  # Figures in £m
-        | £\s*['’]?(?:000s?|m|k|million|thousand)s?                                                  # £000
-        | in\s+£.{0,12}                                                                              # in £ million
-        | \(?£m?\)?                                                                                  # (£)
-    )\s*\)?""",
-    regex.IGNORECASE | regex.VERBOSE,
-)
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 HEADER_BRACKETS = regex.compile(r"\([^()]*\)")
 _LETTERS = regex.compile(r"\p{L}+")
@@ -263,11 +254,6 @@ def names_rag(header: str) -> bool:
 def is_tick(text: str) -> bool:
     """Whether a cell's text only marks it: a tick, a cross, a bullet, "X" or "Yes"."""
     return _TICK.fullmatch(text) is not None
-
-
-def names_unit(text: str) -> bool:
-    """Whether a line beside a table gives the unit of its numbers: "All figures in £m"."""
-    return _UNIT.fullmatch(text) is not None
 
 
 def names_subject(header: str) -> bool:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.numbers.amounts import SCALE, Amount, Unit, read_amount, unit_of
+from agendaparse.grammar.numbers.amounts import Amount, has_own_scale, read_amount
+from agendaparse.grammar.numbers.units import SCALE, Unit, names_unit, scales_in, unit_of, without_scale
 from agendaparse.grammar.tables.payments import (
     Subject,
     has_finite_verb,
@@ -14,25 +16,26 @@ from agendaparse.grammar.tables.payments import (
     introduces_list,
     is_balance_label,
     is_receipt_label,
-    is_sum_of_last,
     is_total_label,
     is_unpaid_label,
     may_head_payees,
     subject_of,
     subject_under,
 )
+from agendaparse.grammar.tables.totals import BudgetTotals, PaymentTotals
 from agendaparse.grammar.text import contains_any
 
 MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
+MAX_LABEL_CHARS = 120  # of the name of a row; a longer text is a comment
 MAX_BALANCE_CELLS = 3  # with words: a date, a bank and an account
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
 
 _IDENTIFIER_HEADER = regex.compile(
     r"""(?ix)
       \b(?: no | nos | num | number | ref | reference | code | id | rhif )\b    # "Cheque No.", "Number of homes"
-    | \b(?: date | qty | quantity | count | hours | days | votes )\b | \#
-    | ^(?: cheque | chq | siec | invoice | inv | voucher | minute | item | year | power )s? \.?$"""
+    | \b(?: (?<! to\  ) date | qty | quantity | count | hours | days | votes )\b | \#
+    | ^(?: cheque | chq | siec | invoice | inv | voucher | minute | item | para(?:graph)? | year | power )s? \.?$"""
 )
 _MONEY_HEADER = regex.compile(
     r"""(?ix)
@@ -49,6 +52,24 @@ _TOTAL_HEADER = regex.compile(
     r"(?i)(?:sub[\s-]?)?(?:totals?|cyfanswm)(?:\W+(?:paid|due|payable|(?:inc|ex)\w*\W*vat))?\W*"
 )
 _COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headcount|fte)\b")
+_MENTIONS_MONEY = regex.compile(
+    r"""(?ix) \b(?: amount | budget | cost | spend(?:ing)? | expenditure | income | saving | fund(?:ing)? | grant
+                 | fee | charge | price | value | capital | revenue | reserve | debt | borrowing | investment
+                 | outturn )s?\b"""
+)
+_MEASURE = r"f\.?t\.?e | headcount | ratio | tax\ ?base | metres | sq\.?\ ?(?:m|ft) | m² | km | hectares | tonnes | yrs"
+_MEASURE_HEADER = regex.compile(
+    rf"""(?ix) \b(?: {_MEASURE} | height | length | width | depth | distance | population
+                  | visit(?:or)? | rate\b )s?(?!\w)
+    | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
+)
+_MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE" is a saving
+    rf"""(?ix) ^(?: (?: total | average | council )\  )?
+               (?: (?: number | no\.? | proportion | ratio )\ of\b | (?: {_MEASURE} ) s? (?: $ | \ \( ) )
+    | \( (?: {_MEASURE} | number | no\.? ) s? \)$"""
+)
+_LABEL_UNIT = regex.compile(r"(?i)^(?:%|percentage\b)|\bas an? (?:%|percentage)|(?<!\d )(?<![^ (])(?:%\)?|£.{0,10})$")
+_OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
 _PAYEE_HEADER = regex.compile(r"(?i)\b(?:payees?|paid\s+to|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b")
 _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
@@ -56,7 +77,9 @@ _COMPARING_HEADER = regex.compile(
 )
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")
-_NOT_PAID_HEADER = regex.compile(r"(?i)\b(?:vat|taw|balance|receipts?|income|credits?|in|budget|variance)\b")
+_NOT_PAID_HEADER = regex.compile(
+    r"(?i)\b(?:vat|taw|balance|receipts?|income|credits?|in|budget|variance|running|cumulative)\b"
+)
 _PAID_HEADERS = (  # the column that has the amount paid, best first
     regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b"),
     regex.compile(r"(?i)\b(?:amount|amt|payments?|paid|payable|debits?|out|expenditure|value|cost|sum|swm)\b"),
@@ -105,6 +128,13 @@ def column_units(
     return _MoneyColumns(headers, rows, captions).units
 
 
+def unclear_scale(headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None]) -> str | None:
+    """Return the text that leaves the scale of a column of money in doubt, if there is one: "Cost £00s"."""
+    if not any(scales_in(text) for text in (*headers, *captions) if text):
+        return None
+    return next(iter(_MoneyColumns(headers, rows, captions).unclear.values()), None)
+
+
 def read_money(
     headers: Sequence[str],
     rows: Sequence[Sequence[str]],
@@ -123,16 +153,19 @@ def read_money(
     paid_column = grid.paid_column()
     summed_column = paid_column if paid_column is not None else grid.last_money_column()
     subject = grid.subject
-    totals = _Totals(may_be_wrong=paid_column is not None and grid.has_labels)
-    for index, row in enumerate(rows, 1):
-        amounts = [read_amount(text, unit) for text, unit in zip(row, grid.units, strict=False)]
+    totals = PaymentTotals(may_be_wrong=paid_column is not None and grid.has_labels)
+    budget_totals = BudgetTotals()
+    for index, (row, amounts) in enumerate(zip(rows, grid.amounts(), strict=True), 1):
+        is_last = index == len(rows)
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
         subject = heading_subject(row, *captions, *context) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
         pounds = summed.pounds if summed else None
         total = _is_labelled_total(labels, row[:summed_column]) or (
-            pounds is not None and totals.is_total(pounds, labels, amounts, is_last=index == len(rows))
+            pounds is not None and totals.is_total(pounds, labels, amounts, is_last=is_last)
         )
+        if paid_column is None:
+            total = budget_totals.read(row, amounts, is_total=total, is_last=is_last)
         totals.add(pounds, is_total=total)
         paid = subject == "payments" and not total and pounds is not None and not is_receipt_label(" ".join(labels))
         paid = paid and not any(map(is_unpaid_label, labels))
@@ -140,38 +173,29 @@ def read_money(
 
 
 def _is_labelled_total(labels: Sequence[str], before_amount: Sequence[str]) -> bool:
+    labels = [text for text in labels if len(text) <= MAX_LABEL_CHARS]
     leading = [text for text in before_amount if text in labels]  # "Hall hire | 45.00 | total" is a payment
     return any(map(is_total_label, leading or labels)) or is_balance_row(labels)
 
 
-class _Totals:
-    """Recognises a total by the amounts above it. With `may_be_wrong`, a bare one need not be their exact sum."""
+def is_row_of_units(cells: Sequence[str]) -> bool:
+    """Whether the cells after a row's label only name units: "£000", "£000", "%", "No."."""
+    others = [text for text in cells[1:] if text and text != "%" and not names_unit(text)]
+    if len(others) == len(list(filter(None, cells[1:]))):
+        return False
+    return all(" " not in text and counts_or_measures(text) for text in others)
 
-    def __init__(self, *, may_be_wrong: bool) -> None:
-        self._may_be_wrong = may_be_wrong
-        self._above: list[float] = []
-        self._since_total: list[float] = []
-        self._follows_amount = False
 
-    def is_total(
-        self, pounds: float, labels: Sequence[str], amounts: Sequence[Amount | None], *, is_last: bool
-    ) -> bool:
-        if labels:  # "Total Gas Ltd" is a payee, unless the sum fits
-            return "total" in " ".join(labels).casefold() and is_sum_of_last(pounds, self._above)
-        if is_sum_of_last(pounds, self._above):
-            return True
-        is_bare = all(amount.unit for amount in amounts if amount)
-        if not (is_bare and self._may_be_wrong and self._follows_amount and self._since_total):
-            return False
-        return pounds >= (max(self._since_total) if is_last else sum(self._since_total))
+def is_identifier_header(header: str) -> bool:
+    """Whether a header is that of references or counts: "Cheque", "No."."""
+    return _IDENTIFIER_HEADER.search(header) is not None
 
-    def add(self, pounds: float | None, *, is_total: bool) -> None:
-        if is_total:
-            self._since_total.clear()
-        elif pounds is not None:
-            self._above.append(pounds)
-            self._since_total.append(pounds)
-        self._follows_amount = pounds is not None
+
+def counts_or_measures(header: str) -> bool:
+    """Whether a header is that of references, counts or measurements: "Cheque", "FTE", "Height"."""
+    if is_identifier_header(header):
+        return True
+    return _MEASURE_HEADER.search(header) is not None and not _MENTIONS_MONEY.search(header)
 
 
 def is_balance_row(cells: Sequence[str]) -> bool:
@@ -258,7 +282,11 @@ def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Se
 
 
 class _MoneyColumns:
-    """The columns of a table, and the unit of each."""
+    """The columns of a table, and the unit of each.
+
+    The nearest statement of a unit wins: the cell, its row's label, a row of units, the header, the corner cell, and
+    then the caption. `unclear` has, by column, the text that leaves its scale in doubt.
+    """
 
     def __init__(
         self,
@@ -272,15 +300,52 @@ class _MoneyColumns:
         self._numbers = [
             [row[column] for row in rows if column < len(row) and read_amount(row[column])] for column in range(width)
         ]
+        self._rows = rows
         self._captions = captions
+        corner = headers[:1] if headers and not self._numbers[0] else ()
+        nearest_first = sorted(filter(None, captions), key=lambda text: not names_unit(text))
+        self._table_texts = [*corner, *nearest_first]
+        self.unclear: dict[int, str] = {}
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, captions, context)
         subjects = (heading_subject(row, *captions, *context) for row in rows)
         self._payments = self.subject == "payments" or "payments" in subjects
         self.units = [self._unit(column) for column in range(width)]
         unnamed = [column for column in range(width) if self._numbers[column] and not self._is_identifier(column)]
-        if self._payments and unnamed and self.last_money_column() is None:
-            self.units[unnamed[-1]] = self.units[unnamed[-1]] or "£"  # a list of payments in whole pounds
+        if self._payments and unnamed and self.last_money_column() is None and self._is_whole_pounds(unnamed[-1]):
+            self.units[unnamed[-1]] = "£"
+
+    def amounts(self) -> Iterator[list[Amount | None]]:
+        """Yield the amounts of each row."""
+        units = self.units
+        for row in self._rows:
+            if not self._payments and is_row_of_units(row):
+                units = [unit_of(text) if text else unit for text, unit in zip_longest(row, units)]
+                yield [None] * len(row)
+                continue
+            amounts = list(map(read_amount, row, units if self._payments else self._units_in_row(row, units)))
+            for column in self.unclear:
+                amount = amounts[column] if column < len(row) else None
+                if amount and amount.unit == "£":
+                    amounts[column] = Amount(amount.number)
+            yield amounts
+
+    def _units_in_row(self, row: Sequence[str], units: Sequence[Unit | None]) -> Sequence[Unit | None]:
+        """The units of the columns, unless a row's label has its own: "Band D charge (£)", "Number of homes"."""
+        for label in takewhile(lambda text: len(text) <= MAX_LABEL_CHARS and not read_amount(text), row):
+            stated = _LABEL_UNIT.search(label)
+            own = unit_of(stated[0]) if stated and label != "£" else None  # a lone sign is that of the next figure
+            if own or _MEASURE_LABEL.search(label):
+                return [unit if unit == "%" or self._is_identifier(at) else own for at, unit in enumerate(units)]
+        return units
+
+    def _is_whole_pounds(self, column: int) -> bool:
+        """Whether plain numbers in a list of payments are its amounts. Those of cheques run in sequence."""
+        if self._statement(column) or any(has_money(text) for row in self._rows for text in row[column + 1 :]):
+            return False
+        numbers = [amount.number for amount in map(read_amount, self._numbers[column]) if amount]
+        steps = [after - before for before, after in pairwise(numbers)]
+        return 2 * steps.count(1) <= len(steps)
 
     def last_money_column(self) -> int | None:
         return next(reversed(self._money_columns()), None)
@@ -306,20 +371,59 @@ class _MoneyColumns:
 
     def _unit(self, column: int) -> Unit | None:
         header = self._headers[column]
-        if printed := unit_of(header):
-            return printed
-        if self._is_identifier(column):
+        statement = self._statement(column)
+        stated = unit_of(statement)
+        if statement != header or not stated:
+            if self._is_identifier(column) or _OTHER_CURRENCY.search(statement):
+                return None
+            if self._is_money(column):
+                stated = stated if stated in SCALE else "£"
+            elif self._payments:  # whole numbers under no header are cheque or invoice numbers
+                return None
+        if stated in SCALE or (stated is None and "£" in statement):
+            return self._scale(column, statement)
+        return stated
+
+    def _statement(self, column: int) -> str:
+        """The nearest text that gives a column a unit or a scale; empty if none does."""
+        texts = (self._headers[column], *self._table_texts)
+        return next((text for text in texts if unit_of(text) or scales_in(text) or _OTHER_CURRENCY.search(text)), "")
+
+    def _scale(self, column: int, statement: str) -> Unit | None:
+        """The unit of a column of money; None if a text names an unknown scale, or several."""
+        # A scale without a pound sign, "(in thousands)", also multiplies a column that is headed "£".
+        texts = [statement, *(text for text in self._table_texts if not unit_of(text))]
+        sign = next(filter(scales_in, texts), "")
+        scales = set(scales_in(sign))
+        if not statement and not self._has_pound_signs(column) and not self._has_scaled_figures(column):
+            beside = [header for header in self._headers if "£" in header and scales_in(header)]
+            if beside:  # a total has the scale of what it adds up, but a price beside thousands may have either
+                sign = beside[0]
+                scales = set(map(unit_of, beside)) if _TOTAL_HEADER.fullmatch(self._headers[column]) else {None}
+        if len(scales) > 1 or None in scales:
+            if self._numbers[column]:
+                self.unclear[column] = sign
             return None
-        table_unit = unit_of(*self._captions)
+        return scales.pop() if scales else "£"
+
+    def _is_money(self, column: int) -> bool:
+        """Whether the header or the cells of a column show that it is money, although the header has no pound sign."""
+        header = without_scale(self._headers[column])
         if _MONEY_HEADER.match(header) or (_TOTAL_HEADER.fullmatch(header) and not self._counts_things(column)):
-            return table_unit or "£"
-        if self._payments:  # whole numbers under no header are cheque or invoice numbers
-            return table_unit or "£" if self._looks_like_money(column) else None
-        return table_unit or ("£" if self._has_pound_signs(column) else None)
+            return True
+        if self._payments:
+            return self._looks_like_money(column)
+        if self._has_pound_signs(column):
+            return True
+        is_scaled = scales_in(self._statement(column)) or self._has_scaled_figures(column)
+        return bool(is_scaled) and any(map(_MENTIONS_MONEY.search, (header, *self._table_texts)))
+
+    def _has_scaled_figures(self, column: int) -> bool:
+        return bool(self._numbers[column]) and all(map(has_own_scale, self._numbers[column]))
 
     def _is_identifier(self, column: int) -> bool:
-        """Whether a column holds cheque numbers or the like. Pound signs outrank a header, which may be misplaced."""
-        return _IDENTIFIER_HEADER.search(self._headers[column]) is not None and not self._has_pound_signs(column)
+        """Whether a column holds cheque numbers, counts or the like. Pound signs outrank a misplaced header."""
+        return counts_or_measures(self._headers[column]) and not self._has_pound_signs(column)
 
     def _has_pound_signs(self, column: int) -> bool:
         return 2 * sum("£" in text for text in self._numbers[column]) > len(self._numbers[column])
