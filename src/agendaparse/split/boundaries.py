@@ -38,22 +38,17 @@ _NAMES_ISSUER = frozenset(
 _NOT_IN_RUNNING_HEAD = frozenset({Signal.ATTENDANCE, Signal.REPORT_LABELS, Signal.AUTHOR_NAMED})
 
 
-def likely_starts(layout: DocumentLayout) -> list[Start]:
-    """The starts that the text itself suggests, including those that are rejected.
+def first_pass(layout: DocumentLayout) -> tuple[Scan, list[Start]]:
+    """The scan of a document and its likely starts, including those that are rejected.
 
     If the papers run on, a page break may fall even inside a title block. The scan is then repeated, to allow for that.
     """
-    if not any(page.items for page in layout.pages):
-        return []
-    starts = list(_judge(Scan(layout, runs_on=not layout.source.paged)))
+    scan = Scan(layout, runs_on=not layout.source.paged)
+    starts = list(_judge(scan))
     if layout.paged and papers_run_on([start for start in starts if not start.veto]):
-        return list(_judge(Scan(layout, runs_on=True)))
-    return starts
-
-
-def scored_starts(layout: DocumentLayout) -> list[Start]:
-    """The starts that the text itself shows, without the publisher's marks or the agenda."""
-    return [start for start in likely_starts(layout) if not start.veto]
+        scan = Scan(layout, runs_on=True)
+        starts = list(_judge(scan))
+    return scan, starts
 
 
 def papers_run_on(starts: Sequence[Start]) -> bool:

@@ -151,6 +151,7 @@ def _paper(
     if not first and is_distribution_list(pages[0], bookmark):
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
     stated = _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
+    stated = next((start.kind for start in starts if start.kind), stated)
     kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
     kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
     follows_first_paper = any(start.child for start in starts)

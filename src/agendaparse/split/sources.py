@@ -12,7 +12,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.split.agenda_starts import with_agenda
 from agendaparse.split.bookmarks import corrected_bookmarks
-from agendaparse.split.boundaries import likely_starts, scored_starts
+from agendaparse.split.boundaries import first_pass
 from agendaparse.split.candidates import Lines
 from agendaparse.split.pages.first_pages import (
     appendix_names,
@@ -21,6 +21,7 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
+from agendaparse.split.second_pass.revise import revised
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
 
@@ -28,15 +29,20 @@ from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
 def unmarked_starts(layout: DocumentLayout) -> list[Start]:
     """The starts that are found without the agenda. In a fully marked pack, only bound-in minutes are looked for."""
     if not layout.paged:
-        return list(_with_marks_in_text(scored_starts(layout), layout.pages))
+        return list(_with_marks_in_text(_accepted_starts(layout), layout.pages))
     bookmarks = _bookmarks(layout)
     is_marked = _are_complete(bookmarks, layout.pages)
-    return list(_unmarked_minutes(layout, bookmarks)) if is_marked else scored_starts(layout)
+    return list(_unmarked_minutes(layout, bookmarks)) if is_marked else _accepted_starts(layout)
 
 
 def rejected_starts(layout: DocumentLayout) -> list[Start]:
     """The likely starts that a rule or a low score rejects, for `inspect`."""
-    return [start for start in likely_starts(layout) if start.veto]
+    return [start for start in revised(*first_pass(layout)) if start.veto]
+
+
+def _accepted_starts(layout: DocumentLayout) -> list[Start]:
+    """The starts that the text itself shows, without the publisher's marks."""
+    return [start for start in revised(*first_pass(layout)) if not start.veto]
 
 
 def find_starts(
@@ -129,13 +135,14 @@ def _bookmarks(layout: DocumentLayout) -> list[Start]:
 
 def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:
     """Add the stamps that a conversion left, and a web page's markup. A stamp and its title block are one start."""
-    lines, last = Lines(pages, has_breaks=False), 0
+    lines = Lines(pages, has_breaks=False)
+    last = 0
     found = {start.place: start for start in (*scored, *stamp_starts(pages, needs_heading=True))}
     for at, (item, (page, index)) in enumerate(zip(lines.items, lines.places, strict=True)):
         if any(block.tag == "Document" for block in blocks_in([item])):
             yield Start(page.number, "markup", index=index)
-        elif (page.number, index) in found and lines.has_text(last, at):
-            yield found[page.number, index]
+        elif (start := found.get((page.number, index))) and (start.kind or lines.has_text(last, at)):
+            yield start
             last = at
 
 
@@ -151,7 +158,7 @@ def _unmarked_minutes(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Ite
         if run[0].number < first_item or looks_like_minutes(run[0]):
             later = {page.number for page in run[1:] if any(map(starts_present_list, opening_texts(page)))}
             tops = {p.number for p in run if p.number in later and (heads_further_minutes(p) or looks_like_minutes(p))}
-            for start in scored_starts(replace(layout, pages=run)) if later else ():
+            for start in _accepted_starts(replace(layout, pages=run)) if later else ():
                 if Signal.ATTENDANCE in start.signals if start.index else start.page in tops:
                     yield start
 

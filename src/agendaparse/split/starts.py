@@ -12,12 +12,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
+from agendaparse.models.section import SectionKind
 from agendaparse.split.paging import Paging
 from agendaparse.split.signals import THRESHOLD, Signal, score
 
 Place = tuple[int, int]
 """A PDF page, and the index of a block or table on it."""
-StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "context", "model"]
+StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "marks", "context", "model"]
 
 _ITEM_TITLE = regex.compile(
     r"""
@@ -35,6 +36,7 @@ _REASONS = {
     "stamp": "the stamp of an agenda item",
     "outline": "a bookmark",
     "markup": "the markup of the web page",
+    "marks": "a heading with marks of its own, such as an author, a recommendation or a list of those present",
     "context": "the page is headed with an agenda item, or follows the end of a paper",
     "model": "the language model",
 }
@@ -46,10 +48,13 @@ class Veto(StrEnum):
     LOW_SCORE = "the evidence is too weak"
     AGENDA_OF_FRONT_SHEET = "it is the agenda of the front sheet above"
     INSIDE_TITLE_BLOCK = "it continues the title block above"
-    INSIDE_MINUTES = "the minutes above close further on"
+    INSIDE_MINUTES = "the minutes above go on after it"
     AFTER_COVER = "the lines above are its cover"
     CITED_MEETING = "the paper above only cites this meeting"
     REPEATED_TITLE = "it repeats the title of the paper above"
+    NUMBERING_RESUMES = "the numbering of the paper above resumes"
+    SECTION = "it heads a section of the paper above"
+    EMAIL = "it is an e-mail in an appendix"
     ENTRY = "it is an entry of a plan or an agenda"
 
 
@@ -66,6 +71,7 @@ class Start:
         index: The number of blocks and tables above it on its page.
         signals: What it was scored on, if its source is `title`.
         veto: Why it is rejected, or None.
+        kind: The kind of its paper, if the marks show it.
     """
 
     page: int
@@ -76,6 +82,7 @@ class Start:
     index: int = 0
     signals: tuple[Signal, ...] = ()
     veto: Veto | None = None
+    kind: SectionKind | None = None
 
     @property
     def place(self) -> Place:

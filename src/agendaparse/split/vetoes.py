@@ -23,7 +23,6 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
 )
 from agendaparse.split.pages.kinds import page_kind
-from agendaparse.split.pages.last_pages import closes_minutes
 from agendaparse.split.scan import Boundary
 from agendaparse.split.starts import Veto
 
@@ -55,7 +54,6 @@ def _rules_for(here: Boundary) -> Iterator[tuple[Veto, Callable[[Boundary], bool
     yield Veto.INSIDE_TITLE_BLOCK, _continues_title_block
     if Feature.ATTENDANCE in here.features:
         yield Veto.AFTER_COVER, _follows_cover_lines
-        yield Veto.CITED_MEETING, _quotes_attendance
     elif Feature.ENCLOSURE in here.features and appendix_names(here.top):
         yield Veto.REPEATED_TITLE, _repeats_appendix
         yield Veto.INSIDE_MINUTES, _is_quoted
@@ -114,15 +112,6 @@ def _is_earlier(here: Boundary) -> bool:
 def _cites_earlier_meeting(here: Boundary) -> bool:
     """The labels "Committee:" and "Date:" of an earlier decision, without an author or a first section."""
     return _is_earlier(here) and here.features.isdisjoint(_OWN_TOP) and not here.starts_page
-
-
-def _quotes_attendance(here: Boundary) -> bool:
-    """Those present at an earlier or untitled meeting, between items 3 and 4."""
-    above = here.scan.lines.as_page(max(0, here.first - MAX_LINES), here.first)
-    if Feature.NUMBERING_CONTINUES not in here.features or closes_minutes(above):
-        return False
-    may_cite = here.open_paper.is_minutes or not here.scan.starts_with_agenda
-    return may_cite and (_is_earlier(here) or Feature.MINUTES in here.open_paper.features - here.features)
 
 
 def _repeats_appendix(here: Boundary) -> bool:

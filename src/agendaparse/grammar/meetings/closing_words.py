@@ -8,7 +8,9 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE, SIGNATURE
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_date
 
 EARLIEST_END_HOUR = 10  # a meeting that ends "at 9.30" ends in the evening
@@ -30,6 +32,15 @@ _BREAK = regex.compile(  # "The Committee adjourned at 7.30 pm for ten minutes"
     r"\badjourned\b.{0,60}?\b(?:for\s+(?:\w+\s+){0,3}(?:minutes|break|lunch|refreshments)|re-?convened|resumed)\b",
     regex.IGNORECASE,
 )
+_CLOSING_STEMS = ("clos", " ended", "conclu", "finish", " rose", "adjourned", "her business", "i ben")
+_MEETING_ENDS = regex.compile(
+    r"""
+      \bmeeting\ (?:was\ |then\ |declared\ )*(?:closed|ended|concluded|finished|rose)\b(?!\ that|\ to\b)
+    | \bclos(?:ed|ure\ of)\ (?:the\ )?meeting\b(?!\ to\b) | \bbeing\ no\ (?:further|other)\ business | cyfarfod\ i\ ben
+    """,
+    regex.VERBOSE,
+)
+_MEETING_OR_NO_SUBJECT = regex.compile(rf"meeting|business|\b{MEETING_NOUN} rose|^\W*(?:time |clos|conclu|finish)")
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
 _DEADLINE = regex.compile(r"\b(?:by|before)\s*$", regex.IGNORECASE)  # "Items for the next meeting by 3 May"
@@ -62,6 +73,16 @@ def end_time(text: str) -> TimeText | None:
     ]
     after_verb = [one for one in times if one.start >= (ended or closed).end() - 2]
     return next(iter(after_verb or times), None)
+
+
+def closes_meeting(text: str) -> bool:
+    """Whether a text says that the meeting closed, and not a road or a library."""
+    lower = text.lower()
+    if not contains_any(lower, _CLOSING_STEMS):
+        return False
+    if _MEETING_ENDS.search(lower):
+        return _BREAK.search(text) is None
+    return _MEETING_OR_NO_SUBJECT.search(lower) is not None and end_time(text) is not None
 
 
 def time_above_signature(texts: Sequence[str]) -> dt.time | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.paper_words import has_cue
+from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
 from agendaparse.grammar.reports.label_features import END_LABELS
@@ -40,7 +40,7 @@ def _has_at_most(page: PageLayout, words: int) -> bool:
 
 def closes_minutes(page: PageLayout) -> bool:
     """Whether minutes end at the foot of a page."""
-    return any(has_cue(text, "closed") or _SIGNATURE_LINE.match(text) for text in _page_texts(page)[-CLOSING_BLOCKS:])
+    return any(closes_meeting(text) or _SIGNATURE_LINE.match(text) for text in _page_texts(page)[-CLOSING_BLOCKS:])
 
 
 def ends_paper(page: PageLayout) -> bool:

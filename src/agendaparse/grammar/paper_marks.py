@@ -1,0 +1,109 @@
+"""The lines by which a reader knows one paper from the next: its heading, its author, its recommendation."""
+
+from __future__ import annotations
+
+from enum import StrEnum, auto
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.meetings.closing_words import closes_meeting
+from agendaparse.grammar.reports.appendices import APPENDIX
+from agendaparse.grammar.text import folded_words
+
+MAX_CHARS = 200  # of a line that are read
+
+
+class Mark(StrEnum):
+    """What a line says about its paper. The names are those of the groups in `_MARK`, which has examples."""
+
+    AUTHOR = auto()
+    SUBJECT = auto()
+    RECOMMENDATION = auto()
+    DECISION = auto()
+    PRESENT = auto()
+    SENT = auto()
+    MINUTES_HEADING = auto()
+    REPORT_HEADING = auto()
+    ACTIONS_HEADING = auto()
+    ITEM_HEADING = auto()  # "Item 3 - Harbour Plan"
+    CLOSE = auto()  # "The meeting closed at 9 pm"
+
+
+_LABEL_END = r"(?:\ ?:|\ [-–—]\ |\W*$)"
+_PREFIX = regex.compile(
+    rf"""[-=*\#_~\[\ ]*
+    (?: (?P<item>(?:agenda\ )?item(?:\ no\.?|\ number)?:?\ \d{{1,3}}[a-z]?\b)\W*    # Item 3 -
+      | (?:section|part|{APPENDIX})\ \w{{1,3}}\ ?[-–—:.]\                           # Section 2:
+    )?""",
+    regex.IX,
+)
+_MARK = regex.compile(
+    rf"""
+      (?P<author>
+          (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\b (?::|[^.]{{0,110}}\.?$)            # Report of the Clerk
+        | (?:(?:report|paper)\ )?(?:prepared|written|submitted|presented|produced|compiled)\ by\b
+        | (?:(?:report|paper|lead)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))      # Author: Ann Ash
+        | (?:(?:\w+\ )?officer|from|by|lead|sponsor|director|presenter|owner)\ ?: )            # Lead officer:
+    | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: )  # Subject: Fees
+    | (?P<recommendation>
+          (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}
+        | recommend(?:ations?|ed)\ (?:that|to|(?-i:\p{{Lu}}\p{{Ll}}))                          # RECOMMENDED that
+        | (?:(?:decision|action)s?\ (?:required|sought|requested)|proposed\ (?:decision|resolution)){_LABEL_END}
+        | (?:\w+\ ){{1,4}}(?:is|are)\ (?:asked|recommended|invited|requested)(?:\ to|\ that|:) # Members are asked to
+        | (?:we|I|officers)\ recommend\b )
+    | (?P<decision>
+          (?:it\ was\ |the\ \w+\ |members\ )?(?:resolved|agreed|decided)(?:\ that|\ to|\ \(|{_LABEL_END})
+        | (?:decision|resolution)\ ?: )                                                        # Decision: Approved
+    | (?P<present> (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END} )
+    | (?P<sent> sent\ ?: | -*\ ?(?:original|forwarded)\ message )                              # Sent: Monday
+    | (?P<minutes_heading>
+          (?!(?:to|that|approv(?:e|al)|confirm(?:ation)?|matters)\b)
+          (?:[\p{{L}},&'’:–—-]+\ ){{0,8}} (?:minutes|minute\ of|(?:notes?|record)\ (?:of|from)|meeting\ notes)\b
+        | (?:previous|last)\ meeting\b )
+    | (?P<report_heading>
+          (?:[\p{{L}}'’]+\ ){{0,3}} (?:reports?|(?<!background\ )paper|briefing(?:\ note)?)    # Officer Report 2:
+          (?:\ (?:no\.?\ |\#)?(?:[\w/]*\d|[a-z]))? {_LABEL_END}
+        | (?:[\p{{L}}'’]+\ )?report\ (?:to|on|for)\b )                                         # Report on Fees
+    | (?P<actions_heading> actions?\ (?:sheet|log|list|tracker|points|from|arising)\b )        # Action sheet
+    """,
+    regex.IX,
+)
+_DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
+_NOT_IN_SUBJECT = frozenset(
+    "a an the of and for on to in s report reports paper officer subject title re page pages consider receive".split()
+)
+
+
+def marks_in(text: str) -> set[Mark]:
+    """The marks of a line: "Item 2 - Minutes of 4 May" gives `ITEM_HEADING` and `MINUTES_HEADING`."""
+    marks = set()
+    prefix = _PREFIX.match(text)
+    line = text[prefix.end() if prefix else 0 : MAX_CHARS]
+    if prefix and prefix["item"]:
+        marks.add(Mark.ITEM_HEADING)
+    if line[:1].isupper() and (found := _MARK.match(line)):
+        marks.add(Mark(found.lastgroup or ""))
+    elif line[:1].isupper() and starts_present_list(line) and not _is_remark(line):
+        marks.add(Mark.PRESENT)
+    elif _DECIDED.search(text):
+        marks.add(Mark.DECISION)
+    if closes_meeting(text):
+        marks.add(Mark.CLOSE)
+    return marks
+
+
+def without_prefix(text: str) -> str:
+    """A heading without its number or decoration: "--- Section 2: Agenda ---" gives "Agenda"."""
+    prefix = _PREFIX.match(text)
+    return text[prefix.end() if prefix else 0 :].rstrip("-=*#_~]: ")
+
+
+def subject_words(title: str) -> frozenset[str]:
+    """The words that say what a title is about: "Report 2: The Harbour Plan" gives "harbour" and "plan"."""
+    words = folded_words(without_prefix(title[:MAX_CHARS]))
+    return frozenset(word for word in words if len(word) > 1 and not word.isdecimal()) - _NOT_IN_SUBJECT
+
+
+def _is_remark(line: str) -> bool:
+    """Whether a line only starts like a list of those present: "Attendance was poor."."""
+    return line.startswith("Attendance ") and ":" not in line

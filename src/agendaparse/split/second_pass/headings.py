@@ -1,0 +1,173 @@
+"""Find the title blocks of short papers by their marks. `rules` decides which of them start a paper."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field, replace
+
+from agendaparse.document import Block, Table
+from agendaparse.grammar.paper_lines import END_LABELS, Feature, Labelled, labels_in
+from agendaparse.grammar.paper_marks import Mark
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.label_features import REPORT_OF
+from agendaparse.models.section import SectionKind
+from agendaparse.split.candidates import TITLE_LINES
+from agendaparse.split.second_pass.marks import Entry, Marks, Titles
+from agendaparse.split.second_pass.numbering import number_of
+
+MAX_BLOCK_LINES = 12
+MAX_HEADING_WORDS = 40  # "Minutes of ..." may go on to the date, the time and the venue
+ATTENDANCE_LINES = 8  # from the heading of minutes, within which they list those present
+
+NAMES_REPORT = frozenset({Mark.REPORT_HEADING, Mark.ITEM_HEADING, Mark.SUBJECT})
+_TEXT_MARKS = frozenset({Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE})
+_TEXT = frozenset({Feature.PROSE, Feature.TABLE, Feature.CLOSING, Feature.FIRST_SECTION, Feature.END_MATTER})
+
+
+@dataclass
+class Heading:
+    """The title block of a possible paper.
+
+    Attributes:
+        kind: The kind of paper that it would start.
+        first: Its first line.
+        end: The line after it.
+        marks: The marks of its lines.
+        entry: The agenda item whose title it repeats, or None.
+    """
+
+    kind: SectionKind
+    first: int
+    end: int
+    marks: set[Mark] = field(default_factory=set)
+    entry: Entry | None = None
+
+    @property
+    def is_named(self) -> bool:
+        """Whether it says that it is a report: "Report: Fees", "Item 3", "Subject: Fees"."""
+        return not self.marks.isdisjoint(NAMES_REPORT)
+
+
+def find_headings(marks: Marks, titles: Titles) -> list[Heading]:
+    """The title blocks after the agenda, in order. They do not overlap."""
+    headings: list[Heading] = []
+    floor = titles.end
+    for at in range(floor, len(marks.items)):
+        if at < floor or not (marks.of[at] or titles.end):
+            continue
+        if heading := _of_minutes(marks, at, floor) or _of_actions(marks, at) or _of_report(marks, titles, at, floor):
+            headings.append(heading)
+            floor = heading.end
+    return headings
+
+
+def is_title_line(marks: Marks, at: int) -> bool:
+    """Whether a line may be in a title block: it is no sentence, bullet, table of data or heading of a section."""
+    item = marks.items[at]
+    if marks.of[at] & {Mark.AUTHOR, Mark.SUBJECT}:
+        return True
+    if marks.of[at] & _TEXT_MARKS or (isinstance(item, Block) and item.bullet):
+        return False
+    if item.text.endswith(".") or len(item.text.split()) > MAX_HEADING_WORDS:
+        return bool(labels_in(marks.lines.features(at))) and marks.lines.features(at).isdisjoint(_TEXT)
+    return marks.lines.features(at).isdisjoint(_TEXT)
+
+
+def _of_minutes(marks: Marks, at: int, floor: int) -> Heading | None:
+    """A heading such as "Minutes", above a list of those present or a first decision."""
+    item = marks.items[at]
+    if Mark.MINUTES_HEADING not in marks.of[at] or isinstance(item, Table) or item.word_count > MAX_HEADING_WORDS:
+        return None
+    present = marks.find(Mark.PRESENT, at)
+    if marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
+        if item.text.endswith(".") and marks.has(Mark.MINUTES_HEADING, at + 1, present):
+            return None  # the last sentence of the paper before
+        return Heading("minutes", _letterhead(marks, at, floor), present + 1, {Mark.PRESENT})
+    if marks.has(Mark.DECISION, at, at + MAX_BLOCK_LINES) and is_title_line(marks, at):
+        return Heading("minutes", _letterhead(marks, at, floor), at + 1)
+    return None
+
+
+def _of_actions(marks: Marks, at: int) -> Heading | None:
+    """A heading such as "Action sheet", just after the close of a meeting."""
+    if (
+        Mark.ACTIONS_HEADING in marks.of[at]
+        and marks.has(Mark.CLOSE, at - TITLE_LINES, at)
+        and is_title_line(marks, at)
+    ):
+        return Heading("other", at, at + 1)
+    return None
+
+
+def _of_report(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | None:
+    """The title block around a line that names a report, repeats an agenda title or names an author."""
+    is_title = bool(marks.of[at] & NAMES_REPORT or titles.repeated_by(at))
+    if not (is_title or Mark.AUTHOR in marks.of[at]) or not is_title_line(marks, at):
+        return None
+    heading = _read_down(marks, titles, at)
+    if heading is None:
+        return None
+    heading.first = _letterhead(marks, at, floor)
+    if heading.entry or Mark.SUBJECT in heading.marks or (is_title and not _is_label(marks, at)):
+        return heading
+    if heading.first > floor and _may_be_title(marks, heading.first - 1):
+        heading.first = _letterhead(marks, heading.first - 1, floor)
+        return heading
+    return heading if heading.is_named else None
+
+
+def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
+    """Read a title block to its last mark. None if its first line turns out to be the end of the paper before."""
+    heading = Heading("report", first, first + 1, set(marks.of[first]), titles.repeated_by(first))
+    is_signature = not (heading.is_named or heading.entry)
+    for at in range(first + 1, min(first + MAX_BLOCK_LINES, len(marks.items))):
+        if Mark.RECOMMENDATION in heading.marks or not is_title_line(marks, at):
+            break
+        entry = titles.repeated_by(at)
+        found = marks.of[at]
+        if Mark.MINUTES_HEADING in found and marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
+            return None
+        is_title = bool(entry or found & NAMES_REPORT) and not _is_label(marks, at)
+        if is_signature and is_title and not _heads_title(marks, first, at):
+            return None
+        is_numbered = number_of(marks.items[at]) is not None
+        if (is_numbered and not is_title) or (is_title and Mark.AUTHOR in heading.marks and not is_signature):
+            break
+        if is_title and heading.entry and (entry or Mark.REPORT_HEADING in found) and at > first + 2:
+            break
+        if entry or found:
+            heading = replace(heading, end=at + 1, marks=heading.marks | found, entry=heading.entry or entry)
+    return heading
+
+
+def _heads_title(marks: Marks, author: int, title: int) -> bool:
+    """Whether "Report of the Treasurer" belongs to the title below it, which then has no author of its own."""
+    return bool(REPORT_OF.match(marks.items[author].text)) and not marks.has(Mark.AUTHOR, title, title + 3)
+
+
+def _is_label(marks: Marks, at: int) -> bool:
+    """Whether a line is a field such as "Report to: Cabinet", and not a title or the number of an item."""
+    labels = labels_in(marks.lines.features(at)) - {Labelled.TITLE, Labelled.AGENDA_ITEM, Labelled.REFERENCE}
+    return bool(labels) or Mark.SUBJECT in marks.of[at]
+
+
+def _may_be_title(marks: Marks, at: int) -> bool:
+    """Whether a line without a mark may be a report's title. "Further information" heads a section."""
+    text = marks.items[at].text
+    is_contact = not marks.lines.features(at).isdisjoint({Feature.CONTACT, *END_LABELS})
+    return is_title_line(marks, at) and not is_contact and text[:1].isalnum() and heading_kind(text) in (None, "topic")
+
+
+def _letterhead(marks: Marks, top: int, floor: int) -> int:
+    """The first of the lines above a line that name the council, the meeting or the item, or are labels."""
+    for at in range(top - 1, max(floor, top - MAX_BLOCK_LINES) - 1, -1):
+        found = marks.lines.features(at)
+        is_end = Mark.AUTHOR in marks.of[at] or found & {Feature.CONTACT, Feature.NUMBER, *END_LABELS}
+        if is_end or not is_title_line(marks, at) or Feature.NUMBER in marks.lines.features(top):
+            break
+        is_field = _is_label(marks, top) or Mark.AUTHOR in marks.of[top]
+        names_meeting = found & {Feature.ISSUER, Feature.FORM} or {Feature.BODY, Feature.DATE} <= found
+        is_date = Feature.DATE in found and (is_field or Feature.ISSUER in marks.lines.features(at - 1))
+        if not (names_meeting or is_date or (is_field and labels_in(found))):
+            break
+        top = at
+    return top

@@ -1,0 +1,152 @@
+"""The marks of every line of a document, and the titles that its agenda lists."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence, Set
+from functools import cached_property
+from typing import NamedTuple
+
+from agendaparse.document import Block, Item, Table
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.paper_marks import Mark, marks_in, subject_words, without_prefix
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grouping import group_pairs
+from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES, Lines
+from agendaparse.split.scan import first_from
+from agendaparse.split.second_pass.numbering import Numbering, number_of
+
+MAX_FORM_ROWS = 16
+MAX_LINES_ABOVE_AGENDA = 80
+MAX_AGENDA_LINES = 250
+MAX_TITLE_CHARS = 130
+MIN_ITEMS = 2
+
+
+class Marks:
+    """The lines of a document with their marks, indexed so that a rule can ask about any stretch of it."""
+
+    def __init__(self, lines: Lines) -> None:
+        """Read every line once."""
+        self.lines = lines
+        self.items = lines.items
+        self.of = [{mark for text in texts_of(item) for mark in marks_in(text)} for item in lines.items]
+        self._lines_with = group_pairs((mark, at) for at, marks in enumerate(self.of) for mark in marks)
+
+    def lines_with(self, mark: Mark) -> Sequence[int]:
+        """The lines that have a mark, in order."""
+        return self._lines_with.get(mark, ())
+
+    def find(self, mark: Mark, first: int) -> int:
+        """The next line with a mark, or the end of the document."""
+        return first_from(self.lines_with(mark), first, len(self.items))
+
+    def has(self, mark: Mark, first: int, end: int) -> bool:
+        """Whether any of some lines has a mark."""
+        return self.find(mark, first) < min(end, len(self.items))
+
+    @cached_property
+    def numbering(self) -> Numbering:
+        """Its series of numbers."""
+        return Numbering(self.items)
+
+
+def texts_of(item: Item) -> list[str]:
+    """The texts that may have a mark: a block and the labels that ran into it, or each row of a form."""
+    if isinstance(item, Table):
+        rows = item.rows[:MAX_FORM_ROWS] if item.width <= 2 else ()
+        return [": ".join(cell.text.rstrip(":") for cell in row) for row in rows]
+    text = item.full_text if item.label and "item" in item.label.lower() else item.text
+    return [text, *(line.text for line in item.lines[1:TITLE_LINES] if ":" in line.text)] if ":" in text else [text]
+
+
+class Entry(NamedTuple):
+    """An item of the agenda: its line, its number if it has one, and the words of its title."""
+
+    line: int
+    number: Label | None
+    words: frozenset[str]
+
+
+class Titles:
+    """The titles on the agenda that a document starts with. The agenda is not labelled yet, so this is a rough list."""
+
+    def __init__(self, marks: Marks) -> None:
+        """Find the agenda. `end` is the line after its last item, or 0 if there is no agenda."""
+        self._marks = marks
+        first = _agenda_start(marks)
+        entries = [] if first is None else _unnumbered_entries(marks, first) or _numbered_entries(marks, first)
+        self._entries = entries if len(entries) >= MIN_ITEMS else []
+        self.end = entries[-1].line + 1 if self._entries else 0
+
+    def repeated_by(self, at: int) -> Entry | None:
+        """The item whose title a line repeats: "Harbour Plan 2031" for "To consider the Harbour Plan"."""
+        if not 0 < self.end <= at:
+            return None
+        item = self._marks.items[at]
+        for text in texts_of(item):
+            if len(text) > MAX_TITLE_CHARS or text.endswith(".") or not text[:1].isalnum():
+                continue
+            words = subject_words(text)
+            alike = [entry for entry in self._entries if _is_same_subject(words, entry.words)]
+            if alike and heading_kind(text) in (None, "topic") and Mark.AUTHOR not in marks_in(text):
+                return min(alike, key=lambda entry: len(words ^ entry.words))
+        return None
+
+
+def _is_same_subject(words: Set[str], title: Set[str]) -> bool:
+    shared = len(words & title)
+    return 2 * shared > len(words) and (shared > 1 or words == title)
+
+
+def _agenda_start(marks: Marks) -> int | None:
+    """The line under the heading "Agenda", or else that of "1. Apologies". Minutes may have both, under their title."""
+    for at, item in enumerate(marks.items[:MAX_LINES_ABOVE_AGENDA]):
+        if isinstance(item, Block) and is_agenda_heading(without_prefix(item.text)):
+            return at + 1
+        if any(is_standing_title(title) for _, title in _numbered_titles(item)[:MIN_ITEMS]):
+            return None if marks.has(Mark.PRESENT, 0, at) else at
+        if marks.of[at] & {Mark.MINUTES_HEADING, Mark.DECISION, Mark.RECOMMENDATION}:
+            break
+    return None
+
+
+def _numbered_titles(item: Item) -> list[tuple[Label, str]]:
+    """The number and the title of a line, or of each row of a table."""
+    if isinstance(item, Block):
+        return [(number, item.full_text[number.end :].lstrip(" -–—:")) for number in filter(None, [number_of(item)])]
+    rows = (" ".join(cell.text for cell in row[:2]) for row in item.rows)
+    return [(number, row[number.end :]) for row in rows if (number := parse_number(row))]
+
+
+def _numbered_entries(marks: Marks, first: int) -> list[Entry]:
+    """The items of one series, until it starts again or the text turns into minutes."""
+    entries: list[Entry] = []
+    for at in range(first, min(first + MAX_AGENDA_LINES, len(marks.items))):
+        titles = _numbered_titles(marks.items[at])
+        if Mark.DECISION in marks.of[at] or (entries and not titles and Mark.PRESENT in marks.of[at]):
+            break
+        for number, title in titles:
+            last = entries[-1].number if entries else None
+            step = step_between(last, number) if last else 1
+            if step is not None and step <= 0:
+                return entries
+            if step == 1:
+                entries.append(Entry(at, number, subject_words(title)))
+    return entries
+
+
+def _unnumbered_entries(marks: Marks, first: int) -> list[Entry]:
+    """The lines in one style from an unnumbered "Apologies", until the heading of minutes or a report."""
+    entries: list[Entry] = []
+    styles = set()
+    for at, item in enumerate(marks.items[first : first + PAGE_LINES], first):
+        if isinstance(item, Table) or number_of(item) or not (entries or is_standing_title(item.text)):
+            break
+        styles.add((item.bullet, item.emphasised))
+        heads_paper = marks.has(Mark.PRESENT, at, at + 2) or marks.has(Mark.AUTHOR, at, at + 2)
+        if len(styles) > 1 or heads_paper:
+            break
+        entries.append(Entry(at, None, subject_words(item.text)))
+    return entries if len(entries) >= MIN_ITEMS else []

@@ -1,0 +1,133 @@
+"""Go through the starts of the first pass and the marked headings in order, and apply the rules to each."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from agendaparse.grammar.paper_lines import MAIN_LABELS, Feature
+from agendaparse.grammar.paper_marks import Mark
+from agendaparse.models.section import SectionKind
+from agendaparse.split.candidates import MAX_LINES
+from agendaparse.split.pages.first_pages import is_appendix
+from agendaparse.split.scan import Opening, Scan, first_from
+from agendaparse.split.second_pass.cuts import Site, objection_to
+from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_headings
+from agendaparse.split.second_pass.joins import is_email, reason_to_join
+from agendaparse.split.second_pass.marks import Marks, Titles
+from agendaparse.split.starts import Start, Veto
+
+
+def revised(scan: Scan, starts: Sequence[Start]) -> list[Start]:
+    """The starts of the first pass, with those that the marks add. One that is rejected has a veto."""
+    accepted = [start for start in starts if not start.veto]
+    judged = {start.place: start for start in starts if start.veto}
+    for start in _Revision(scan, accepted).starts():
+        if start.veto is not Veto.LOW_SCORE:  # a heading with too few marks is no likely start
+            judged[start.place] = start
+    return [judged[place] for place in sorted(judged)]
+
+
+class _Revision:
+    """The starts and the headings of a document, by their lines."""
+
+    def __init__(self, scan: Scan, starts: Sequence[Start]) -> None:
+        self._scan = scan
+        self._marks = Marks(scan.lines)
+        self._titles = Titles(self._marks)
+        self._total = len(scan.lines.items)
+        tops = {page.number: at for at, (page, index) in enumerate(scan.lines.places) if not index}
+        self._starts = {tops[start.page] + start.index: start for start in starts}
+        self._headings: dict[int, Heading] = {}
+        for heading in find_headings(self._marks, self._titles):
+            self._add(heading)
+        headings = self._headings.items()
+        self._firm = sorted({*self._starts, *(at for at, found in headings if Mark.PRESENT in found.marks)})
+        self._ends = sorted({*self._firm, *(at for at, found in headings if _ends_text_above(found))})
+
+    def starts(self) -> Iterator[Start]:
+        """Judge each place against the paper that is open there."""
+        places = sorted({*self._starts, *self._headings} - {0})
+        if not places:
+            return
+        paper = self._paper_at(0)
+        for at in places:
+            start = self._by_marks(paper, at) if at in self._headings else self._starts[at]
+            if not start.veto:
+                inner = self._paper_at(at, start.kind)
+                veto = reason_to_join(self._marks, paper, inner, first_from(self._firm, at + 1, self._total))
+                start = replace(start, veto=veto, kind="appendix" if is_email(self._marks, at) else start.kind)
+                paper = paper if veto else inner
+            yield start
+
+    def _add(self, heading: Heading) -> None:
+        """Index a heading. If a start is in the same title block, they are one place."""
+        at = self._start_in(heading)
+        if at is None:
+            at = heading.first
+        elif at > heading.first and self._is_own_title(heading, at):
+            page, index = self._scan.lines.places[heading.first]
+            self._starts[heading.first] = replace(self._starts.pop(at), page=page.number, index=index)
+            at = heading.first
+        self._headings.setdefault(at, replace(heading, first=at))
+
+    def _start_in(self, heading: Heading) -> int | None:
+        """The start that is inside a heading's title block, or above it with no text between."""
+        for at in range(heading.first, min(heading.end + 1, self._total)):
+            if at in self._starts and (at < heading.end or heading.kind == "report"):
+                return at
+        for at in range(heading.first, max(heading.first - MAX_LINES, self._titles.end - 1), -1):
+            if at < heading.first and self._is_text(at):
+                break
+            if at == 0 or at in self._starts:
+                return at
+        return None
+
+    def _is_text(self, at: int) -> bool:
+        if self._marks.of[at] & {Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE}:
+            return True
+        return not self._scan.lines.features(at).isdisjoint({Feature.PROSE, Feature.TABLE, Feature.NUMBER})
+
+    def _is_own_title(self, heading: Heading, start: int) -> bool:
+        """Whether the lines of a heading above a start are its title, which the first pass left in the paper before."""
+        if self._scan.lines.starts_page(start) or not self._titles.end:
+            return False
+        above = range(heading.first, start)
+        names_paper = NAMES_REPORT | {Mark.MINUTES_HEADING}
+        return any(self._marks.of[at] & names_paper or self._titles.repeated_by(at) for at in above)
+
+    def _by_marks(self, paper: Heading, at: int) -> Start:
+        """The start at a heading. One that the first pass found only gains a kind."""
+        heading = self._headings[at]
+        own_end = first_from(self._ends, at + 1, self._total)
+        site = Site(self._marks, self._titles, paper, heading, own_end, first_from(self._firm, at + 1, self._total))
+        veto = objection_to(site)
+        if at in self._starts:
+            is_clear = not veto and (heading.kind != "report" or site.below(Mark.RECOMMENDATION))
+            return replace(self._starts[at], kind=heading.kind if is_clear else None)
+        page, index = self._scan.lines.places[at]
+        return Start(page.number, "marks", index=index, veto=veto, kind=heading.kind)
+
+    def _paper_at(self, at: int, kind: SectionKind | None = None) -> Heading:
+        """The title block of the paper that starts at a line, with its likely kind."""
+        heading = self._headings.get(at) or Heading("other", at, at + 1)
+        return replace(heading, kind=kind or self._likely_kind(heading))
+
+    def _likely_kind(self, heading: Heading) -> SectionKind:
+        opening = Opening(self._scan, heading.first)
+        if heading.first == 0 and (self._titles.end or (heading.kind == "other" and self._scan.starts_with_agenda)):
+            return "front_sheet"
+        if heading.kind == "minutes" or Feature.ATTENDANCE in opening.features:
+            return "minutes"
+        if is_appendix([opening.top], None) or is_email(self._marks, heading.first):
+            return "appendix"
+        if heading.kind == "report" or len(opening.features & MAIN_LABELS) > 1:
+            return "report"
+        return "minutes" if opening.is_minutes else "other"
+
+
+def _ends_text_above(heading: Heading) -> bool:
+    """Whether a recommendation below a heading is its own. "Progress report" or an agenda title may be a subheading."""
+    return (
+        Mark.AUTHOR in heading.marks or Mark.ITEM_HEADING in heading.marks or bool(heading.entry and heading.is_named)
+    )
