@@ -10,6 +10,7 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    PAPER_NEEDS_REVIEW,
     PERSON_ID,
     TEXT,
     URL,
@@ -45,7 +46,7 @@ MEMBER_VOTES: Final = define_record_table(
         MATTER_ID,
     ],
     label="name",
-    added=_SOURCE,
+    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
 )
 
 ATTENDANCE_RATES: Final = define_table(
@@ -75,7 +76,7 @@ RECOMMENDATION_OUTCOMES: Final = define_record_table(
         ("recommendation", TEXT, "The text, verbatim."),
         *_OUTCOME,
     ],
-    added=[*_SOURCE, ("lead_in", TEXT, "The words that introduce the recommendation.")],
+    added=[*_SOURCE, ("lead_in", TEXT, "The words that introduce the recommendation."), PAPER_NEEDS_REVIEW],
 )
 
 PLAN_OUTCOMES: Final = define_record_table(
@@ -88,7 +89,7 @@ PLAN_OUTCOMES: Final = define_record_table(
         ("item_title", TEXT, "Its title."),
         *_OUTCOME,
     ],
-    added=_SOURCE,
+    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
 )
 
 PAYMENTS: Final = define_record_table(
@@ -102,7 +103,7 @@ PAYMENTS: Final = define_record_table(
         ITEM_ID,
     ],
     label="row_text",
-    added=_SOURCE,
+    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
 )
 
 ANSWER_TABLES: Final = (MEMBER_VOTES, ATTENDANCE_RATES, RECOMMENDATION_OUTCOMES, PLAN_OUTCOMES, PAYMENTS)

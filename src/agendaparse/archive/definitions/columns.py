@@ -120,6 +120,7 @@ NOT_HELD: Final = ("not_held", TEXT, "`cancelled` or `moved` if the meeting did 
 PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
 FILE: Final = ("file", TEXT, "Name of the file that it was read from.")
 URL: Final = ("url", TEXT, "Where that file is published, if known.")
+PAPER_NEEDS_REVIEW: Final = ("paper_needs_review", BOOLEAN, "True if its own paper needs review; null if not known.")
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
 WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if that is not minuted.")

@@ -12,6 +12,7 @@ from agendaparse.archive.definitions.columns import (
     ITEM_ID,
     MATTER_ID,
     NOT_HELD,
+    PAPER_NEEDS_REVIEW,
     PERSON_ID,
     TEXT,
     TEXTS,
@@ -70,6 +71,7 @@ DECISIONS: Final = define_record_table(
         ("pounds", DECIMALS, "The sums of money in its text, in pounds and in printed order."),
         ("basis", TEXT, "As in `resolutions`, or `record`: then `meeting_date` is the date of the decision."),
         ("decided_by", TEXT, "The member or officer who took the decision of a `record`, as printed."),
+        PAPER_NEEDS_REVIEW,
     ],
 )
 
@@ -98,7 +100,7 @@ INTERESTS: Final = define_record_table(
         URL,
     ],
     label="interest",
-    added=[("printed_name", TEXT, "Their name as printed.")],
+    added=[("printed_name", TEXT, "Their name as printed."), PAPER_NEEDS_REVIEW],
 )
 
 PERSONS: Final = define_table(

@@ -3,6 +3,7 @@
 from typing import Final
 
 from agendaparse.archive.definitions.columns import (
+    BOOLEAN,
     INTEGER,
     ITEM_ID,
     LOCATIONS,
@@ -37,6 +38,10 @@ TEXT_TABLES: Final = (
             ("model", TEXT, "The language model that read it; null if only the rules did."),
             ("model_parts", TEXTS, "The parts that were taken from the model's answer."),
             ITEM_ID,
+        ],
+        added=[
+            ("needs_review", BOOLEAN, "True if parsing it gave a warning; null if a version before 0.8 stored it."),
+            ("records", TEXTS, "The ids of the minutes, reports, plans and agenda items that were read from it."),
         ],
     ),
     define_record_table(

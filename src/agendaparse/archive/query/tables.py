@@ -18,6 +18,7 @@ from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TA
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests
+from agendaparse.archive.query.paper_flags import with_paper_flags
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tidy import tidy_table
@@ -216,7 +217,8 @@ class Tables(Mapping[str, TableReader]):
         readers["persons"] = self._narrowed(replace(persons, compute=cache(lambda: _persons(persons))))
         whole = self if self._only is None else Tables(self.catalogue)  # an outcome may be in any paper
         readers |= {name: replace(with_copies[name], compute=cache(partial(_view, name, whole))) for name in VIEWS}
-        return readers | {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
+        readers |= {f"all_{name}": with_copies[name] for name in RECORD_TABLES}
+        return readers
 
     @cached_property
     def json_names(self) -> dict[str, str]:
@@ -271,7 +273,8 @@ def _decisions(readers: Mapping[str, TableReader]) -> pa.Table:
     rows = {name: readers[name].rows(*columns) for name, columns in DECISION_SOURCES.items()}
     files = _files(readers["files"].catalogue)
     minuted = combine_decisions(rows, files)
-    return pa.concat_tables([minuted, pa.Table.from_pylist(recorded_decisions(readers, files), minuted.schema)])
+    recorded = pa.Table.from_pylist(recorded_decisions(readers, files), minuted.schema)
+    return with_paper_flags(pa.concat_tables([minuted, recorded]), readers, files)
 
 
 def _view(name: str, tables: Tables) -> pa.Table:
@@ -280,11 +283,12 @@ def _view(name: str, tables: Tables) -> pa.Table:
     for row in rows:
         file = files.get(row["pack"], PackFile())
         row.update(file=file.name, url=file.url, needs_review=row.get("needs_review") or file.needs_review)
-    return pa.Table.from_pylist(rows, TABLES[name].schema)
+    return with_paper_flags(pa.Table.from_pylist(rows, TABLES[name].schema), tables, files)
 
 
 def _interests(readers: Mapping[str, TableReader]) -> pa.Table:
-    return combine_interests(readers["declarations"].rows(), readers, _files(readers["files"].catalogue))
+    files = _files(readers["files"].catalogue)
+    return with_paper_flags(combine_interests(readers["declarations"].rows(), readers, files), readers, files)
 
 
 def _persons(stored: TableReader) -> pa.Table:

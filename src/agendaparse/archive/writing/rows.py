@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 import pyarrow as pa
@@ -47,13 +47,7 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
     add_rag_rows([_under_item_of(paper, pack, table) for table in pack.rag_tables], pack)
     for index, plan in enumerate(pack.work_plans):
         _add_work_plan(_under_item_of(paper, pack, sections.section_of(plan)), plan, f"work_plans/{index}")
-    for index, section in enumerate(pack.sections):
-        under = _under_item_of(paper, pack, section)
-        entry = under.add(
-            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks),
-            model=section.model and section.model.name, model_parts=section.model and list(section.model.parts),
-        )  # fmt: skip
-        entry.add_text("section", None, number=section.agenda_item)
+    _add_sections(paper, pack, sections)
     add_full_text(paper, pack)
     for index, diagnostic in enumerate(pack.diagnostics):
         paper.add("diagnostics", f"diagnostics/{index}", diagnostic)
@@ -124,6 +118,28 @@ def _add_meeting(paper: RowNode, pack: models.AgendaPack) -> RowNode:
     node.add_contacts(meeting.contacts, "contact", "contacts")
     node.add_contacts(meeting.signatories, "signatory", "signatories")
     return replace(paper, context=context)
+
+
+def _add_sections(paper: RowNode, pack: models.AgendaPack, sections: SectionIndex) -> None:
+    records = group_pairs((id(section), f"{paper.id}/{path}") for path, section in _record_sections(pack, sections))
+    for index, section in enumerate(pack.sections):
+        under = _under_item_of(paper, pack, section)
+        entry = under.add(
+            "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks),
+            model=section.model and section.model.name, model_parts=section.model and list(section.model.parts),
+            needs_review=section.quality and section.quality.needs_review, records=records[id(section)],
+        )  # fmt: skip
+        entry.add_text("section", None, number=section.agenda_item)
+
+
+def _record_sections(pack: models.AgendaPack, sections: SectionIndex) -> Iterator[tuple[str, models.Section | None]]:
+    """The path of each top-level record that a view may cite, with the section that it was read from."""
+    front = next((section for section in pack.sections if section.kind in ("front_sheet", "supplement_letter")), None)
+    for index in range(len(pack.agenda)):
+        yield f"agenda/{index}", front
+    for name in ("minutes", "reports", "work_plans"):
+        for index, record in enumerate(getattr(pack, name)):
+            yield f"{name}/{index}", sections.section_of(record)
 
 
 def _add_report_meeting(paper: RowNode, context: MeetingContext, path: str) -> MeetingContext:
