@@ -29,6 +29,7 @@ def calls(tmp_path_factory):
         partial(agendaparse.Profile.load),
         partial(load_corrections),
         partial(run_batch, sources=[], out=folder),
+        partial(agendaparse.remove_papers, archive=folder, files=[]),
         partial(archive.sql, query="select 1"),
         partial(archive.search, words="budget"),
         partial(archive.person, name="Ash"),

@@ -60,3 +60,10 @@ except UsageError as error:
 
 def test_only_the_archive_class_needs_its_extra_to_be_imported() -> None:
     assert "pip install" in subprocess.check_output([sys.executable, "-c", WITHOUT_ARCHIVE_EXTRA], text=True)
+
+
+@pytest.mark.parametrize("arguments", [["batch", ".", "--out", "archive"], ["remove", "archive", "a.pdf"]])
+def test_a_command_names_the_extra_that_it_needs(arguments, tmp_path) -> None:
+    script = "import sys; sys.modules.update(fsspec=None, pyarrow=None); from agendaparse.cli import app; app()"
+    done = subprocess.run([sys.executable, "-c", script, *arguments], cwd=tmp_path, capture_output=True, text=True)
+    assert (done.returncode, "pip install" in done.stderr) == (2, True)

@@ -23,7 +23,7 @@ from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
 from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary
-from agendaparse.models.common import FrozenMap
+from agendaparse.models.common import FrozenMap, with_new_fields
 from agendaparse.readers.source import decode
 
 MAX_FILE_BYTES = 256 * 1024
@@ -78,6 +78,10 @@ class _TomlTable(BaseModel):
     """A table of a profile. Unknown keys are errors, because a misspelt key would silently do nothing."""
 
     model_config = ConfigDict(frozen=True, extra="forbid")
+
+    def __setstate__(self, state: dict[Any, Any]) -> None:
+        """Unpickle the table. Keys that were added after it was pickled get their defaults."""
+        super().__setstate__(with_new_fields(type(self), state))
 
     @model_validator(mode="before")
     @classmethod

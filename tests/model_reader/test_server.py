@@ -422,3 +422,17 @@ def test_an_event_with_a_message_may_only_report_progress(ask, kind):
     events += rb'data: {"choices": [{"delta": {"content": "{\"kind\": \"minutes\"}"}}]}'
     with chat_server(lambda body: (200, {"Content-Type": "text/event-stream"}, events)) as server:
         assert ("model-failed" in codes(ask(server))) == (kind == b"error")
+
+
+@pytest.mark.parametrize(
+    ("parts", "finish"),
+    [
+        ([("", "stop"), ("{", ""), ("", "length")], "length"),
+        ([("{", "stop"), ("", "length")], "length"),
+        ([("", "stop"), ("{", ""), ("", "ended")], "ended"),
+        ([("{", "length"), ("", "stop")], "length"),
+        ([("{}", "stop"), ("", ""), ("", "ended")], "stop"),
+    ],
+)
+def test_an_early_stop_does_not_hide_how_a_reply_ends(parts, finish):
+    assert reduce(Reply.followed_by, [Reply(text, finish=reason) for text, reason in parts]).finish == finish

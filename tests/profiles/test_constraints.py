@@ -186,6 +186,17 @@ def test_nobody_has_an_ignored_name():
     assert (motion.proposer, motion.seconder.name, warnings(pack)) == (None, "Cy Fir", [])
 
 
+def test_an_ignored_person_is_no_contact():
+    text = (
+        "# Pier Repairs\n\nReport to: Cabinet\n\n"
+        "Contact Officers: Bo Elm, bo@elmbury.example; Di Oak, di@elmbury.example"
+        "\n\n## Recommendation\n\nThat the pier be repaired."
+    )
+    for ignored, names in (([], ["Bo Elm", "Di Oak"]), (["Bo Elm"], ["Di Oak"])):
+        (report,) = parse(text, {"ignore": {"people": ignored}}).reports
+        assert [contact.name for contact in report.contact_officers] == names
+
+
 @pytest.mark.parametrize(
     ("printed", "entry"),
     [

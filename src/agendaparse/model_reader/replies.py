@@ -70,7 +70,14 @@ class Reply:
     def followed_by(self, part: Reply) -> Reply:
         """Add the next part of a streamed reply."""
         tokens = part.input_tokens or self.input_tokens, part.output_tokens or self.output_tokens
-        return Reply(self.text + part.text, *tokens, self.finish or part.finish, self.reasoning + part.reasoning)
+        return Reply(self.text + part.text, *tokens, self._finish_after(part), self.reasoning + part.reasoning)
+
+    def _finish_after(self, part: Reply) -> str:
+        """A gateway may mark the end of the reasoning with "stop". That does not hold once the reply continues."""
+        has_continued = part.text.strip() or part.reasoning or part.finish == "length"
+        if self.finish == "stop" and has_continued:
+            return part.finish
+        return self.finish or part.finish
 
     @property
     def is_interrupted(self) -> bool:

@@ -96,14 +96,7 @@ class Model(BaseModel):
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
         """Unpickle the model. Fields that were added after it was pickled get their defaults."""
-        stored, fields = state["__dict__"], type(self).model_fields
-        if not stored.keys() >= fields.keys():
-            values = {
-                name: stored[name] if name in stored else field.get_default(call_default_factory=True)
-                for name, field in fields.items()
-            }
-            state = state | {"__dict__": values | stored}
-        super().__setstate__(state)
+        super().__setstate__(with_new_fields(type(self), state))
 
     def __repr__(self) -> str:
         """Return the first fields that have a value, such as `<AgendaItem number='7' title='Budget'>`."""
@@ -325,3 +318,15 @@ def best_match(names: list[str | None], query: str) -> int | None:
             if name is not None and matches(name, wanted):
                 return index
     return None
+
+
+def with_new_fields(model: type[BaseModel], state: dict[Any, Any]) -> dict[Any, Any]:
+    """Return the pickled state of a model, with the defaults of the fields that were added since."""
+    stored = state["__dict__"]
+    if stored.keys() >= model.model_fields.keys():
+        return state
+    values = {
+        name: stored[name] if name in stored else field.get_default(call_default_factory=True)
+        for name, field in model.model_fields.items()
+    }
+    return state | {"__dict__": values | stored}
