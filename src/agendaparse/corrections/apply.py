@@ -167,7 +167,8 @@ def _diagnostic(verdict: Verdict) -> Diagnostic:
         code = "correction-outdated"
         finding = f"was deleted, although it is now parsed differently: {as_text(verdict.found.record)}"
     elif verdict.state == "lost":
-        code, finding = "correction-unplaced", "was corrected, but its record was not found"
+        code = "correction-unplaced"
+        finding = "was corrected, but its record was not found, or cannot be told from another"
     else:
         code = "correction-outdated"
         read, right = as_text(change.read), as_text(change.value)

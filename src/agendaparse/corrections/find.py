@@ -15,6 +15,7 @@ Steps = tuple[str | int, ...]
 
 MIN_SIMILARITY = 0.8  # the share of words that two versions of one record have in common
 MIN_OVERLAP = 0.8  # intersection over union of two boxes
+MIN_RESIZED_WORDS = 3  # that the longer and the shorter reading of a record share
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
 _PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$")  # where and how a value is printed
@@ -107,21 +108,22 @@ def _distance(one: Found, other: Found) -> tuple[list[bool], Steps]:
 def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> Found | None:
     """The record whose field was corrected, whatever value the field has now.
 
-    It is identified by all its fields, else by its other fields, else by its position. The last two must match exactly
-    one record.
+    It is identified by all its fields, else by a longer or shorter reading of them, else by its other fields, else by
+    its position. The last three must match exactly one record.
     """
     if len(known) == 1 and not any(isinstance(step, int) for step in sought.steps):
         return known[0]  # there is only one meeting
     same = find_same(known, sought) or find_same(known, Found(sought.steps, with_field(sought.record, field, value)))
     if same is not None:
         return same
+    resized = [other for other in known if _may_overlap(other, sought) and is_resized(sought.record, other.record)]
     rest = {name: content for name, content in sought.record.items() if name != field[0]}
     similar = [one for one in known if similarity(rest, one.record) == 1.0 and _may_overlap(one, sought)]
     overlapping = [one for one in known if overlap(one.where, sought.where) >= MIN_OVERLAP]
     overlapping = [
         one for one in overlapping if not any(words_of(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
     ]
-    return next((found[0] for found in (similar, overlapping) if len(found) == 1), None)
+    return next((found[0] for found in (resized, similar, overlapping) if len(found) == 1), None)
 
 
 def similarity(record: Json, other: Mapping[str, Any]) -> float:
@@ -129,11 +131,39 @@ def similarity(record: Json, other: Mapping[str, Any]) -> float:
     ours: Counter[str] = Counter()
     theirs: Counter[str] = Counter()
     for name, value in record.items():
-        if not is_empty(value) and not _PROVENANCE_FIELD.search(name):
+        if not is_empty(value) and not is_provenance(name):
             ours.update(words_of(value))
             theirs.update(words_of(other.get(name), value))
     both = (ours | theirs).total()
     return (ours & theirs).total() / both if both else 0.0
+
+
+def is_resized(record: Json, other: Json) -> bool:
+    """Whether another record has only gained or lost words at the ends of its fields: "Reform", "Reform UK".
+
+    A field may have become empty, except the longest. A person's name must be the same.
+    """
+    fields = {name: value for name, value in record.items() if not is_empty(value) and not is_provenance(name)}
+    pairs = {name: (list(words_of(value)), list(words_of(other.get(name), value))) for name, value in fields.items()}
+    if sum(min(map(len, pair)) for pair in pairs.values()) < MIN_RESIZED_WORDS:
+        return False
+    if not all(max(pairs.values(), key=lambda pair: len(pair[0]))):
+        return False
+    return all(
+        before == now if isinstance(fields[name], dict) else one_contains_other(before, now)
+        for name, (before, now) in pairs.items()
+    )
+
+
+def one_contains_other(*values: Any) -> bool:
+    """Whether the words of the shorter of two values are consecutive words of the longer. No words always are."""
+    shorter, longer = sorted((" ".join(words_of(value)) for value in values), key=len)
+    return not shorter or f" {shorter} " in f" {longer} "
+
+
+def is_provenance(field: str) -> bool:
+    """Whether a field says only where or how a value is printed."""
+    return _PROVENANCE_FIELD.search(field) is not None
 
 
 def is_empty(value: Any) -> bool:
@@ -142,16 +172,23 @@ def is_empty(value: Any) -> bool:
 
 
 def words_of(value: Any, like: Any = None) -> Iterator[str]:
-    """The words of a value. For a nested record, only those of the fields that `like` fills."""
+    """The words of a value. For nested records, only those of the fields that `like` fills."""
     if isinstance(value, dict):
         for name, child in value.items():
-            if not _PROVENANCE_FIELD.search(name) and (not isinstance(like, dict) or like.get(name)):
+            if not is_provenance(name) and (not isinstance(like, dict) or like.get(name)):
                 yield from words_of(child, like.get(name) if isinstance(like, dict) else None)
     elif isinstance(value, list):
+        filled = _filled_in_any(like)
         for child in value:
-            yield from words_of(child)
+            yield from words_of(child, filled)
     elif value is not None:
         yield from words_in(str(value).casefold())
+
+
+def _filled_in_any(records: Any) -> Json | None:
+    """The fields that any record of a list fills; None if it is no list of records."""
+    listed = [record for record in records if isinstance(record, dict)] if isinstance(records, list) else []
+    return {name: value for record in listed for name, value in record.items() if value} or None
 
 
 def _may_overlap(one: Found, other: Found) -> bool:

@@ -26,6 +26,8 @@ class Change(BaseModel):
         value: The correct value.
         record: The scalar fields of the enclosing record, used to find it in another result.
         where: The position of that record, or of the added one.
+        within: The title, number, committee and date of each record that encloses that one, from its paper inwards.
+            Versions before 0.8 did not save them.
     """
 
     model_config = ConfigDict(frozen=True, extra="ignore")
@@ -36,6 +38,7 @@ class Change(BaseModel):
     value: JsonValue = None
     record: dict[str, JsonValue] = Field(default_factory=dict)
     where: tuple[Where, ...] = ()
+    within: tuple[dict[str, JsonValue], ...] | None = None
 
 
 class Corrections(BaseModel):
@@ -60,7 +63,9 @@ class Corrections(BaseModel):
     @property
     def mark(self) -> str:
         """A short hash of the changes."""
-        return hashlib.sha256(self.model_dump_json(include={"changes"}).encode()).hexdigest()[:8]
+        unsaved = {index: {"within"} for index, change in enumerate(self.changes) if change.within is None}
+        text = self.model_dump_json(include={"changes"}, exclude={"changes": unsaved})  # as earlier versions had it
+        return hashlib.sha256(text.encode()).hexdigest()[:8]
 
 
 @checks_types()
@@ -87,7 +92,7 @@ def _merged(several: list[Corrections]) -> Corrections:
         return several[0]
     followed = {earlier for one in several for earlier in one.follows if earlier}
     kept = [one for one in several if one.saved not in followed]
-    changes = {change.model_dump_json(exclude={"where"}): change for one in kept for change in one.changes}
+    changes = {change.model_dump_json(exclude={"where", "within"}): change for one in kept for change in one.changes}
     follows = sorted(followed | {one.saved for one in several[:-1]})
     return several[-1].model_copy(update={"changes": tuple(changes.values()), "follows": tuple(follows)})
 

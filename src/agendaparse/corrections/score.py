@@ -22,6 +22,15 @@ from agendaparse.corrections.find import (
     value_at,
     words_of,
 )
+from agendaparse.corrections.papers import (
+    find_added_paper,
+    for_found_paper,
+    may_be_another,
+    paper_of,
+    was_split_off,
+    with_confirmed_path,
+    with_current_path,
+)
 from agendaparse.corrections.reshaped import for_each_part, for_table, width_of
 from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
@@ -57,9 +66,12 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     """Compare a result with all the corrections of its paper.
 
     A record that is struck out does not count as one that was added, however alike they are. A correction of a
-    record that is now several has a verdict for each.
+    record that is now several has a verdict for each, and an added paper that is now found has one for each field
+    that differs.
     """
-    verdicts = [judge(result, one) for change in changes for one in _for_parts(result, change) or [change]]
+    current = [with_current_path(result, change) for change in changes]
+    verdicts = [judge(result, part) for change in current for part in _for_parts(result, change) or [change]]
+    verdicts = _with_lost_judged_again(result, verdicts)
     struck = [one.found.steps for one in verdicts if one.change.action == "strike" and one.found]
 
     def is_struck(found: Found | None) -> bool:
@@ -68,11 +80,32 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     verdicts = [
         _missing(result, one.change) if one.change.action == "add" and is_struck(one.found) else one for one in verdicts
     ]
+    verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
     reviewed = {one.found.steps for one in verdicts if one.found}
     return [
         replace(verdict, replaces=tuple(one for one in _repeated(result, verdict) if one.steps not in reviewed))
         for verdict in verdicts
     ]
+
+
+def _with_lost_judged_again(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
+    """Use what the placed corrections show about the order of the papers to place the others."""
+    unmoved = {
+        paper_of(verdict.found.steps)
+        for verdict in verdicts
+        if verdict.found
+        and verdict.change.within is None
+        and paper_of(verdict.found.steps) == paper_of(steps_of(verdict.change.path))
+    }
+    return [
+        judge(result, with_confirmed_path(verdict.change, unmoved)) if verdict.state == "lost" else verdict
+        for verdict in verdicts
+    ]
+
+
+def _for_fields(result: Json, verdict: Verdict) -> list[Verdict]:
+    paper = find_added_paper(result, verdict.change) if verdict.state == "right" else None
+    return [judge(result, change) for change in for_found_paper(verdict.change, paper)] if paper else []
 
 
 def _for_parts(result: Json, change: Change) -> list[Change]:
@@ -103,29 +136,51 @@ def judge(result: Json, change: Change) -> Verdict:
         result: A pack as plain JSON data.
         change: The correction.
     """
-    record = _saved_record(change)
+    change = with_current_path(result, change)
     if change.action == "correct":
-        steps, field = split_path(change.path)
-        found = find_record(*_candidates(result, steps, record), field, change.value) if field else None
-        holder = value_at(found.record, field[:-1]) if found else None
-        if found is None or not isinstance(holder, dict) or field[-1] not in holder:
-            return Verdict(change, "lost")
-        now = value_at(found.record, field)
-        if "colours" in found.record and field in (("rows",), ("columns",)):
-            change = for_table(change, found.record)
-            if now and change.read and width_of(now) not in (width_of(change.read), width_of(change.value)):
-                return Verdict(change, "lost")  # its cells would be under the wrong headers
-        return Verdict(change, _state(now, change), found, now)
-    steps = steps_of(change.path)
-    if change.action == "strike":
-        match, found = find_struck(*_candidates(result, steps, record))
-        return Verdict(change, _STATE_OF_STRIKE[match], found)
+        return _judge_field(result, change)
+    return _judge_strike(result, change) if change.action == "strike" else _judge_addition(result, change)
+
+
+def _judge_field(result: Json, change: Change) -> Verdict:
+    steps, field = split_path(change.path)
+    known, sought = _candidates(result, steps, _saved_record(change))
+    found = find_record(known, sought, field, change.value) if field else None
+    if found is None or may_be_another(found, sought, known, change):
+        return Verdict(change, "lost")
+    holder = value_at(found.record, field[:-1])
+    if not isinstance(holder, dict) or field[-1] not in holder:
+        return Verdict(change, "lost")
+    now = value_at(found.record, field)
+    if "colours" in found.record and field in (("rows",), ("columns",)):
+        change = for_table(change, found.record)
+        if now and change.read and width_of(now) not in (width_of(change.read), width_of(change.value)):
+            return Verdict(change, "lost")  # its cells would be under the wrong headers
+    return Verdict(change, _state(now, change), found, now)
+
+
+def _judge_strike(result: Json, change: Change) -> Verdict:
+    known, sought = _candidates(result, steps_of(change.path), _saved_record(change))
+    match, found = find_struck(known, sought)
+    if found and (may_be_another(found, sought, known, change) or was_split_off(result, found, sought, change)):
+        return Verdict(change, "lost")
+    return Verdict(change, _STATE_OF_STRIKE[match], found)
+
+
+def _judge_addition(result: Json, change: Change) -> Verdict:
     if not isinstance(change.value, dict):
         return Verdict(change, "lost")
     missing = _missing(result, change)
+    steps = steps_of(change.path)
     steps = (*missing.found.steps, *steps[-1:]) if missing.found else steps
     known, added = _candidates(result, (*steps, 0), change.value)
-    found = find_same(known, added) or next((one for one in known if _is_same_interest(one, added)), None)
+    if len(steps) > 1 and missing.found and not added.is_positioned:  # another paper may only have the same words
+        known = [other for other in known if paper_of(other.steps) == paper_of(steps)]
+    found = (
+        find_added_paper(result, change)
+        or find_same(known, added)
+        or next((other for other in known if _is_same_interest(other, added)), None)
+    )
     return Verdict(change, "right", found) if found else missing
 
 
@@ -149,8 +204,12 @@ def _is_same_interest(one: Found, added: Found) -> bool:
 def _missing(result: Json, change: Change) -> Verdict:
     """The verdict on an added record that the result lacks, with the record that it belongs in."""
     steps = steps_of(change.path)
-    found = find_record(records_like(result, steps[:-1]), Found(steps[:-1], _saved_record(change)), steps[-1:], None)
-    return Verdict(change, "wrong" if found else "lost", found)
+    known = records_like(result, steps[:-1])
+    sought = Found(steps[:-1], _saved_record(change))
+    found = find_record(known, sought, steps[-1:], None)
+    if found is None or may_be_another(found, sought, known, change):
+        return Verdict(change, "lost")
+    return Verdict(change, "wrong", found)
 
 
 def _saved_record(change: Change) -> Json:
@@ -160,7 +219,8 @@ def _saved_record(change: Change) -> Json:
 def _state(now: Any, change: Change) -> State:
     if same_value(now, change.value):
         return "right"
-    return "wrong" if same_value(now, change.read) else "otherwise"
+    is_repunctuated = isinstance(now, str) and list(words_of(now)) == list(words_of(change.read))  # "Ash; Elm"
+    return "wrong" if is_repunctuated or same_value(now, change.read) else "otherwise"
 
 
 def same_value(now: Any, other: Any) -> bool:

@@ -15,6 +15,7 @@ from agendaparse.corrections.find import (
     Json,
     find_same,
     is_nearby,
+    is_resized,
     overlap,
     similarity,
     words_of,
@@ -24,6 +25,7 @@ Match = Literal["same", "changed", "uncertain", "gone"]
 """The record is unchanged, is parsed differently, may be one of those in the result, or is not in the result."""
 
 MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
+MIN_CUT_WORDS: Final = 5  # of a text that was cut short; fewer may start any sentence
 
 _CLASSIFICATIONS: Final = frozenset({"kind", "outcome", "status", "previous_status", "role", "direction", "withdrew"})
 
@@ -55,10 +57,22 @@ def _names_another_person(one: Found, sought: Found) -> bool:
 
 def _is_changed(one: Found, sought: Found) -> bool:
     """Whether a nearby record has the same printed words, or related ones in the same box."""
-    if similarity(_printed(sought), one.record) >= MIN_SIMILARITY:
+    if similarity(_printed(sought), one.record) >= MIN_SIMILARITY or _is_completed(one, sought):
         return True
     same_box = overlap(one.where, sought.where) >= MIN_OVERLAP
     return same_box and _name(one) == _name(sought) and _is_related(one, sought)
+
+
+def _is_completed(found: Found, sought: Found) -> bool:
+    """Whether a record is the struck one with other fields resized, or with the rest of a sentence that was cut."""
+    if not is_resized(_printed(sought), found.record):
+        return False
+    name = next((name for name in ("text", "title", "interest") if sought.record.get(name)), "person")
+    saved = sought.record.get(name)
+    before = list(words_of(saved))
+    now = list(words_of(found.record.get(name), saved))
+    was_cut = name == "text" and len(before) >= MIN_CUT_WORDS and not str(saved).endswith(".")
+    return bool(before) and before == (now[: len(before)] if was_cut else now)
 
 
 def _has_moved(one: Found, sought: Found) -> bool:

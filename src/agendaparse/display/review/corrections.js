@@ -106,6 +106,7 @@ function correctionsFile() {
         value: savedValue(path),
         record: scalarFields(originalValue(parent)),
         where: locationsOf(parent),
+        within: enclosingRecords(parent),
       };
     }
     const owner = path.slice(0, Math.max(1, path.findLastIndex((step) => typeof step === "number") + 1));
@@ -114,6 +115,7 @@ function correctionsFile() {
       path: formatPath(path),
       record: scalarFields(originalValue(owner)),
       where: locationsOf(owner),
+      within: enclosingRecords(owner),
     };
     if (action === "strike" && typeof path.at(-1) === "number") return known;
     const value = action === "strike" ? null : savedValue(path); // a deleted field is saved as corrected to null
@@ -147,6 +149,16 @@ function addRecord(path, record) {
   setValue(path, record);
   CHANGES.set(formatPath(path), { action: "add", path });
   showCount();
+}
+
+// What identifies each record above another, from its paper inwards. Their indices may change with the parser.
+function enclosingRecords(path) {
+  return path.slice(0, -1).flatMap((step, at) => {
+    if (typeof step !== "number") return [];
+    const fields = Object.entries(originalValue(path.slice(0, at + 1)));
+    const names = ["title", "number", "committee", "date"];
+    return [Object.fromEntries(fields.filter(([name, value]) => value && names.includes(name)))];
+  });
 }
 
 // The fields of a record, without lists of records.

@@ -1,0 +1,167 @@
+"""Keep a correction on its own paper when a pack is split differently.
+
+A path counts papers, so it leads elsewhere once an earlier one is found. Boxes identify a record in a PDF. Without
+them, the titles that a correction saves in `within` do; files from before version 0.8 have only the record's words.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any, Final
+
+from agendaparse.corrections.find import (
+    MIN_SIMILARITY,
+    Found,
+    Json,
+    Steps,
+    is_empty,
+    is_provenance,
+    is_resized,
+    one_contains_other,
+    path_of,
+    records_like,
+    similarity,
+    steps_of,
+    value_at,
+    words_of,
+)
+from agendaparse.corrections.saved import Change
+
+MIN_SHARED_CONTENT: Final = 0.5  # of the words of the shorter of two readings of one paper
+
+_IDENTITY: Final = {"reports": "title", "minutes": "date", "rag_tables": "title", "work_plans": "title"}
+"""The lists of papers, each with the field that two readings of one paper share."""
+_PARTICULARS: Final = ("committee", "date", "agenda_item", "reference", "period")  # that tell namesakes apart
+_CONTENT: Final = ("recommendations", "items", "rows", "entries")
+
+
+def paper_of(steps: Steps) -> Steps:
+    """The path of a record's paper, such as ("reports", 2). It is empty for a record of the front sheet."""
+    return steps[:2] if steps and steps[0] in _IDENTITY else ()
+
+
+def with_current_path(result: Json, change: Change) -> Change:
+    """Renumber a path to lead through the records in `within`. If its paper is not found, `within` is dropped."""
+    if not change.within:
+        return change
+    steps = list(steps_of(change.path))
+    indexes = [at for at, step in enumerate(steps) if isinstance(step, int)]
+    for at, saved in zip(indexes, change.within, strict=False):
+        matches = _indexes_of(saved, value_at(result, tuple(steps[:at])))
+        if len(matches) == 1:
+            steps[at] = matches[0]
+        elif steps[at] not in matches and at == indexes[0]:
+            return change.model_copy(update={"within": None})
+    return change.model_copy(update={"path": path_of(tuple(steps))})
+
+
+def _indexes_of(saved: Json, records: Any) -> list[int]:
+    """The records of a list that have some saved fields or, if none has, a longer or shorter reading of them."""
+    listed = enumerate(records if isinstance(records, list) else ())
+    known = {index: record for index, record in listed if isinstance(record, dict)}
+    same = [index for index, record in known.items() if saved.items() <= record.items()]
+    return same or [index for index, record in known.items() if is_resized(saved, record)]
+
+
+def with_confirmed_path(change: Change, unmoved: Iterable[Steps]) -> Change:
+    """Trust the path of a change without `within`, if its paper or a later one is known to have kept its index."""
+    paper = paper_of(steps_of(change.path))
+    if (
+        change.within is None
+        and len(paper) == 2
+        and any(other[:1] == paper[:1] and other >= paper for other in unmoved)
+    ):
+        return change.model_copy(update={"within": ()})
+    return change
+
+
+def may_be_another(found: Found, sought: Found, known: Sequence[Found], change: Change) -> bool:
+    """Whether a saved record without a box may as well be another, as when two reports "be noted"."""
+    if (found.is_positioned and sought.is_positioned) or not paper_of(sought.steps):
+        return False
+    least = max(MIN_SIMILARITY, similarity(sought.record, found.record))
+    twins = [other for other in known if other is not found and similarity(sought.record, other.record) >= least]
+    if found.steps[:-1] != sought.steps[:-1]:
+        in_saved_list = (other for other in known if other.steps[:-1] == sought.steps[:-1])
+        has_changed = any(_is_later_reading(other, sought, change) for other in in_saved_list)
+        return has_changed or any(twin.steps[:-1] != found.steps[:-1] for twin in twins)
+    if change.within:
+        return False
+    elsewhere = [twin for twin in twins if paper_of(twin.steps) != paper_of(found.steps)]
+    if found.steps != sought.steps:
+        return bool(elsewhere)
+    return change.within is None and any(twin.steps[2:] == found.steps[2:] for twin in elsewhere)
+
+
+def _is_later_reading(found: Found, sought: Found, change: Change) -> bool:
+    """Whether a record is the saved one with more or fewer words, or with the corrected value."""
+    field = steps_of(change.path)[len(sought.steps) :]
+    if change.action == "correct" and value_at(found.record, field) == change.value:
+        rest = {name: value for name, value in sought.record.items() if name != field[0]}
+        return not any(words_of(rest)) or similarity(rest, found.record) == 1.0
+    return is_resized(sought.record, found.record)
+
+
+def was_split_off(result: Json, found: Found, sought: Found, change: Change) -> bool:
+    """Whether a record may have been listed at the end of the paper before its own.
+
+    The user then struck it out of that paper, which says nothing against it where it is now.
+    """
+    paper = paper_of(found.steps)
+    if paper in (paper_of(sought.steps), found.steps):
+        return False
+    name, index, part, *_ = found.steps
+    if change.within or not index:
+        return bool(change.within)
+    return found.steps[3:4] < sought.steps[3:4] or not value_at(result, (name, int(index) - 1, part))
+
+
+def find_added_paper(result: Json, change: Change) -> Found | None:
+    """The report, minutes or table that the user added, if the parser now finds it."""
+    if change.action != "add" or change.path not in _IDENTITY or not isinstance(change.value, dict):
+        return None
+    added = Found((change.path, 0), change.value)
+    same = [paper for paper in records_like(result, added.steps) if _is_same_paper(paper, added)]
+    return max(same, key=lambda paper: similarity(added.record, paper.record), default=None)
+
+
+def _is_same_paper(parsed: Found, added: Found) -> bool:
+    """Whether two papers have one title (or date), and neither their pages, particulars nor contents differ."""
+    name = _IDENTITY[str(added.steps[0])]
+    titles = [paper.record.get(name) for paper in (parsed, added)]
+    shorter, longer = sorted(len(list(words_of(title))) for title in titles)
+    if 2 * shorter <= longer or not one_contains_other(*titles):
+        return False
+    pages = [set(_pages_in(paper.record)) for paper in (parsed, added)]
+    if all(pages) and pages[0].isdisjoint(pages[1]):
+        return False
+    if not all(one_contains_other(parsed.record.get(field), added.record.get(field)) for field in _PARTICULARS):
+        return False
+    ours, theirs = (set(words_of([paper.record.get(field) for field in _CONTENT])) for paper in (parsed, added))
+    return len(ours & theirs) >= MIN_SHARED_CONTENT * min(len(ours), len(theirs))
+
+
+def _pages_in(value: Any) -> list[int]:
+    """The pages that a record and those inside it cite."""
+    if isinstance(value, dict):
+        return [value["page"]] if isinstance(value.get("page"), int) else _pages_in(list(value.values()))
+    return [page for child in value for page in _pages_in(child)] if isinstance(value, list) else []
+
+
+def for_found_paper(change: Change, paper: Found) -> list[Change]:
+    """Rewrite the addition of a paper that is now found, as a correction of each field that differs."""
+    assert isinstance(change.value, dict)
+    record = {name: value for name, value in paper.record.items() if isinstance(value, str)}
+    saved = {"action": "correct", "record": record, "where": paper.where, "within": ()}
+    return [
+        Change.model_validate(saved | {"path": path_of((*paper.steps, name)), "value": value})
+        for name, value in change.value.items()
+        if name in paper.record and not (is_empty(value) or is_provenance(name) or _has(paper.record[name], value))
+    ]
+
+
+def _has(parsed: Any, added: Any) -> bool:
+    """Whether a parsed field has the words of an added one. A list may have more, and divide them differently."""
+    if isinstance(added, list | dict):
+        return set(words_of(added)) <= set(words_of(parsed))
+    return list(words_of(added)) == list(words_of(parsed))
