@@ -38,7 +38,7 @@ def rename(folder, old, new):
 
 @pytest.mark.parametrize(
     ("pages", "is_used", "is_outdated"),
-    [("p1-5", True, False), ("p1-2", True, True), ("p1-1", False, False), ("p4-6", False, False)],
+    [("p1-5", True, False), ("p1-2", True, True), ("p1-1", False, True), ("p4-6", False, True)],
 )
 def test_an_answer_for_other_pages(tmp_path, pages, is_used, is_outdated):
     first = agendaparse.parse(PDF, model=Scripted(UNFAMILIAR_ANSWER), answers=tmp_path)

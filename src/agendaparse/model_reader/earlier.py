@@ -6,10 +6,10 @@ paper: an answer is used only for one that has most of them, on their pages or w
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 from agendaparse.model_reader.pointers import count_in_place, locate
-from agendaparse.model_reader.requests import PAGE_CHARS, Key, Question, Request, window_starts
+from agendaparse.model_reader.requests import PAGE_CHARS, Key, Question, Request, starts_pages, window_starts
 from agendaparse.model_reader.store import AnswerStore, StoredAnswer
 
 MIN_SHARE_OF_QUOTES = 0.5  # of an answer's, which its paper exceeds
@@ -25,6 +25,56 @@ def earlier_answers(store: AnswerStore, keys: Sequence[str], question: Question)
     about = (one for one in _sets(store, keys, question) if is_about(question, one.values()))
     complete = (one for one in about if _is_complete(one, question))
     return max(complete, key=lambda one: _quotes_in(question, one.values()), default={})
+
+
+def earlier_starts(store: AnswerStore, keys: Sequence[str], question: Question) -> Answers:
+    """The answers on where papers start, from when a source without pages was cut into another number of them."""
+    own = [request.key for request in question.requests]
+    last = starts_pages(own[-1])[-1]
+    nearest_last = sorted(filter(starts_pages, keys), key=lambda key: -abs(starts_pages(key)[-1] - last))
+    by_first_page = {starts_pages(key)[0]: key for key in nearest_last}
+    chosen = [key for _, key in sorted(by_first_page.items())]
+    return {} if set(chosen) <= set(own) else _if_all_usable(store, chosen)
+
+
+def stray_answers(store: AnswerStore, keys: Sequence[str], used: Mapping[Question, Answers]) -> dict[Question, str]:
+    """Find the papers that a stored answer quotes although it is not used for them, each with that answer's key.
+
+    The paper that it was given for has then been split, or joined to another. `used` has all papers of the file.
+    """
+    users = {key: question for question, answers in used.items() for key in answers}
+    answered = [question for question, answers in used.items() if answers]
+    strays = {}
+    for key in filter(Key.parse, keys):
+        answer = used[users[key]][key] if key in users else store.get(Request(key, ""))
+        left = list(answer.selectors.values()) if answer else []
+        for question in [users[key], *answered] if key in users else answered:
+            inside = [selector for selector in left if count_in_place([selector], question.text, question.pages)]
+            if answer and inside and key not in users and _is_about_other_part(answer, question, used[question]):
+                strays[question] = key
+            left = [selector for selector in left if selector not in inside]
+        unanswered = (question for question in used if not used[question] and not _is_window_of(key, question))
+        strays |= {paper: key for paper in unanswered if left and count_in_place(left, paper.text, paper.pages)}
+    return strays
+
+
+def _is_window_of(key: str, question: Question) -> bool:
+    """Whether an answer is unused only because those for the paper's other windows are lacking."""
+    return len(question.requests) > 1 and any(request.key == key for request in question.requests)
+
+
+def _is_about_other_part(answer: StoredAnswer, question: Question, used: Answers) -> bool:
+    """Whether, in a paper without pages, all that an answer quotes is before or after all that the used ones do."""
+    if question.pages is not None or not is_about(question, [answer]):
+        return False
+    own = _quoted_entries([answer], question)
+    others = _quoted_entries(used.values(), question)
+    return bool(own and others) and (max(own) < min(others) or max(others) < min(own))
+
+
+def _quoted_entries(answers: Iterable[StoredAnswer], question: Question) -> list[int]:
+    spans = (span for answer in answers for span in locate(answer.selectors, question.text, None).values())
+    return [span.end.entry for span in spans if span]
 
 
 def is_about(question: Question, answers: Collection[StoredAnswer]) -> bool:
@@ -44,10 +94,14 @@ def _sets(store: AnswerStore, keys: Sequence[str], question: Question) -> Iterat
         if question.pages is None or len(shared) > MIN_SHARE_OF_PAGES * len(question.pages):
             sets.setdefault(key._replace(part=min(key.part, 1)), []).append(key)
     for found in sets.values():
-        answers = {str(key): store.get(Request(str(key), "")) for key in sorted(found, key=lambda key: key.part)}
-        usable = {key: one for key, one in answers.items() if one is not None and one.answer is not None}
-        if len(usable) == len(answers):
-            yield usable
+        if answers := _if_all_usable(store, [str(key) for key in sorted(found, key=lambda key: key.part)]):
+            yield answers
+
+
+def _if_all_usable(store: AnswerStore, keys: Sequence[str]) -> Answers:
+    stored = {key: store.get(Request(key, "")) for key in keys}
+    usable = {key: found for key, found in stored.items() if found is not None and found.answer is not None}
+    return usable if len(usable) == len(keys) else {}
 
 
 def _is_complete(answers: Answers, question: Question) -> bool:
@@ -60,6 +114,5 @@ def _is_complete(answers: Answers, question: Question) -> bool:
         return False
     if keys[0].pages:
         return True
-    spans = filter(None, locate(answers[str(keys[-1])].selectors, question.text, None).values())
-    furthest = max((span.end.entry for span in spans), default=0)
+    furthest = max(_quoted_entries([answers[str(keys[-1])]], question), default=0)
     return sum(len(one.text) for one in question.entries if one.number > furthest) <= MAX_CHARS_AFTER_QUOTES

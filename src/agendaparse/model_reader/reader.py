@@ -8,8 +8,8 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
-from agendaparse.model_reader.earlier import Answers, earlier_answers, is_about
-from agendaparse.model_reader.requests import HASH_CHARS, Key, Question, Request
+from agendaparse.model_reader.earlier import Answers, earlier_answers, earlier_starts, is_about
+from agendaparse.model_reader.requests import HASH_CHARS, Key, Question, Request, starts_pages
 from agendaparse.model_reader.settings import ModelSettings, Selection
 from agendaparse.model_reader.store import AnswerStore, LocalFiles, StoredAnswer
 from agendaparse.models import Diagnostic
@@ -25,11 +25,13 @@ class Outcome(NamedTuple):
         answers: The answer for every window; none if any is lacking.
         diagnostics: Why answers are lacking, without a location.
         is_excerpt: Whether the model saw only some pages.
+        keys: The key of each answer.
     """
 
     answers: Sequence[StoredAnswer]
     diagnostics: Sequence[Diagnostic]
     is_excerpt: bool = False
+    keys: Sequence[str] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,7 +79,8 @@ class ModelReader:
         """The answers under a question's own keys. Without pages, a key may have been that of another paper."""
         for request in question.requests:
             answer = self.store.get(request)
-            if answer and (question.pages is not None or not answer.selectors or is_about(question, [answer])):
+            is_own = question.pages is not None or starts_pages(request.key)
+            if answer and (is_own or not answer.selectors or is_about(question, [answer])):
                 yield request.key, answer
 
     def _outcome(self, question: Question, stored: Answers, reasons: Mapping[str, Unanswered]) -> Outcome:
@@ -85,11 +88,7 @@ class ModelReader:
         answers: Answers = {key: stored[key] for key in keys if key in stored and stored[key].answer is not None}
         lacking = [key for key in keys if key not in answers]
         diagnostics = [one for key in lacking if (one := _why_lacking(key, stored.get(key), reasons.get(key)))]
-        answers = {} if lacking else answers
-        may_have_had_more_parts = question.pages is None and len(keys) > 1
-        if (lacking or may_have_had_more_parts) and Key.parse(keys[0]) is not None:
-            earlier = earlier_answers(self.store, self.store.keys(keys[0][:HASH_CHARS]), question)
-            answers = earlier if earlier.keys() >= answers.keys() else answers
+        answers = self._or_earlier(question, {} if lacking else answers) if keys else {}
         key = Key.parse(next(iter(answers), ""))
         if key is not None and key.pages and (unseen := set(question.pages or ()).difference(key.pages)):
             message = (
@@ -97,7 +96,20 @@ class ModelReader:
                 "paper, whose records may be missing. Name a model to ask again."
             )
             diagnostics.append(Diagnostic(code="model-outdated", message=message))
-        return Outcome(list(answers.values()), diagnostics, key is not None and key.excerpt)
+        return Outcome(list(answers.values()), diagnostics, key is not None and key.excerpt, list(answers))
+
+    def _or_earlier(self, question: Question, answers: Answers) -> Answers:
+        """The answers under a question's own keys, or else those from when the file was split differently."""
+        key = question.requests[0].key
+        if starts_pages(key):
+            if answers or question.pages is not None:
+                return answers
+            return earlier_starts(self.store, self.store.keys(key[:HASH_CHARS]), question)
+        may_have_had_more_parts = question.pages is None and len(question.requests) > 1
+        if answers and not may_have_had_more_parts:
+            return answers
+        earlier = earlier_answers(self.store, self.store.keys(key[:HASH_CHARS]), question)
+        return earlier if earlier.keys() >= answers.keys() else answers
 
 
 def _why_lacking(key: str, stored: StoredAnswer | None, reason: Unanswered | None) -> Diagnostic | None:

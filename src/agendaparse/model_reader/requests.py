@@ -143,7 +143,7 @@ def window_starts(page_count: int) -> range:
     return range(0, page_count - 1, WINDOW_PAGES - 1)
 
 
-def starts_question(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int]) -> Question:
+def starts_question(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int], *, paged: bool) -> Question:
     """The requests for the starts of the papers among some pages. They do not show the pages that are withheld."""
     requests, entries = [], list[Entry]()
     for _, grouped in groupby(pages, key=lambda page: (page.number - 1) // STARTS_PAGES):
@@ -152,7 +152,13 @@ def starts_question(sha256: str, pages: Sequence[PageLayout], withheld: Collecti
             entries += _top_of(page, len(entries) + 1)
         key = f"{sha256[:HASH_CHARS]}-p{group[0].number}-{group[-1].number}{_STARTS}"
         requests.append(_request(key, prompts.STARTS, [one for one in entries[first:] if one.page not in withheld]))
-    return Question(requests, entries, range(pages[0].number, pages[-1].number + 1))
+    return Question(requests, entries, range(pages[0].number, pages[-1].number + 1) if paged else None)
+
+
+def starts_pages(key: str) -> range:
+    """The pages that a request for starts showed. There are none for the key of any other request."""
+    parsed = Key.parse(key.removesuffix(_STARTS)) if key.endswith(_STARTS) else None
+    return parsed.pages if parsed and parsed.pages else range(0)
 
 
 def _request(key: str, instructions: str, entries: Sequence[Entry]) -> Request:

@@ -15,12 +15,20 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.model_reader.confidential import is_withheld
-from agendaparse.model_reader.ground import Reading, ground_paper, ground_starts
+from agendaparse.model_reader.earlier import Answers, stray_answers
+from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
 from agendaparse.model_reader.merge import FRONT_KINDS, is_other_kind, merge_paper, merge_starts, rejection_of
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
-from agendaparse.model_reader.requests import WINDOW_PAGES, Question, paper_question, starts_question
+from agendaparse.model_reader.requests import (
+    HASH_CHARS,
+    WINDOW_PAGES,
+    Question,
+    paper_question,
+    starts_pages,
+    starts_question,
+)
 from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at, split_pack
@@ -103,30 +111,42 @@ def _withheld_pages(rules: _Rules) -> set[int]:
 def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int]) -> _Starts:
     """Ask where the papers start. A stored answer is used even if this version would not have asked."""
     layout, first = rules.split.layout, rules.pack.sections[0]
-    question = starts_question(rules.pack.source.sha256, layout.pages, withheld)
+    question = starts_question(rules.pack.source.sha256, layout.pages, withheld, paged=layout.paged)
     is_wanted = _needs_starts(rules) and _is_selected(reader, rules.pack)
     (outcome,) = reader.answers([question], [question] if is_wanted else [])
     diagnostics = [one.model_copy(update={"where": first.where[:1]}) for one in outcome.diagnostics]
     if not outcome.answers:
         return _Starts(rules.kinds, {}, diagnostics)
-    starts = ground_starts(outcome.answers, question, context_of(layout).cite_each)
+    starts = ground_starts(outcome.answers, question)
     own = {paper.first_page: pack for paper, pack in rules.papers() if not paper.index}
     if why := rejection_of(starts, own):
         message = f"The starts of the papers were not taken: {why}."
         return _Starts(rules.kinds, {}, [*diagnostics, _diagnostic("model-rejected", message, first)])
-    inside = {
-        place: kind for place, kind in rules.kinds.items() if place[1]
-    }  # the model sees only the top of each page
+    last_shown = starts_pages(outcome.keys[-1])[-1]
+    recut = {} if layout.paged else dict(recut_pages(starts.records, last_shown, layout.pages[-1].number))
+    if _are_outdated(starts.records, recut, own):
+        message = f"The stored answer {outcome.keys[-1]} was given for another split, and some of it was not used."
+        diagnostics.append(_diagnostic("model-outdated", message, first))
+    inside = {place: kind for place, kind in rules.kinds.items() if place[1]}  # the model sees only the top of a page
     shared = {page for page, _ in inside}
-    proposed = {page: one.sections[0].kind for page, one in own.items() if page in withheld or page in shared}
-    proposed |= {page: kind for page, kind in starts.records if page not in shared}
+    unseen = shared.union(withheld, *recut)
+    placed = {start.page: start for start in starts.records if start.page is not None}
+    proposed = {page: paper.sections[0].kind for page, paper in own.items() if page in unseen}
+    proposed |= {page: start.kind for page, start in placed.items() if start.is_first_block or page not in shared}
     merged = merge_starts(proposed, own)
     if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
         message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
         diagnostics.append(_diagnostic("model-rejected", message, first))
     use = ModelUse(name=outcome.answers[0].model, parts=("start", "kind"))
     kinds = {(page, 0): kind for page, kind in merged.items()} | inside
-    return _Starts(kinds, {(page, 0): use for page, kind in starts.records if merged.get(page) == kind}, diagnostics)
+    uses = {(page, 0): use for page, start in placed.items() if merged.get(page) == start.kind}
+    return _Starts(kinds, uses, diagnostics)
+
+
+def _are_outdated(starts: Sequence[Start], recut: Mapping[range, bool], first_pages: Collection[int]) -> bool:
+    """Whether a start has lost its page, or the rules start a paper that the model may have joined to another."""
+    partly_seen = (page for pages, was_seen in recut.items() if was_seen for page in pages)
+    return any(start.page is None for start in starts) or any(page in first_pages for page in partly_seen)
 
 
 def _needs_starts(rules: _Rules) -> bool:
@@ -167,13 +187,37 @@ def _ask_about_papers(
             wanted.append(question)
     answers, cite = {}, context_of(layout).cite_each
     outcomes = reader.answers([question for *_, question in asked], wanted)
+    used: dict[Question, Answers] = {}
     for (place, section, question), outcome in zip(asked, outcomes, strict=True):
+        used[question] = dict(zip(outcome.keys, outcome.answers, strict=True))
         diagnostics += [one.model_copy(update={"where": section.where[:1]}) for one in outcome.diagnostics]
         if outcome.answers:
             reading = ground_paper(outcome.answers, question, cite)
             is_enough = reading.kind == "report" or not outcome.is_excerpt
             answers[place] = _Answered(outcome.answers[0].model, reading if is_enough else None, question.text)
+    if parts is None or "sections" in parts:  # else many answers are rightly unused
+        diagnostics += _unused_answers(reader, rules, {place: question for place, _, question in asked}, used)
     return answers, diagnostics
+
+
+def _unused_answers(
+    reader: ModelReader, rules: _Rules, asked: Mapping[Place, Question], used: Mapping[Question, Answers]
+) -> Iterator[Diagnostic]:
+    """Warn of each paper that has lost a stored answer, or a part of one, to a different split."""
+    sha256 = rules.pack.source.sha256
+    if not (keys := reader.store.keys(sha256[:HASH_CHARS])):
+        return
+    sections = {
+        asked.get(paper.place) or _question(rules.split.layout, sha256, index, paper): own.sections[0]
+        for index, (paper, own) in enumerate(rules.papers())
+        if paper.items and not paper.resumes_minutes
+    }
+    for question, key in stray_answers(reader.store, keys, {paper: used.get(paper, {}) for paper in sections}).items():
+        message = (
+            f"The stored answer {key} quotes this paper, but was given for another split and was not used for it. "
+            f"Delete {key}.* from the answers, and name a model to ask again."
+        )
+        yield _diagnostic("model-outdated", message, sections[question])
 
 
 def _may_have_records(

@@ -132,23 +132,6 @@ def ground_paper(answers: Sequence[StoredAnswer], question: Question, cite: Cite
     )
 
 
-def ground_starts(
-    answers: Sequence[StoredAnswer], question: Question, cite: Cite
-) -> Part[tuple[int, models.SectionKind]]:
-    """The first page and kind of each paper. A start needs its first words on its page, or an empty page."""
-    starts: list[tuple[int, models.SectionKind]] = []
-    answered = [(answer.StartsAnswer.model_validate(one.answer), Grounder(question, one, cite)) for one in answers]
-    listed = [(paper, ground) for found, ground in answered for paper in found.papers or ()]
-    for paper, ground in listed:
-        shown = [entry for entry in question.entries if entry.page == paper.page]
-        words = ground.span(paper.first_words)
-        is_empty = bool(shown) and not any(entry.block for entry in shown)
-        is_found = is_empty or (paper.kind != "blank" and words is not None and words.fragments[0].entry in shown)
-        if is_found and paper.page is not None and paper.kind is not None:
-            starts.append((paper.page, paper.kind))
-    return Part(starts, len(listed), len(listed) - len(starts))
-
-
 def _chained(windows: Sequence[Sequence[T]]) -> list[T]:
     """The records of all windows. One that two windows give counts once."""
     return [one for index, found in enumerate(windows) for one in found if not index or one not in windows[index - 1]]

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from agendaparse.model_reader.ground import Part
+from agendaparse.model_reader.ground import Part, Start
 from agendaparse.models import AgendaPack, SectionKind
 
 MIN_SHARE_OF_PAPERS = 1 / 3  # of the rules' papers, below which a split omits most of a pack
@@ -18,7 +18,7 @@ MIN_ITEMS = 3  # of an agenda or minutes that the rules have surely recognised
 Starts = dict[int, SectionKind]
 
 
-def rejection_of(starts: Part[tuple[int, SectionKind]], rules: Mapping[int, AgendaPack]) -> str | None:
+def rejection_of(starts: Part[Start], rules: Mapping[int, AgendaPack]) -> str | None:
     """Why the model's starts cannot be used, if there is a reason. `rules` has each paper by its first page."""
     count = sum(paper.sections[0].kind != "blank" for paper in rules.values())
     if not starts.is_grounded:
