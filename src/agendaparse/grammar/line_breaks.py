@@ -34,6 +34,12 @@ _NEEDS_NEXT_WORD = regex.compile(  # matched from the end
 )
 _BEFORE_ADDRESS = regex.compile(r"(?:\b(?:outside|opposite|behind|beside|adjoining|near|between|known as)|\p{L},)$")
 _ENDS_LIST_ITEM = regex.compile(r"[,;] (?:and|or)$")
+_BEFORE_REFERENCE = regex.compile(  # without an article, so that the noun needs its number: "as in paragraph"
+    r"""\b(?:in|at|to|of|as|under|with|see|and)\s
+        (?i:annexe?|appendix|clause|paragraph|recommendation|resolution|section|table|option)$""",
+    regex.VERBOSE,
+)
+_AFTER_REFERENCE = regex.compile(r"(?:above|below|of|and|to\s(?:the|this))\b|$")
 _HOUSE_NUMBER = regex.compile(r"\d{1,3}\p{L}?")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 
@@ -101,10 +107,17 @@ def is_house_number(above: str, number: str) -> bool:
 def is_wrapped_number(above: str, number: str) -> bool:
     """Return whether a number alone on its line ends the sentence above, as in "be limited to / 12."."""
     end = above[-OPEN_END_CHARS:]
+    if number.endswith(".") and is_cross_reference(above, ""):
+        return True
     if not number[:1].isdecimal() or _ENDS_LIST_ITEM.search(end):
         return False
     is_prose = above.count(" ") >= MIN_PROSE_SPACES and end[-1].isalpha() and not above.isupper()
     return is_prose and (number.endswith(".") or needs_next_word(end))
+
+
+def is_cross_reference(above: str, rest: str) -> bool:
+    """Return whether the label between two texts is a reference, as in "subject to clause / (b) below"."""
+    return _AFTER_REFERENCE.match(rest) is not None and _BEFORE_REFERENCE.search(above[-OPEN_END_CHARS:]) is not None
 
 
 def starts_with_year(text: str) -> bool:

@@ -10,7 +10,14 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.document import Run, Segment
-from agendaparse.grammar.line_breaks import Break, is_house_number, is_wrapped_number, judge_break, needs_next_word
+from agendaparse.grammar.line_breaks import (
+    Break,
+    is_cross_reference,
+    is_house_number,
+    is_wrapped_number,
+    judge_break,
+    needs_next_word,
+)
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text import join_lines
@@ -209,6 +216,8 @@ def _is_mid_sentence(label: str, rest: str, paragraph: OpenParagraph) -> bool:
     """Whether what looks like a label is part of a sentence: "in item / 19.03.5 as a member"."""
     if label in DASH_BULLETS:
         return _is_mid_sentence_dash(rest, paragraph)
+    if rest and is_cross_reference(paragraph.segments[-1].text, rest):
+        return True
     if (is_house_number if rest else is_wrapped_number)(paragraph.segments[-1].text, label):
         return not is_next_label(split_label((paragraph.label or paragraph.segments[0]).text)[0], label)
     after_word = paragraph.segments[-1].text[-1:].isalnum()

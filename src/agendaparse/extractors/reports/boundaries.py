@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from itertools import takewhile
 
 from agendaparse.document import Block
+from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
     is_heading,
@@ -44,6 +45,8 @@ _MIN_COMMENTARY_WORDS = 15
 _MAX_PLAIN_HEADING_WORDS = 5
 _FRAME_PADDING_PT = 3.0
 _MIN_INDENT_PT = 9.0  # of clauses, from the number of their heading
+_MAX_LINE_STEP = 1.5  # in line heights, between the lines of one paragraph
+_FULL_LINE = 0.9  # of the right edge of the line below
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
@@ -137,7 +140,14 @@ def _continues_sentence(section: ReportSection, block: Block) -> bool:
     """Whether a block has the rest of the last sentence: "... be delegated to the" / "Director of Place"."""
     if not section.blocks or block.label is not None or section.blocks[-1].text.endswith((" and", " or")):
         return False
-    return judge_break(section.blocks[-1].text, block.text) >= Break.LOWER_CASE
+    last = section.blocks[-1]
+    verdict = judge_break(last.text, block.text)
+    if verdict >= Break.LOWER_CASE:
+        return True
+    if verdict is Break.END or is_heading(block) or not follows_below(last, block, _MAX_LINE_STEP):
+        return False
+    is_full_line = last.lines[-1].box.x1 >= _FULL_LINE * block.lines[0].box.x1
+    return is_full_line and len(block.lines) > 1 and not block.text.startswith(("The ", "This ", "It "))
 
 
 def _is_form_field(text: str) -> bool:

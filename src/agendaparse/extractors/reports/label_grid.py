@@ -19,6 +19,7 @@ from agendaparse.grammar.reports.headings import is_opening_heading, read_headin
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import (
     LabelText,
+    is_generic_title,
     is_instruction,
     is_release_status,
     is_status,
@@ -272,8 +273,9 @@ def _label_after_council(text: str) -> LabelText | None:
 
 def _lacks_colon(label: LabelText) -> bool:
     """Whether only a space separates a label from its value, although the two do not form a phrase."""
-    words = fold(label.label)
-    return not label.marked and len(label.value) > 1 and not (words in RUN_ON_LABELS or words.endswith("by"))
+    if label.marked or not label.value or label.field in ("author", "agenda_item", "appendices"):
+        return False
+    return not (fold(label.label).endswith((" by", " to")) or is_generic_title(f"{label.label} {label.value}"))
 
 
 def _has_typical_value(label: LabelText) -> bool:
@@ -281,6 +283,8 @@ def _has_typical_value(label: LabelText) -> bool:
     value = label.value
     if label.field == "status":
         return line_kind(value) in ("status", "release")
+    if label.field == "title":
+        return fold(label.label).endswith("of report") and value[:1].isupper()
     if label.field == "portfolio_holder":
         return starts_with_person(value)
     if label.field in ("contact", "author", "report_author"):

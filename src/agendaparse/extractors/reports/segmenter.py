@@ -431,11 +431,18 @@ class _Segmenter(LabelReader):
             return False
         return line_kind(block.text) == "subject" and any(map(may_be_title, self.found.unlabelled))
 
+    def _heads_body(self, line: Block) -> bool:
+        """Whether the line above the first paragraph is its heading, and not the title."""
+        if is_heading(line):
+            return not self._is_only_title(line)
+        is_below_labels = bool(self.found.labels) and line.position.row > self.found.labels[-1].label_block.position.row
+        is_short_subject = line.word_count < _MIN_SENTENCE_WORDS and line_kind(line.text) == "subject"
+        return is_below_labels and is_short_subject and self._has_plain_title()
+
     def _start_body(self, block: Block) -> None:
         """Start the body at its first paragraph, under the last unlabelled line if that is its heading."""
         lines = self.found.unlabelled
-        is_headed = len(lines) > 1 and is_heading(lines[-1]) and lines[-1].position.row + 1 >= block.position.row
-        if is_headed and not self._is_only_title(lines[-1]):
+        if len(lines) > 1 and lines[-1].position.row + 1 >= block.position.row and self._heads_body(lines[-1]):
             heading = lines.pop()
             self.open_section(ReportSection("body", heading, *number_and_title(heading)), block)
         else:

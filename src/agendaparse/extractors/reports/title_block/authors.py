@@ -38,11 +38,16 @@ def author_candidates(segments: Segmentation, identity: Identity) -> Iterator[st
 def _responsible_officers(segments: Segmentation) -> Iterator[str]:
     """The values of "Report author" at the end of a report, and of labels such as "Lead officer"."""
     for section in segments.sections:
-        if section.kind == "contacts" and section.blocks and label_field(section.title or "") == "report_author":
+        if section.kind == "contacts" and section.blocks and _names_responsible_officer(section.title or ""):
             yield section.blocks[0].text
     for entry in segments.head_labels:
-        if entry.kind == "contact" and "contact" not in fold(entry.label):
+        if entry.kind == "contact" and _names_responsible_officer(entry.label):
             yield entry.value
+
+
+def _names_responsible_officer(label: str) -> bool:
+    words = fold(label)
+    return label_field(label) == "report_author" or (words.endswith("officer") and "contact" not in words)
 
 
 def _is_post_alone(text: str) -> bool:
