@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import takewhile
 
-from agendaparse.document import Block
+from agendaparse.document import Block, Item
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
@@ -42,6 +42,7 @@ _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
+_MIN_CLAUSE_WORDS = 10  # of an unnumbered line that is a recommendation although it is set like a heading
 _MAX_PLAIN_HEADING_WORDS = 5
 _FRAME_PADDING_PT = 3.0
 _MIN_INDENT_PT = 9.0  # of clauses, from the number of their heading
@@ -127,7 +128,7 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return False
     if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
         return True
-    if section.blocks[-1].text.endswith(".") and starts_signature(block, next(iter(following), None)):
+    if section.blocks[-1].text.endswith(".") and _is_signature(block, next(iter(following), None)):
         return not _clauses_resume(section, following)
     is_after_clause = section.blocks[-1].numeral is not None and section.blocks[-1].text.endswith(".")
     ends_clauses = is_after_clause and (_BEFORE_REASONS.match(block.text) or _is_form_field(block.text))
@@ -148,6 +149,11 @@ def _continues_sentence(section: ReportSection, block: Block) -> bool:
         return False
     is_full_line = last.lines[-1].box.x1 >= _FULL_LINE * block.lines[0].box.x1
     return is_full_line and len(block.lines) > 1 and not block.text.startswith(("The ", "This ", "It "))
+
+
+def _is_signature(block: Block, below: Item | None) -> bool:
+    is_over_post = isinstance(below, Block) and _is_plain_title(below) and is_job_title(below.text)
+    return starts_signature(block, below) or (is_over_post and is_name(block.text))
 
 
 def _is_form_field(text: str) -> bool:
@@ -191,7 +197,7 @@ def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bo
 def _is_complete(section: ReportSection, heading: Block) -> bool:
     """Whether the last sentence is finished, and does not announce what a heading such as "Conditions" lists."""
     text = section.blocks[-1].text
-    announcing = {"following", "follow", "below", *words_of(heading.text)[-1:]}
+    announcing = {"following", "follow", "below", *words_of(heading.text.rstrip(":"))[-1:]}
     return text.endswith(".") and announcing.isdisjoint(words_of(text))
 
 
@@ -259,7 +265,9 @@ def _is_in_recommendations(
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
-    if is_verb_subheading(block.text):
+    if is_verb_subheading(block.text) or (
+        block.word_count >= _MIN_CLAUSE_WORDS and reads_as_recommendation(block.text)
+    ):
         return True
     if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
         return True  # "GRANT subject to conditions"
@@ -360,18 +368,26 @@ def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> 
         return True
     last = section.blocks[-1]
     is_finished = last.text.endswith(".") or (last.bullet and last.text[-1:].isalnum())
-    if not is_finished or not block.text[-1:].isalpha() or reads_as_recommendation(block.text):
+    if not is_finished or not _is_plain_title(block):
         return False
+    if block.text.endswith(":"):  # it may also introduce a part of the last clause
+        is_separate = (
+            last.label is not None and _is_complete(section, block) and not _clauses_resume(section, following)
+        )
+        return is_separate and _is_narrative_next(section, block, following)
+    return block.text[-1].isalpha() and _is_narrative_next(section, block, following)
+
+
+def _is_narrative_next(section: ReportSection, heading: Block, following: Flow) -> bool:
+    """Whether what follows a possible heading is prose, a table or nothing, and so is no further clause."""
     below = following[0] if following else None
     if not isinstance(below, Block):
-        return _is_plain_title(block) and not _clauses_resume(section, following)
+        return not _clauses_resume(section, following)
     if reads_as_recommendation(below.text):
         return False
-    if below.label is not None:
-        return _is_plain_title(block) and _is_complete(section, block) and reads_as_statement(below.text)
-    if _is_plain_title(block) and is_job_title(below.text) and not below.text.endswith("."):  # a signature
-        return True
-    after_clauses = last.label is not None and not _clauses_resume(section, following)
+    if below.label is not None:  # the next number alone does not make it a clause
+        return _is_complete(section, heading) and reads_as_statement(below.text)
+    after_clauses = section.blocks[-1].label is not None and not _clauses_resume(section, following)
     return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
 
 

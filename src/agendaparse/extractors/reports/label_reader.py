@@ -225,7 +225,8 @@ def _with_full_job_titles(fields: Sequence[tuple[str | None, str]]) -> list[tupl
 
 def _lacks_job_word(value: str) -> bool:
     last = value.rpartition(" ")[2]
-    return last.isalpha() and not (has_job_word(last) or is_name(value))
+    is_name_alone = "," not in value and is_name(value)
+    return last.isalpha() and not (has_job_word(last) or is_name_alone)
 
 
 def _is_beside(block: Block, label: Block) -> bool:

@@ -12,6 +12,7 @@ from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import split_clauses
+from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
@@ -139,7 +140,7 @@ def _starts_with_name(text: str, name: str) -> bool:
 def _split_by_body(section: ReportSection) -> list[_Draft]:
     """Split a section at each lead-in that addresses another body."""
     drafts = [_Draft(_addressee_in_heading(section), _lead_in_in_heading(section))]
-    blocks = [block for block in section.blocks if block.label or any(map(str.isalnum, block.text))]  # no ornaments
+    blocks = _paragraphs(section)
     verbs = {(read_lead_in(block.text), verb) for block in blocks if (verb := closing_verb(block.text))}
     for block in blocks:
         draft = drafts[-1]
@@ -159,6 +160,20 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
         elif body != draft.to or not _repeats_lead_in(draft, block):
             drafts.append(_Draft(body, [block.text]))
     return [draft for draft in drafts if draft.parts]
+
+
+def _paragraphs(section: ReportSection) -> list[Block]:
+    """The blocks of a section without ornaments. A lead-in that layout cut after a word such as "for" is rejoined."""
+    found: list[Block] = []
+    for block in section.blocks:
+        if len(found) == 1 and block.label is None and block.text.endswith(":") and needs_next_word(found[0].text):
+            text = f"{found[0].text} {block.text}"
+            if read_lead_in(text) is not None and read_lead_in(found[0].text) is None:
+                found[0] = replace(found[0], text=text, sources=found[0].sources + block.sources)
+                continue
+        if block.label or any(map(str.isalnum, block.text)):
+            found.append(block)
+    return found
 
 
 def _heads_group(block: Block) -> bool:

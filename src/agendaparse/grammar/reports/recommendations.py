@@ -86,7 +86,8 @@ _WITH_INSERTION = regex.compile(
 )
 _PREAMBLE = regex.compile(
     r"""
-    ^(?:for\s+the\s+reasons|having|after|subject\s+to|in\s+(?:the\s+)?light\s+of|(?:further|pursuant)\s+to|taking)\b
+    ^(?:for\s+the\s+reasons|having|after|subject\s+to|in\s+(?:the\s+)?light\s+of|(?:further|pursuant)\s+to|taking
+       |given|following|(?:in\s+order\s+)?to)\b
     [^:]{5,200}?,?\s+(?=it\s+is\s+recommended|(?<=,\s)(?:the\s+)?(?-i:\p{Lu})[^,:]{2,80}\s(?:is|are)\s)
     | (?<=^that),?\s+(?:having|after|taking)\b[^:]{5,300},(?=\s[^,:]{3,80}:)      # That, having read it, Cabinet:
     """,
@@ -161,6 +162,9 @@ _NOT_IN_NAME = regex.compile(r"(?<!\b(?:of|for|and|on|in)|[,&])\sthe\s")  # "Bec
 _VERB_SUBHEADING = regex.compile(
     rf"(?:(?:items|matters)\s)?(?:to\s{_DECIDE}|for\s(?:noting|approval|decision|agreement)):?", regex.IGNORECASE
 )
+_OFFICER_RECOMMENDS = regex.compile(  # who gives the advice, and not who receives it
+    r"(?!that\s)(?=.*\b(?:director|officer)\b).*\srecommends(?:\sthat)?\W*", regex.IGNORECASE
+)
 _CUE = regex.compile(
     r"""
       (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{1,2})?)) (?:\s?:[-–]?|\s[-–—]) \s+   # Recommendation 2:
@@ -196,7 +200,7 @@ def read_lead_in(text: str) -> str | None:
             body = match.groupdict().get("body") or ""
             if _asks_for_something(body) or (may_be_clause and body and not _is_addressee(body)):
                 return None  # "That Members note the report;" and "That Permission be granted:" are recommendations
-            return body_name(body) or ""
+            return "" if _OFFICER_RECOMMENDS.fullmatch(text) else body_name(body) or ""
     match = None if may_be_clause else _WITH_INSERTION.fullmatch(text)
     if match is not None and not _asks_for_something(match["body"]) and (named := body_name(match["body"])):
         return named

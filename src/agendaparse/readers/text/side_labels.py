@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import is_cross_reference
 from agendaparse.grammar.sentences import ends_clause
 
 MIN_COLUMN_SHARE = 0.1  # of the lines have columns or indents, in a text that kept its layout
@@ -90,7 +91,7 @@ def _line_groups(lines: Sequence[str]) -> Iterator[list[str]]:
     for has_text, group in groupby(lines, lambda line: bool(line.strip())):
         if has_text:
             *words, last = [line.rstrip() for line in group]
-            if words and _is_label(last.strip()):
+            if words and _is_label(last.strip()) and not is_cross_reference(words[-1], ""):
                 yield words
                 yield [last]
             else:

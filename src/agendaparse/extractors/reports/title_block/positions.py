@@ -343,7 +343,9 @@ def _to_blocks(pairs: Sequence[_Pair], loose: Sequence[Fragment]) -> list[Block]
         block.position = Position(row=row, grid="labels" if fragment in by_label else None)
         blocks.append(block)
         if fragment in by_label:
-            block.field_label = by_label[fragment].label
+            label = by_label[fragment].label
+            is_heading = not label.known and heading_kind(fragment.text) == "recommendations"
+            block.field_label = None if is_heading else label
             for paragraph in _paragraphs(by_label[fragment].values):
                 value = paragraph.to_block()
                 value.value_of, value.position = block, Position(row=row, column=1, row_index=1, grid="labels")

@@ -1,0 +1,136 @@
+"""A recommendation keeps its meaning: its verb, its addressee and its whole text, and nothing else."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+from agendaparse.grammar.line_breaks import is_cross_reference
+from agendaparse.grammar.reports.recommendations import read_lead_in
+from agendaparse.models import Recommendation
+from tests.extractors.reports import build
+
+HEAD = "# Gritting\nReport of: Head of Streets\n"
+TYPED_HEAD = "Report to: Cabinet\nDate: 4 May 2031\nTitle: Gritting\nReport of: Head of Streets\n\nRecommendations\n\n"
+
+
+def recommendations(text: str) -> tuple[Recommendation, ...]:
+    return build.report(HEAD + text).recommendations
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("# Recommendation\nThat salt be bought.", [(None, "That salt be bought.")]),
+        ("# Recommendation to Cabinet\nBuy salt.", [(None, "Buy salt.")]),
+        ("# Recommendation\nCabinet is asked to buy salt.", [("Cabinet is asked to", "buy salt.")]),
+        (
+            "# Recommendations for Cabinet to note\nThe routes.",
+            [("Recommendations for Cabinet to note", "The routes.")],
+        ),
+        (
+            "# Recommendations\n# For noting\n1. The routes.\n# To approve\n2. The fee.",
+            [("For noting", "The routes."), ("To approve", "The fee.")],
+        ),
+        (
+            "# Recommendations\nCabinet is asked to:\n1. Buy salt.\nCabinet is asked to note:\n2. The fee.",
+            [("Cabinet is asked to:", "Buy salt."), ("Cabinet is asked to note:", "The fee.")],
+        ),
+        (
+            "# Recommendations\nCabinet is asked to:\n1. Buy salt.\nCabinet is also asked to:\n2. Spread it.",
+            [("Cabinet is asked to:", "1. Buy salt. 2. Spread it.")],
+        ),
+        (
+            "# Recommendations\nThe Lead Member for\nRoads recommends that Cabinet:\nbuys salt.",
+            [("The Lead Member for Roads recommends that Cabinet:", "buys salt.")],
+        ),
+    ],
+)
+def test_the_lead_in_is_kept(text: str, expected: list[tuple[str | None, str]]) -> None:
+    assert [(entry.lead_in, entry.text) for entry in recommendations(text)] == expected
+
+
+@pytest.mark.parametrize("text", ["The fee.", "To note: The fee."])
+def test_the_full_text_has_the_lead_in_once(text: str) -> None:
+    assert Recommendation(lead_in="To note:", text=text).full_text == "To note: The fee."
+
+
+@pytest.mark.parametrize(
+    ("lead_in", "body"),
+    [
+        ("Given the frost, Cabinet is asked to:", "Cabinet"),
+        ("To keep the roads open, the Council is recommended to:", "Council"),
+        ("That Cabinet chooses, on this advice, to:", "Cabinet"),
+        ("That the Leader, in consultation with the Mayor, agrees:", "Leader"),
+        ("Members of the Audit Committee are asked to:", "Audit Committee"),
+        ("The Parks, Roads and Trees Committee is asked to:", "Parks, Roads and Trees Committee"),
+        ("The cabinet member for roads is asked to:", "cabinet member for roads"),
+        ("The Director of Roads recommends that:", ""),
+    ],
+)
+def test_the_addressee_is_only_a_body(lead_in: str, body: str) -> None:
+    assert read_lead_in(lead_in) == body
+
+
+def test_a_heading_need_not_name_a_body() -> None:
+    assert recommendations("# Recommendations for action\nBuy salt.")[0].to is None
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        "Other options considered\nTo do nothing.",
+        "# ROUTES TRIED AND NOT\n# RECOMMENDED\nGrit the moor.",
+        "Last winter\n2.3 The hill was closed twice.",
+        "# Last winter\n2.3 The hill was closed twice.",
+        "Gains for the town:\nFewer people will fall.",
+        "Stock levels\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+    ],
+)
+def test_what_follows_the_clauses_is_not_recommended(after: str) -> None:
+    (found,) = recommendations(f"# 2. Recommendations\n2.1 Buy salt.\n2.2 Spread it.\n{after}")
+    assert found.text == "2.1 Buy salt. 2.2 Spread it."
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "2.1 Buy salt.\n# Fees\n2.2 Increase the fee.",
+        "2.1 Spend these sums;\n# a) Salt\n£900;\n# b) Sand\n£400.\n2.2 Agree the fee.",
+        "2.1 Leave the routes to the\nHead of Streets",
+        "Grant subject to conditions.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
+    ],
+)
+def test_the_clauses_are_not_cut_short(text: str) -> None:
+    (found,) = recommendations(f"# 2. Recommendations\n{text}")
+    assert found.text.endswith(text.rpartition("\n")[2])
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Recommendation 1: Buy salt.\nRecommendation 2: Spread it.", ["Buy salt.", "Spread it."]),
+        ("Recommendation - buy salt.", ["buy salt."]),
+        ("Members are asked to buy salt.", ["buy salt."]),
+        ("Recommendation 1: Lock the barn.\n# Recommendation\nNote the audit.", ["Note the audit."]),
+        ("# Options\nRecommended: it is cheap.\n# Recommendation\nBuy salt.", ["Buy salt."]),
+    ],
+)
+def test_a_paragraph_is_the_recommendation_only_without_a_heading(text: str, expected: list[str]) -> None:
+    assert [entry.text for entry in recommendations(f"# Background\nIt snows.\n{text}")] == expected
+
+
+def test_a_reference_may_wrap_before_its_letter() -> None:
+    clause = "Approve the routes for the coming winter that are drawn on the map in Appendix\nB.\n\n"
+    (found,) = (
+        agendaparse.parse_text(f"{TYPED_HEAD}1. {clause}2. {clause}3. Agree the fee.\n").reports[0].recommendations
+    )
+    assert [entry.text[-11:] for entry in found.clauses[:2]] == ["Appendix B."] * 2
+
+
+@pytest.mark.parametrize(
+    ("above", "rest", "expected"),
+    [("as in paragraph", "above.", True), ("agree to the recommendation", "of", False), ("as in Table", "That", False)],
+)
+def test_a_label_after_its_noun_is_a_reference(above: str, rest: str, expected: bool) -> None:
+    assert is_cross_reference(above, rest) is expected

@@ -1,0 +1,88 @@
+"""The title blocks of short, plain reports."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse.grammar.reports.contact_lines import ContactLine, read_contact_lines
+from agendaparse.models import Report
+from tests.extractors.reports import build
+
+
+def report(head: str) -> Report:
+    return build.report(f"{head}\nThe barn is nearly empty.\n# Recommendation\nBuy salt.")
+
+
+@pytest.mark.parametrize(
+    ("head", "title"),
+    [
+        ("# Report: Gritting", "Gritting"),
+        ("# Part 4: Papers\nReport 2: Salt Bins", "Salt Bins"),
+        ("Officer Report - Salt Bins", "Salt Bins"),
+        ("Paper B: Salt Bins", "Salt Bins"),
+        ("# Annual Report: Salt Bins", "Annual Report: Salt Bins"),
+        ("Budget Review", "Budget Review"),
+        ("OFFICER REPORT\nContact Centre Hours", "Contact Centre Hours"),
+        ("Audience: Everyone\nSalt for the winter", "Salt for the winter"),
+    ],
+)
+def test_title(head: str, title: str) -> None:
+    assert report(f"{head}\nAuthor: Town Clerk").title == title
+
+
+@pytest.mark.parametrize(
+    ("lines", "author"),
+    [
+        ("Author: Town Clerk", "Town Clerk"),
+        ("Report author - Ada Brook", "Ada Brook"),
+        ("Presented by Ada Brook", "Ada Brook"),
+        ("Lead officer: Head of Streets", "Head of Streets"),
+        ("Contact officer: Head of Streets", None),
+        ("From: Ada Brook, Treasurer\nBen Cole, Parks Manager", "Ada Brook, Treasurer; Ben Cole, Parks Manager"),
+    ],
+)
+def test_author(lines: str, author: str | None) -> None:
+    assert report(f"# Gritting\n{lines}").author == author
+
+
+def test_a_value_shows_that_a_label_lacks_its_colon() -> None:
+    found = report("# Gritting\n# Status For Decision\n# Portfolio Holder Cllr Ash\n# Contact Officer Ada Brook")
+    assert found.status == "For Decision"
+    assert [person.name for person in (*found.portfolio_holders, *found.contact_officers)] == ["Ash", "Ada Brook"]
+
+
+@pytest.mark.parametrize(("lines", "status"), [("For decision", "For decision"), ("For decision\nFor noting", None)])
+def test_a_status_needs_no_label(lines: str, status: str | None) -> None:
+    assert report(f"# Gritting\nAuthor: Town Clerk\n{lines}").status == status
+
+
+@pytest.mark.parametrize("name", ["Scrutiny Committee", "Executive Board"])
+def test_a_meeting_line_has_no_label(name: str) -> None:
+    found = report(f"# Gritting\n# {name} - 4 May 2031\nAuthor: Town Clerk")
+    assert (found.committee, str(found.date)) == (name, "2031-05-04")
+
+
+def test_each_other_body_may_have_its_own_paragraph() -> None:
+    found = report("# Gritting\nAlso considered by: Cabinet - 4 May 2031\nCouncil - 9 June 2031\nKey decision: No")
+    assert [entry.body for entry in found.also_considered_by] == ["Cabinet", "Council"]
+
+
+@pytest.mark.parametrize(("value", "role"), [("Ada Brook, Parks", "Parks Officer"), ("Ada Brook", None)])
+def test_officer_ends_a_post_or_starts_a_label(value: str, role: str | None) -> None:
+    (contact,) = report(f"# Gritting\nContact: {value} Officer Tel: 01632 960111").contact_officers
+    assert (contact.name, contact.role) == ("Ada Brook", role)
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "Ada Brook, Ben Cole Tel: 01632 960111, Tel: 01632 960222",
+            ["Ada Brook 01632 960111", "Ben Cole 01632 960222"],
+        ),
+        ("Ada Brook, Street Scene Tel: 01632 960111", ["Ada Brook 01632 960111"]),
+    ],
+)
+def test_a_comma_separates_contacts_who_each_have_a_number(text: str, expected: list[str]) -> None:
+    contacts = read_contact_lines([ContactLine(text, [])], only_contacts=True)
+    assert [f"{contact.name} {contact.telephone}" for contact in contacts] == expected
