@@ -39,7 +39,11 @@ _LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
 _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
 
 _RUN_IN_LABEL = regex.compile(
-    rf"\ (?=\p{{Lu}})(?=(?i:{_AUTHOR_LABEL}|{_RECOMMENDATION_LABEL}|{_PRESENT_LABEL}|members(?:hip)?):)", regex.VERBOSE
+    rf"""\ (?=\p{{Lu}})(?=
+        (?i:{_AUTHOR_LABEL}|{_RECOMMENDATION_LABEL}|{_PRESENT_LABEL}|members(?:hip)?):
+      | (?<=\.\ )(?i:recommend|it\ is\ recommended) | (?i:recommendations?)$
+    )""",
+    regex.VERBOSE,
 )
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
@@ -67,7 +71,7 @@ _MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minute
 _DECISION = regex.compile(r"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?[:–-]|(?:Resolved|was resolved) t)")
 _AUTHOR = regex.compile(
     rf"""{_START}(?i:
-        (?:{_AUTHOR_LABEL})(?:\ ?[:|\t]|\ [-–—]\ )                                  # Author: Ann Ash
+        (?:{_AUTHOR_LABEL}){_LABEL_END}                                              # Author: Ann Ash
       | (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\ (?:the\ )?(?-i:\p{{Lu}})   # Report of the Clerk
       | (?:prepared|written)\ by\b
       | (?:officer\ |clerk['’]s\ )?report(?:\ \w|\ title)?(?::|\ [-–—])\ \w         # Report: Harbour Plan
@@ -86,7 +90,7 @@ _STATUS = regex.compile(
     r"""(?<![\w/]|\brated\ )(?:
         (?:Red|Amber|Green|RED|AMBER|GREEN|(?=[OA])(?i:o(?:n|ff)\ t(?:rack|arget)|at\ risk))
             (?![\w/'’]|\ ?=|\ \p{Ll}|\ (?:Belt|Party|Group))
-      | (?<=[\t:|–-]\ ?)(?:red|amber|green|[RAG]|Completed?)(?=\t|\ \||$)
+      | (?<=[\t:|–-]\ ?|^)(?:red|amber|green|[RAG]|Completed?)(?=\t|\ \||$)
     )""",
     regex.VERBOSE,
 )
@@ -127,7 +131,7 @@ def find_marks(part: MarkedPart, lines: Iterable[str]) -> Iterator[PartMark]:
 
 def _split_at_labels(line: str) -> list[str]:
     """Separate lines that ran together: "Harbour Plan Author: Ann Ash"."""
-    return _RUN_IN_LABEL.split(line) if ": " in line else [line]
+    return _RUN_IN_LABEL.split(line) if contains_any(line, (":", "ecommend", "RECOMMEND")) else [line]
 
 
 def _names_in(line: str) -> list[str]:
@@ -184,28 +188,45 @@ def _decisions_under_heading(lines: Sequence[str]) -> Iterator[PartMark]:
 
 
 def _report_marks(lines: Sequence[str]) -> Iterator[PartMark]:
-    """An author with a recommendation below it. The entries are the line of the recommendation and the next."""
+    """An author with a recommendation below it, or above it at the end of the text.
+
+    The entries are the line of the recommendation and the next.
+    """
     author: int | None = None
+    unsigned: int | None = None  # a recommendation that has no author above it
+    is_first = True
     for index, line in enumerate(lines):
         if _AUTHOR.match(line):
             author = index
-        elif author is not None and index - author <= PAPER_LINES and _RECOMMENDATION.match(line):
-            yield PartMark(author, lines[author], lines[index : index + 2])
+        elif _RECOMMENDATION.match(line):
+            if author is not None and index - author <= PAPER_LINES:
+                yield PartMark(author, lines[author], lines[index : index + 2])
+                is_first = False
+            else:
+                unsigned = index
             author = None
+    if is_first and author is not None and unsigned is not None and author - unsigned <= PAPER_LINES:
+        yield PartMark(unsigned, lines[unsigned], lines[unsigned : unsigned + 2])
 
 
 def _rag_marks(lines: Sequence[str]) -> Iterator[PartMark]:
-    """Three statuses in neighbouring lines. Red and green may be names, so they need a header such as "Status"."""
+    """Three statuses in neighbouring lines, or two under a header such as "Status". Red and green may be names."""
     rated = {index: statuses for index, line in enumerate(lines) if (statuses := _statuses_in(line))}
     for group in group_consecutive(rated, lambda group, index: index - group[-1] <= MAX_ROW_LINES):
         first = group[0]
         rows = [lines[index] for index in group]
         statuses = [status.lower() for index in group for status in rated[index]]
-        if len(statuses) < MIN_STATUSES or set(statuses) <= {"complete", "completed"} or _is_key(rows):
-            continue
-        is_headed = any(map(_STATUS_HEADER.search, lines[max(first - MAX_ROW_LINES, 0) : first + 1]))
-        if is_headed or (len(set(statuses)) > 1 and not {"amber", "on track"}.isdisjoint(statuses)):
-            yield PartMark(first, lines[first], rows)
+        grades = set(statuses) - {"complete", "completed"}
+        if any(map(_is_status_header, lines[max(first - MAX_ROW_LINES - 1, 0) : first + 1])):
+            is_table = len(grades) > 1 or (len(statuses) >= MIN_STATUSES and bool(grades))
+        else:
+            is_table = len(statuses) >= MIN_STATUSES and len(grades) > 1 and not grades <= {"red", "green"}
+        if is_table and not _is_key(rows):
+            yield PartMark(first, lines[first], lines[max(first - 1, 0) : group[-1] + 1])
+
+
+def _is_status_header(line: str) -> bool:
+    return not line.endswith(".") and _STATUS_HEADER.search(line) is not None
 
 
 def _statuses_in(line: str) -> list[str]:
@@ -218,7 +239,8 @@ def _statuses_in(line: str) -> list[str]:
 
 def _is_key(rows: Sequence[str]) -> bool:
     """Whether most lines start with another status, which they explain or count: "Red: a month late"."""
-    starts = [found.group() for row in rows if (found := _STATUS.search(row)) and found.start() <= MAX_LABEL_CHARS]
+    pairs = (row for row in rows if row.count("\t") < 2 and not _STATUS.fullmatch(row))
+    starts = [found.group() for row in pairs if (found := _STATUS.search(row)) and found.start() <= MAX_LABEL_CHARS]
     return len(set(starts)) == len(starts) > len(rows) / 2
 
 

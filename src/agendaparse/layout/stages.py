@@ -19,6 +19,7 @@ from agendaparse.document import (
     Run,
     Table,
 )
+from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grouping import group_by
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
@@ -35,6 +36,7 @@ from agendaparse.layout.furniture.running_heads import take_repeated_openings
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
+from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
 from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
@@ -44,6 +46,7 @@ from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.marks import loose_marks, with_marks
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
+from agendaparse.layout.typed_tables import typed_tables_in_lines, with_typed_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
 
 MAX_LISTED_PAGES = 12  # in one message
@@ -66,6 +69,8 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
             return layout
         # Plain text without form feeds has its furniture between the lines, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
+    else:
+        document.items = with_typed_tables(document.items, wording)
     layout.pages = lay_out_conversion(document, wording)
     if document.paged:
         take_repeated_openings(layout.pages, wording)
@@ -109,7 +114,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             for one in text_tables:
                 _insert(found, one.table)
             found = _with_source_tables(found, part, document.paged) if part.tables else found
-            found = _merge(join_labels(tagged.items.pop(page.number, [])), found)
+            found = _merge(with_typed_tables(join_labels(tagged.items.pop(page.number, [])), wording), found)
             grids.forget(page)
             mark_centred(found, page.width)
             items += found
@@ -178,6 +183,11 @@ def _items_by_geometry(
     partly_ruled = any(table.is_partly_ruled for table in ruled)
     rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
     lines = lines_of(rest, page.number)
+    is_plain_text = bool(lines) and is_on_grid(lines[0].segments[0])  # its reader has taken the typed tables
+    if not (partly_ruled or is_plain_text) and (typed := typed_tables_in_lines(lines, wording)):
+        ruled = [*ruled, *typed]
+        rest = without(rest, typed)
+        lines = lines_of(rest, page.number)
     columns = find_columns(lines)
     numeric = find_numeric_tables(lines) if len(columns) == 1 and not columns[0].right else []
     if partly_ruled and numeric:
@@ -258,7 +268,7 @@ def _without_position(item: Item) -> Item:
         replace(cell, page=None, box=None, blocks=list(map(_block_without_position, cell.blocks)))
         for cell in item.cells
     ]
-    return replace(item, cells=cells, pages=(None,), box=None, method="source")
+    return replace(item, cells=cells, pages=(None,), box=None, method=LISTED if item.method == LISTED else "source")
 
 
 def _block_without_position(block: Block) -> Block:

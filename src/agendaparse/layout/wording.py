@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from agendaparse.document import Item
+from agendaparse.grammar.tables.typed_rows import Aligner, TypedTable
 
 
 def _never(_: str) -> bool:
@@ -19,6 +20,7 @@ class Wording(NamedTuple):
 
     Attributes:
         split_lines: The printed lines of an item that a converter ran together; otherwise only the item.
+        find_typed_tables: The tables that the words of some lines show, whatever separates their cells.
         mentions_issuer: Whether a text contains an issuer's name.
         is_issuer: Whether a text is an issuer's name.
         is_issuer_before_date: The same for the text before a date, as in "CABINET - 22.4.32".
@@ -35,6 +37,7 @@ class Wording(NamedTuple):
     """
 
     split_lines: Callable[[Item], list[Item]] = lambda item: [item]
+    find_typed_tables: Callable[[Sequence[str], Aligner | None], list[TypedTable]] = lambda _lines, _align: []
     mentions_issuer: Callable[[str], bool] = _never
     is_issuer: Callable[[str], bool] = _never
     is_issuer_before_date: Callable[[str], bool] = _never

@@ -57,7 +57,9 @@ def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Se
     """The lines that are or may be the front sheet. Lists after the start of minutes or a report belong to those."""
     if section.kind == "front_sheet":
         return lines
-    if section is not pack.sections[0]:
+    first = pack.sections[0]
+    follows_sheet = first.kind == "front_sheet" and section.kind == "minutes" and section is pack.sections[1]
+    if section is not first and not follows_sheet:
         return []
     opening = lines[:FRONT_LINES]
     starts = [mark.line for mark in (*find_marks("minutes", opening), *find_marks("reports", opening))]
@@ -67,12 +69,8 @@ def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Se
 
 
 def _lost_membership(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
-    if pack.membership:
-        return
-    listed = pack.minutes[0].attendance if section.kind == "minutes" and pack.minutes else ()
-    for mark in find_marks("membership", _front_lines(pack, section, lines)):
-        if not _is_claimed(mark, (entry.person.name for entry in listed)):
-            yield mark
+    if not pack.membership:
+        yield from find_marks("membership", _front_lines(pack, section, lines))
 
 
 def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:

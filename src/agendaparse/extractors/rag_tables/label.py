@@ -10,7 +10,8 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Item, PageLayout, Role, RoleName, Table
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
 from agendaparse.extractors.rag_tables.card_cues import may_have_cards
-from agendaparse.grammar.tables.columns import ADDED_HEADERS
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, names_rag
+from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
@@ -20,7 +21,7 @@ if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
     from agendaparse.extractors.rag_tables.totals import Totals
 
 _PROCEEDINGS = frozenset({"front_sheet", "minutes", "blank"})
-"""Papers in which only colours or a profile make a RAG table. A plain action list belongs to its minutes."""
+"""Papers in which a RAG table needs colours, their names or a profile. A plain action list belongs to its minutes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,13 +108,24 @@ def _found_tables(items: Sequence[Item], pages: Sequence[PageLayout] = ()) -> li
 
 def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
     """Find every table that reports red, amber and green status, in document order."""
-    readable = (
-        paper
-        for paper in papers
-        if paper.kind not in _PROCEEDINGS or ADDED_HEADERS.added or any(_coloured_tables(paper))
-    )
+    readable = (paper for paper in papers if paper.kind not in _PROCEEDINGS or _may_have_grades(paper))
     by_item = groupby(readable, key=lambda paper: paper.agenda_item)
     return [table for _, group in by_item for table in _tables_of_item(list(group))]
+
+
+def _may_have_grades(paper: Paper) -> bool:
+    """A quick test that spares most minutes and front sheets the search for RAG tables."""
+    texts = (cell.text for item in paper.items if isinstance(item, Table) for cell in item.cells)
+    return bool(ADDED_HEADERS.added) or any(_coloured_tables(paper)) or any(map(rag_grade, texts))
+
+
+def _is_graded(structure: RagStructure) -> bool:
+    """Whether a table's statuses are colours or their names. "A" alone may stand for "absent"."""
+    status = structure.status
+    if status.lights or status.is_declared or names_rag(status.header):
+        return True
+    graded = list(filter(rag_grade, status.texts))
+    return len(set(map(rag_grade, graded))) > 1 or any(len(text) > 1 and " " not in text for text in graded)
 
 
 def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
@@ -136,8 +148,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
             if isinstance(found, Totals):
                 totals.append(found)
                 continue
-            status = found.structure.status
-            if paper.kind in _PROCEEDINGS and not (status.lights or status.is_declared):
+            if paper.kind in _PROCEEDINGS and not _is_graded(found.structure):
                 continue
             title, title_block = found.title(paper)
             yield LabelledRagTable(

@@ -26,6 +26,9 @@ from agendaparse.extractors.rag_tables.series import unfold_series, with_latest_
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
+from agendaparse.grammar.tables.rated_lists import REFERENCE
+from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.layout.tables.cut_rows import join_cut_rows
 
 _ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
@@ -81,6 +84,8 @@ def structure_or_objection(table: Table, key: Key, above: Block | None = None) -
     """The structure of a RAG table, or the reason why a table is not one."""
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return Objection.NO_COLUMN
+    if table.method == LISTED:
+        return _list_structure(table, key)
     if (boxes := unfold(table)) is not None and (structure := box_structure(*boxes, key)) is not None:
         return structure
     if table.method == CARD or (boxes and table.width == 2):  # its rows are fields
@@ -92,6 +97,23 @@ def structure_or_objection(table: Table, key: Key, above: Block | None = None) -
         return box_structure(*series, key) or Objection.NO_COLUMN
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
     return _structure(header, rows, [column_role(name) for name in header.columns], key)
+
+
+def _list_structure(table: Table, key: Key) -> RagStructure | Objection:
+    """The structure of a list with a status on each line. The first text is the title, and any after both a comment."""
+    header, rows = read_body(table, TableHeader((), ("",) * table.width, 0))
+    roles: list[ColumnRole | None] = []
+    for column in range(table.width):
+        texts = [cell.text for cell in _cells(rows, column)]
+        if column == 0 and all(map(REFERENCE.fullmatch, texts)):
+            roles.append("ref")
+        elif "status" not in roles and all(map(read_status, texts)):
+            roles.append("status")
+        elif "title" not in roles:
+            roles.append("title")
+        else:
+            roles.append("commentary" if "status" in roles else None)
+    return _structure(header, rows, roles, key)
 
 
 def structure_with_status(table: Table, status: str, key: Key) -> RagStructure | None:

@@ -147,6 +147,7 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     )),
     ("status", (
         r"\bb?ragb?\b|\br/a/g\b|\bstatus\b|\btraffic light|\brating\b|\bstatws\b|\bdelivery confidence\b",  # Q2 RAG
+        r"^red\W+amber\W+green$",  # Red/Amber/Green
         r"^(?:residual|inherent|current|original|initial) (?:risk )?(?:total|[li] ?x ?[li])$",  # Residual L x I
         r"\bscore$|\brisk level\b|\b(?:residual|net|inherent|gross|current) (?:risk|level)$",  # Residual risk
     )),
@@ -190,7 +191,7 @@ _KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns i
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 HEADER_BRACKETS = regex.compile(r"\([^()]*\)")
 _LETTERS = regex.compile(r"\p{L}+")
-_RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|traffic light)", regex.IGNORECASE)
+_RAG = regex.compile(r"\b(?:b?ragb?|r/a/g|red\W+amber\W+green|traffic light)", regex.IGNORECASE)
 _RAG_ASIDE = regex.compile(r"\(\s*(?:b?rag|r/a/g|red\W+amber\W+green)(?: status| rating| rated)?\s*\)")
 _SYNONYMS: dict[str, ColumnRole] = {fold(word): role for role, words in HEADERS.items() for word in words}
 _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) | frozenset(

@@ -118,6 +118,10 @@ STATUS_SYMBOLS: dict[str, Status] = {
 }
 """Symbols that are a status by themselves: coloured discs and squares, ticks and crosses, faces."""
 
+RAG_TERM = r"red|amber|green|o(?:n|ff)[ -]t(?:rack|arget)|at risk"
+"""A pattern for the statuses that a log of actions does not use, in lower case."""
+
+_RAG_TERM = regex.compile(rf"(?i)\b(?:{RAG_TERM})\b")
 _STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
 _STATUS = regex.compile("|".join(f"({'|'.join(patterns)})" for patterns in STATUS_WORDS.values()))
 _DIRECTION = regex.compile(
@@ -201,6 +205,16 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
         if found is not None:
             return found
     return (_leading(text) or _trailing(text)) if leading else None
+
+
+def rag_grade(text: str) -> Status | None:
+    """Red, amber or green, if a cell says so in the terms of RAG: "Amber", "G", "On track", but not "Overdue"."""
+    found = read_status(text)
+    if found is None:
+        status = STATUS_SYMBOLS.get(text) if text in "🟢🟩🟠🟧🟡🟨🔴🟥" else None
+    else:
+        status = found.status if found.strength != "word" or _RAG_TERM.search(found.raw) else None
+    return status if status in ("red", "amber", "green") else None
 
 
 @cached(maxsize=4096)

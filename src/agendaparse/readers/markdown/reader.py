@@ -19,6 +19,7 @@ from markdown_it.utils import EnvType, OptionsDict
 from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_wrapped_number
+from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.html.tables import check_table_size
@@ -38,7 +39,7 @@ from agendaparse.readers.markdown.tables import (
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
 from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs, with_empty_lines
-from agendaparse.readers.tab_tables import find_tab_tables
+from agendaparse.readers.tab_tables import TabTable, find_tab_tables
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
 
@@ -173,12 +174,27 @@ def _prose_lines(line: str) -> list[str]:
     return [line if line.startswith("\t") else line.replace("\t", "    ")]
 
 
+def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, TabTable], set[int]]:
+    """The tables that Markdown would read as prose, by their first line, and the lines that must start a paragraph.
+
+    Those are the entries of a rated list and the line after it. Layout makes a table of them, as in any other format.
+    """
+    tables = {table.lines.start: table for table in find_tab_tables(lines)}
+    listed: set[int] = set()
+    for typed in find_typed_tables(lines):
+        if typed.has_header:
+            tables.setdefault(typed.lines.start, TabTable(typed.lines, typed.texts))
+        else:
+            listed.update(map(min, typed.rows), [typed.lines.stop])
+    return tables, listed
+
+
 def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
     """Split the text into tables, each with its kind, and the prose between them, whose kind is ""."""
     plain: list[str] = []
     at = 0
     fence = ""
-    tabbed = {table.lines.start: table for table in find_tab_tables(lines)}
+    tabbed, listed = _unmarked_tables(lines)
     while at < len(lines):
         line = lines[at]
         opened = FENCE.match(line)
@@ -199,6 +215,8 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             continue
         if plain and _LONE_NUMBER.fullmatch(line) and is_wrapped_number(plain[-1], line.strip()):
             line = line.replace(".", "\\.")  # not an empty item of a list
+        if at in listed:
+            plain.append("")
         plain += _prose_lines(line)
         at += 1
     if plain:

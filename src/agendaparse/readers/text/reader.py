@@ -11,6 +11,8 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Box, Cell, Document, Page, Run, Style, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.typed import find_typed_tables
+from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, in_capitals, join_lines, normalise
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
@@ -28,7 +30,7 @@ MARGIN_LINES = 1  # above and below the text of a page
 _INVISIBLE = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
     code: " " for code in (*range(32), *range(127, 160)) if chr(code) not in "\t\n\f"
 }
-_TABLE = "\0   \0"  # the line that stands in for a table with tabs; no text has these characters any more
+_TABLE = "\0   \0"  # the line that stands in for a table; no text has these characters any more
 _BREAK = regex.compile(f"\f|{_TABLE}")
 _STYLE = Style(GRID_FONT, SIZE, False, False, 0)
 _BOLD = Style(GRID_FONT, SIZE, True, False, 0)
@@ -47,8 +49,8 @@ def read_text(text: str) -> Document:
     Returns:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
     """
-    text = as_columns(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
-    text, tables = _take_tables(text)
+    text, tables = _take_tables(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
+    text = as_columns(text)
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
     parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
     breaks = iter(_BREAK.findall(text))
@@ -67,21 +69,26 @@ def read_text(text: str) -> Document:
 
 
 def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
-    """A text with a placeholder for each table with tabs, and those tables. Their cells are too long for the grid."""
+    """A text with a placeholder for each table that needs no grid to be read, and those tables."""
     lines = text.replace("\f", "\n\f\n").split("\n")
-    tables = list(find_headed_tab_tables(lines))
-    for span, _ in reversed(tables):
+    tables = {span: _table(rows) for span, rows in find_headed_tab_tables(lines)}
+    tabbed = {index for span in tables for index in span}
+    for typed in find_typed_tables(lines):
+        if tabbed.isdisjoint(typed.lines):
+            tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
+    spans = sorted(tables, key=lambda span: span.start)
+    for span in reversed(spans):
         lines[span.start : span.stop] = [_TABLE]
-    return "\n".join(lines).replace("\n\f\n", "\f"), (_table(rows) for _, rows in tables)
+    return "\n".join(lines).replace("\n\f\n", "\f"), (tables[span] for span in spans)
 
 
-def _table(rows: Sequence[list[str]]) -> Table:
+def _table(rows: Sequence[list[str]], method: str = "source") -> Table:
     cells = [
         Cell(row, column, [Block(text=text, style=_STYLE, capitals=in_capitals(text))] if text else [])
         for row, texts in enumerate(rows)
         for column, text in enumerate(map(normalise, texts))
     ]
-    return Table(cells, "source")
+    return Table(cells, method)
 
 
 def _with_layout_restored(text: str) -> str:

@@ -1,0 +1,142 @@
+"""Find lists that rate something on each line, without a header: "1.2 Mend the pier - Amber"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.status import rag_grade, read_status
+from agendaparse.grammar.tables.typed_rows import TypedTable
+from agendaparse.grouping import group_consecutive
+
+MIN_ENTRIES = 3  # one fewer under a heading such as "RAG status"
+MAX_LINE_CHARS = 250
+MAX_TITLE_WORDS = 16
+CONTEXT_LINES = 4  # above a list, empty ones included, that may say what it is
+
+REFERENCE = regex.compile(r"(?:\p{Lu}{1,5}[ /-]?|(?:Action|Item|Risk) )?\d{1,3}(?:\.\d{1,3})*\p{Ll}?[.)]?|\(?\p{Ll}\)")
+"""The reference of an entry: "1.", "2.1", "KPI 4", "(a)"."""
+
+_START = regex.compile(rf"\s*(?:[-*•–▪●]\s+)?(?:(?P<ref>{REFERENCE.pattern}):?\s+(?:[-–—|]\s+)?)?")
+_FIELD = regex.compile(
+    r"""(?: ^[(\[]? | \s[-–—|]\s | :\s | \s[(\[] | \s?\.{3,}+\s? )    # what sets it apart
+        (?:(?:Status|RAG):\ )? (?P<words>\p{L}+(?:[ -]\p{L}+){0,2})
+        (?= (?P<end> [)\]]?(?:\.?$ | \s[-–—|]\s | [:.,;]\s | \s(?=\()) | [)\]]\s ) )""",
+    regex.VERBOSE,
+)
+_SEPARATOR = regex.compile(r" [-–—|] ")
+_NAMES_STATUS = regex.compile(r"(?i)\b(?:b?rag|status|traffic light)")
+_NAMES_SUBJECT = regex.compile(
+    r"""\b(?: action | project | scheme | programme | plan | risk | indicator | kpi | measure | milestone | objective
+            | target | priorit | task | progress | performance | delivery | monitoring | tracker | dashboard | scorecard
+    )""",
+    regex.IX,
+)
+_INTRODUCES_KEY = regex.compile(r"(?im)\b(?:key(?: to\b|\W*$)|legend|definitions?|criteria|means?|scale)")
+_THRESHOLD = regex.compile(r"(?i)^(?:[<>≤≥\d]|(?:(?:more|less|fewer) than|up to|within|over|under|above|below|not?)\b)")
+_SCALES = (["red", "amber", "green"], ["green", "amber", "red"])
+
+
+class _Entry(NamedTuple):
+    """A line of a list. `before` and `after` are the texts on either side of its status."""
+
+    line: int
+    ref: str
+    before: str
+    status: str
+    after: str
+
+    @property
+    def title(self) -> str:
+        return self.before or self.after
+
+
+def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[TypedTable]:
+    """The lists that include one of the lines whose indices are in `cues`."""
+    if len(cues) < 2 or not any(_entry(index, lines[index]) for index in cues):
+        return
+    entries = filter(None, (_entry(index, line) for index, line in enumerate(lines)))
+    for group in group_consecutive(entries, lambda group, entry: _follows(group[-1], entry, lines)):
+        first = group[0].line
+        above = "\n".join(lines[max(first - CONTEXT_LINES, 0) : first])
+        if _rates_subjects(group, above) and not _is_key(group, above):
+            yield _table(group, lines)
+
+
+def _entry(index: int, line: str) -> _Entry | None:
+    """A line that has a title, and a status that is set apart from it."""
+    line = line.replace("**", "").strip()
+    start = _START.match(line) if len(line) <= MAX_LINE_CHARS else None
+    if start is None or line.startswith(("|", "#")) or "\t" in line[start.end() :]:
+        return None
+    text = " ".join(line[start.end() :].split())
+    stated = [field for field in _FIELD.finditer(text) if read_status(field["words"], leading=False)]
+    if not stated:
+        return None
+    field = next((field for field in stated if rag_grade(field["words"])), stated[-1])
+    entry = _Entry(index, start["ref"] or "", text[: field.start()], field["words"], text[field.end("end") :])
+    return entry if 0 < len(entry.title.split()) <= MAX_TITLE_WORDS and not _has_fields(entry) else None
+
+
+def _has_fields(entry: _Entry) -> bool:
+    """Whether a line belongs to a card with labelled values: "Overall RAG: Red", "Owner: Clerk - Status: Red"."""
+    is_label = entry.title.count(" ") < 3 and column_role(entry.title) in ("status", "previous_status")
+    return (is_label and is_known_header(entry.title)) or ": " in entry.before
+
+
+def _follows(above: _Entry, entry: _Entry, lines: Sequence[str]) -> bool:
+    """Whether two entries are alike, with only empty lines and the rest of the first between them."""
+    between = lines[above.line + len(_wrapped_lines(above, lines)) + 1 : entry.line]
+    return bool(above.before) == bool(entry.before) and not any(line.strip(" ") for line in between)
+
+
+def _wrapped_lines(entry: _Entry, lines: Sequence[str]) -> range:
+    """The indices of the lines on which the text after a status continues."""
+    end = entry.line + 1
+    while entry.after and end < len(lines) and lines[end].lstrip()[:1].islower() and not _entry(end, lines[end]):
+        end += 1
+    return range(entry.line + 1, end)
+
+
+def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
+    """Whether the colours are ratings. They could be parties, bins or weather warnings, so something must say so."""
+    grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
+    if len(grades) < max(2, len(entries) / 2):
+        return False
+    if _NAMES_STATUS.search(above):
+        return True
+    if len(entries) < MIN_ENTRIES or len(set(grades)) < 2:
+        return False
+    if any(" " in entry.status for entry in entries):  # "On track"
+        return True
+    is_numbered = all(entry.ref for entry in entries)
+    is_introduced = not above.strip() or _NAMES_SUBJECT.search(above) is not None
+    return is_numbered or is_introduced if "amber" in grades else is_numbered and is_introduced
+
+
+def _is_key(entries: Sequence[_Entry], above: str) -> bool:
+    """Whether each status occurs once, beside its meaning or count: "Red: 4", "Up to a month late - Amber"."""
+    grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
+    defining = [entry for entry in entries if _THRESHOLD.match(entry.title) or read_status(entry.title)]
+    if 2 * len(defining) > len(entries):
+        return True
+    if len(set(grades)) < len(grades):
+        return False
+    return not entries[0].before or (grades in _SCALES and _INTRODUCES_KEY.search(above) is not None)
+
+
+def _table(entries: Sequence[_Entry], lines: Sequence[str]) -> TypedTable:
+    """The entries as rows. Text before the status is split at dashes or bars if every line has as many."""
+    is_split = len({len(_SEPARATOR.findall(entry.before)) for entry in entries}) == 1
+    has_refs = any(entry.ref for entry in entries)
+    rows = []
+    for entry in entries:
+        cells = [entry.ref] if has_refs else []
+        before = _SEPARATOR.split(entry.before) if is_split else [entry.before]
+        cells += filter(None, (*before, entry.status, entry.after))
+        padding = [""] * (len(cells) - 1)
+        wrapped = {index: [*padding, lines[index].strip()] for index in _wrapped_lines(entry, lines)}
+        rows.append({entry.line: cells, **wrapped})
+    return TypedTable(range(entries[0].line, max(rows[-1]) + 1), rows, has_header=False)

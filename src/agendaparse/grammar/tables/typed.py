@@ -1,0 +1,240 @@
+"""Find RAG tables that were typed as lines of text: with bars, tabs or spaces, or as a list with a status on each line.
+
+The statuses show where such a table is and where it ends. Every format uses this finder on its own lines.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Sequence
+from functools import partial
+from itertools import islice
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role, names_rag
+from agendaparse.grammar.tables.headers import may_be_header
+from agendaparse.grammar.tables.rated_lists import find_rated_lists
+from agendaparse.grammar.tables.status import RAG_TERM, rag_grade, read_status
+from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
+
+MAX_HEADER_CHARS = 40  # in one cell
+MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
+MAX_UNRATED_LINES = 6  # between two statuses
+MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a label and its value
+
+_CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
+_RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
+_BARS = "|│"
+_DELIMITERS = tuple(map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";", r",(?!\d{3})")))
+_GAP = regex.compile(r"\s{2,}|\t")
+_SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
+_NOT_A_HEADER = regex.compile(r": |\p{L}{4}\.$|^\d{1,3}[.)]?$")
+
+_Splitter = Callable[[int], list[str]]
+"""Gives the cells of the line at an index."""
+
+
+def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> list[TypedTable]:
+    """The tables with a column of statuses, in order.
+
+    Args:
+        lines: Lines of text. A form feed must be on a line of its own.
+        align: Finds the cells that are under a header's. By default, characters are counted.
+    """
+    if not _CUE.search("\n".join(lines).lower()):
+        return []
+    cues = [index for index, line in enumerate(lines) if _CUE.search(line.lower())]
+    tables = list(_headed_tables(lines, cues, align or partial(_align_characters, lines)))
+    taken = {index for table in tables for index in table.lines}
+    tables += (table for table in find_rated_lists(lines, cues) if taken.isdisjoint(table.lines))
+    return sorted(tables, key=lambda table: table.lines.start)
+
+
+def _headed_tables(lines: Sequence[str], cues: Sequence[int], align: Aligner) -> Iterator[TypedTable]:
+    """The tables whose header or first row is one of the lines with a cue."""
+    above = (next(_filled_lines(lines, range(index - 1, -1, -1)), index) for index in cues)
+    end = 0
+    for start in sorted({*cues, *above}):
+        if start >= end and (table := _table_at(lines, start, align)):
+            end = table.lines.stop
+            yield table
+
+
+def _filled_lines(lines: Sequence[str], indices: range) -> Iterator[int]:
+    """The indices of the lines that are neither empty nor rules, up to a large gap."""
+    skipped = 0
+    for index in indices:
+        skipped = skipped + 1 if _RULE.fullmatch(lines[index]) else 0
+        if skipped > MAX_SKIPPED_LINES:
+            return
+        if not skipped:
+            yield index
+
+
+def _table_at(lines: Sequence[str], start: int, align: Aligner) -> TypedTable | None:
+    """The table that a line heads, by the first way of splitting lines that gives one."""
+    header = lines[start].strip()
+    has_gaps = _GAP.search(header) is not None and not any(bar in header for bar in _BARS)
+    splitters: list[_Splitter] = [partial(_split, lines, found, start) for found in _DELIMITERS if found.search(header)]
+    if has_gaps:
+        splitters += [partial(align, start), lambda index: _GAP.split(lines[index].strip())]
+    for split in splitters:
+        if _is_header(split(start)) and (rows := _Rows(lines, start, split, is_spaced=has_gaps).read()):
+            return TypedTable(_with_borders(lines, start, max(rows[-1])), rows, has_header=True)
+    return None
+
+
+def _with_borders(lines: Sequence[str], first: int, last: int) -> range:
+    """The lines of a table, with any border such as "+---+---+" above and below it."""
+
+    def is_border(index: int) -> bool:
+        line = lines[index] if 0 <= index < len(lines) else ""
+        return bool(_RULE.fullmatch(line) and line.strip(" \t=_-"))
+
+    return range(first - 1 if is_border(first - 1) else first, last + 2 if is_border(last + 1) else last + 1)
+
+
+def _split(lines: Sequence[str], delimiter: regex.Pattern[str], header: int, index: int) -> list[str]:
+    """The cells between the delimiters of a line, without outer bars if the header has them."""
+    line = lines[index].strip(" ")
+    if lines[header].lstrip()[0] in _BARS:
+        bar = lines[header].lstrip()[0]
+        line = line.removeprefix(bar).removesuffix(bar)
+    return [cell.strip().replace("\\|", "|") for cell in delimiter.split(line)]
+
+
+def _align_characters(lines: Sequence[str], header: int, index: int) -> list[str]:
+    """An `Aligner` for text in which every character is equally wide."""
+    columns = list(_SINGLE_SPACED.finditer(lines[header].expandtabs()))
+    cells = [""] * len(columns)
+    for chunk in _SINGLE_SPACED.finditer(lines[index].expandtabs()):
+        under = [at for at, name in enumerate(columns) if name.start() < chunk.end() and chunk.start() < name.end()]
+        if len(under) != 1 or cells[under[0]]:
+            return []
+        cells[under[0]] = chunk.group()
+    return cells
+
+
+def _is_header(cells: Sequence[str]) -> bool:
+    """Whether cells are short names, one of them usual and none a rating: "Ref", "Job", "Status"."""
+    names = [cell.strip("*") for cell in cells]
+    if len(names) < 2 or not all(names[1:]):
+        return False
+    if any(len(name) > MAX_HEADER_CHARS or _NOT_A_HEADER.search(name) for name in names):
+        return False
+    return any(map(may_be_header, names)) and not any(rag_grade(name) and not names_rag(name) for name in names)
+
+
+class _Rows:
+    """Collects the rows under one header.
+
+    Spaces are weaker evidence than a delimiter. So a table with spaces is left to the finders of aligned tables unless
+    every line of it is understood.
+    """
+
+    def __init__(self, lines: Sequence[str], start: int, split: _Splitter, *, is_spaced: bool) -> None:
+        self._lines = lines
+        self._start = start
+        self._split = split
+        self._is_spaced = is_spaced
+        self._header = split(start)
+        self._width = len(self._header)
+        self._rows: list[TypedRow] = [{start: self._header}]
+
+    def read(self) -> list[TypedRow]:
+        """The header and its rows; empty if they are not a RAG table."""
+        for index in _filled_lines(self._lines, range(self._start + 1, len(self._lines))):
+            if not self._add(index):
+                break
+        if self._is_spaced and self._width >= MIN_COLUMNS and not self._is_whole():
+            return []
+        return self._rows if any(map(self._has_statuses, range(self._width))) else []
+
+    def _add(self, index: int) -> bool:
+        """Add a line as a row, as the rest of the row above or as a group's heading. False if it is none of them."""
+        cells = self._split(index)
+        if not any(cells) or self._is_new_header(cells):
+            return False
+        if rest := self._rest_of_row(index, cells):
+            self._rows[-1][index] = rest
+        elif self._is_row(index, cells) or self._is_group_heading(index, cells):
+            self._rows.append({index: cells})
+        else:
+            return False
+        return True
+
+    def _is_new_header(self, cells: Sequence[str]) -> bool:
+        return cells == self._header or (_is_header(cells) and all(map(may_be_header, cells)))
+
+    def _rest_of_row(self, index: int, cells: list[str]) -> list[str]:
+        """The cells that a wrapped line adds to the row directly above it; empty if it adds none."""
+        above = self._rows[-1].get(index - 1)
+        if above is None or (len(self._rows) == 1 and self._is_spaced):
+            return []
+        if len(cells) == self._width:  # each cell wraps in its own column
+            starts_row = _is_rated(cells) or (cells[0] and not cells[0][0].islower())
+            are_under_text = all(upper or not cell for upper, cell in zip(above, cells, strict=False))
+            return cells if are_under_text and not starts_row and not all(cells) else []
+        if self._is_spaced or len(above) + len(cells) - 1 != self._width:
+            return []
+        is_wrapped = len(cells) > 1 or cells[0][:1].islower() or (not above[-1] and _is_rated(cells))
+        return [""] * (len(above) - 1) + cells if is_wrapped else []
+
+    def _is_row(self, index: int, cells: list[str]) -> bool:
+        """Whether a line has the table's columns, and a status or most other values."""
+        if len(cells) == self._width:
+            filled = sum(map(bool, cells))
+            if _is_rated(cells):
+                return filled > 1 and not (self._is_spaced and self._starts_above(index, cells))
+            return not self._is_spaced or (filled >= max(MIN_COLUMNS, self._width - 1) and bool(cells[0]))
+        if not 1 < len(cells) < self._width:
+            return False
+        if _is_rated(cells[-1:]) and column_role(self._header[len(cells) - 1]) == "status":  # no comment follows
+            return True
+        return not self._is_spaced and len(cells) + len(self._below(index)) - 1 == self._width
+
+    def _starts_above(self, index: int, cells: Sequence[str]) -> bool:
+        """Whether the line above may belong to this row, as it does when cells are centred vertically."""
+        wrapped = self._rows[-1].get(index - 1, ()) if len(self._rows[-1]) > 1 else ()
+        return any(upper and (not cell or cell[0].islower()) for upper, cell in zip(wrapped, cells, strict=False))
+
+    def _is_group_heading(self, index: int, cells: Sequence[str]) -> bool:
+        """Whether a line without delimiters is directly above another row: "Housing"."""
+        below = self._below(index)
+        return not self._is_spaced and len(cells) == 1 and len(below) == self._width and _is_rated(below)
+
+    def _below(self, index: int) -> list[str]:
+        return self._split(index + 1) if index + 1 < len(self._lines) else []
+
+    def _is_whole(self) -> bool:
+        """Whether no header line is above the rows that were read, and no more rows or wrapped text follow them."""
+        margin = _indent(self._lines[self._start]) + len(self._header[0])
+        end = max(self._rows[-1]) + 1
+        for line in (*self._lines[self._start - 1 : self._start], *self._lines[end : end + 1]):
+            if not _RULE.fullmatch(line) and (_indent(line) > margin or len(_GAP.split(line.strip())) >= MIN_COLUMNS):
+                return False
+        following = (self._lines[index].strip() for index in range(end, len(self._lines)))
+        for line in islice(filter(None, following), MAX_UNRATED_LINES):
+            cells = _GAP.split(line)
+            if len(cells) >= MIN_COLUMNS and _is_header(cells):
+                break
+            if _is_rated(cells[1:]) or (len(cells) >= MIN_COLUMNS and _is_rated(cells)):
+                return False
+        return True
+
+    def _has_statuses(self, column: int) -> bool:
+        """Whether most cells of a column are statuses. Under another header than a status's, the grades must differ."""
+        rows = (join_cells(row, self._width) for row in self._rows[1:])
+        texts = [row[column].strip("*") for row in rows if any(row[1:])]
+        grades = {rag_grade(text) for text in texts} - {None}
+        if not grades or 2 * sum(_is_rated([text]) for text in texts) < len(texts):
+            return False
+        is_headed = column_role(self._header[column]) == "status"
+        return len(grades) > 1 or (is_headed and (len(texts) > 1 or self._width >= MIN_COLUMNS))
+
+
+def _is_rated(cells: Sequence[str]) -> bool:
+    return any(read_status(cell.strip("*")) or rag_grade(cell) for cell in cells)
+
+
+def _indent(line: str) -> int:
+    return len(line) - len(line.lstrip())

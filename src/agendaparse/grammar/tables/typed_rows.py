@@ -1,0 +1,41 @@
+"""The rows of a table that was typed as lines of text."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from agendaparse.grammar.text import join_lines
+
+LISTED = "listed"
+"""The `Table.method` of a list with a status on each line, which has no header."""
+
+TypedRow = dict[int, list[str]]
+"""The cells on each line of a row, by the index of the line. The last cells may be missing."""
+
+Aligner = Callable[[int, int], list[str]]
+"""Given the indices of a header and a line, returns the line's text under each header; empty if it does not fit."""
+
+
+class TypedTable(NamedTuple):
+    """The indices of a table's lines, its rows, and whether the first is a header."""
+
+    lines: range
+    rows: list[TypedRow]
+    has_header: bool
+
+    @property
+    def width(self) -> int:
+        """The number of columns."""
+        return max(len(cells) for row in self.rows for cells in row.values())
+
+    @property
+    def texts(self) -> list[list[str]]:
+        """The text of each cell, row by row."""
+        width = self.width
+        return [join_cells(row, width) for row in self.rows]
+
+
+def join_cells(row: TypedRow, width: int) -> list[str]:
+    """The text of each cell of a row, with its lines joined."""
+    return [join_lines(cells[column] for cells in row.values() if column < len(cells)) for column in range(width)]

@@ -1,0 +1,138 @@
+"""Make tables of the lines or paragraphs in which `Wording.find_typed_tables` finds rows."""
+
+from __future__ import annotations
+
+from bisect import bisect_right
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import partial
+from itertools import accumulate, groupby
+
+from agendaparse.document import Block, Box, Cell, Item, Line, Run, Segment, Table
+from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable
+from agendaparse.grammar.text_widths import printed_length
+from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.lines import text_of
+from agendaparse.layout.tables.cells import FoundTable
+from agendaparse.layout.wording import Wording
+
+ALIGNED_PT = 3.0  # how far a cell may start from the left edge of its header
+INDENT_PT = 5.0  # for which the text of a line gets one space
+MAX_INDENT_CHARS = 200
+MAX_WRAP_GAP = 1.0  # line heights between two lines of one cell
+
+
+def typed_tables_in_lines(lines: Sequence[Line], wording: Wording) -> list[FoundTable]:
+    """The typed tables among the lines of a page."""
+    return [
+        FoundTable(_table_of_lines(typed, lines), [run for index in typed.lines for run in lines[index].runs])
+        for typed in _find(lines, wording)
+    ]
+
+
+def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
+    """The items of a source that marks its paragraphs, with a table in place of those that are its rows."""
+    found: list[Item] = []
+    for _, group in groupby(items, lambda item: isinstance(item, Block) and item.first_page):
+        run = list(group)
+        blocks = [item for item in run if isinstance(item, Block)]
+        for span, table in reversed(list(_tables_in_blocks(blocks, wording))):
+            run[span.start : span.stop] = [table]
+        found += run
+    return found
+
+
+def _tables_in_blocks(blocks: Sequence[Block], wording: Wording) -> Iterator[tuple[range, Table]]:
+    """Each table that consists of whole blocks, with the indices of those blocks."""
+    if not all(block.lines for block in blocks):
+        for typed in wording.find_typed_tables([block.full_text for block in blocks], None):
+            yield typed.lines, _table_of_blocks(typed, blocks)
+        return
+    lines = [line for block in blocks for line in block.lines]
+    tables = _find(lines, wording)
+    starts = accumulate((len(block.lines) for block in blocks), initial=0)
+    block_at = {line: index for index, line in enumerate(starts)} if tables else {}
+    for typed in tables:
+        if typed.lines.start in block_at and typed.lines.stop in block_at:
+            yield range(block_at[typed.lines.start], block_at[typed.lines.stop]), _table_of_lines(typed, lines)
+
+
+def _find(lines: Sequence[Line], wording: Wording) -> list[TypedTable]:
+    return wording.find_typed_tables([_typed_text(line) for line in lines], partial(_align, lines))
+
+
+def _typed_text(line: Line) -> str:
+    """A line as plain text, with spaces for its indent and its gaps."""
+    indent = " " * min(int(line.segments[0].box.x0 / INDENT_PT), MAX_INDENT_CHARS)
+    return indent + "  ".join([segment.text for segment in line.segments])
+
+
+def _align(lines: Sequence[Line], header: int, index: int) -> list[str]:
+    """An `Aligner` for lines whose cells start at the left edges of their headers."""
+    edges = [segment.box.x0 - ALIGNED_PT for segment in lines[header].segments]
+    line = lines[index]
+    if len(line.segments) == 1 and line.box.top - lines[index - 1].box.bottom > MAX_WRAP_GAP * line.box.height:
+        return []
+    columns: list[list[Run]] = [[] for _ in edges]
+    for run in line.runs:
+        column = bisect_right(edges, run.box.x0) - 1
+        is_at_edge = run.box.x0 - edges[column] <= 2 * ALIGNED_PT
+        if column < 0 or not (is_at_edge or columns[column]):
+            return []
+        if bisect_right(edges, run.box.x1 - ALIGNED_PT) - 1 > column:
+            return []
+        columns[column].append(run)
+    return [text_of(runs) for runs in columns]
+
+
+def _table_of_lines(typed: TypedTable, lines: Sequence[Line]) -> Table:
+    width = typed.width
+    page = lines[typed.lines.start].page
+    cells = []
+    for number, row in enumerate(typed.rows):
+        split = [_split_line(lines[index], texts) for index, texts in row.items()]
+        is_header = typed.has_header and number == 0
+        for column in range(width):
+            own = [parts[column] for parts in split if column in parts]
+            box = Box.around([line.box for line in own]) if own else None
+            cells.append(Cell(number, column, [make_block(own)] if own else [], header=is_header, page=page, box=box))
+    box = Box.around([lines[index].box for index in typed.lines])
+    return Table(cells, "aligned" if typed.has_header else LISTED, ruled=False, pages=(page,), box=box)
+
+
+def _split_line(line: Line, texts: Sequence[str]) -> dict[int, Line]:
+    """The part of a line that each cell's text is, by column."""
+    parts = {}
+    end = 0
+    for column, text in enumerate(texts):
+        if text:
+            start = max(line.text.find(text, end), end)
+            end = start + len(text)
+            parts[column] = Line(line.page, [_segment_at(line, start, " ".join(text.split()))])
+    return parts
+
+
+def _segment_at(line: Line, start: int, text: str) -> Segment:
+    """The segment for the text at an index of a line's. Inside a longer segment, its box is an estimate."""
+    for segment in line.segments:
+        if start < len(segment.text):
+            break
+        start -= len(segment.text) + 1
+    if segment.text == text:
+        return segment
+    scale = segment.box.width / max(printed_length(segment.text), 1)
+    left = segment.box.x0 + scale * printed_length(segment.text[:start])
+    box = segment.box._replace(x0=left, x1=left + scale * printed_length(text))
+    run = next((run for run in segment.runs if run.box.x1 > box.mid_x), segment.runs[-1])
+    return Segment(text, box, [replace(run, text=text, box=box)])
+
+
+def _table_of_blocks(typed: TypedTable, blocks: Sequence[Block]) -> Table:
+    cells = []
+    for number, (row, texts) in enumerate(zip(typed.rows, typed.texts, strict=True)):
+        block = blocks[min(row)]
+        is_header = typed.has_header and number == 0
+        for column, text in enumerate(texts):
+            own = [block.excerpt(text)] if text else []
+            cells.append(Cell(number, column, own, header=is_header, page=block.first_page))
+    return Table(cells, "source" if typed.has_header else LISTED, ruled=False, pages=blocks[typed.lines.start].pages)
