@@ -36,7 +36,6 @@ from agendaparse.layout.furniture.running_heads import take_repeated_openings
 from agendaparse.layout.furniture.strips import SourceTraits
 from agendaparse.layout.headings import mark_centred, mark_headings
 from agendaparse.layout.lines import lines_of
-from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.sheets import find_halves, take_furniture_from_halves
 from agendaparse.layout.side_tables import order_side_by_side
 from agendaparse.layout.structure_tree import drop_unclaimed_ids, ids_exclude_furniture, read_structure_tree
@@ -46,7 +45,7 @@ from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tables.marks import loose_marks, with_marks
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
-from agendaparse.layout.typed_tables import typed_tables_in_lines, with_typed_tables
+from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
 
 MAX_LISTED_PAGES = 12  # in one message
@@ -100,6 +99,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
     grids = GridCache()
     furniture = _furniture(document, halves, grids, wording)
     tagged = read_structure_tree(document, grids)
+    typed_tables = TypedTableFinder(wording)
     pages: list[PageLayout] = []
     open_columns = 0  # of a table in plain text that reaches the bottom of the page before
     for page in document.pages:
@@ -110,7 +110,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             if not document.drawn:
                 text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), wording, open_columns)
                 rest = without(rest, text_tables)
-            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, wording)
+            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, typed_tables, wording)
             for one in text_tables:
                 _insert(found, one.table)
             found = _with_source_tables(found, part, document.paged) if part.tables else found
@@ -174,7 +174,12 @@ def _attach_links(page: Page) -> None:
 
 
 def _items_by_geometry(
-    page: Page, runs: list[Run], tagged_tables: Sequence[Box], grids: GridCache, wording: Wording
+    page: Page,
+    runs: list[Run],
+    tagged_tables: Sequence[Box],
+    grids: GridCache,
+    typed_tables: TypedTableFinder,
+    wording: Wording,
 ) -> list[Item]:
     """The tables and blocks of the runs that no tag claims, from the top of the page down."""
     if not runs:
@@ -183,8 +188,7 @@ def _items_by_geometry(
     partly_ruled = any(table.is_partly_ruled for table in ruled)
     rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
     lines = lines_of(rest, page.number)
-    is_plain_text = bool(lines) and is_on_grid(lines[0].segments[0])  # its reader has taken the typed tables
-    if not (partly_ruled or is_plain_text) and (typed := typed_tables_in_lines(lines, wording)):
+    if not partly_ruled and (typed := typed_tables.find(lines)):
         ruled = [*ruled, *typed]
         rest = without(rest, typed)
         lines = lines_of(rest, page.number)

@@ -13,6 +13,7 @@ from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
+from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.wording import Wording
 
@@ -22,12 +23,28 @@ MAX_INDENT_CHARS = 200
 MAX_WRAP_GAP = 1.0  # line heights between two lines of one cell
 
 
-def typed_tables_in_lines(lines: Sequence[Line], wording: Wording) -> list[FoundTable]:
-    """The typed tables among the lines of a page."""
-    return [
-        FoundTable(_table_of_lines(typed, lines), [run for index in typed.lines for run in lines[index].runs])
-        for typed in _find(lines, wording)
-    ]
+class TypedTableFinder:
+    """Finds the typed tables of each page in turn. One that ends a page may continue without its header."""
+
+    def __init__(self, wording: Wording) -> None:
+        """Start before the first page."""
+        self._wording = wording
+        self._open_header: Line | None = None
+
+    def find(self, lines: Sequence[Line]) -> list[FoundTable]:
+        """The tables among the lines of the next page. The reader of plain text has already taken its own."""
+        header = self._open_header
+        self._open_header = None
+        if not lines or is_on_grid(lines[0].segments[0]):
+            return []
+        lines = [header, *lines] if header else lines
+        found = []
+        for typed in _find(lines, self._wording):
+            if typed.has_header and typed.lines.stop == len(lines):
+                self._open_header = lines[min(typed.rows[0])]
+            own = [lines[index] for index in typed.lines if lines[index] is not header]
+            found.append(FoundTable(_table_of_lines(typed, lines), [run for line in own for run in line.runs]))
+        return found
 
 
 def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
@@ -86,17 +103,20 @@ def _align(lines: Sequence[Line], header: int, index: int) -> list[str]:
 
 
 def _table_of_lines(typed: TypedTable, lines: Sequence[Line]) -> Table:
+    """The table, without a header that is on an earlier page."""
+    page = lines[typed.lines[-1]].page
+    rows = [row for row in typed.rows if lines[min(row)].page == page]
+    header = typed.rows[0] if typed.has_header else None
     width = typed.width
-    page = lines[typed.lines.start].page
     cells = []
-    for number, row in enumerate(typed.rows):
+    for number, row in enumerate(rows):
         split = [_split_line(lines[index], texts) for index, texts in row.items()]
-        is_header = typed.has_header and number == 0
         for column in range(width):
             own = [parts[column] for parts in split if column in parts]
             box = Box.around([line.box for line in own]) if own else None
-            cells.append(Cell(number, column, [make_block(own)] if own else [], header=is_header, page=page, box=box))
-    box = Box.around([lines[index].box for index in typed.lines])
+            blocks = [make_block(own)] if own else []
+            cells.append(Cell(number, column, blocks, header=row is header, page=page, box=box))
+    box = Box.around([lines[index].box for row in rows for index in row])
     return Table(cells, "aligned" if typed.has_header else LISTED, ruled=False, pages=(page,), box=box)
 
 

@@ -60,7 +60,7 @@ _HOCR = regex.compile(r"class\s*=\s*[\"']ocr(?:_page|x_word|_line)\b")
 _TAG = regex.compile(r"<(?:!--|/?[a-z][a-z0-9]*(?:\s[^<>]*)?/?>)", regex.IGNORECASE)
 # Syntax that only Markdown has: headings, table rules, bold, links, and tab-separated rows with inline HTML.
 _MARKDOWN = (
-    regex.compile(r"^ {0,3}#{1,6}[^\S\n]+\S", regex.MULTILINE),
+    regex.compile(r"^ {0,3}#{1,6}(?!\t.*\t)[^\S\n]{1,2}[^\s|](?!.*\S {3,}\S)", regex.MULTILINE),  # not a column "#"
     regex.compile(r"^(?:\|? ?:?-{3,}|\| ?:?-+):? ?\|[ :|-]*$", regex.MULTILINE),
     regex.compile(r"(?<!\*)\*\*[^*\s][^*\n]*\*\*"),
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),

@@ -99,16 +99,17 @@ def _is_quoted(pack: AgendaPack, section: Section, rest: Sequence[str]) -> bool:
         return any(map(_OUTCOME.search, rest))
     if section.kind == "front_sheet" and pack.agenda:
         last = pack.agenda[-1]
-        return any(key_of(line).startswith(key_of(f"{last.number} {last.title}")) for line in rest)
+        heading = key_of(f"{last.number} {last.title}")
+        return any(key_of(line).startswith(heading) for line in rest)
     return section.kind == "appendix" and bool(pack.reports)
 
 
 def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
     if section.kind == "work_plan" and pack.work_plans:
         return
-    for mark in find_marks("rag_tables", lines):
-        if not _is_claimed(mark, (row.title for table in pack.rag_tables for row in table.rows)):
-            yield mark
+    titles = {row.title for table in pack.rag_tables for row in table.rows}
+    unread = [line if "\t" not in line or titles.isdisjoint(line.split("\t")) else "" for line in lines]
+    yield from (mark for mark in find_marks("rag_tables", unread) if not _is_claimed(mark, titles))
 
 
 _LOST_MARKS: dict[MarkedPart, Callable[[AgendaPack, Section, Sequence[str]], Iterator[PartMark]]] = {

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.stitch import column_edges
+from agendaparse.layout.tables.tolerances import SNAP
 
 MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in overall width
 
@@ -109,6 +110,8 @@ class TableParts:
         first = self.parts[0]
         if first.box is None or table.box is None:
             return list(range(first.width)) if table.width == first.width > 2 else []
+        if not (first.ruled or table.ruled) and table.width == first.width and abs(table.box.x0 - first.box.x0) < SNAP:
+            return list(range(first.width))  # without rules, a part is only as wide as its text
         if abs(table.box.width - first.box.width) > MAX_WIDTH_CHANGE * first.box.width or table.width < 3:
             return []
         if table.width == first.width:

@@ -11,7 +11,7 @@ from agendaparse.extractors.rag_tables.ratings import UNCONTROLLED
 from agendaparse.extractors.rag_tables.roles import COLOURED_FIELDS, correct_roles, unnamed_figures
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.status import read_arrow
+from agendaparse.grammar.tables.status import has_words, read_arrow
 
 _COMPARISON = regex.compile(r"\b(?:vs?\.?|against|of) target", regex.I)  # "% of target"
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
@@ -167,7 +167,7 @@ def _direction_column(columns: Sequence[RagColumn]) -> RagColumn | None:
 
 def _commentary_column(columns: Sequence[RagColumn]) -> RagColumn | None:
     """The commentary of the latest period, or else the longest."""
-    texts = [c for c in columns if c.is_text]
+    texts = [c for c in columns if c.is_text or (c.role == "commentary" and c.mostly(has_words))]
     remarks = [c for c in texts if c.role == "commentary"] or [c for c in texts if c.role is None and _has_sentences(c)]
     if dated := [c for c in remarks if c.period]:
         return latest(dated)[0]

@@ -89,7 +89,8 @@ def _holds_directions(column: RagColumn) -> bool:
 def _value_role(column: RagColumn) -> ColumnRole | None:
     """Correct the role of a column that is headed as a period, a result, a status or a direction."""
     if column.role in ("period", "actual"):  # "Quarter 2" heads numbers or commentary
-        is_comment = column.is_prose or (column.role == "period" and _holds_comments(column))
+        may_be_comment = column.role == "period" or not column.number_count  # "Latest position"
+        is_comment = column.is_prose or (may_be_comment and _holds_comments(column))
         return "commentary" if is_comment else "actual" if column.number_count else "other"
     if column.role == "status" and column.number_count:  # "Score"
         return "other" if UNCONTROLLED.search(column.header) or _PART_SCORE.search(column.header) else "actual"

@@ -9,6 +9,7 @@ from typing import NamedTuple
 from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
+from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
@@ -26,6 +27,7 @@ _TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cy
 _ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
+_WORDED_FIELDS: tuple[ColumnRole, ...] = ("title", "commentary", "lead", "partners")
 MIN_CONTRADICTIONS = 2  # rows whose words and colour disagree; one is a slip
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
 
@@ -102,9 +104,14 @@ def _row_values(structure: RagStructure) -> list[Values]:
     """The text of each field of each row, with groups filled down and references split from titles."""
     rows: list[Values] = []
     group: str | None = None
+    worded = {role: column for role in _WORDED_FIELDS if (column := structure.column(role))}
+    themed = {role for role, column in worded.items() if start_with_themes(column.cells)}
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
-        values["title"] = _full_title(row, structure)
+        for role, column in worded.items():
+            if values[role]:
+                values[role] = separated_text(row.cells[column.index], has_themes=role in themed)
+        values["title"] = _full_title(values["title"], row, structure)
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
     if "ref" not in structure.fields:
@@ -114,12 +121,12 @@ def _row_values(structure: RagStructure) -> list[Values]:
     return rows
 
 
-def _full_title(row: BodyRow, structure: RagStructure) -> str | None:
+def _full_title(title: str | None, row: BodyRow, structure: RagStructure) -> str | None:
     """A row's title, with its subdivision if the header spans another column: "Appeals decided", then "Major"."""
     column, names = structure.fields["title"], structure.header.columns
     is_divided = bool(names[column]) and names[column + 1 : column + 2] == (names[column],)
     subdivision = row.text(column + 1) if is_divided and column + 1 not in structure.fields.values() else ""
-    return " ".join(dict.fromkeys(filter(None, (row.text(column), subdivision)))) or None
+    return " ".join(dict.fromkeys(filter(None, (title, subdivision)))) or None
 
 
 class _RowReader:

@@ -59,10 +59,16 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
         return
     entries = filter(None, (_entry(index, line) for index, line in enumerate(lines)))
     for group in group_consecutive(entries, lambda group, entry: _follows(group[-1], entry, lines)):
-        first = group[0].line
-        above = "\n".join(lines[max(first - CONTEXT_LINES, 0) : first])
+        above = _introduction(lines, group[0].line)
         if _rates_subjects(group, above) and not _is_key(group, above):
             yield _table(group, lines)
+
+
+def _introduction(lines: Sequence[str], first: int) -> str:
+    """The heading above a line, or the sentence above it and the line before that."""
+    above = [line.strip() for line in lines[max(first - CONTEXT_LINES, 0) : first] if any(map(str.isalpha, line))]
+    is_sentence = bool(above) and above[-1].endswith((".", ":"))
+    return "\n".join(above[-2:] if is_sentence else above[-1:])
 
 
 def _entry(index: int, line: str) -> _Entry | None:
@@ -103,9 +109,9 @@ def _wrapped_lines(entry: _Entry, lines: Sequence[str]) -> range:
 def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
     """Whether the colours are ratings. They could be parties, bins or weather warnings, so something must say so."""
     grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
-    if len(grades) < max(2, len(entries) / 2):
+    if len(grades) < max(2, len(entries) / 2) or " | " in above:  # a header, under which they are not statuses
         return False
-    if _NAMES_STATUS.search(above):
+    if _NAMES_STATUS.search(above) and (len(entries) >= MIN_ENTRIES or len(set(grades)) > 1):
         return True
     if len(entries) < MIN_ENTRIES or len(set(grades)) < 2:
         return False
@@ -122,7 +128,7 @@ def _is_key(entries: Sequence[_Entry], above: str) -> bool:
     defining = [entry for entry in entries if _THRESHOLD.match(entry.title) or read_status(entry.title)]
     if 2 * len(defining) > len(entries):
         return True
-    if len(set(grades)) < len(grades):
+    if len({entry.status for entry in entries}) < len(entries):
         return False
     return not entries[0].before or (grades in _SCALES and _INTRODUCES_KEY.search(above) is not None)
 

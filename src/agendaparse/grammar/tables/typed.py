@@ -13,13 +13,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import find_rated_lists
-from agendaparse.grammar.tables.status import RAG_TERM, rag_grade, read_status
+from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, read_status
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
 
 MAX_HEADER_CHARS = 40  # in one cell
 MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
 MAX_UNRATED_LINES = 6  # between two statuses
 MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a label and its value
+MAX_COLUMNS = 20
 
 _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
@@ -117,7 +118,7 @@ def _align_characters(lines: Sequence[str], header: int, index: int) -> list[str
 def _is_header(cells: Sequence[str]) -> bool:
     """Whether cells are short names, one of them usual and none a rating: "Ref", "Job", "Status"."""
     names = [cell.strip("*") for cell in cells]
-    if len(names) < 2 or not all(names[1:]):
+    if not 1 < len(names) <= MAX_COLUMNS or not all(names[1:]):
         return False
     if any(len(name) > MAX_HEADER_CHARS or _NOT_A_HEADER.search(name) for name in names):
         return False
@@ -147,7 +148,8 @@ class _Rows:
                 break
         if self._is_spaced and self._width >= MIN_COLUMNS and not self._is_whole():
             return []
-        return self._rows if any(map(self._has_statuses, range(self._width))) else []
+        body = [join_cells(row, self._width) for row in self._rows[1:]]
+        return self._rows if any(self._has_statuses(body, column) for column in range(self._width)) else []
 
     def _add(self, index: int) -> bool:
         """Add a line as a row, as the rest of the row above or as a group's heading. False if it is none of them."""
@@ -221,15 +223,17 @@ class _Rows:
                 return False
         return True
 
-    def _has_statuses(self, column: int) -> bool:
+    def _has_statuses(self, rows: Sequence[list[str]], column: int) -> bool:
         """Whether most cells of a column are statuses. Under another header than a status's, the grades must differ."""
-        rows = (join_cells(row, self._width) for row in self._rows[1:])
+        if not any(has_words(text) for row in rows for at, text in enumerate(row) if at != column):
+            return False  # totals
         texts = [row[column].strip("*") for row in rows if any(row[1:])]
         grades = {rag_grade(text) for text in texts} - {None}
         if not grades or 2 * sum(_is_rated([text]) for text in texts) < len(texts):
             return False
         is_headed = column_role(self._header[column]) == "status"
-        return len(grades) > 1 or (is_headed and (len(texts) > 1 or self._width >= MIN_COLUMNS))
+        may_be_form = len(texts) == 1 and self._width < MIN_COLUMNS and self._is_spaced
+        return len(grades) > 1 or (is_headed and not may_be_form)
 
 
 def _is_rated(cells: Sequence[str]) -> bool:

@@ -84,11 +84,14 @@ def breaks_page_before(element: HtmlElement) -> bool:
 
 
 def has_page_break(element: HtmlElement) -> bool:
-    """Whether the source marks a page break at an element: by a comment, form feed, style or class."""
+    """Whether an element ends a page, or has a form feed in or after it."""
+    return marks_page_break(element) or "\f" in (element.text or "") or "\f" in (element.tail or "")
+
+
+def marks_page_break(element: HtmlElement) -> bool:
+    """Whether the source marks a page break at an element: by a comment, style or class."""
     if not isinstance(element.tag, str):
         return isinstance(element.text, str) and _PAGE_BREAK_COMMENT.match(element.text) is not None
-    if "\f" in (element.text or "") or "\f" in (element.tail or ""):
-        return True
     style = element.get("style")
     if style and _PAGE_BREAK_STYLE.search(style):
         return True

@@ -10,6 +10,7 @@ from agendaparse.document import Block, BlockKind, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.grouping import group_consecutive
 from agendaparse.readers.html import elements
 from agendaparse.readers.html.attendance import attendance_kind, read_attendance
@@ -76,7 +77,7 @@ class HtmlFlow:
             if breaks_before:
                 self._next_page()
             self._element(element, style)
-            if not breaks_before and elements.has_page_break(element):
+            if not breaks_before and elements.marks_page_break(element):
                 self._next_page()
 
     def _element(self, element: HtmlElement, style: HtmlStyle) -> None:
@@ -105,7 +106,19 @@ class HtmlFlow:
                 add(child.tail, style)
 
     def _preformatted(self, text: str, style: HtmlStyle) -> None:
-        self._spans.extend(TextSpan(line, style, WRAPPED) for line in text.splitlines())
+        """Add lines as wrapped text. Each row of a typed table is a paragraph with bars, because spaces are lost."""
+        for number, page in enumerate(text.split("\f")):
+            if number:
+                self._next_page()
+            lines = page.splitlines()
+            end = 0
+            for table in find_typed_tables(lines):
+                self._spans.extend(TextSpan(line, style, WRAPPED) for line in lines[end : table.lines.start])
+                self._end_paragraph()
+                for row in table.texts:
+                    self._add_text(" | ".join(row if table.has_header else filter(None, row)), style, "P")
+                end = table.lines.stop
+            self._spans.extend(TextSpan(line, style, WRAPPED) for line in lines[end:])
 
     def _text(self, text: str, style: HtmlStyle) -> None:
         for index, part in enumerate(text.split("\f")):
@@ -116,7 +129,7 @@ class HtmlFlow:
                 self._spans.append(TextSpan(words, style))
 
     def _comment(self, element: HtmlElement) -> None:
-        if elements.has_page_break(element):
+        if elements.marks_page_break(element):
             self._next_page()
         elif isinstance(element.text, str) and (furniture := _FURNITURE_COMMENT.match(element.text)):
             self._end_paragraph()

@@ -65,6 +65,7 @@ _PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
 _MARKER = regex.compile(r"^( {0,3}(?:#{1,6}|[-*+]|\d{1,9}[.)]))(?! )[^\S\n\t]+", regex.MULTILINE)
 # Some converters put a bullet before a numbered heading: "- **3. Budget**".
 _FALSE_BULLET = regex.compile(r"^ {0,3}[-*+] +(?=\*\*\(?\d{1,3}(?:\.\d{1,3})*[.)]?\s)", regex.MULTILINE)
+_PAGE_BREAK = "<!-- page break -->"
 _WRAP = f'<br class="{WRAPPED}">'
 _TABLE_ENDS = {"borderless": borderless_end, "pipes": pipes_end, "drawn": drawn_end}
 _TABLE_ROWS = {"borderless": borderless_rows, "tabs": tab_rows, "pipes": pipe_rows, "drawn": drawn_rows}
@@ -103,6 +104,7 @@ def to_html(text: str) -> str:
         lambda box: "☒" if "checked" in box.group() else "☐", with_explicit_emphasis(without_tex(text))
     )
     text = _HTML_TABLE.sub(lambda match: f"\n\n{' '.join(match.group().split())}\n\n", text)
+    text = text.rstrip("\f\n").replace("\f", f"\n\n{_PAGE_BREAK}\n\n")  # the parser would drop it between blocks
     by_line = breaks_are_line_ends(text)
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))
 
@@ -170,7 +172,7 @@ def _prose_lines(line: str) -> list[str]:
     if _PAGE_NUMBER.fullmatch(line):
         return ["", f"\\{line.strip()}", ""]  # "- 2 -" is not a list
     if rule := _PAGE_RULE.match(line):
-        return ["", "<!-- page break -->" if rule[1] != "0" else "", ""]
+        return ["", _PAGE_BREAK if rule[1] != "0" else "", ""]
     return [line if line.startswith("\t") else line.replace("\t", "    ")]
 
 

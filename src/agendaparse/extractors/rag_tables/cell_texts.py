@@ -1,0 +1,46 @@
+"""The text of a cell as the value of a field, in which what is separate in print stays separate."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Cell
+from agendaparse.grammar.line_breaks import needs_next_word
+from agendaparse.grammar.tables.rated_lists import REFERENCE
+
+
+def separated_text(cell: Cell, *, has_themes: bool) -> str:
+    """A cell's text with its bullets, and a colon after a bold first line: "Parks: Plant trees • oak • ash".
+
+    Args:
+        cell: The cell.
+        has_themes: Whether bold words at its start count even if no line break is known to follow them.
+    """
+    blocks = [block for block in cell.blocks if block.full_text]
+    if len(blocks) > 1:
+        text = " ".join(f"• {block.text}" if block.bullet else block.full_text.strip() for block in blocks)
+    else:
+        text = cell.text
+    theme = _bold_start(cell)
+    if not theme:
+        return text
+    first = blocks[0]
+    is_own_line = theme == first.text or any(line.text.endswith(theme) for line in first.lines[:1])
+    return text.replace(theme, f"{theme}:", 1) if is_own_line or has_themes else text
+
+
+def start_with_themes(cells: Sequence[Cell]) -> bool:
+    """Whether most cells of a column start with bold words. In one cell, those may only be emphasis."""
+    return len(list(filter(_bold_start, cells))) > max(1, len(cells) / 2)
+
+
+def _bold_start(cell: Cell) -> str:
+    """The bold words that start a cell, if a new phrase follows them without punctuation; else empty."""
+    if not cell.blocks or cell.bold:
+        return ""
+    first = cell.blocks[0]
+    words = first.text if first.bold else first.lead
+    if not words[-1:].isalnum() or REFERENCE.fullmatch(words) or needs_next_word(words):
+        return ""
+    initial = cell.text.partition(f"{words} ")[2][:1]
+    return words if initial.isupper() or initial.isdecimal() or initial in ("%", "£") else ""
