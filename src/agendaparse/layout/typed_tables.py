@@ -6,13 +6,14 @@ from bisect import bisect_right
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from itertools import accumulate, groupby
+from itertools import groupby, pairwise
 
 from agendaparse.document import Block, Box, Cell, Item, Line, Run, Segment, Table
-from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable
+from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable, is_group_heading
+from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.layout.block_builder import make_block
-from agendaparse.layout.lines import text_of
+from agendaparse.layout.lines import TAB_GAP, WORD_GAP, lines_of, text_of
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.wording import Wording
@@ -38,6 +39,8 @@ class TypedTableFinder:
         if not lines or is_on_grid(lines[0].segments[0]):
             return []
         lines = [header, *lines] if header else lines
+        if not self._wording.mentions_status("\n".join([line.text for line in lines])):
+            return []
         found = []
         for typed in _find(lines, self._wording):
             if typed.has_header and typed.lines.stop == len(lines):
@@ -53,7 +56,7 @@ def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
     for _, group in groupby(items, lambda item: isinstance(item, Block) and item.first_page):
         run = list(group)
         blocks = [item for item in run if isinstance(item, Block)]
-        for span, table in reversed(list(_tables_in_blocks(blocks, wording))):
+        for span, table in sorted(_tables_in_blocks(blocks, wording), key=lambda found: -found[0].start):
             run[span.start : span.stop] = [table]
         found += run
     return found
@@ -61,17 +64,22 @@ def with_typed_tables(items: Sequence[Item], wording: Wording) -> list[Item]:
 
 def _tables_in_blocks(blocks: Sequence[Block], wording: Wording) -> Iterator[tuple[range, Table]]:
     """Each table that consists of whole blocks, with the indices of those blocks."""
+    if not wording.mentions_status("\n".join([block.text for block in blocks])):
+        return
     if not all(block.lines for block in blocks):
         for typed in wording.find_typed_tables([block.full_text for block in blocks], None):
             yield typed.lines, _table_of_blocks(typed, blocks)
         return
-    lines = [line for block in blocks for line in block.lines]
-    tables = _find(lines, wording)
-    starts = accumulate((len(block.lines) for block in blocks), initial=0)
-    block_at = {line: index for index, line in enumerate(starts)} if tables else {}
-    for typed in tables:
-        if typed.lines.start in block_at and typed.lines.stop in block_at:
-            yield range(block_at[typed.lines.start], block_at[typed.lines.stop]), _table_of_lines(typed, lines)
+    page = blocks[0].lines[0].page
+    runs = [[run for line in block.lines for run in line.runs] for block in blocks]
+    printed = [line for block in blocks for line in block.lines if line.page == page]
+    lines = lines_of((run for line in printed for run in line.runs), page)  # a tab may have split one between blocks
+    for typed in _find(lines, wording):
+        used = {id(run) for index in typed.lines for run in lines[index].runs}
+        touched = [index for index, own in enumerate(runs) if any(id(run) in used for run in own)]
+        span = range(touched[0], touched[-1] + 1)
+        if all(id(run) in used for index in span for run in runs[index]):
+            yield span, _table_of_lines(typed, lines)
 
 
 def _find(lines: Sequence[Line], wording: Wording) -> list[TypedTable]:
@@ -81,7 +89,22 @@ def _find(lines: Sequence[Line], wording: Wording) -> list[TypedTable]:
 def _typed_text(line: Line) -> str:
     """A line as plain text, with spaces for its indent and its gaps."""
     indent = " " * min(int(line.segments[0].box.x0 / INDENT_PT), MAX_INDENT_CHARS)
-    return indent + "  ".join([segment.text for segment in line.segments])
+    return indent + "  ".join(map(_with_gaps, line.segments))
+
+
+def _with_gaps(segment: Segment) -> str:
+    """The text of a segment, with two spaces where several were typed or a tab left a narrow gap."""
+    if len(segment.runs) == 1 and "  " not in segment.runs[0].text:  # nearly always
+        return segment.text
+    text = segment.runs[0].text
+    for last, run in pairwise(segment.runs):
+        gap = (run.box.x0 - last.box.x1) / (run.style.size or 1)
+        if gap > TAB_GAP:
+            text += "  "
+        elif gap > WORD_GAP and not (text.endswith(" ") or run.text.startswith(" ")):
+            text += " "
+        text += run.text
+    return text.strip() if text.split() == segment.text.split() else segment.text
 
 
 def _align(lines: Sequence[Line], header: int, index: int) -> list[str]:
@@ -111,11 +134,12 @@ def _table_of_lines(typed: TypedTable, lines: Sequence[Line]) -> Table:
     cells = []
     for number, row in enumerate(rows):
         split = [_split_line(lines[index], texts) for index, texts in row.items()]
-        for column in range(width):
+        colspan = width if is_group_heading(row) else 1
+        for column in range(0, width, colspan):
             own = [parts[column] for parts in split if column in parts]
             box = Box.around([line.box for line in own]) if own else None
             blocks = [make_block(own)] if own else []
-            cells.append(Cell(number, column, blocks, header=row is header, page=page, box=box))
+            cells.append(Cell(number, column, blocks, colspan=colspan, header=row is header, page=page, box=box))
     box = Box.around([lines[index].box for row in rows for index in row])
     return Table(cells, "aligned" if typed.has_header else LISTED, ruled=False, pages=(page,), box=box)
 
@@ -124,11 +148,11 @@ def _split_line(line: Line, texts: Sequence[str]) -> dict[int, Line]:
     """The part of a line that each cell's text is, by column."""
     parts = {}
     end = 0
-    for column, text in enumerate(texts):
+    for column, text in enumerate(map(normalise, texts)):
         if text:
             start = max(line.text.find(text, end), end)
             end = start + len(text)
-            parts[column] = Line(line.page, [_segment_at(line, start, " ".join(text.split()))])
+            parts[column] = Line(line.page, [_segment_at(line, start, text)])
     return parts
 
 
@@ -148,11 +172,13 @@ def _segment_at(line: Line, start: int, text: str) -> Segment:
 
 
 def _table_of_blocks(typed: TypedTable, blocks: Sequence[Block]) -> Table:
+    width = typed.width
     cells = []
     for number, (row, texts) in enumerate(zip(typed.rows, typed.texts, strict=True)):
         block = blocks[min(row)]
         is_header = typed.has_header and number == 0
+        colspan = width if is_group_heading(row) else 1
         for column, text in enumerate(texts):
             own = [block.excerpt(text)] if text else []
-            cells.append(Cell(number, column, own, header=is_header, page=block.first_page))
+            cells.append(Cell(number, column, own, colspan=colspan, header=is_header, page=block.first_page))
     return Table(cells, "source" if typed.has_header else LISTED, ruled=False, pages=blocks[typed.lines.start].pages)

@@ -21,6 +21,7 @@ class Wording(NamedTuple):
     Attributes:
         split_lines: The printed lines of an item that a converter ran together; otherwise only the item.
         find_typed_tables: The tables that the words of some lines show, whatever separates their cells.
+        mentions_status: Whether a text may contain such a table.
         mentions_issuer: Whether a text contains an issuer's name.
         is_issuer: Whether a text is an issuer's name.
         is_issuer_before_date: The same for the text before a date, as in "CABINET - 22.4.32".
@@ -38,6 +39,7 @@ class Wording(NamedTuple):
 
     split_lines: Callable[[Item], list[Item]] = lambda item: [item]
     find_typed_tables: Callable[[Sequence[str], Aligner | None], list[TypedTable]] = lambda _lines, _align: []
+    mentions_status: Callable[[str], bool] = _never
     mentions_issuer: Callable[[str], bool] = _never
     is_issuer: Callable[[str], bool] = _never
     is_issuer_before_date: Callable[[str], bool] = _never

@@ -12,7 +12,7 @@ from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
 from agendaparse.grammar.tables.status import read_status
-from agendaparse.grammar.tables.typed import find_typed_tables
+from agendaparse.grammar.tables.typed import find_typed_tables, mentions_status
 from agendaparse.layout import lay_out
 from agendaparse.layout.wording import Wording
 from agendaparse.pipeline.conversions import split_merged_lines
@@ -42,6 +42,7 @@ def _is_opening_line(text: str) -> bool:
 MEETING_WORDING = Wording(
     split_lines=split_merged_lines,
     find_typed_tables=find_typed_tables,
+    mentions_status=mentions_status,
     mentions_issuer=lambda text: is_committee(text) or find_council_name(text) is not None,
     is_issuer=lambda text: is_committee(text) or find_council_name(text) == text,
     is_issuer_before_date=lambda text: BODY_ALONE.fullmatch(text) is not None,

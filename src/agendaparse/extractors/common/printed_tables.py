@@ -291,7 +291,7 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
         starts_body = count and _starts_body(filled, rows[count - 1]) and any(map(_has_figure, rows[count:]))
         if dated or starts_body or _has_figure(filled):
             return count if count and _has_many_numbers(rows[count:]) else 0
-        if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(filled)):
+        if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(row)):
             return 0
     return 0
 
@@ -307,8 +307,10 @@ def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
 
 
 def _has_one_status(row: Sequence[Cell]) -> bool:
-    """Whether a row names one colour, as a row of a RAG table does. A header names several."""
-    return sum(cell.text.lower() in COLOUR_WORDS for cell in row) == 1
+    """Whether a row names one colour or has one traffic light, as a row of a RAG table does. A header has several."""
+    named = [cell for cell in row if cell.text.lower() in COLOUR_WORDS]
+    lights = [cell for cell in row if not cell.text and cell.fill != row[0].fill and name_colour(cell.fill) in GRADES]
+    return len(named or lights) == 1
 
 
 def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:

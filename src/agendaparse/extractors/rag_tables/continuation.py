@@ -12,8 +12,8 @@ from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.edges import SNAP
 from agendaparse.layout.tables.stitch import column_edges
-from agendaparse.layout.tables.tolerances import SNAP
 
 MAX_WIDTH_CHANGE = 0.1  # share by which the parts of one table may differ in overall width
 

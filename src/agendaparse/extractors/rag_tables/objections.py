@@ -14,6 +14,7 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.status_keys import colour_entries, defined_status
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import has_digits
 
 _SEVERITY: dict[str | None, int] = {"green": 0, "amber": 1, "red": 2}
 _DEFINES = regex.compile(r"(?i)\b(?:(?:definition|meaning|descriptor)s?|means|(?<!success )criteri\w+|legend)\b|^key$")
@@ -125,12 +126,17 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     if len(statuses) < MIN_KEY_ROWS and any(c.header for c in texts):
         return False
     if status.index < texts[0].index:
-        return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
+        are_tasks = texts[0].role == "title" and not (
+            _DESCRIBES.search(texts[0].header) or _defines_scale(status, others)
+        )
+        return _is_ordered(statuses) or (len({sample[1:] for sample in samples}) == len(statuses) and not are_tasks)
     return _is_ordered(statuses) and _defines_scale(status, others)
 
 
 def _names_subjects(others: Sequence[RagColumn]) -> bool:
     """Whether the rows are named as risks, projects or the like, or by codes."""
+    if any(c.role == "ref" and c.texts and not c.is_numeric and c.mostly(has_digits) for c in others):
+        return True
     if texts := [c for c in others if c.is_text]:
         return any(_SUBJECT.search(c.header) and not _holds_levels(c) for c in texts)
     return any(c.role is None and not c.is_numeric and c.texts for c in others)

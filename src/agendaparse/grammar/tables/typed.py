@@ -15,6 +15,7 @@ from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import find_rated_lists
 from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, read_status
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
+from agendaparse.grammar.text import contains_any
 
 MAX_HEADER_CHARS = 40  # in one cell
 MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
@@ -23,6 +24,7 @@ MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a la
 MAX_COLUMNS = 20
 
 _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
+_CUE_HINTS = ("red", "amber", "green", "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
 _DELIMITERS = tuple(map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";", r",(?!\d{3})")))
@@ -34,6 +36,12 @@ _Splitter = Callable[[int], list[str]]
 """Gives the cells of the line at an index."""
 
 
+def mentions_status(text: str) -> bool:
+    """Whether a text has a word without which it has no such table. Most pages have none."""
+    text = text.lower()
+    return contains_any(text, _CUE_HINTS) and _CUE.search(text) is not None
+
+
 def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> list[TypedTable]:
     """The tables with a column of statuses, in order.
 
@@ -41,9 +49,9 @@ def find_typed_tables(lines: Sequence[str], align: Aligner | None = None) -> lis
         lines: Lines of text. A form feed must be on a line of its own.
         align: Finds the cells that are under a header's. By default, characters are counted.
     """
-    if not _CUE.search("\n".join(lines).lower()):
+    if not mentions_status("\n".join(lines)):
         return []
-    cues = [index for index, line in enumerate(lines) if _CUE.search(line.lower())]
+    cues = [index for index, line in enumerate(lines) if mentions_status(line)]
     tables = list(_headed_tables(lines, cues, align or partial(_align_characters, lines)))
     taken = {index for table in tables for index in table.lines}
     tables += (table for table in find_rated_lists(lines, cues) if taken.isdisjoint(table.lines))
@@ -232,7 +240,7 @@ class _Rows:
         if not grades or 2 * sum(_is_rated([text]) for text in texts) < len(texts):
             return False
         is_headed = column_role(self._header[column]) == "status"
-        may_be_form = len(texts) == 1 and self._width < MIN_COLUMNS and self._is_spaced
+        may_be_form = len(texts) == 1 and self._width < MIN_COLUMNS and column_role(self._header[0]) != "title"
         return len(grades) > 1 or (is_headed and not may_be_form)
 
 

@@ -31,9 +31,14 @@ class TypedTable(NamedTuple):
 
     @property
     def texts(self) -> list[list[str]]:
-        """The text of each cell, row by row."""
+        """The text of each cell, row by row. The heading of a group has one cell, which spans the table."""
         width = self.width
-        return [join_cells(row, width) for row in self.rows]
+        return [join_cells(row, 1 if is_group_heading(row) else width) for row in self.rows]
+
+
+def is_group_heading(row: TypedRow) -> bool:
+    """Whether a row is not divided into cells."""
+    return all(len(cells) == 1 for cells in row.values())
 
 
 def join_cells(row: TypedRow, width: int) -> list[str]:

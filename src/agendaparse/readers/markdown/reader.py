@@ -185,7 +185,8 @@ def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, TabTable], set[int
     listed: set[int] = set()
     for typed in find_typed_tables(lines):
         if typed.has_header:
-            tables.setdefault(typed.lines.start, TabTable(typed.lines, typed.texts))
+            rows = [row if len(row) > 1 else [f"<b>{row[0].lstrip('# ')}</b>"] for row in typed.texts]
+            tables.setdefault(typed.lines.start, TabTable(typed.lines, rows))
         else:
             listed.update(map(min, typed.rows), [typed.lines.stop])
     return tables, listed

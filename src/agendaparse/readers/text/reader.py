@@ -83,11 +83,12 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
 
 
 def _table(rows: Sequence[list[str]], method: str = "source") -> Table:
-    cells = [
-        Cell(row, column, [Block(text=text, style=_STYLE, capitals=in_capitals(text))] if text else [])
-        for row, texts in enumerate(rows)
-        for column, text in enumerate(map(normalise, texts))
-    ]
+    cells = []
+    for row, texts in enumerate(rows):
+        colspan = len(rows[0]) if len(texts) == 1 else 1
+        for column, text in enumerate(map(normalise, texts)):
+            blocks = [Block(text=text, style=_STYLE, capitals=in_capitals(text))] if text else []
+            cells.append(Cell(row, column, blocks, colspan=colspan))
     return Table(cells, method)
 
 

@@ -145,7 +145,7 @@ def _space(line: _OpenLine, tag: Tag, span: FormattedText) -> None:
     width = _length(span)
     line.x += width
     if line.extends_run and line.tags[-1] is tag and width <= MAX_SPACE_WIDTH * span.run_format.style.size:
-        line.runs[-1].text += " "
+        line.runs[-1].text += " " if len(span.text) == 1 else "  "  # two may separate the cells of a typed table
     else:
         line.extends_run = False
 

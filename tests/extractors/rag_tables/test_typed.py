@@ -1,0 +1,162 @@
+"""A RAG table is read however it is typed, in every format, wherever it stands."""
+
+from __future__ import annotations
+
+from io import BytesIO
+
+import pytest
+from pikepdf import Pdf
+
+import agendaparse
+from tests.readers.pdf.build import pdf_of, text
+from tests.readers.word.build import docx, p
+
+ROWS = [
+    ("Ref", "Action", "Status"),
+    ("L1", "Grease the lock gates", "Amber"),
+    ("L2", "Weed the towpath", "Green"),
+    ("L3", "Paint the bridge", "Red"),
+]
+EXPECTED = [(title, status.lower()) for _, title, status in ROWS[1:]]
+MINUTES = (
+    "Minutes of the Canal Committee held on 7 May 2030\nPresent: Cllrs Ash, Elm and Oak\n\n1. Works\n{}\n\n"
+    "2. Tolls\nResolved: That tolls rise."
+)
+REPORT = "CANAL WORKS\nReport of: Director of Place\nRecommendation: That the works be noted.\n\n{}"
+
+
+def drawn(lines):
+    """A page in one font. A tab goes to the next column."""
+    return "".join(
+        text(cell, 50 + 130 * column, 700 - 14 * row)
+        for row, line in enumerate(lines)
+        for column, cell in enumerate(line.split("\t"))
+        if cell
+    )
+
+
+def two_pages(*pages):
+    first, second = (Pdf.open(BytesIO(pdf_of(drawn(lines)))) for lines in pages)
+    first.pages.extend(second.pages)
+    first.save(saved := BytesIO())
+    return saved.getvalue()
+
+
+FORMATS = {
+    "text": lambda lines: "\n".join(lines).encode(),
+    "markdown": lambda lines: "\n".join(["# Canal", "## Summer", *lines]).encode(),
+    "html": lambda lines: f"<html><p>{'<br>'.join(lines)}</p>".encode(),
+    "pre": lambda lines: "\n".join(["<html><pre>", *lines, "</pre>"]).encode(),
+    "word": lambda lines: docx("".join(map(p, lines)).replace("\t", "</w:t><w:tab/><w:t>")),
+    "pdf": lambda lines: pdf_of(drawn(lines)),
+}
+
+
+def parse(source, form="text"):
+    return agendaparse.parse(FORMATS[form](source.split("\n")), ocr=False)
+
+
+def typed(pattern, rows=ROWS):
+    return "\n".join(pattern.format(*row) for row in rows)
+
+
+def rated(pack):
+    return [(row.title, row.status) for table in pack.rag_tables for row in table.rows]
+
+
+@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("pattern", ["{} | {} | {}", "|{}|{}|{}|", "{1} | {2}", "{2} | {0} | {1}", "{} - {} - {}"])
+def test_delimiters(pattern, form):
+    assert rated(parse(typed(pattern), form)) == EXPECTED
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "pre", "word"])
+@pytest.mark.parametrize("pattern", ["{}  {}  {}", "{:6}{:26}{}", "{1:26}{2}", "{}\t{}\t{}", "{1}\t\t{2}"])
+def test_spaces_and_tabs(pattern, form):
+    assert rated(parse(typed(pattern), form)) == EXPECTED
+
+
+@pytest.mark.parametrize("form", FORMATS)
+@pytest.mark.parametrize("pattern", ["{} {}: {}", "- {1} ({2})", "{} | {} | {}", "{1} - {2} - see note", "{1} [{2}]"])
+def test_one_line_to_a_row(pattern, form):
+    assert rated(parse("Progress\n" + typed(pattern, ROWS[1:]), form)) == EXPECTED
+
+
+@pytest.mark.parametrize("form", ["text", "pdf"])
+@pytest.mark.parametrize(
+    "source",
+    [
+        typed("{} | {} | {}").replace("lock ", "lock\n"),
+        typed("{} | {} | {}").replace("| Green", "|\nGreen"),
+        typed("{} | {} | {}").replace("\n", "\n\n"),
+        typed("{} | {} | {}").replace("\nL2", "\nOutdoors\nL2"),
+        typed("+--+--+--+\n| {} | {} | {} |") + "\n+--+--+--+",
+        typed("{}\t{}\t{}").replace(" gates\tAmber", "\tAmber\n\tgates\t"),
+    ],
+)
+def test_wrapped_rows_rules_and_groups(source, form):
+    assert rated(parse(source, form)) == EXPECTED
+
+
+def test_wrapped_cells_after_long_prose():
+    rows = [ROWS[0], ("L1", "Grease the", "Amber"), ("", "lock gates", ""), *ROWS[2:]]
+    prose = "".join(f"Lock {number} was drained and found to be sound.\n\n" for number in range(70))
+    assert rated(parse(REPORT.format(prose + typed("{:6}{:22}{}", rows)))) == EXPECTED
+
+
+@pytest.mark.parametrize("pattern", ["{} | {} | {}", "{}\t{}\t{}", "{1}\t{2}"])
+def test_a_table_continues_on_the_next_page(pattern):
+    lines = typed(pattern).split("\n")
+    (table,) = agendaparse.parse(two_pages(lines[:3], lines[3:])).rag_tables
+    assert [row.where[0].page for row in table.rows] == [1, 1, 2]
+
+
+@pytest.mark.parametrize("form", ["text", "word", "pdf"])
+def test_in_minutes(form):
+    pack = parse(MINUTES.format(typed("{} | {} | {}")), form)
+    assert rated(pack) == EXPECTED
+    assert [item.title for item in pack.minutes[0].items] == ["Works", "Tolls"]
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        MINUTES.format("Action\tWho\tStatus\nBuy oil\tClerk\tOverdue\nSell the barge\tClerk\tComplete"),
+        MINUTES.format("Name | Ward | Status\nAnn Ash | Mill | A\nBo Elm | Quay | A\nCy Oak | Weir | P"),
+        REPORT.format("Name | Party | Status\nAnn Ash | Green | Elected\nBo Elm | Green | Co-opted"),
+        REPORT.format("Status | Meaning\nRed | Work has stopped\nAmber | Work is slow\nGreen | All is well"),
+        REPORT.format("RAG status\nRed - work has stopped\nAmber - work is slow\nGreen - all is well"),
+        REPORT.format("Project status\nOver a year late: Red\nUnder a year late: Amber\nPunctual: Green"),
+        REPORT.format("Project status\nRed: 2\nAmber: 1\nGreen: 7"),
+        REPORT.format("Flood alerts\nJanuary: Amber\nFebruary: Red\nMarch: Amber"),
+        REPORT.format("Buoys\n1. Port side - Red\n2. Starboard side - Green\n3. Weir - Red"),
+    ],
+)
+def test_lookalikes(source):
+    assert rated(parse(source)) == []
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "title"),
+    [
+        ("<b>Locks</b> Grease the gates", "<b>Paths</b> Cut weeds", "Locks: Grease the gates"),
+        ("<p><b>Locks</b></p><p>Grease the gates</p>", "Cut weeds", "Locks: Grease the gates"),
+        ("<b>Locks:</b> Grease the gates", "<b>Paths:</b> Cut weeds", "Locks: Grease the gates"),
+        ("<b>Drain</b> Top Lock", "Cut weeds", "Drain Top Lock"),
+        ("<b>Grease</b> the gates", "<b>Cut</b> weeds", "Grease the gates"),
+        ("Grease<ul><li>Gates</li><li>Paddles</li></ul>", "Cut weeds", "Grease • Gates • Paddles"),
+    ],
+)
+def test_what_is_separate_in_a_cell_stays_separate(first, second, title):
+    html = f"<html><table><tr><th>Action<th>RAG<tr><td>{first}<td>Red<tr><td>{second}<td>Green</table>"
+    assert rated(agendaparse.parse_text(html))[0] == (title, "red")
+
+
+def test_the_numbers_of_a_table_in_a_cell_do_not_make_the_rows_above_a_header():
+    html = """<html><table><tr><th>Action<th colspan=3>Progress update<th>RAG
+        <tr><td>Cut weeds<td colspan=3>This is finished.<td bgcolor=#00b050>
+        <tr><td rowspan=4>Raise tolls<td colspan=3>Income is low.<td rowspan=4 bgcolor=#ff0000>
+        <tr><td>Lock<td>Plan<td>Taken<tr><td>Top<td>£900<td>£400<tr><td>Mill<td>£700<td>£600</table>"""
+    pack = agendaparse.parse_text(html)
+    assert rated(pack) == [("Cut weeds", "green"), ("Raise tolls", "red")]
+    assert pack.rag_tables[0].rows[1].commentary.endswith("£700 £600")
