@@ -157,10 +157,10 @@ def test_other_tables_are_not_rag_tables(other: Table) -> None:
     assert read_tables(other)[0] == ()
 
 
-def test_minutes_and_front_sheets_are_not_searched() -> None:
-    rag_table = RAG_TABLES["words"]
-    assert read_tables(rag_table, kind="minutes")[0] == ()
-    assert read_tables(rag_table, kind="front_sheet")[0] == ()
+@pytest.mark.parametrize("kind", ["minutes", "front_sheet"])
+def test_minutes_and_front_sheets_need_the_terms_of_rag(kind):
+    assert read_tables(table(["Action", "Status"], ["Dig", "Green"], ["Sow", "Red"]), kind=kind)[0]
+    assert not read_tables(table(["Action", "Status"], ["Dig", "Complete"], ["Sow", "Overdue"]), kind=kind)[0]
 
 
 def test_a_table_that_defines_scores_or_icons_is_a_key() -> None:

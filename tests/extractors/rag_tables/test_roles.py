@@ -53,7 +53,7 @@ FIRST_ROWS = {
     ),
     "a list of actions": (
         "Actions ; Means ; RAG\n• Dig|• Sow ; Grant ; R\n• Mow|• Rake ; Fees ; G",
-        {"title": "Dig Sow"},
+        {"title": "Dig • Sow"},
     ),
     "success criteria are no bands": (
         "Theme ; Action ; Success criteria ; RAG\nParks ; Dig ; Dug ; R\n^ ; Mow ; Short ; A\n^ ; Sow ; Grown ; G",

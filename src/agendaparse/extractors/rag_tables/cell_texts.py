@@ -17,10 +17,8 @@ def separated_text(cell: Cell, *, has_themes: bool) -> str:
         has_themes: Whether bold words at its start count even if no line break is known to follow them.
     """
     blocks = [block for block in cell.blocks if block.full_text]
-    if len(blocks) > 1:
-        text = " ".join(f"• {block.text}" if block.bullet else block.full_text.strip() for block in blocks)
-    else:
-        text = cell.text
+    text = " ".join(f"• {block.text}" if block.bullet else block.full_text.strip() for block in blocks)
+    text = text.removeprefix("• ").strip()
     theme = _bold_start(cell)
     if not theme:
         return text

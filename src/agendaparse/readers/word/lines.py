@@ -206,6 +206,8 @@ def _tab(line: _OpenLine, stops: Sequence[tuple[float, str]], left: float, edge:
     if kind in ("right", "end", "center", "decimal"):
         line.pending_tab = len(line.runs), min(stop, max(edge, line.x)), kind
     else:
+        if line.runs and stop - line.x < line.size / 2:  # the gap alone would pass for a space
+            line.runs[-1].text += "  "
         line.x = stop
 
 
