@@ -228,7 +228,7 @@ def test_typed_parish_minutes():
     assert minutes.item("16/103").resolutions[0].text == "that the Minutes be signed."
     assert minutes.item("16/104").motions == ()
     assert minutes.item("16/106").resolutions[0].text == (
-        "to approve the following payments: Clerk's salary £312.40 Grass cutting £95.00"
+        "to approve the following payments: • Clerk's salary £312.40 • Grass cutting £95.00"
     )
     assert minutes.item("16/106").motions[0].vote.unanimous
     assert minutes.item("16/107").actions[0].owner == "Clerk"

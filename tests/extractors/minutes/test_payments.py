@@ -291,7 +291,7 @@ def test_a_wrapped_sentence_is_not_a_row():
 
 def test_a_resolution_keeps_the_payments_that_it_lists():
     pack = parsed("RESOLVED that these invoices be paid:\n- Oak Ltd £12.50\n- Elm Ltd £30.00")
-    assert pack.minutes[0].items[1].resolutions[0].text.endswith("Oak Ltd £12.50 Elm Ltd £30.00")
+    assert pack.minutes[0].items[1].resolutions[0].text.endswith("Oak Ltd £12.50 • Elm Ltd £30.00")
     assert payments(pack) == [12.5, 30]
 
 

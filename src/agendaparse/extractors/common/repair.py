@@ -26,7 +26,7 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.sentences import has_open_bracket, is_finished
+from agendaparse.grammar.sentences import ends_clause, has_open_bracket, is_finished
 from agendaparse.grammar.text import join_lines
 from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
@@ -219,7 +219,7 @@ def _join_number(upper: _Fragment, following: Sequence[Block], *, repeated: bool
     word, _, rest = following[position].full_text.partition(" ")
     lower = _Fragment(following[position], word, rest)
     number = _unwrapped(upper.word, lower.word, repeated=repeated)
-    if number is None:
+    if number is None or (lower.rest and ends_clause(upper.rest)):  # "1.1 It was noted." over "2. Moorings"
         return None
     fragments = (upper.block, lower.block)
     beside = next((block for block in following if upper.block.is_left_of(block)), None)

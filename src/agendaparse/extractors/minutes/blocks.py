@@ -57,6 +57,13 @@ def is_standalone_cue(block: Block) -> bool:
     return (cue := opening_cue_of(block)) is not None and not block.text[cue.end :].strip()
 
 
-def text_of_blocks(blocks: Iterable[Block]) -> str:
-    """The text of several blocks, with their printed labels."""
-    return " ".join(block.full_text for block in blocks if block.full_text)
+def text_of_blocks(blocks: Iterable[Block], opening: str = "") -> str:
+    """The text of several blocks after any opening words, with their labels: "That we buy: • a boat • a buoy".
+
+    Every kind of bullet is written "•". It only separates, so the text never starts with one.
+    """
+    parts = [opening] if opening else []
+    for block in blocks:
+        if text := block.full_text:
+            parts.append(f"• {text}" if parts and block.bullet else text)
+    return " ".join(parts)

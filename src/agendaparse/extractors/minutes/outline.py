@@ -26,7 +26,7 @@ from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
 from agendaparse.extractors.minutes.headings.business import is_business
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
 from agendaparse.extractors.minutes.headings.minute_numbers import number_items_from_text
-from agendaparse.extractors.minutes.headings.titles import split_heading
+from agendaparse.extractors.minutes.headings.titles import is_subtitle, split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.dates import find_dates
@@ -145,12 +145,13 @@ def _group_blocks(blocks: Sequence[Block]) -> Outline:
     """Group the blocks by their roles."""
     outline = Outline([], [], [])
     group: str | None = None
+    headings = iter(_split_headings(blocks))
     for block in blocks:
         last = outline.items[-1] if outline.items else None
         if block.has_role(RoleName.ITEM):
             if last is not None and last.group == group and _ends_group(outline.groups, last.sources[0], block):
                 group = None
-            outline.items.append(_start_item(block, group))
+            outline.items.append(_start_item(block, *next(headings), group))
         elif block.has_role(RoleName.GROUP_NOTE):
             outline.groups.append(block)
         elif block.has_role(RoleName.GROUP_HEADING):
@@ -174,9 +175,24 @@ def _ends_group(groups: Sequence[Block], above: Block, heading: Block) -> bool:
     return bool(groups) and heading.number is None and heading.emphasis == groups[-1].emphasis > above.emphasis
 
 
-def _start_item(block: Block, group: str | None) -> OutlineItem:
+def _split_headings(blocks: Sequence[Block]) -> list[tuple[str, str]]:
+    """The title of each item and the text after it. If no heading runs on into text, a colon does not end a title."""
+    positions = [index for index, block in enumerate(blocks) if block.has_role(RoleName.ITEM)]
+    split = {index: split_heading(blocks[index]) for index in positions}
+    whole: dict[int, tuple[str, str]] = {}
+    for index, (title, rest) in split.items():
+        if not rest:
+            continue
+        block = blocks[index]
+        has_text_below = index + 1 < len(blocks) and index + 1 not in split
+        if not (has_text_below and block.number and not block.lead and is_subtitle(title, rest)):
+            return list(split.values())
+        whole[index] = block.text, ""
+    return list((split | whole).values())
+
+
+def _start_item(block: Block, title: str, rest: str, group: str | None) -> OutlineItem:
     """The item that a heading starts; text that runs on after the title becomes the first block of its body."""
-    title, rest = split_heading(block)
     number = block.number.value if block.number else None
     heading = OutlineItem(title or None, number, item_reference(block.text), group, [block], block.level)
     if rest:

@@ -132,7 +132,7 @@ def test_a_decision_runs_through_its_list_and_captions():
     (decision,) = first.resolutions
     assert decision.text == (
         "That it be recommended to Cabinet that a) nothing be cut; and b) the following be considered Growth (more spending) "
-        "a boat an oar Savings (less spending) no sail."
+        "• a boat • an oar Savings (less spending) • no sail."
     )
     assert (decision.kind, decision.to, [c.label for c in decision.clauses]) == ("recommended", "Cabinet", ["a", "b"])
 
@@ -141,7 +141,7 @@ def test_a_standalone_cue_introduces_the_text_below():
     (first, _) = items_of(
         "**1. Cable**\nA report was heard.\nRESOLVED:\n- That the owner be told\n- That advice be sought\n**2. Trees**\nNone.\n"
     )
-    assert first.resolutions[0].text == "That the owner be told That advice be sought"
+    assert first.resolutions[0].text == "That the owner be told • That advice be sought"
 
 
 @pytest.mark.parametrize(
@@ -189,7 +189,7 @@ def test_a_table_after_a_complete_resolution_is_not_part_of_it():
         ("**Recommended** | that it be let.", "that it be let."),
         (
             "The Committee: | - NOTED it; and | - RECOMMENDED that it be let.",
-            "NOTED it; and RECOMMENDED that it be let.",
+            "NOTED it; and • RECOMMENDED that it be let.",
         ),
         (
             "RECOMMENDED that it be let. | AGREED that the recommendation be adopted.",

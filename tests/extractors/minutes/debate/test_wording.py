@@ -68,7 +68,7 @@ def test_a_long_quotation_is_the_wording_of_its_motion() -> None:
         f"Councillor Fir proposed, and Councillor Oak seconded the motion that\n{forgotten}"
     )
     assert found == [
-        ("original", "This Council resolves to: plant trees. cut none.", "lost"),
+        ("original", "This Council resolves to: • plant trees. • cut none.", "lost"),
         ("original", "This Council notes that trees are few. This Council resolves to: a. ask for more.", "lost"),
     ]
 

@@ -47,10 +47,7 @@ def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list
             groups[-1][1].append(block)
     if len(groups) < 2 and not starts_list(opening):
         return []
-    return [
-        DecisionClause(label.value, f"{blocks[0].text} {text_of_blocks(blocks[1:])}".strip(), blocks)
-        for label, blocks in groups
-    ]
+    return [DecisionClause(label.value, text_of_blocks(blocks[1:], blocks[0].text), blocks) for label, blocks in groups]
 
 
 def _is_same_level(first: Label, label: Label) -> bool:

@@ -125,13 +125,13 @@ class Decision:
     def text(self) -> str:
         """The whole decision, without the cue and without a vote or reasons run into its last block."""
         below = text_of_blocks(self.continuation)
-        reasons_started = "reason" in text_of_blocks(self.continuation[:-1]).lower()
-        if self.continuation and self.continuation[-1].table is None and not reasons_started:
-            below = below[: trailer_start(below, len(below) - len(self.continuation[-1].text) + 1)]
         # "It was agreed that;" / "That ..."
         repeats_that = below[:5].lower() == "that " or not self.cue.starts_paragraph
         inline_text = "" if below and repeats_that and _ONLY_THAT.fullmatch(self.inline_text) else self.inline_text
-        text = f"{inline_text} {below}".strip()
+        text = text_of_blocks(self.continuation, inline_text.strip())
+        reasons_started = "reason" in text_of_blocks(self.continuation[:-1]).lower()
+        if self.continuation and self.continuation[-1].table is None and not reasons_started:
+            text = text[: trailer_start(text, len(text) - len(self.continuation[-1].text) + 1)].rstrip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 

@@ -355,7 +355,7 @@ def _division(text: str, sources: Sequence[Block]) -> Division | None:
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:
     if blocks:
-        question.text = strip_quotes(f"{question.text or ''} {text_of_blocks(blocks)}") or None
+        question.text = strip_quotes(text_of_blocks(blocks, question.text or "")) or None
         question.struck += [text for block in blocks for text in block.struck]
         question.sources += sources_of(blocks)
 

@@ -19,6 +19,7 @@ from agendaparse.grammar.names.parse import find_people, starts_with_person
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.breaks import next_word_fitted
 
@@ -227,3 +228,12 @@ def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
     if _STANDING_SUBJECT.search(title["title"]):
         return len(words) > 1 and rest[0].isupper() and not starts_with_person(rest)
     return not has_standing_words(title["title"])
+
+
+def is_subtitle(title: str, rest: str) -> bool:
+    """Whether the words after a colon or dash may be the rest of a title, as in "Call-in: sale of the pier"."""
+    if not title or title in HEADINGS or has_standing_words(title):
+        return False
+    if len(rest) > SHORT_TITLE_CHARS or not rest[-1].isalnum() or ". " in rest:
+        return False
+    return not (SENTENCE_WORD.search(rest.lower()) or names_nobody(rest) or starts_with_person(rest))

@@ -1,0 +1,47 @@
+"""The items of minutes that are a few lines in one font."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse import parse_text
+from agendaparse.extractors.minutes.outline import find_outline
+from tests.layout.build import layout_pages, lines, page
+
+HEAD = "Minutes of the meeting held on 4 May 2031\nPresent: Cllrs Ash and Elm\nApologies: Cllr Oak\n"
+
+
+def items(text):
+    return [(item.number, item.title, len(item.resolutions)) for item in parse_text(HEAD + text).minutes[0].items]
+
+
+@pytest.mark.parametrize("form", ["{}. {}. Resolved:", "Item {}: {} - RESOLVED", "{}) {}: it was resolved"])
+def test_a_list_of_titles_with_their_decisions_is_the_items(form):
+    text = f"{form.format(1, 'Moorings')} that they be let.\n{form.format(2, 'Buoys')} that two be bought."
+    assert items(text) == [("1", "Moorings", 1), ("2", "Buoys", 1)]
+
+
+def test_numbered_decisions_without_titles_are_not_items():
+    found = items("1. Resolved: that they be let.\n2. Resolved: that two be bought.")
+    assert "Resolved" not in [title for _, title, _ in found]
+
+
+def test_the_author_of_a_report_is_not_an_item():
+    text = (
+        "\n3 DREDGING\nReport of the Harbour Master\nThe channel had silted up again.\nRESOLVED that it be dredged.\n"
+    )
+    assert items(text + "\n4 BUOYS\nRESOLVED that two be bought.") == [("3", "DREDGING", 1), ("4", "BUOYS", 1)]
+
+
+@pytest.mark.parametrize(
+    ("heading", "title"),
+    [("Call-in: lease of the pier", "Call-in: lease of the pier"), ("Pier: the lease was read", "Pier")],
+)
+def test_a_colon_ends_a_title_only_before_text(heading, title):
+    assert items(f"\nHC.4 {heading}\nResolved: That the pier be let.") == [("HC.4", title, 1)]
+
+
+def test_the_number_of_a_paragraph_does_not_wrap_into_the_next_item():
+    typed = ["1. Moorings", "1.1 RESOLVED: that they be let.", "2. Buoys", "2.1 RESOLVED: that two be bought."]
+    outline = find_outline(layout_pages(page(lines(*HEAD.splitlines(), *typed)))[0].items)
+    assert [(item.number, item.title) for item in outline.items] == [("1", "Moorings"), ("2", "Buoys")]
