@@ -317,7 +317,9 @@ def _is_typed_line(line: NextSegment, paragraph: OpenParagraph, margins: Margins
 
 
 def _starts_alike(first: str, text: str) -> bool:
-    """Whether two lines both start with the label of a field, or both with a number such as "93/25"."""
+    """Whether two lines are rows with bars, or both start with the label of a field or a number such as "93/25"."""
+    if " | " in text:
+        return " | " in first
     return any(start.match(text) and start.match(first) for start in (_FIELD_LABEL, _NUMBERED_TITLE))
 
 

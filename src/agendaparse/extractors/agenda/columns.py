@@ -98,6 +98,8 @@ def role_of_cell(cell: Cell, position: int, cells: Sequence[Cell], roles: dict[i
         return "pages"
     if role == "title" and position and not is_item_number(cells[position - 1].text) and _is_pages_cell(text):
         return "pages"  # the number shares a cell with the title, so the row's columns are not those of the header
+    if role == "title" and position == 0 and len(cells) > 1 and cells[1].column not in roles and is_item_number(text):
+        return "number"  # one heading, such as "Agenda", is over both the numbers and the titles
     if role is not None:
         return "title" if role == "number" and not is_item_number(text) else role
     timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
@@ -131,6 +133,11 @@ class LooseColumns:
     other: float | None = None
     margin: float = 0.0
 
+    @property
+    def has_side_column(self) -> bool:
+        """Whether any column is to the right of the titles."""
+        return any(edge is not None for edge in (self.pages, self.contact, self.other))
+
     def split(self, block: Block) -> Iterator[tuple[str, Block]]:
         """Split a block into its text in each column, the title first."""
         if not block.lines:
@@ -147,6 +154,8 @@ class LooseColumns:
             yield "title", block
             return
         for role, lines in lines_by_role.items():
+            if role != "title" and len(lines) > 1 and is_column_heading(lines[0].text) == role:
+                del lines[0]  # the heading of the column, directly above its first entry
             if lines:
                 yield role, make_block(lines) if role == "title" else _unlabelled_block(lines)
 

@@ -15,6 +15,7 @@ from itertools import pairwise, zip_longest
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
 from agendaparse.document.rows import group_into_rows, top_of
 from agendaparse.extractors.agenda.columns import (
+    MAX_FIELD_WORDS,
     LooseColumns,
     is_item_number,
     loose_columns,
@@ -23,21 +24,26 @@ from agendaparse.extractors.agenda.columns import (
 )
 from agendaparse.extractors.agenda.paragraphs import (
     is_next_line,
+    is_own_line,
     point_beside,
     split_by_style,
     tabbed_at,
     text_left,
 )
+from agendaparse.extractors.agenda.typed_rows import with_typed_tables
 from agendaparse.extractors.common.repair import can_take_number, with_number
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_column_heading
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
 from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
+from agendaparse.layout.labels import split_label
 
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"
@@ -80,12 +86,14 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
     loose: list[Block] = []
     columns: LooseColumns | None = None
     last_header: tuple[int, dict[int, str]] | None = None
-    for item in _in_order(items):
+    for item in with_typed_tables(_in_order(items)):
         if not isinstance(item, Table):
             loose.append(item)
             continue
         columns = _add_loose(found, loose, columns)
         loose = []
+        if _is_rated(item):
+            continue
         roles, header_rows = roles_of_columns(item)
         if header_rows:
             last_header = (item.width, roles)
@@ -95,9 +103,15 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
         in_table = _table_entries(item, roles, header_rows)
         found.extend(_with_wrapped_rows_joined(in_table) if item.method == "aligned" else in_table)
     _add_loose(found, loose, columns)
-    found = [_without_leader(entry) for entry in found]
+    found = [_without_contact(_without_leader(_without_bullet(entry))) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
     return _attach_loose_pages(_with_title_ends_joined(parts))
+
+
+def _is_rated(table: Table) -> bool:
+    """Whether most rows of a table have a RAG status, so that its numbers are not those of items."""
+    rated = [row for row in table.rows if any(len(cell.text) > 1 and rag_grade(cell.text) for cell in row[1:])]
+    return len(rated) > 1 and 2 * len(rated) > len(table.rows)
 
 
 def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int, str], row: int) -> LooseColumns | None:
@@ -105,6 +119,28 @@ def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int,
     titles = (block for cell in table.rows[row] if roles.get(cell.column) == "pages" for block in cell.blocks)
     left = next((block.left for block in titles if block.lines), None)
     return known if left is None else replace(known or LooseColumns(), pages=left)
+
+
+def _without_bullet(entry: Block) -> Block:
+    """An entry that has both a bullet and a number, "• 1. Minutes", labelled with the number."""
+    if not entry.bullet:
+        return entry
+    label, text = split_label(entry.text)
+    is_number = label is not None and label[:-1].isdecimal() and label[-1] in ".)"
+    return replace(entry, label=label, text=text) if is_number else entry
+
+
+def _without_contact(entry: Block) -> Block:
+    """An entry whose columns ran together, with its contact beside it: "Fees (Pages 3 - 5) Ann Ash Tel: 960221"."""
+    pages = find_page_range(entry.text) if entry.label and ") " in entry.text else None
+    if pages is None:
+        return entry
+    contact = entry.text[pages.end :].strip()
+    if len(contact.split()) > MAX_FIELD_WORDS or not find_details(contact):
+        return entry
+    title = replace(entry, text=entry.text[: pages.end])
+    title.attach(RoleName.CONTACT, replace(entry.excerpt(contact), lines=[], side_blocks=()))
+    return title
 
 
 def _without_leader(entry: Block) -> Block:
@@ -254,7 +290,7 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
             parts = list(columns.split(block))
             for role, part in parts:
                 if role == "title":
-                    _add_title(found, part, block)
+                    _add_title(found, part, block, columns)
                 else:
                     column.append((role, replace(part, sources=(block,)) if len(parts) == 1 else part, block))
         for role, part, origin in column:
@@ -266,7 +302,7 @@ def _add_loose(entries: list[Block], blocks: Sequence[Block], columns: LooseColu
     return columns
 
 
-def _add_title(found: list[Block], block: Block, origin: Block) -> None:
+def _add_title(found: list[Block], block: Block, origin: Block, columns: LooseColumns) -> None:
     """Add a paragraph of the title column, or join it to the one that it continues."""
     before = found[-1] if found else None
     # Parts of one block were split on purpose, so only different blocks are joined.
@@ -274,6 +310,7 @@ def _add_title(found: list[Block], block: Block, origin: Block) -> None:
         before
         and block.label is None
         and is_next_line(before, block)
+        and (columns.has_side_column or not is_own_line(before, block))
         and not any(one is origin for one in before.sources)
     ):
         found[-1] = in_place_of(before, make_block([*before.lines, *block.lines]))

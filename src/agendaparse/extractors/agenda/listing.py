@@ -13,7 +13,6 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.exclusions import considers_exclusion
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, without_ground
-from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
 from agendaparse.grammar.text import folded_words
 from agendaparse.models.agenda import full_numbers
@@ -62,8 +61,8 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     ranges = [_page_range(group) for group in groups]
     if _are_references(ranges):
         ranges = [None] * len(groups)
-    elif not any(ranges):
-        groups, ranges = _with_trailing_ranges(groups)
+    else:
+        groups, ranges = _with_trailing_ranges(groups, ranges)
     starts = sorted(found.first for found in ranges if found is not None and found.first is not None)
     return [
         group[0]
@@ -96,22 +95,23 @@ def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:
     return len(found) == len(numbers) >= MIN_REFERENCES and all(b == a + 1 for a, b in pairwise(numbers))
 
 
-def _with_trailing_ranges(groups: Sequence[list[Block]]) -> tuple[list[list[Block]], list[PageRangeText | None]]:
-    """Split off the pages that a converter ran into the titles, "Skate Park 21 - 40", if they follow each other."""
-    matches = [
-        _TRAILING_RANGE.search(group[0].text) if group[0].has_role(RoleName.ITEM, RoleName.SUB_ITEM) else None
-        for group in groups
-    ]
-    spans = [integers_in(match.group()) for match in matches if match is not None]
+def _with_trailing_ranges(
+    groups: list[list[Block]], ranges: list[PageRangeText | None]
+) -> tuple[list[list[Block]], list[PageRangeText | None]]:
+    """Split off the pages that ran into titles, "Skate Park 21 - 40", if all the ranges then follow each other."""
+    shortened = list(groups)
+    completed = list(ranges)
+    for index, (heading, *under) in enumerate(groups):
+        lacks_pages = ranges[index] is None and heading.has_role(RoleName.ITEM, RoleName.SUB_ITEM)
+        if lacks_pages and (match := _TRAILING_RANGE.search(heading.text)):
+            shortened[index] = [replace(heading, text=heading.text[: match.start()]), *under]
+            completed[index] = parse_pages_cell(match.group().strip())
+            if completed[index] is None:
+                return groups, ranges
+    spans = [(found.first, found.last) for found in completed if found and found.first and found.last]
     in_order = all(first <= last for first, last in spans)
-    if len(spans) < 2 or not in_order or not all(0 < b[0] - a[1] <= MAX_PAGE_GAP for a, b in pairwise(spans)):
-        return list(groups), [None] * len(groups)
-    pairs = list(zip(groups, matches, strict=True))
-    shortened = [
-        [replace(heading, text=heading.text[: match.start()]) if match else heading, *rest]
-        for (heading, *rest), match in pairs
-    ]
-    return shortened, [parse_pages_cell(match.group().strip()) if match else None for match in matches]
+    are_consecutive = all(0 < first - last <= MAX_PAGE_GAP for (_, last), (first, _) in pairwise(spans))
+    return (shortened, completed) if len(spans) > 1 and in_order and are_consecutive else (groups, ranges)
 
 
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:

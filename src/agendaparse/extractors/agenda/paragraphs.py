@@ -9,7 +9,10 @@ from agendaparse.document.blocks import lines_with
 from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
+from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.names.person import parse_role
+from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.sentences import ends_clause
@@ -17,6 +20,7 @@ from agendaparse.grammar.text import in_capitals
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
+from agendaparse.layout.tolerances import SHORT_LINE_PT
 
 MAX_LEADING = 1.5  # baseline to baseline, in type sizes, within one paragraph
 ALIGNED_PT = 4.0  # points by which two left edges may differ
@@ -52,6 +56,8 @@ def is_next_line(before: Block, block: Block) -> bool:
         return True
     if line_style(before.lines[-1]) != line_style(block.lines[0]) or ends_clause(before.text):
         return False
+    if group_heading(block.text) is not None or _has_next_number(before, block):
+        return False
     a, b, left = before.lines[-1].box, block.lines[0].box, text_left(before)
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
     if left is not None:
@@ -62,6 +68,19 @@ def is_next_line(before: Block, block: Block) -> bool:
     width = b.width / max(len(block.text), 1)
     widest = max((line.box.x1 for line in (*before.lines, *block.lines)), default=a.x1)
     return a.x1 + (len(word) + 1) * width >= widest or before.text.endswith(("-", "–", ","))
+
+
+def _has_next_number(before: Block, block: Block) -> bool:
+    """Whether two blocks start with consecutive numbers that need not be labels: "97/31 Minutes", "98/31 Grants"."""
+    number = parse_number(block.full_text)
+    previous = parse_number(before.full_text) if number else None
+    return number is not None and previous is not None and step_between(previous, number) == 1
+
+
+def is_own_line(before: Block, block: Block) -> bool:
+    """Whether a line is too short to have wrapped on a page without columns, and its words do not run on."""
+    last = before.lines[-1]
+    return last.box.width < SHORT_LINE_PT and judge_break(last.text, block.text) is Break.UNKNOWN
 
 
 def line_style(line: Line) -> tuple[bool, bool, bool]:

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
+from itertools import takewhile
 
 from agendaparse.document import Block
 from agendaparse.extractors.agenda.entries import has_page_range
 from agendaparse.grammar.meetings.agenda_words import is_bracketed, is_last_title, is_note, is_standing_title
+from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.grammar.names.parse import parse_standalone_name
 
 MIN_TITLES = 3  # titles that show an agenda
@@ -16,17 +18,39 @@ SAME_EDGE_PT = 2.0
 
 
 def unnumbered_titles(entries: Sequence[Block], start: int, names_part: Callable[[Block], bool]) -> Sequence[int]:
-    """The positions of the titles; none if too few are certain or none is a standing title.
+    """The positions of the titles. If too few are certain, they must be a list directly under the agenda's heading.
 
     Args:
         entries: The entries of the agenda pages.
-        start: The first entry under the agenda's heading.
+        start: The first entry under the agenda's heading; 0 if it has none.
         names_part: Whether an entry is the heading of a part.
     """
     certain = [index for index, entry in enumerate(entries[start:], start) if _is_certain(entry)]
     if len(certain) < MIN_TITLES or not any(is_standing_title(entries[index].text) for index in certain):
-        return ()
+        return _list_under_heading(entries, start) if start else ()
     return sorted({*certain, *_listed(entries, certain, names_part)})
+
+
+def _list_under_heading(entries: Sequence[Block], start: int) -> Sequence[int]:
+    """The lines in one style from `start` on, if they have bullets or start with a standing title.
+
+    Other short lines under "Agenda" may be the committee, the date and the venue.
+    """
+    if start == len(entries):
+        return ()
+    first = entries[start]
+
+    def is_title(index: int) -> bool:
+        entry = entries[index]
+        if first.bullet:
+            return entry.bullet
+        return _has_style_of(entry, first) and not is_note(entry.text) and not is_certain_member(entry.text)
+
+    if not (first.bullet or is_standing_title(first.text)):
+        return ()
+    listed = takewhile(is_title, range(start, len(entries)))
+    titles = [index for index in listed if entries[index].left <= first.left + SAME_EDGE_PT]
+    return titles if len(titles) > 1 else ()
 
 
 def _listed(entries: Sequence[Block], certain: Sequence[int], names_part: Callable[[Block], bool]) -> list[int]:

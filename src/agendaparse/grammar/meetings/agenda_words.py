@@ -106,6 +106,7 @@ _NOTE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ITEMS_HEADING = regex.compile(r"(?:items|topics|business)(?:\s(?:for|to\sbe)\s\p{L}+)?:?", regex.IGNORECASE)
 _ASIDE = regex.compile(r"\W*(?:please|see|nb|n\.b|note|members\sare|there\s(?:is|are|will))\b", regex.I)
 _REPORT_OF = regex.compile(r"\b(?:reports?|updates?|presentation)\s+(?:of|by|from)\b|\badroddiad\b", regex.IGNORECASE)
 _INTERESTS = regex.compile(r"\b(?:declar|disclos)\p{L}+.{0,60}\binterests?\b", regex.IGNORECASE)
@@ -180,6 +181,11 @@ def is_agenda_heading(text: str) -> bool:
     if len(text) > _MAX_HEADING_CHARS:
         return False
     return "".join(filter(str.isalnum, text)).casefold() in AGENDA_HEADINGS
+
+
+def may_head_agenda(text: str) -> bool:
+    """Whether a text heads the items of an agenda or, like "Items for decision", may head only some of them."""
+    return is_agenda_heading(text) or _ITEMS_HEADING.fullmatch(text) is not None
 
 
 _KEY_LEGEND = regex.compile(r" \(?[k*] ?[=-]? ?key decisions?\)?$")  # "Item No K=Key Decision"

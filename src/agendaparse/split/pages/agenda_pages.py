@@ -19,10 +19,12 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_column_heading,
     is_standing_title,
     is_supplement_heading,
+    may_head_agenda,
 )
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.examples import match_unusual_number
+from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.vocabulary import BUILT_IN, using
@@ -39,6 +41,8 @@ MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges
 SUMMONS_PAGES = 3  # within which the agenda follows its summons
 OPENING_ITEM_BLOCKS = 4  # after a title, in which minutes would say what happened
+MAX_BLOCKS_ABOVE = 40  # the heading of an agenda, if that alone shows a front sheet
+LIST_BLOCKS = 10  # under that heading, among which are any column headings and the first two items
 COVER_HEAD = 12  # blocks in which a cover says what it is
 DATE_CHARS = 30  # in which a date that a line starts with has ended
 
@@ -69,11 +73,14 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
 def is_agenda(pages: Sequence[PageLayout]) -> bool:
     """Whether the first pages are headed "Agenda" and list business, whatever the wording of the items.
 
-    The list must follow a summons, or have the usual items of an agenda without any record of what was said.
+    The list must follow a summons. Otherwise it must be directly under the heading or have the usual items of an
+    agenda, without any record of what was said.
     """
     blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
     heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
     if heading is not None and _follows_summons(blocks, heading):
+        return True
+    if _has_headed_list(blocks):
         return True
     title = next((i for i, one in enumerate(blocks[:COVER_HEAD]) if _AGENDA_TITLE.fullmatch(one.full_text)), heading)
     if title is None or any(has_cue(block.text, "report title") for block in blocks[:title]):
@@ -83,6 +90,23 @@ def is_agenda(pages: Sequence[PageLayout]) -> bool:
         return False
     is_minuted = any(is_narrative(block.text) for block in blocks[standing[0] : standing[1] + OPENING_ITEM_BLOCKS])
     return not is_minuted and not any(heads_minutes(block.text) and ":" not in block.text for block in blocks[:title])
+
+
+def _has_headed_list(blocks: Sequence[Block]) -> bool:
+    """Whether "Agenda" has a list directly under it, and nothing above it belongs to minutes or a report."""
+    heading = next((at for at, block in enumerate(blocks[:MAX_BLOCKS_ABOVE]) if may_head_agenda(block.full_text)), None)
+    if heading is None or blocks[heading].pages != blocks[0].pages:  # a deck of slides has its agenda on the second
+        return False
+    for block in blocks[:heading]:
+        if starts_present_list(block.text) or heads_minutes(block.text) or has_cue(block.text, "report title"):
+            return False
+        if is_narrative(block.text):
+            return False
+    below = blocks[heading + 1 : heading + 1 + LIST_BLOCKS]
+    listed = [at for at, block in enumerate(below) if block.bullet or block.label or parse_number(block.text)]
+    if len(listed) > 1:
+        return not any(is_narrative(block.text) for block in below[: listed[1] + 2])
+    return len(below) > 1 and is_standing_title(below[0].text) and not any(is_narrative(block.text) for block in below)
 
 
 def _follows_summons(blocks: Sequence[Block], heading: int) -> bool:

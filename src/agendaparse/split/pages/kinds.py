@@ -73,10 +73,10 @@ def likely_kinds(pages: Sequence[PageLayout], *, first: bool, title: str | None 
         start = next((i for i, page in enumerate(pages) if any(map(is_agenda_heading, opening_texts(page)))), 0)
         from_agenda = kinds_of(pages[start:], first=first, title=title)[:2] if start else best
         best = from_agenda if from_agenda[0][0] == "front_sheet" else best
-    if first and best[0][0] not in ("front_sheet", FIRST_ONLY_KIND) and is_agenda(pages):
-        return {"front_sheet": 1.0}  # long questions make an agenda read like a report, and terse items like minutes
     if best[0][1] < MIN_OVER_OTHER and best[-1][0] == "other":
         best = best[1:]
+    if first and best[0][0] not in ("front_sheet", FIRST_ONLY_KIND) and is_agenda(pages):
+        return {"front_sheet": 1.0}  # long questions make an agenda read like a report, and terse items like minutes
     return dict(best if best[-1][1] >= MIN_RUNNER_UP else best[:1])
 
 

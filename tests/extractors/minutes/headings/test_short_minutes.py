@@ -27,9 +27,7 @@ def test_numbered_decisions_without_titles_are_not_items():
 
 
 def test_the_author_of_a_report_is_not_an_item():
-    text = (
-        "\n3 DREDGING\nReport of the Harbour Master\nThe channel had silted up again.\nRESOLVED that it be dredged.\n"
-    )
+    text = "\n3 DREDGING\nReport of the Harbour Master\nThe channel had silted up.\nRESOLVED that it be dredged.\n"
     assert items(text + "\n4 BUOYS\nRESOLVED that two be bought.") == [("3", "DREDGING", 1), ("4", "BUOYS", 1)]
 
 

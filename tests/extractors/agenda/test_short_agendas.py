@@ -1,0 +1,67 @@
+"""Agendas that are a heading and a few lines."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse import parse_text
+from agendaparse.extractors.agenda.label import read_agenda
+from tests.layout.build import layout_pages, lines, page
+
+TITLES = ["Welcome", "Harbour Fees", "Buoys"]
+FORMS = [
+    "{n}. {title}",
+    "Item {n}: {title}",
+    "31/0{n} {title}",
+    "{n} - {title}",
+    "- {title}",
+    "- {n}. {title}",
+    "{title}",
+]
+
+
+def listed(form):
+    return [form.format(n=n, title=title) for n, title in enumerate(TITLES, 1)]
+
+
+@pytest.mark.parametrize(
+    ("heading", "form"),
+    [
+        *[("Agenda:", form) for form in FORMS],
+        ("Items for discussion", "{n}. {title}"),
+        ("Agenda\nNo | Subject | Lead", "{n} | {title} | Chair"),
+        ("| Agenda | | Pages |\n|---|---|---|", "| {n}. | {title} | |"),
+    ],
+)
+def test_the_list_under_the_heading_is_the_agenda(heading, form):
+    pack = parse_text("\n".join([heading, *listed(form)]))
+    assert [item.title for item in pack.agenda] == TITLES
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_printed_titles_in_one_font_stay_apart(form):
+    agenda = read_agenda(layout_pages(page(lines("Agenda", *listed(form))))[0].items)
+    assert [item.title for item in agenda.listed] == TITLES
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Agenda\nHarbour Committee\nThe Guildhall\nQuay Street",
+        "Minutes of 4 May 2031\nPresent: Cllrs Ash and Elm\nAgenda\n1. Fees\nNoted.\n2. Buoys\nNoted.",
+    ],
+)
+def test_other_lines_under_the_heading_are_not(text):
+    assert not parse_text(text).agenda
+
+
+def test_pages_and_contacts_that_ran_into_titles_are_taken_out():
+    first, second = parse_text("Agenda\n1. Minutes 1 - 2\n2. Buoys (Pages 3 - 5) Ann Ash Tel: 01632 960001").agenda
+    assert (first.title, first.pages.last) == ("Minutes", 2)
+    assert (second.title, second.contacts[0].name) == ("Buoys", "Ann Ash")
+
+
+def test_the_rows_of_a_rag_table_are_not_items():
+    table = "\n## Repairs\n\n| No | Item | Status |\n|---|---|---|\n| 1 | Slipway | Red |\n| 2 | Crane | Green |"
+    pack = parse_text("\n".join(["# Agenda\n", *listed("{n}. {title}"), table]))
+    assert [item.title for item in pack.agenda] == TITLES
