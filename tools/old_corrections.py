@@ -30,7 +30,7 @@ MAIN_FIELDS = {
     "agenda[0]": "title", "membership[0]": "person", "minutes[0].attendance[0]": "person", ITEM: "title",
     f"{ITEM}.declarations[0]": "interest", f"{ITEM}.resolutions[0]": "text", f"{ITEM}.motions[0]": "text",
     f"{ITEM}.tables[0]": "rows", "reports[0].tables[0]": "rows", "reports[0].recommendations[0]": "text",
-    "rag_tables[0].rows[0]": "title",
+    "rag_tables[0].rows[0]": "title", "reports[0]": "author", "minutes[0]": "committee",
 }  # fmt: skip
 MAX_RECORDS = 3  # of one kind in one paper
 MARK = "Zzyzx"

@@ -189,6 +189,13 @@ def test_a_record_that_an_earlier_version_added_gets_the_new_fields(browser: Any
     assert [one.items for one in corrected_item(browser, pack, tmp_path).declarations] == [("4",)]
 
 
+def test_a_change_is_saved_with_the_records_that_enclose_it(browser: Any, tmp_path: Path) -> None:
+    open_item(browser, tmp_path, resolutions=[{"text": "That it be let."}])
+    script = 'strike(["minutes", 0, "items", 0, "resolutions", 0]); unsaved = false; return correctionsFile().changes'
+    (change,) = browser.execute_script(script)
+    assert change["within"] == [{}, {"number": "2", "title": "Pier"}]
+
+
 def test_an_added_decision_that_is_now_found_is_saved_once_with_its_vote(browser: Any, tmp_path: Path) -> None:
     value = {"text": "Members agreed to let the old pier for ten years."}
     added = {"action": "add", "path": "minutes[0].items[0].resolutions", "value": value}

@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.model_reader import requests
 from agendaparse.model_reader.pointers import anchor, locate
 from agendaparse.model_reader.text import Entry, NumberedText
+from agendaparse.pipeline import stages
 from tests.model_reader.samples import (
     MINUTES,
     MINUTES_ANSWER,
@@ -18,6 +19,8 @@ from tests.model_reader.samples import (
 )
 from tests.readers.pdf.build import text
 from tests.readers.test_read import make_pdf
+from tests.split import joining
+from tests.versions import saved_work
 
 LINES = [line.lstrip("# ").replace("£", "") for line in UNFAMILIAR.splitlines() if line]
 PDF = make_pdf(
@@ -111,6 +114,31 @@ def test_stored_starts_are_used_although_they_would_not_be_asked_for(tmp_path, m
         patch.setattr("agendaparse.pipeline.model._needs_starts", lambda rules: True)
         agendaparse.parse(PDF, model=Scripted("{}", starts={"papers": starts}), answers=tmp_path)
     assert [one.first_page for one in agendaparse.parse(PDF, answers=tmp_path).sections] == [1, 3]
+
+
+def parse_under_two_splits(folder, monkeypatch, *, is_joined_first):
+    """Store answers and use them, with the rules missing the second of two reports in one of the parses."""
+    titles = ["Harbour Dues", "Lifebelt Survey"]
+    paper = joining.markdown(joining.front(*titles), *(saved_work.report(title, "labelled") for title in titles))
+    find_starts = stages.unmarked_starts
+    for model, is_joined in ((saved_work.model, is_joined_first), (None, not is_joined_first)):
+        with monkeypatch.context() as patch:
+            if is_joined:
+                patch.setattr(stages, "unmarked_starts", lambda *given: find_starts(*given)[:-1])
+            pack = agendaparse.parse(paper, model=model, answers=folder)
+        assert len(pack.sections) == (2 if is_joined else 3)
+    return pack
+
+
+def test_a_start_that_the_model_never_saw_is_kept(tmp_path, monkeypatch):
+    pack = parse_under_two_splits(tmp_path, monkeypatch, is_joined_first=True)
+    assert [bool(paper.model and "start" in paper.model.parts) for paper in pack.sections] == [True, True, False]
+    assert "model-outdated" not in codes(pack)
+
+
+def test_the_start_and_answer_of_a_paper_that_is_now_joined_are_reported(tmp_path, monkeypatch):
+    pack = parse_under_two_splits(tmp_path, monkeypatch, is_joined_first=False)
+    assert codes(pack).count("model-outdated") == 2
 
 
 def test_a_damaged_answer_is_reported(tmp_path):

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 import json
 import pickle
-import tarfile
 from pathlib import Path
 from typing import Any
 
@@ -25,6 +24,7 @@ from agendaparse.archive.storage.folder import open_store
 from agendaparse.models import AgendaPack
 from tests.archive import small
 from tests.models import example
+from tests.versions.saved_work import unpack
 
 HERE = Path(__file__).parent
 FIRST_PACK = (HERE / "pack-1.0.json").read_text("utf-8")
@@ -42,10 +42,16 @@ def contains(now: Any, before: Any) -> bool:
 @pytest.fixture
 def first(tmp_path: Path) -> Path:
     """An archive of format 1."""
-    with tarfile.open(HERE / "format-1.tar.xz") as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)  # the first releases of Python 3.11 have none
-        packed.extractall(tmp_path / "archive")
-    return tmp_path / "archive"
+    return unpack(HERE / "format-1.tar.xz", tmp_path / "archive")
+
+
+def test_a_paper_can_be_removed_from_the_first_format(first: Path) -> None:
+    with agendaparse.open_archive(first) as archive:
+        removed, *others = sorted(archive.tables.json_names)
+    agendaparse.remove_papers(first, removed)
+    with agendaparse.open_archive(first) as archive:
+        assert sorted(archive.tables.json_names) == others
+    assert not any(removed in str(pq.ParquetFile(path).read().to_pylist()) for path in first.rglob("*.parquet"))
 
 
 def test_the_first_json_opens_with_all_its_values() -> None:

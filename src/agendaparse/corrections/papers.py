@@ -116,6 +116,18 @@ def was_split_off(result: Json, found: Found, sought: Found, change: Change) -> 
     return found.steps[3:4] < sought.steps[3:4] or not value_at(result, (name, int(index) - 1, part))
 
 
+def was_joined(found: Found, sought: Found) -> bool:
+    """Whether a saved paper may have been only a part of one that is now whole, such as its second page."""
+    if paper_of(found.steps) != found.steps:
+        return False
+    name = _IDENTITY[str(found.steps[0])]
+    if found.record.get(name) and not sought.record.get(name):
+        return True
+    pages = _pages_in(found.where)
+    saved_pages = _pages_in(sought.where)
+    return pages[0] != saved_pages[0] if pages and saved_pages else found.steps < sought.steps
+
+
 def find_added_paper(result: Json, change: Change) -> Found | None:
     """The report, minutes or table that the user added, if the parser now finds it."""
     if change.action != "add" or change.path not in _IDENTITY or not isinstance(change.value, dict):

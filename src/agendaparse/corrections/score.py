@@ -27,6 +27,7 @@ from agendaparse.corrections.papers import (
     for_found_paper,
     may_be_another,
     paper_of,
+    was_joined,
     was_split_off,
     with_confirmed_path,
     with_current_path,
@@ -162,7 +163,11 @@ def _judge_field(result: Json, change: Change) -> Verdict:
 def _judge_strike(result: Json, change: Change) -> Verdict:
     known, sought = _candidates(result, steps_of(change.path), _saved_record(change))
     match, found = find_struck(known, sought)
-    if found and (may_be_another(found, sought, known, change) or was_split_off(result, found, sought, change)):
+    if found and (
+        may_be_another(found, sought, known, change)
+        or was_joined(found, sought)
+        or was_split_off(result, found, sought, change)
+    ):
         return Verdict(change, "lost")
     return Verdict(change, _STATE_OF_STRIKE[match], found)
 

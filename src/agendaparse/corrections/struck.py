@@ -65,14 +65,14 @@ def _is_changed(one: Found, sought: Found) -> bool:
 
 def _is_completed(found: Found, sought: Found) -> bool:
     """Whether a record is the struck one with other fields resized, or with the rest of a sentence that was cut."""
-    if not is_resized(_printed(sought), found.record):
+    if not is_resized(sought.record, found.record):
         return False
     name = next((name for name in ("text", "title", "interest") if sought.record.get(name)), "person")
     saved = sought.record.get(name)
     before = list(words_of(saved))
     now = list(words_of(found.record.get(name), saved))
     was_cut = name == "text" and len(before) >= MIN_CUT_WORDS and not str(saved).endswith(".")
-    return bool(before) and before == (now[: len(before)] if was_cut else now)
+    return before == (now[: len(before)] if was_cut else now)
 
 
 def _has_moved(one: Found, sought: Found) -> bool:

@@ -32,8 +32,8 @@ ENTRIES = (
     CatalogueEntry(
         "model-outdated",
         "warning",
-        "The stored answer was given when the file was split differently, so the model did not see some pages of the "
-        "paper. Their records may be missing.",
+        "A stored answer was given when the file was split differently. It does not cover the whole paper, or was not "
+        "used, so records may be missing.",
         "Run the command with --model, which asks about the paper again.",
     ),
     CatalogueEntry(

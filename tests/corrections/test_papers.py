@@ -1,0 +1,141 @@
+"""A correction stays with its own paper and record when the split or the extent of a text changes."""
+
+import pytest
+
+from agendaparse.corrections import Change, Corrections, correct
+from agendaparse.models import AgendaPack
+from tests.corrections.test_struck import at, codes
+
+NOTED, SOLD = "That the report be noted.", "That the old pier be sold."
+
+
+def report(title, *texts, **fields):
+    return {"title": title, "recommendations": [{"text": text} for text in texts], **fields}
+
+
+def corrected(reports, *changes, **parts):
+    return correct(AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "reports": reports, **parts}), changes)
+
+
+def texts(pack):
+    return [[entry.text for entry in paper.recommendations] for paper in pack.reports]
+
+
+def edit(index, read=NOTED, **saved):
+    path = f"reports[{index}].recommendations[0].text"
+    return Change(action="correct", path=path, read=read, value="Right", **{"record": {"text": read}} | saved)
+
+
+@pytest.mark.parametrize(
+    ("changes", "expected", "warnings"),
+    [
+        ([edit(0)], [NOTED, NOTED, SOLD], ["unplaced"]),
+        ([edit(0, SOLD)], [NOTED, NOTED, "Right"], []),
+        ([edit(0, within=[{"title": "Lido"}])], [NOTED, "Right", SOLD], []),
+        ([edit(0, within=[{"title": "Gone"}])], [NOTED, NOTED, SOLD], ["unplaced"]),
+        ([edit(1), edit(2, SOLD)], [NOTED, "Right", "Right"], []),
+        ([edit(0), edit(1, SOLD)], [NOTED, NOTED, "Right"], ["unplaced"]),
+    ],
+)
+def test_the_same_words_in_two_reports(changes, expected, warnings):
+    pack = corrected([report("Hall", NOTED), report("Lido", NOTED), report("Pier", SOLD)], *changes)
+    assert (texts(pack), codes(pack)) == ([[text] for text in expected], warnings)
+
+
+@pytest.mark.parametrize("now", ["Right", "That the report be noted and sent to every parish."])
+def test_a_record_that_has_changed_does_not_pass_its_correction_on(now):
+    assert texts(corrected([report("Hall", now), report("Lido", NOTED)], edit(0)))[1] == [NOTED]
+
+
+def test_another_report_with_the_same_words_does_not_stand_for_an_added_record():
+    change = Change(action="add", path="reports[0].recommendations", value={"text": NOTED}, record={"title": "Lido"})
+    assert texts(corrected([report("Hall", NOTED), report("Lido")], change)) == [[NOTED], [NOTED]]
+
+
+@pytest.mark.parametrize(
+    ("index", "first", "within", "left"),
+    [
+        (1, [NOTED], None, [SOLD]),
+        (0, [], None, [SOLD]),
+        (0, [NOTED], None, []),
+        (0, [NOTED], [{"title": "Hall"}], [SOLD]),
+        (1, [], [{"title": "Pier"}], []),
+    ],
+)
+def test_a_record_that_was_struck_out_of_the_report_before(index, first, within, left):
+    path = f"reports[0].recommendations[{index}]"
+    change = Change(action="strike", path=path, record={"text": SOLD}, within=within, **at(9))
+    pack = corrected([report("Hall", *first), {"title": "Pier", "recommendations": [{"text": SOLD} | at(9)]}], change)
+    assert (texts(pack)[1], codes(pack)) == (left, ["unplaced"] if left else [])
+
+
+@pytest.mark.parametrize(
+    ("index", "record", "pages", "left"),
+    [
+        (1, {"title": "Pier"}, [], 1),
+        (0, {"author": "Ida Fenn"}, [], 1),
+        (0, {"title": "Pier"}, [4], 1),
+        (0, {"title": "Pier"}, [], 0),
+        (1, {"title": "Pier"}, [3], 0),
+    ],
+)
+def test_striking_a_false_part_does_not_delete_the_whole_paper(index, record, pages, left):
+    whole = report("Pier", SOLD, author="Ida Fenn", where=[{"page": 3}, {"page": 4}] if pages else [])
+    change = Change(action="strike", path=f"reports[{index}]", record=record, where=[{"page": page} for page in pages])
+    pack = corrected([whole], change)
+    assert (len(pack.reports), "unplaced" in codes(pack)) == (left, bool(left))
+
+
+@pytest.mark.parametrize(
+    ("added", "authors", "warnings"),
+    [
+        (report("Pier Sale", SOLD), [None], ["agreed"]),
+        (report("PIER SALE", f"{SOLD} {NOTED}"), [None], ["agreed"]),
+        (report("Pier Sale", author="Ida Fenn"), ["Ida Fenn"], []),
+        (report("Report: Pier Sale", SOLD), [None], ["outdated"]),
+        (report("Pier Sale", "To ask three agents for a valuation."), [None, None], []),
+        (report("Pier Sale", SOLD, agenda_item="9"), [None, None], []),
+        (report("Lido", SOLD, NOTED), [None, None], []),
+    ],
+)
+def test_an_added_report_that_is_now_found(added, authors, warnings):
+    parsed = report("Pier Sale", SOLD, NOTED, agenda_item="4")
+    pack = corrected([parsed], Change(action="add", path="reports", value=added))
+    assert ([paper.author for paper in pack.reports], codes(pack)) == (authors, warnings)
+
+
+def test_added_minutes_that_are_now_found():
+    heading = {"committee": "Cabinet", "date": "2035-04-02"}
+    change = Change(action="add", path="minutes", value=heading | {"items": [{"title": "Pier"}]})
+    parsed = heading | {"items": [{"title": title} for title in ("Apologies for Absence", "Pier", "Lido Fees")]}
+    assert [len(minutes.items) for minutes in corrected([], change, minutes=[parsed]).minutes] == [3]
+
+
+CUT = "That the lease of the kiosk in"
+WHOLE = f"{CUT} Annex C be renewed for another ten years."
+MEMBER = {"person": {"name": "Ash"}, "role": "member"}
+
+
+@pytest.mark.parametrize(
+    ("path", "before", "now", "field", "warnings"),
+    [
+        ("reports[0].recommendations", {"text": CUT, "to": "Cabinet is asked"}, {"text": WHOLE}, "text", ["outdated"]),
+        ("reports[0].recommendations", {"text": CUT}, {"text": WHOLE, "lead_in": "To agree:"}, "to", []),
+        ("reports[0].recommendations", {"text": "Buy oars nets"}, {"text": "Buy • oars • nets"}, "text", []),
+        ("reports", {"author": "Ida Fenn Jo Teal"}, {"author": "Ida Fenn; Jo Teal"}, "author", []),
+        ("agenda", {"title": "Lamps Mend the lamps"}, {"title": "Lamps: Mend the lamps"}, "title", []),
+        ("membership", MEMBER | {"party": "Harbour"}, MEMBER | {"party": "Harbour First Group"}, "ward", []),
+        ("minutes", {"committee": "Open Spaces Panel"}, {"committee": "Parks and Open Spaces Panel"}, "venue", []),
+    ],
+)
+def test_a_text_that_is_now_longer_or_punctuated(path, before, now, field, warnings):
+    parts = {"reports": [{"recommendations": [now]}]} if "." in path else {"reports": [], path: [now]}
+    reports = parts.pop("reports")
+    change = Change(action="correct", path=f"{path}[0].{field}", read=before.get(field), value="Right", record=before)
+    pack = corrected(reports, change, **parts)
+    assert ([entry.path for entry in pack.corrections], codes(pack)) == ([change.path], warnings)
+    assert corrected(reports, Change(action="strike", path=f"{path}[0]", record=before), **parts).corrections
+
+
+def test_corrections_without_within_keep_their_mark():
+    assert Corrections(sha256="0" * 64, changes=[Change(action="strike", path="agenda[0]")]).mark == "93c2ebac"
