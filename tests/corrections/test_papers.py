@@ -111,6 +111,14 @@ def test_added_minutes_that_are_now_found():
     assert [len(minutes.items) for minutes in corrected([], change, minutes=[parsed]).minutes] == [3]
 
 
+def test_an_added_minute_whose_decision_is_now_found_with_clauses():
+    text = "(a) the pier be sold"
+    added = {"title": "Pier", "resolutions": [{"text": text}]}
+    change = Change(action="add", path="minutes[0].items", value=added, record={"committee": "Cabinet"})
+    parsed = {"title": "Pier", "resolutions": [{"text": text, "clauses": [{"label": "a", "text": text[4:]}]}]}
+    assert codes(corrected([], change, minutes=[{"committee": "Cabinet", "items": [parsed]}])) == ["agreed"]
+
+
 CUT = "That the lease of the kiosk in"
 WHOLE = f"{CUT} Annex C be renewed for another ten years."
 MEMBER = {"person": {"name": "Ash"}, "role": "member"}

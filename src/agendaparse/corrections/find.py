@@ -186,9 +186,10 @@ def words_of(value: Any, like: Any = None) -> Iterator[str]:
 
 
 def _filled_in_any(records: Any) -> Json | None:
-    """The fields that any record of a list fills; None if it is no list of records."""
+    """The fields that any record of a list fills; None if they have no wording that identifies them."""
     listed = [record for record in records if isinstance(record, dict)] if isinstance(records, list) else []
-    return {name: value for record in listed for name, value in record.items() if value} or None
+    filled = {name: value for record in listed for name, value in record.items() if value}
+    return filled if "text" in filled or "title" in filled else None
 
 
 def _may_overlap(one: Found, other: Found) -> bool:
