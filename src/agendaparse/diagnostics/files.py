@@ -115,7 +115,7 @@ ENTRIES = (
     CatalogueEntry(
         "picture-not-read",
         "warning",
-        "An image appears to contain a table or text. Its words are not in the result.",
+        "An image or a drawing appears to contain a table or text. Its words are not in the result.",
         "Look at the cited image. Legible images are read if OCR is installed and --no-ocr is not given.",
     ),
     CatalogueEntry(

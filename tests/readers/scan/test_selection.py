@@ -5,7 +5,8 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Box, Image, Page, Run, Shape, Style
-from agendaparse.readers.scan.selection import copier_notices, is_garbled, needs_ocr, reads_better
+from agendaparse.readers.scan import selection
+from agendaparse.readers.scan.selection import copier_faults, is_garbled, reads_better
 from tests.readers.scan.draw import GOOD, POOR
 
 MOJIBAKE = "7KH&RXQFLO UHVROYHG WKDW W#H UHS%RUW EH QR$WHG DQG WK*H EX+GJHW DS)SURYHG " * 6
@@ -13,6 +14,14 @@ CIPHER = "388+3*'3)+ 5414-/+7,46(7 +3)+ ..445. 116'9*;+11 6',8 /398+7 4,8.+ 2++8
 NUMBERS = "Service Budget Actual 1,200 1,180 -20 3,400 3,395 -5 Schools Roads Libraries 45.2% 78 " * 6
 WELSH = "Penderfynodd y Cyngor fod yr adroddiad yn cael ei dderbyn ac i'w gymeradwyo gan y Cadeirydd. " * 6
 PRIVATE_USE = "".join(chr(0xE000 + i % 90) for i in range(400))
+
+
+def needs_ocr(scan, *, garbled=False, anew=False):
+    return selection.needs_ocr(scan, garbled=garbled or bool(copier_faults([scan])), anew=anew)
+
+
+def copier_notices(scans):
+    return selection.copier_notices(scans, copier_faults(scans))
 
 
 def page(text: str = "", *, picture: bool = True, hidden: bool = False, in_xobject: bool = False) -> Page:
@@ -80,7 +89,10 @@ def test_a_damaged_page_gets_no_ocr() -> None:
 
 
 MISREAD = "RES0LVED RESOLVEO Counci1 Counci11or COUNClL Mernbers £48,5OO £4B,500 £48,50O f48,500 f500".split()
+MISREAD += "JuIy Ju1y Apri1 wi11 0fficer lO I5 l2th 2O 2O31 7,2S0 E2O,OOO L4,000 (f1.5m) 8120,000 tbe payrnent".split()
+MISREAD += ["a loan of 24,100", "24,100 be spent", "1S May 2031", "203l", "Councll", "wi|l", "£12.500"]
 PRINTED = "HW11AB S106 30/0412/FUL E1.12 Phase1 resolves government Thornmere £2B KPIs".split()
+PRINTED += [*"McIver 240l 10th 12B B1234 II 3.1a 7o'clock adjournment".split(), "a loan of £4,100", "24,100 homes"]
 
 
 @pytest.mark.parametrize("hidden", [True, False])

@@ -31,10 +31,12 @@ from agendaparse.readers.pdf.layers import name_hidden_layers
 from agendaparse.readers.pdf.lock import using_pdfium
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
 from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, release_freed_memory
+from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
 from agendaparse.readers.scan.selection import (
+    copier_faults,
     copier_notices,
     is_garbled,
     needs_ocr,
@@ -80,12 +82,14 @@ def read_pdf(
         if engine != "pdfium":
             notes += reread_with_pdfplumber(shown, password, read, garbled, all_pages=engine == "pdfplumber")
             garbled = {p.number for p in read if (p.number in garbled or engine == "pdfplumber") and is_garbled(p)}
+        faults = copier_faults(read)
         if ocr:
-            notes += _read_scans(document, read, garbled, anew=ocr is True)
+            notes += _read_scans(document, read, garbled, faults, anew=ocr is True)
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
-        notes += copier_notices(read)
+        notes += copier_notices(read, faults)
+        notes += outlined_text_notices(read)
         for page in read:
             close_gaps(page)
         notes += _invisible_text(read)
@@ -171,14 +175,19 @@ def _unread_page(document: c.FPDF_DOCUMENT, number: int, problem: str | None) ->
     return Page(number, width, height, problem=problem)
 
 
-def _read_scans(document: pypdfium2.PdfDocument, pages: list[Page], garbled: set[int], *, anew: bool) -> list[Notice]:
+def _read_scans(
+    document: pypdfium2.PdfDocument, pages: list[Page], garbled: set[int], faults: dict[int, str], *, anew: bool
+) -> list[Notice]:
     """Run OCR on the pages that are pictures or have unusable text."""
-    scans = [page for page in pages if needs_ocr(page, garbled=page.number in garbled, anew=anew)]
+    unusable = garbled | faults.keys()
+    if anew:
+        unusable |= {page.number for page in pages if find_outlined_text(page) is not None}
+    scans = [page for page in pages if needs_ocr(page, garbled=page.number in unusable, anew=anew)]
     if not scans or ocr_missing():
         return []
     from agendaparse.readers.scan.runner import read_scans  # slow to import: it loads OpenCV
 
-    return list(read_scans(document, scans, anew=anew))
+    return list(read_scans(document, scans, anew=anew, faulty=faults))
 
 
 def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Notice]:

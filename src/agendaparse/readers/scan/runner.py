@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 import os
 from collections import deque
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from dataclasses import replace
 
@@ -19,7 +19,7 @@ from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
 from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, with_warning
 from agendaparse.readers.scan.page import read_page
-from agendaparse.readers.scan.selection import copier_fault, picture_not_read, reads_better, runs_without_stamps
+from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
 
 logger = logging.getLogger(__name__)
@@ -32,7 +32,12 @@ MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more har
 
 
 def read_scans(
-    document: pypdfium2.PdfDocument, pages: Sequence[Page], engine: OcrEngine | None = None, *, anew: bool = False
+    document: pypdfium2.PdfDocument,
+    pages: Sequence[Page],
+    engine: OcrEngine | None = None,
+    *,
+    anew: bool = False,
+    faulty: Collection[int] = (),
 ) -> Iterator[Notice]:
     """Replace the content of pages by the words and rules that OCR finds in their images.
 
@@ -44,6 +49,7 @@ def read_scans(
         pages: The pages to read. They are changed in place.
         engine: Tesseract by default.
         anew: Whether to replace a page's text even if the new reading is no better.
+        faulty: The numbers of the pages whose copier's text any reliable reading replaces.
 
     Yields:
         For each page, the engine's confidence or why it failed.
@@ -62,9 +68,9 @@ def read_scans(
             waiting.append((page, pool.submit(read_page, page.number, pixels, dpi, engine)))
             del pixels
             if len(waiting) > jobs:
-                yield from _finish(*waiting.popleft(), engine, anew)
+                yield from _finish(*waiting.popleft(), engine, anew, faulty)
         while waiting:
-            yield from _finish(*waiting.popleft(), engine, anew)
+            yield from _finish(*waiting.popleft(), engine, anew, faulty)
     for language in sorted(engine.missing_languages) if isinstance(engine, Tesseract) else ():
         package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
         yield Notice("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
@@ -124,7 +130,9 @@ def _jobs() -> int:
     return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 
 
-def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool) -> Iterator[Notice]:
+def _finish(
+    page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool, faulty: Collection[int]
+) -> Iterator[Notice]:
     try:
         read, stamps = future.result()
     except Exception as error:  # even a bug loses only this page, not the document
@@ -133,7 +141,7 @@ def _finish(page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEn
         yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)
         return
     layer = runs_without_stamps(page)
-    is_preferred = anew or (copier_fault(page) and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
+    is_preferred = anew or (page.number in faulty and (read.confidence or 0) >= RELIABLE_CONFIDENCE)
     if read.confidence is None or (layer and not is_preferred and not reads_better(read.runs, layer)):
         return
     # The publishing system's stamps are in the image too. Keep the originals, not their OCR copies.

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Box, Notice, Page, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.readers.scan.misreadings import find_misreadings
 
 SAMPLE_RUNS = (12, 40)  # how many of a page's first runs are checked, in two attempts
 MIN_COMMON_WORDS = 2  # common words in those runs that show a known language
@@ -22,18 +23,6 @@ MIN_CHARACTERS, GARBLED = 40, 0.3  # the fewest characters needed to judge a pag
 
 COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 4  # the width of a gap between cells, and how many of them make a table
 
-_MISREAD = regex.compile(
-    r"""(?x) (?<!\S) (?:
-        \p{L}{2,20} [015]{1,2} \p{L}{2,20} (?<! \b[A-Z]{2}\d\d[A-Z]{2,3} )  # RES0LVED, but not the postcode HW11AB
-      | \p{L} \p{Ll}{3,20} [ai]1                                            # Counci1, but not Phase1
-      | \p{L} \p{Ll}{4,20} I | \p{Lu}{3,20} l \p{Lu}{1,20}                  # CounciI, COUNClL
-      | \p{L}{0,20} (?: \brn[aeiou] | rrn | rnrn | ernber ) \p{Ll}{0,20}  # rneeting
-      | (?i: (?! re[sv]olve[ds] ) (?:resolved){s<=1:\w} )                   # RESOLVEO
-      | \d [\d,.]{0,12} [OoIl] [\dOo]{1,6}                                  # 48,5OO
-      | £ [\d,.]{0,12} (?: [OoIlSB] [,.]? [\dOo][\dOo,.]{0,12} | \d[OoIlS] )  # £4B,500
-      | [fE] \d{1,3} (?: ,\d\w\w | \.\d0 ) | f \d{2,6}                      # f48,500, but not the policy E1.12
-    ) \b (?![@/])"""
-)
 _UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(
     r"[(\[“\"‘']*(?:[A-Z]?[\p{Ll}]+|[\p{Lu}]+|[\p{L}]+(?:['’&/-][\p{L}]+)+|[£€$]?\d[\d,.:/%–-]*(?:st|nd|rd|th|am|pm)?)"
@@ -59,7 +48,7 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
 
     Args:
         page: The page as the reader returned it.
-        garbled: Whether its characters have no Unicode mapping.
+        garbled: Whether its text is known to be unusable, by `is_garbled` or `copier_faults`.
         anew: Whether to replace a scanner's hidden text layer even if it is usable.
     """
     if page.problem:
@@ -68,18 +57,23 @@ def needs_ocr(page: Page, *, garbled: bool = False, anew: bool = False) -> bool:
     if not own or own[0].hidden:
         if not (page.mostly_images or page.has_outlined_text) or not all(run.hidden for run in own):
             return False
-        return anew or not own or copier_fault(page) is not None
-    return garbled or _is_gibberish(own) or copier_fault(page) is not None
+        return anew or not own or garbled
+    return garbled or _is_gibberish(own)
 
 
-def copier_fault(page: Page) -> str | None:
+def copier_faults(pages: Sequence[Page]) -> dict[int, str]:
+    """The fault of each page whose copier's text has one, by page number."""
+    return {page.number: fault for page in pages if (fault := _copier_fault(page))}
+
+
+def _copier_fault(page: Page) -> str | None:
     """Why the text that a copier added to a scan will not do in place of OCR; None if no reason is apparent."""
     if page.confidence is not None or not (page.mostly_images or page.has_outlined_text):
         return None
     hidden = [run for run in page.runs if run.hidden]
     is_layer = hidden and all(run.hidden for run in runs_without_stamps(page))
     # Some copiers put ordinary text under the picture, but one odd word in such text may be as printed.
-    if len(set(_MISREAD.findall(_text(page.runs)))) >= (1 if hidden else 2) or (is_layer and _is_poor(_text(hidden))):
+    if len(find_misreadings(_text(page.runs))) >= (1 if hidden else 2) or (is_layer and _is_poor(_text(hidden))):
         return "has misread words"
     return "lacks the rules and colours of its table" if is_layer and _has_table(hidden) else None
 
@@ -92,10 +86,10 @@ def _has_table(runs: Sequence[Run]) -> bool:
     return has_status or sum(a.box.x0 > margin for a, _ in gaps) >= MIN_COLUMN_GAPS
 
 
-def copier_notices(pages: Sequence[Page]) -> Iterator[Notice]:
+def copier_notices(pages: Sequence[Page], faults: Mapping[int, str]) -> Iterator[Notice]:
     """Warn of each scan whose faulty text layer OCR did not replace."""
     for page in pages:
-        if fault := copier_fault(page):
+        if page.confidence is None and (fault := faults.get(page.number)):
             message = f"The copier's text on PDF page {page.number} {fault}. Try --ocr, which reads the scan again."
             yield Notice("ocr-uncertain", message, page.number)
 

@@ -1,0 +1,62 @@
+"""Find letters that are drawn as shapes on a page that also has real text.
+
+A printer driver may outline only one font or one pasted table. It draws the letters in reading order, so a line of
+text is a row of small filled shapes, each just after the one before.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.document import Box, Notice, Page, Shape
+from agendaparse.grouping import group_consecutive
+
+MIN_HEIGHT_PT = 4.0  # of a line
+MAX_HEIGHT_PT = 20.0
+MAX_GAP_PT = 12.0  # between two shapes; a letter such as "l" is a rectangle, and leaves a gap among the drawings
+MIN_WIDTHS = 4  # different widths of the shapes in a line; icons and the points of a chart are all alike
+MIN_PATH_LENGTH = 8.0  # in heights, of a line that is drawn as one black path
+MIN_TOTAL_LENGTH = 15.0  # in heights, of all lines: about 30 letters, which is more than most logos have
+MARGIN_SHARE = 0.12  # of the page height, at the top and the bottom, where letterheads are
+BLACK = 0x000000
+
+
+def outlined_text_notices(pages: Sequence[Page]) -> Iterator[Notice]:
+    """Warn of each page that is partly outlined. One without any real text is reported as a scan is."""
+    for page in pages:
+        if (box := find_outlined_text(page)) is not None and not page.is_textless:
+            message = f"Some text on PDF page {page.number} is drawn as shapes and was not read. Try --ocr."
+            yield Notice("picture-not-read", message, page.number, box)
+
+
+def find_outlined_text(page: Page) -> Box | None:
+    """The box around the lines that are drawn as shapes and have no text behind them; None if there are too few."""
+    drawings = [shape for shape in page.shapes if shape.kind == "drawing" and shape.fill is not None]
+    if not drawings or page.confidence is not None:
+        return None
+    rows = group_consecutive([shape for shape in drawings if shape.box.height <= MAX_HEIGHT_PT], _follows)
+    lines = [box for box in map(_as_line, rows) if box is not None and _is_unread(box, page)]
+    length = sum(line.width / line.height for line in lines)
+    return Box.around(lines) if length >= MIN_TOTAL_LENGTH else None
+
+
+def _follows(row: Sequence[Shape], shape: Shape) -> bool:
+    last = row[-1]
+    is_next = last.box.x0 <= shape.box.x0 <= last.box.x1 + MAX_GAP_PT
+    return is_next and shape.fill == last.fill and shape.box.overlap_y(row[0].box) > 0
+
+
+def _as_line(row: Sequence[Shape]) -> Box | None:
+    """The box around a row of shapes, if they look like words."""
+    box = Box.around(shape.box for shape in row)
+    if not MIN_HEIGHT_PT <= box.height <= MAX_HEIGHT_PT:
+        return None
+    has_letters = len({round(shape.box.width, 1) for shape in row}) >= MIN_WIDTHS
+    is_one_path = len(row) == 1 and row[0].fill == BLACK and box.width >= MIN_PATH_LENGTH * box.height
+    return box if has_letters or is_one_path else None
+
+
+def _is_unread(line: Box, page: Page) -> bool:
+    """Whether a line is in the body of a page, and no run repeats it, as one does under a text effect."""
+    is_in_body = MARGIN_SHARE * page.height < line.mid_y < (1 - MARGIN_SHARE) * page.height
+    return is_in_body and not any(run.box.contains(line.mid_x, line.mid_y, MIN_HEIGHT_PT) for run in page.runs)

@@ -1,0 +1,35 @@
+"""Letters drawn as shapes on a page that also has real text."""
+
+import pytest
+
+from agendaparse.document import Box, Shape
+from agendaparse.readers.pdf.outlined_text import outlined_text_notices
+from tests.layout.build import page, run
+
+LETTERS = [4, 5.5, 3, 6, 5] * 8
+
+
+def drawn(widths, top=300.0):
+    shapes = []
+    left = 72.0
+    for width in widths:
+        shapes.append(Shape("drawing", Box(left, top, left + width, top + 8), fill=0))
+        left += width + 1
+    return shapes
+
+
+@pytest.mark.parametrize(
+    ("shapes", "codes"),
+    [
+        pytest.param(drawn(LETTERS), ["picture-not-read"], id="a path for each letter"),
+        pytest.param(drawn([30, 52, 18, 41, 25]), ["picture-not-read"], id="a path for each word"),
+        pytest.param(drawn([300]), ["picture-not-read"], id="a path for the line"),
+        pytest.param(drawn([8] * 40), [], id="icons"),
+        pytest.param(drawn(LETTERS[:12]), [], id="a logo"),
+        pytest.param(drawn(LETTERS, top=30), [], id="a letterhead"),
+        pytest.param(drawn(LETTERS, top=192), [], id="an effect over real text"),
+    ],
+)
+def test_unread_lines_are_reported(shapes, codes):
+    printed = page([run("Appendix A: progress of the harbour works", y=200)], shapes=shapes)
+    assert [notice.code for notice in outlined_text_notices([printed])] == codes
