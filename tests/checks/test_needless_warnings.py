@@ -154,3 +154,29 @@ def test_the_chair_in_a_letterhead_need_not_preside(position, count):
 @pytest.mark.parametrize(("name", "count"), [("OPEN FORUM", 1), ("MRS J YEW", 0)])
 def test_a_name_in_capitals_with_an_honorific_is_no_heading(name, count):
     assert len(warnings(check_names(Person(name=one) for one in (name, "Ash", "Elm", "Oak")))) == count
+
+
+@pytest.mark.parametrize(("listed", "count"), [(2, 0), (1, 1)])
+def test_an_appendix_may_be_ticked_off(listed, count):
+    names = ("Appendix A – Survey of the limes and planes along the river bank", "Appendix B – Map")
+    blocks = [SectionBlock(kind="paragraph", text=f"{name} YES") for name in names]
+    assert len(warnings(check_report(Report(title="Street Trees", appendices=names[:listed]), blocks))) == count
+
+
+@pytest.mark.parametrize(("cells", "count"), [(1, 1), (8, 0)])
+def test_a_wide_table_is_no_title_block(cells, count):
+    assert len(report_warnings("Parks Committee" + "\tCost" * cells)) == count
+
+
+def test_a_meeting_page_with_minutes_lacks_no_paper():
+    rows = "".join(
+        f'<tr><td class="mgItemNumberCell"><p class="mgAiTitleTxt">{n}.</p></td><td><p class="mgAiTitleTxt">{title}</p>'
+        '<div class="mgWordPara"><p>To consider the attached report.</p></div><p class="mgSubItemTitleTxt">Minutes:</p>'
+        '<div class="mgWordPara"><p>RESOLVED: that it be adopted.</p></div></td></tr>'
+        for n, title in enumerate(["Street Trees", "Moorings"], 1)
+    )
+    heading = '<h2 class="mgSubTitleTxt">Cabinet - Wednesday, 4th June, 2031 7.00 pm</h2>'
+    html = f'<html><body>{heading}<table class="mgItemTable" id="mgItemTable">{rows}</table></body></html>'
+    pack = agendaparse.parse(html.encode())
+    assert (len(pack.agenda), len(pack.minutes)) == (2, 1)
+    assert "paper-missing" not in pack.quality.reasons

@@ -30,7 +30,12 @@ def reconcile(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> Itera
 
 
 def _missing_papers(papers: Sequence[Paper], agenda: Listing) -> Iterator[Notice]:
-    """Report each item that promises a paper and has none, unless the front sheet is published alone."""
+    """Report each item that promises a paper and has none, unless the front sheet is published alone.
+
+    A meeting's web page only links to its papers, although it may hold its own minutes.
+    """
+    if papers and any(block.tag == "Item" for block in papers[0].blocks):
+        return
     main = [paper for paper in papers if paper.kind in ("report", "minutes")]
     found = {number_key(paper.agenda_item) for paper in papers if paper.agenda_item}
     found |= {key.rstrip(ascii_lowercase).partition(".")[0] for key in found}  # a sub-item's paper is its item's too

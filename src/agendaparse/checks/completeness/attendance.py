@@ -83,10 +83,21 @@ def _lost_roles(minutes: Minutes, preamble: str) -> dict[str, str | None]:
     text = _ABSENCE_LINE.sub("", _below_letterhead(preamble))
     is_committee = "committee" in (minutes.committee or "").lower()
     chair = next((one for one in _CHAIR.finditer(text) if not (is_committee and one["civic"])), None)
+    vice_chair = _line_of(VICE_CHAIR_MARK.search(preamble))
+    if vice_chair and _is_presiding(vice_chair, minutes):
+        roles.add("vice_chair")
     return {
         "chair": None if "chair" in roles else _line_of(chair),
-        "vice-chair": None if "vice_chair" in roles else _line_of(VICE_CHAIR_MARK.search(preamble)),
+        "vice-chair": None if "vice_chair" in roles else vice_chair,
     }
+
+
+def _is_presiding(line: str, minutes: Minutes) -> bool:
+    """Whether the vice-chair in a line took the chair, and so has that role: "Ann Ash (Vice-Chair), in the Chair"."""
+    roles = {surname(entry.person.name): entry.role for entry in minutes.attendance}
+    before, *after = VICE_CHAIR_MARK.split(line, 1)
+    nearest_first = [*reversed(folded_words(before)), *folded_words(after[-1] if after else "")]
+    return next((roles[word] for word in nearest_first if word in roles), None) == "chair"
 
 
 def _below_letterhead(preamble: str) -> str:

@@ -19,6 +19,7 @@ from agendaparse.grammar.debates.decision_sentences import (
     names_business,
     statements,
 )
+from agendaparse.grammar.debates.motion_lines import tail_start
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
@@ -147,8 +148,13 @@ def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[s
 
 
 def _next_entries(blocks: Blocks) -> dict[tuple[str, str], str]:
-    """Map the label and text of each entry of a list to the text of the entry that follows it."""
-    labelled = [(label, one.text) for one in blocks if one.label and (label := parse_label(f"{one.label} X"))]
+    """Map the label and text of each entry of a list to the text of the entry that follows it.
+
+    An entry under words such as "The following was not agreed:" follows none.
+    """
+    rejected = {id(block) for above, block in pairwise(blocks) if above.text.endswith(":") and " not " in above.text}
+    entries = (block for block in blocks if block.label and id(block) not in rejected)
+    labelled = [(label, entry.text) for entry in entries if (label := parse_label(f"{entry.label} X"))]
     return {(a.value, text): following for (a, text), (b, following) in pairwise(labelled) if follows(a, b)}
 
 
@@ -207,7 +213,8 @@ def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
     if not clauses:
         return []
     held = key_of(" ".join([*(one.text for one in item.resolutions), *(one.text or "" for one in item.motions)]))
-    return [one.string for one in clauses if key_of(one.string[one.end() :][:COMPARED_CHARS]) not in held]
+    wordings = {match.string: match.string[match.end() : tail_start(match.string)] for match in clauses}
+    return [match.string for match in clauses if key_of(wordings[match.string][:COMPARED_CHARS]) not in held]
 
 
 def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[str]) -> Iterator[Diagnostic]:
@@ -221,11 +228,17 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[s
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
     decided = any(_APPLICATION_OUTCOME.search(one.text) for one in item.resolutions if one.basis == "cue")
-    if decided and not item.applications and _starts_with_reference(item.title or ""):
+    if decided and not item.applications and _names_application(item.title or ""):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(one.outcome is None for one in item.applications):
         found = sum(one.outcome is not None for one in item.applications)
         yield unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)
+
+
+def _names_application(title: str) -> bool:
+    """Whether a title has the number of an application, and not of an executive decision: "Decision 31/00012"."""
+    references = [reference for reference in find_references(title) if reference.end <= REFERENCE_CHARS]
+    return any(found.is_planning or "decision" not in title[: found.start].lower() for found in references)
 
 
 def _starts_with_reference(title: str) -> bool:

@@ -26,6 +26,7 @@ VOTING_VERB_CHARS = 120  # searched at the start of a list of voters
 MIN_UNREAD = 3  # cues in a set of minutes
 MIN_READ_SHARE = 0.75  # of the cues
 
+_TICKS = frozenset("✓✔√")
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "in favo", "for the motion", "for the amendment")
 _NAME_AFTER = regex.compile(
     r"""
@@ -37,6 +38,9 @@ _NAME_AFTER = regex.compile(
 _NAME_BEFORE = regex.compile(r"(?r)(?!It|This|The)\b\p{Lu}[\w’'-]{1,30}\ (?:\w{2,20}ly\ )?")  # Brook formally seconded
 _REFERENCE_BEFORE = regex.compile(  # "On a motion from Cllr Ash, |seconded"
     r"(?r)\b[Oo]n (?:a|the) (?:motion|amendment) (?:from|of|(?:moved|proposed) by) [^;]{3,50}"
+)
+_IMPERSONAL = regex.compile(
+    r"(?ri)\b(?:was|were|been|being|duly|another|member|(?:moved|proposed),?(?: and| &)?) (?:\w{2,20}ly )?"
 )
 _SECONDER_IN_BRACKETS = regex.compile(r"(?<=\p{L}\ )\(second(?:er|ed)?\)", regex.IGNORECASE)  # A. Brook (second)
 _NAMED_MOVER = regex.compile(r"\b(?i:proposed|moved):?\ (?:\p{Ll}{2}\ )?\p{Lu}")  # proposed by Brook
@@ -110,7 +114,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
     motions = [motion for item in minutes.items for motion in item.motions]
     without_motion = sum(len(item.resolutions) for item in minutes.items if not item.motions)
     for code, what, cues, records in (
-        ("motion-unclaimed", "a seconder", sum(len(find_seconder_cues(line)) for line in lines), "seconder"),
+        ("motion-unclaimed", "a seconder", sum(map(_count_seconders, lines)), "seconder"),
         ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
         ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
     ):
@@ -119,6 +123,12 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
         if cues - explained >= MIN_UNREAD and explained < MIN_READ_SHARE * cues:
             message = f"The minutes mention {what} {cues} times, but only {found} of their motions have one."
             yield Diagnostic(code=code, message=message, where=minutes.where[:1], counts={"cues": cues, "found": found})
+
+
+def _count_seconders(line: str) -> int:
+    """Count the mentions of a seconder, except in a sentence that names nobody: "It was moved and seconded"."""
+    cues = find_seconder_cues(line)
+    return sum(_is_named(cue, line) or not _IMPERSONAL.match(line, 0, cue.start) for cue in cues)
 
 
 def _check_separated_votes(minutes: Minutes) -> Iterator[Diagnostic]:
@@ -198,6 +208,8 @@ def _check_voters(item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[
     if voters and not missed and not any(side.count for side in sides):
         printed = set(_surnames_under_sides(texts, has_table=bool(rows)))
         missed = len(printed - {surname(one.name) for side in sides for one in side.people})
+    if voters and not missed:  # a last row that a page break cut off from its table
+        missed = sum(text in _TICKS for text in texts)
     if announced or uncounted or missed:
         return unclaimed("vote-unclaimed", item, "a named vote", announced or missed, 0)
     return None

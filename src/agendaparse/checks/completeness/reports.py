@@ -29,6 +29,7 @@ MIN_STATEMENT_NUMBERS = 10  # cells
 STATEMENT_NUMBER_SHARE = 0.3  # of the cells
 MAX_WORDS_BESIDE_DATE = 4  # a longer line is a sentence, whose date need not be that of the meeting
 FIELD_LINES = 4  # a label and its value, with the cells between them if their table was not recognised
+MAX_FIELD_CELLS = 6  # in a row of a title block; a wider table holds data
 MAX_LABEL_CHARS = 80  # at the start of a line
 
 _NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
@@ -157,7 +158,7 @@ def _is_statement(report: Report, blocks: Blocks) -> bool:
 
 def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
     """For each empty field, the line that appears to print it."""
-    top = lines[:TITLE_BLOCK_LINES]
+    top = [line for line in lines[:TITLE_BLOCK_LINES] if line.count("\t") < MAX_FIELD_CELLS]
     starts = (line[:MAX_LABEL_CHARS] for line, below in pairwise([*lines, ""]) if below.lower().rstrip(".") != "none")
     fields = [line for line in top if key_of(line) not in key_of(report.title)]
     dated = [line for line in fields if not report.applications or _NAMES_MEETING.search(line)]
@@ -244,9 +245,10 @@ def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | Non
     for pair in (pair for pair in pairwise(blocks if held else ()) if _are_consecutive_entries(*pair)):
         for kept, lost in permutations(pair):
             start = kept.text[:COMPARED_CHARS]
-            if key_of(start) in held and key_of(lost.text[:COMPARED_CHARS]) not in held:
+            name = attached_name(lost.text)  # without any "Yes" that ticks it off
+            if name and key_of(start) in held and key_of(name[:COMPARED_CHARS]) not in held:
                 is_restated = sum(one.text.startswith(start) for one in blocks) > 1  # so this may be another list
-                if attached_name(lost.text) and not (is_restated or _INTRODUCES.search(lost.text[-8:])):
+                if not (is_restated or _INTRODUCES.search(lost.text[-8:])):
                     return lost
     return None
 

@@ -62,6 +62,7 @@ _OUTCOMES = (
     "tabled",
 )  # fmt: skip
 _LABEL_STEMS = (*_OUTCOMES, "resol", "decision", "recommend", "move", "propos", "second", "2nd", "motion", "amend", "/")
+_QUOTATION_MARKS = "“”\"‘’'"
 _BODY = rf"(?:council|{COMMITTEE})(?:['’]s)?"
 _QUESTION = r"""
     (?:the\s+)? (?:(?:main|original|initial|substantive|procedural|amended|amending|first|second|third|further)\s+){0,2}
@@ -97,7 +98,7 @@ _TOKEN = regex.compile(
 )
 _END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
 _TAIL_START = regex.compile(
-    r"""  (?<=[.;”"]) \s+ (?=\(?\p{Lu})                                       # "... be let. (Ash/Elm)"
+    r"""  (?<=[.;”"]) \s+ (?=[(“"‘]?\p{Lu})                                   # "... be let. (Ash/Elm)"
         | (?<=[\p{Ll}\d)]) \s+ (?=(?:CARRIED|LOST|DEFEATED)\b)              # "... be let CARRIED"
         | (?<=[\p{L}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment)) \s+ (?=(?:Carried|Lost|Defeated)\b)""",
     regex.VERBOSE,
@@ -126,6 +127,10 @@ def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | N
     may_stand_alone = len(text) <= MAX_NAME_CHARS and (below_label or _may_be_serial(text))
     if not (may_stand_alone or contains_any(text[:MAX_LINE_CHARS].lower(), _LABEL_STEMS)):
         return None
+    if text[:1] in _QUOTATION_MARKS:  # only an outcome is read in quotation marks; anything else is being cited
+        quoted = _TOKEN.fullmatch(text.strip(f"{_QUOTATION_MARKS}.) "))
+        outcome = quoted["OUTCOME"] if quoted else None
+        return MotionLine((Token(Part.OUTCOME, outcome),), len(text)) if outcome else None
     tokens: list[Token] = []
     at = 0
     while len(tokens) < MAX_TOKENS and (match := _TOKEN.match(text, at, MAX_LINE_CHARS)) is not None:

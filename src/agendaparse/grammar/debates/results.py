@@ -199,6 +199,7 @@ _UNANIMOUS_NO = regex.compile(
     regex.IX,
 )
 _PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
+_QUOTED_OUTCOME = regex.compile(r"[“\"‘'](?P<outcome>(?i:(?:carried|lost|defeated)(?: unanimously)?))[”\"’']")
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
     r"""
@@ -268,6 +269,7 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
 def _results_in(text: str) -> tuple[VoteResult, ...]:
     if not contains_any(text.lower(), _STEMS):
         return ()
+    text = _QUOTED_OUTCOME.sub(r"\g<outcome>  ", text)  # of the same length, so that offsets stay
     results = (
         _parse_clause(clause, start + offset)
         for start, sentence in sentences(text)

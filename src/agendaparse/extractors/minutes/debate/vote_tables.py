@@ -14,6 +14,7 @@ from agendaparse.grammar.debates.roll_calls import SideText, parse_division_colu
 from agendaparse.grammar.debates.voters import find_voters, is_known
 from agendaparse.grammar.debates.votes import parse_number
 from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.numbers.pages import bare_page_number
 
 MAX_HEADER_ROW = 2  # rows of title above the row that names the sides
 MAX_CELL_CHARS = 60  # characters, in a table without lines
@@ -53,10 +54,23 @@ def _by_column(table: Table, attending: Sequence[PersonText]) -> Roll | None:
             if (heading := headings.get(cell.column)) is not None:
                 roll.side(heading).votes.add([cell], heading.count)
                 add_voters(roll.side(heading).votes, heading.names, [cell], attending)
-        for row in table.rows[at + 1 :]:
+        for row in _without_page_numbers(table.rows[at + 1 :]):
             _read_row(roll, headings, row, attending)
         return roll if len(roll.sides) > 1 else None
     return None
+
+
+def _without_page_numbers(rows: Sequence[Sequence[Cell]]) -> list[Sequence[Cell]]:
+    """Drop each row that is only a number, unless it may be the count above or below a list of names."""
+
+    def is_lone_number(row: Sequence[Cell]) -> bool:
+        texts = [cell.text for cell in row if cell.text]
+        return len(texts) == 1 and bare_page_number(texts[0]) is not None
+
+    marks = (_cell_text(cell) for row in rows for cell in row[1:] if not cell.text.isdecimal())
+    has_marks = any(_TICK.fullmatch(text) or _CROSS.fullmatch(text) for text in marks)
+    ends = () if has_marks else (0, len(rows) - 1)
+    return [row for at, row in enumerate(rows) if at in ends or not is_lone_number(row)]
 
 
 def _read_row(

@@ -85,7 +85,7 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     business = Business([] if is_listed else blocks)
     candidates = [] if is_listed else find_candidates(blocks, business)
     chance = _with_exclusions(candidates, score(candidates))
-    chance |= dict.fromkeys(_run_in_items(blocks, candidates, chance, business), 1.0)
+    chance |= dict.fromkeys(_only_list(blocks, candidates, chance, business), 1.0)
     chance |= dict.fromkeys(_labels_among_numbers(blocks, candidates, chance), 0.0)
     chance = with_examples(blocks, candidates, chance) | dict.fromkeys(stated, 1.0)
     found = _with_numbers(blocks, _choose(candidates, chance))
@@ -186,7 +186,7 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
     return found
 
 
-def _run_in_items(
+def _only_list(
     blocks: Sequence[Block], candidates: Sequence[Candidate], chance: Mapping[int, float], business: Business
 ) -> list[int]:
     """The items of minutes that are one numbered list: "1. Moorings. Resolved: that the fees be raised".
@@ -195,7 +195,8 @@ def _run_in_items(
     """
     numbered = [candidate for candidate in candidates if "#" in candidate.heading.shape]
     titles = {entry.heading.index: entry.heading.title for entry in numbered if entry.chain == numbered[0].chain}
-    if business.records.isdisjoint(titles):
+    is_missed = all(chance[index] < LIKELY for index in titles) and business.under(titles) == titles.keys()
+    if business.records.isdisjoint(titles) and not is_missed:
         return []
     other_headings = [blocks[index] for index in chance.keys() - titles.keys() if chance[index] >= LIKELY]
     if not all(block.has_role(RoleName.ATTENDANCE_LABEL) for block in other_headings):

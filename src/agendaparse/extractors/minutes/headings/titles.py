@@ -8,6 +8,7 @@ from agendaparse.extractors.common.outlines.styles import MIN_CAPITALS_CHARS, MI
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import find_cues
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.listed import EXAMPLE_TITLES, HEADINGS, spaced_as_listed
 from agendaparse.grammar.meetings.minutes_words import (
     ITEM_REFERENCE,
@@ -204,6 +205,8 @@ def _plain_end(text: str) -> int:
     punctuated = _PUNCTUATED_TITLE.match(text)
     stop = _FIRST_STOP.search(text, 0, MAX_PLAIN_TITLE_CHARS)
     for match in _NEW_SENTENCE.finditer(text, 3, stop.start() if stop else MAX_PLAIN_TITLE_CHARS):
+        if match["member"] and punctuated is not None and _is_inside_sentence(text[punctuated.end() : match.start()]):
+            break
         if match["member"] and (is_purpose or match.start() > SHORT_TITLE_CHARS):  # "To invite Councillors to declare"
             continue
         rest = _ENDS_TITLE.match(text, match.end()) if match["member"] else None
@@ -215,6 +218,13 @@ def _plain_end(text: str) -> int:
         return punctuated.end("title") if is_title(punctuated.end("title")) else 0
     longest = MAX_PURPOSE_CHARS if is_purpose and ". " not in text else MAX_PLAIN_TITLE_CHARS
     return len(text) if len(text) <= longest and is_title(len(text)) else 0
+
+
+def _is_inside_sentence(words: str) -> bool:
+    """Whether the words between a title's dash and "Councillor" have begun a sentence: "The Ward", "County"."""
+    if len(words.split()) == 1 or _NEW_SENTENCE.match(f" {words}"):
+        return True
+    return words.rpartition(" ")[2].islower() or ends_mid_phrase(words, Ending.TITLE)
 
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
