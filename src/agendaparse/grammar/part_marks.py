@@ -7,6 +7,7 @@ accept more wordings than the extractors, so that they can show what those misse
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import lru_cache
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
@@ -39,7 +40,7 @@ _LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
 _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
 
 _RUN_IN_LABEL = regex.compile(
-    rf"""\ (?=\p{{Lu}})(?=
+    rf"""\ (?=\p{{Lu}})(?<!(?i:officer|report|lead|contact|members|councillors)\ )(?=
         (?i:{_AUTHOR_LABEL}|{_RECOMMENDATION_LABEL}|{_PRESENT_LABEL}|members(?:hip)?):
       | (?<=\.\ )(?i:recommend|it\ is\ recommended) | (?i:recommendations?)$
     )""",
@@ -87,14 +88,29 @@ _RECOMMENDATION = regex.compile(
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
 _STATUS = regex.compile(
-    r"""(?<![\w/]|\brated\ )(?:
+    r"""(?=[RAGOCrag])(?<![\w/]|\brated\ )(?:
         (?:Red|Amber|Green|RED|AMBER|GREEN|(?=[OA])(?i:o(?:n|ff)\ t(?:rack|arget)|at\ risk))
             (?![\w/'’]|\ ?=|\ \p{Ll}|\ (?:Belt|Party|Group))
       | (?<=[\t:|–-]\ ?|^)(?:red|amber|green|[RAG]|Completed?)(?=\t|\ \||$)
     )""",
     regex.VERBOSE,
 )
-_STATUS_HINTS = ("red", "amber", "green", " track", " target", "at risk", "complete", "\t", "|")
+_STATUS_HINTS = (
+    "Red",
+    "Amber",
+    "Green",
+    "RED",
+    "AMBER",
+    "GREEN",
+    "On ",
+    "Off ",
+    "At ",
+    "ON T",
+    "OFF T",
+    "AT R",
+    "\t",
+    "|",
+)
 
 # Marks that are enough by themselves in a fragment, because other writing seldom has them.
 _FORMAL_DECISION = regex.compile(
@@ -124,9 +140,14 @@ class PartMark(NamedTuple):
 
 def find_marks(part: MarkedPart, lines: Iterable[str]) -> Iterator[PartMark]:
     """The marks of one part, in order. Tabs or bars separate the cells of a row, and empty lines are ignored."""
-    numbered = [(index, text) for index, line in enumerate(lines) for text in _split_at_labels(line.strip()) if text]
+    numbered = _numbered_lines(tuple(lines))
     for mark in _FINDERS[part]([text for _, text in numbered]):
         yield mark._replace(line=numbered[mark.line][0])
+
+
+@lru_cache(maxsize=1)  # the same lines are searched for each part
+def _numbered_lines(lines: tuple[str, ...]) -> list[tuple[int, str]]:
+    return [(index, text) for index, line in enumerate(lines) for text in _split_at_labels(line.strip()) if text]
 
 
 def _split_at_labels(line: str) -> list[str]:
@@ -230,8 +251,11 @@ def _is_status_header(line: str) -> bool:
 
 
 def _statuses_in(line: str) -> list[str]:
-    """The statuses of a row, or of several rows that ran together. Prose has none."""
-    statuses: list[str] = _STATUS.findall(line) if contains_any(line.lower(), _STATUS_HINTS) else []
+    """The statuses of a row, or of several rows that ran together. An earlier rating does not count."""
+    is_prose = line.endswith(".") and not contains_any(line, _STATUS_HINTS)
+    if is_prose or "Previous:" in line:
+        return []
+    statuses: list[str] = _STATUS.findall(line)
     if "\t" in line or line.endswith("."):  # one row of a table, or a sentence that counts ratings
         statuses = statuses[:1]
     return statuses if len(line) <= MAX_ROW_CHARS * len(statuses) else []

@@ -98,6 +98,16 @@ def test_wrapped_rows_rules_and_groups(source, form):
     assert rated(parse(source, form)) == EXPECTED
 
 
+@pytest.mark.parametrize("pattern", ["{2} - {1}", "{} {}. Status: {}", "{1}, {2}", "{1:26}{2}", "{}\t{}\t{}"])
+def test_other_lists_under_a_heading(pattern):
+    assert rated(parse("Projects\n" + typed(pattern, ROWS[1:]))) == EXPECTED
+
+
+def test_bars_continue_after_a_form_feed():
+    (table,) = parse(typed("{} | {} | {}").replace("L3", "\fL3")).rag_tables
+    assert [row.where[0].page for row in table.rows] == [1, 1, 2]
+
+
 def test_wrapped_cells_after_long_prose():
     rows = [ROWS[0], ("L1", "Grease the", "Amber"), ("", "lock gates", ""), *ROWS[2:]]
     prose = "".join(f"Lock {number} was drained and found to be sound.\n\n" for number in range(70))

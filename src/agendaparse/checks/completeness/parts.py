@@ -9,14 +9,15 @@ from agendaparse.checks.completeness.printed import key_of, lines_of, without_ig
 from agendaparse.checks.completeness.tables import has_traffic_lights
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
-from agendaparse.grammar.part_marks import MarkedPart, PartMark, find_marks
+from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks
 from agendaparse.grammar.text import contains_any
-from agendaparse.models import AgendaPack, Diagnostic, Section, SectionBlock
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, Section, SectionBlock
 
 FRONT_LINES = 40  # at the start of a file, in which a front sheet that was not recognised has its lists
 KEY_CHARS = 30  # of a record's text, by which it is recognised in a line
 
 _OUTCOME = regex.compile(r"(?i)\b(?:resolved|carried|^agreed|^decision:|meeting (?:was )?(?:closed|ended|concluded))")
+_MINUTED = regex.compile(rf"{_OUTCOME.pattern}|\b(?:minutes?|apologies|agreed)\b")
 _PROBLEMS: dict[MarkedPart, str] = {
     "membership": "A membership list seems to start at {}, but it gave no members.",
     "agenda": "An agenda seems to start at {}, but it gave no agenda items.",
@@ -69,8 +70,11 @@ def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Se
 
 
 def _lost_membership(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
-    if not pack.membership:
-        yield from find_marks("membership", _front_lines(pack, section, lines))
+    if pack.membership:
+        return
+    front = _front_lines(pack, section, lines)
+    if section.kind != "minutes" or pack.agenda or any(find_marks("agenda", front)):  # otherwise they attended
+        yield from find_marks("membership", front)
 
 
 def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
@@ -79,29 +83,45 @@ def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> It
 
 
 def _lost_minutes(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
-    if section.kind != "minutes" or not pack.minutes:
-        yield from find_marks("minutes", lines)
+    if section.kind == "minutes" and pack.minutes:
+        return
+    for mark in find_marks("minutes", lines):
+        nearby = lines[max(mark.line - LIST_LINES, 0) : mark.line + PAPER_LINES]
+        if section.kind != "report" or any(map(_MINUTED.search, nearby)):  # a report may say who was at a visit
+            yield mark
 
 
 def _lost_reports(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
     marks = list(find_marks("reports", lines))
-    for mark in marks[1:] if section.kind == "report" else marks[-1:]:
-        if not _is_quoted(pack, section, lines[mark.line :]):
-            yield mark
+    if section.kind == "report":  # which may repeat its own recommendation
+        yield from (mark for mark in marks[1:] if not _repeats(mark, marks[0]))
+    elif marks and not _is_quoted(pack, section, lines[max(marks[-1].line - 1, 0) :]):
+        yield marks[-1]
+
+
+def _repeats(mark: PartMark, first: PartMark) -> bool:
+    """Whether two marks have the same recommendation, beside its label or below it."""
+    return mark.entries == first.entries or (mark.entries[0] == first.entries[0] and mark.entries[0].endswith("."))
 
 
 def _is_quoted(pack: AgendaPack, section: Section, rest: Sequence[str]) -> bool:
-    """Whether a report's marks are in a minute that goes on to decide, or in an agenda that goes on to another item.
+    """Whether a report's marks belong to a minute, an agenda item or an appendix. `rest` starts on the line above them.
 
-    An earlier report that is attached as an appendix is not a report either.
+    They do if a decision follows, or if they are not below the last item, whose number a report would not use.
     """
     if section.kind == "minutes":
-        return any(map(_OUTCOME.search, rest))
+        last_items = (item for minutes in pack.minutes for item in minutes.items[-1:])
+        resumes = any(_has_heading(item, rest[1:]) for item in last_items if len(item.number or "") > 1)
+        return resumes or any(map(_OUTCOME.search, rest[1:]))
     if section.kind == "front_sheet" and pack.agenda:
-        last = pack.agenda[-1]
-        heading = key_of(f"{last.number} {last.title}")
-        return any(key_of(line).startswith(heading) for line in rest)
+        *earlier, last = pack.agenda
+        return all(item.number != last.number for item in earlier) and _has_heading(last, rest)
     return section.kind == "appendix" and bool(pack.reports)
+
+
+def _has_heading(item: AgendaItem | MinuteItem, lines: Sequence[str]) -> bool:
+    heading = key_of(f"{item.number} {item.title}")
+    return any(key_of(line).startswith(heading) for line in lines)
 
 
 def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:

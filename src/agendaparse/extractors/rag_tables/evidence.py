@@ -103,6 +103,7 @@ def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
     if column.variety == 1:
         return phrases and assessed
+    assessed = assessed or (column.role == "commentary" and column.variety == len(GRADES))  # "Position"
     return (phrases or assessed or column.variety < len(column.grades)) and not _shows_directions(column)
 
 

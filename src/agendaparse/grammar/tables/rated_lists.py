@@ -21,11 +21,13 @@ REFERENCE = regex.compile(r"(?:\p{Lu}{1,5}[ /-]?|(?:Action|Item|Risk) )?\d{1,3}(
 
 _START = regex.compile(rf"\s*(?:[-*•–▪●]\s+)?(?:(?P<ref>{REFERENCE.pattern}):?\s+(?:[-–—|]\s+)?)?")
 _FIELD = regex.compile(
-    r"""(?: ^[(\[]? | \s[-–—|]\s | :\s | \s[(\[] | \s?\.{3,}+\s? )    # what sets it apart
+    r"""(?: ^[(\[]? | \s[-–—|]\s | :\s | \s[(\[] | \s?\.{3,}+\s?      # what sets it apart
+          | [.,;]?\s(?=(?:Status|RAG):) | (?:,\s|\t)(?=\p{Lu}[\p{L} ]{2,12}$) )
         (?:(?:Status|RAG):\ )? (?P<words>\p{L}+(?:[ -]\p{L}+){0,2})
         (?= (?P<end> [)\]]?(?:\.?$ | \s[-–—|]\s | [:.,;]\s | \s(?=\()) | [)\]]\s ) )""",
     regex.VERBOSE,
 )
+_GAP = regex.compile(r"\s{2,}|\t")
 _SEPARATOR = regex.compile(r" [-–—|] ")
 _NAMES_STATUS = regex.compile(r"(?i)\b(?:b?rag|status|traffic light)")
 _NAMES_SUBJECT = regex.compile(
@@ -60,6 +62,8 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
     entries = filter(None, (_entry(index, line) for index, line in enumerate(lines)))
     for group in group_consecutive(entries, lambda group, entry: _follows(group[-1], entry, lines)):
         above = _introduction(lines, group[0].line)
+        if _may_continue_table(lines[group[0].line], group[0].status, above):
+            continue
         if _rates_subjects(group, above) and not _is_key(group, above):
             yield _table(group, lines)
 
@@ -71,18 +75,26 @@ def _introduction(lines: Sequence[str], first: int) -> str:
     return "\n".join(above[-2:] if is_sentence else above[-1:])
 
 
+def _may_continue_table(line: str, status: str, above: str) -> bool:
+    """Whether a first entry is under a header, or has its status in a column without a heading above."""
+    is_in_column = line.rstrip().endswith((f"  {status}", f"\t{status}"))
+    return " | " in above or (is_in_column and (_GAP.search(above) is not None or not _NAMES_SUBJECT.search(above)))
+
+
 def _entry(index: int, line: str) -> _Entry | None:
     """A line that has a title, and a status that is set apart from it."""
     line = line.replace("**", "").strip()
     start = _START.match(line) if len(line) <= MAX_LINE_CHARS else None
-    if start is None or line.startswith(("|", "#")) or "\t" in line[start.end() :]:
+    if start is None or line.startswith(("|", "#")):
         return None
-    text = " ".join(line[start.end() :].split())
+    text = _GAP.sub("\t", line[start.end() :])
     stated = [field for field in _FIELD.finditer(text) if read_status(field["words"], leading=False)]
     if not stated:
         return None
     field = next((field for field in stated if rag_grade(field["words"])), stated[-1])
     entry = _Entry(index, start["ref"] or "", text[: field.start()], field["words"], text[field.end("end") :])
+    if "\t" in entry.before.strip() or "\t" in entry.after.strip():  # a row of a wider table
+        return None
     return entry if 0 < len(entry.title.split()) <= MAX_TITLE_WORDS and not _has_fields(entry) else None
 
 
@@ -109,7 +121,7 @@ def _wrapped_lines(entry: _Entry, lines: Sequence[str]) -> range:
 def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
     """Whether the colours are ratings. They could be parties, bins or weather warnings, so something must say so."""
     grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
-    if len(grades) < max(2, len(entries) / 2) or " | " in above:  # a header, under which they are not statuses
+    if len(grades) < max(2, len(entries) / 2):
         return False
     if _NAMES_STATUS.search(above) and (len(entries) >= MIN_ENTRIES or len(set(grades)) > 1):
         return True
@@ -117,9 +129,10 @@ def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
         return False
     if any(" " in entry.status for entry in entries):  # "On track"
         return True
-    is_numbered = all(entry.ref for entry in entries)
-    is_introduced = not above.strip() or _NAMES_SUBJECT.search(above) is not None
-    return is_numbered or is_introduced if "amber" in grades else is_numbered and is_introduced
+    if _NAMES_SUBJECT.search(above) and all(entry.ref or " " in entry.title for entry in entries):
+        return True
+    is_introduced = not above or _NAMES_SUBJECT.search(above) is not None
+    return "amber" in grades and (is_introduced or all(entry.ref for entry in entries))
 
 
 def _is_key(entries: Sequence[_Entry], above: str) -> bool:
@@ -130,7 +143,10 @@ def _is_key(entries: Sequence[_Entry], above: str) -> bool:
         return True
     if len({entry.status for entry in entries}) < len(entries):
         return False
-    return not entries[0].before or (grades in _SCALES and _INTRODUCES_KEY.search(above) is not None)
+    is_announced = _INTRODUCES_KEY.search(above) is not None
+    if entries[0].before:
+        return is_announced and grades in _SCALES
+    return is_announced or list(dict.fromkeys(grades)) in _SCALES or len(grades) < MIN_ENTRIES
 
 
 def _table(entries: Sequence[_Entry], lines: Sequence[str]) -> TypedTable:

@@ -5,14 +5,16 @@ The statuses show where such a table is and where it ends. Every format uses thi
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from itertools import islice
+from itertools import groupby, islice
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
-from agendaparse.grammar.tables.rated_lists import find_rated_lists
+from agendaparse.grammar.tables.rated_lists import REFERENCE, find_rated_lists
 from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, read_status
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
 from agendaparse.grammar.text import contains_any
@@ -63,9 +65,23 @@ def _headed_tables(lines: Sequence[str], cues: Sequence[int], align: Aligner) ->
     above = (next(_filled_lines(lines, range(index - 1, -1, -1)), index) for index in cues)
     end = 0
     for start in sorted({*cues, *above}):
-        if start >= end and (table := _table_at(lines, start, align)):
-            end = table.lines.stop
-            yield table
+        for reading in _readings(lines, start, align) if start >= end else ():
+            rows = reading.read()
+            end = max(end, reading.end)  # the rows of any other table are not tried as headers either
+            if rows:
+                table = TypedTable(_with_borders(lines, start, max(rows[-1])), rows, has_header=True)
+                yield from _split_at_pages(table, lines)
+                break
+
+
+def _split_at_pages(table: TypedTable, lines: Sequence[str]) -> Iterator[TypedTable]:
+    """A table for each page, each with the header."""
+    header, *body = table.rows
+    breaks = [index for index in table.lines if lines[index] == "\f"]
+    starts = [table.lines.start, *(index + 1 for index in breaks)]
+    stops = [*breaks, table.lines.stop]
+    for page, rows in groupby(body, lambda row: bisect(breaks, min(row))):
+        yield TypedTable(range(starts[page], stops[page]), [header, *rows], has_header=True)
 
 
 def _filled_lines(lines: Sequence[str], indices: range) -> Iterator[int]:
@@ -79,17 +95,14 @@ def _filled_lines(lines: Sequence[str], indices: range) -> Iterator[int]:
             yield index
 
 
-def _table_at(lines: Sequence[str], start: int, align: Aligner) -> TypedTable | None:
-    """The table that a line heads, by the first way of splitting lines that gives one."""
+def _readings(lines: Sequence[str], start: int, align: Aligner) -> Iterator[_Rows]:
+    """A reader for each way of splitting lines that makes one line a header."""
     header = lines[start].strip()
     has_gaps = _GAP.search(header) is not None and not any(bar in header for bar in _BARS)
     splitters: list[_Splitter] = [partial(_split, lines, found, start) for found in _DELIMITERS if found.search(header)]
     if has_gaps:
         splitters += [partial(align, start), lambda index: _GAP.split(lines[index].strip())]
-    for split in splitters:
-        if _is_header(split(start)) and (rows := _Rows(lines, start, split, is_spaced=has_gaps).read()):
-            return TypedTable(_with_borders(lines, start, max(rows[-1])), rows, has_header=True)
-    return None
+    return (_Rows(lines, start, split, is_spaced=has_gaps) for split in splitters if _is_header(split(start)))
 
 
 def _with_borders(lines: Sequence[str], first: int, last: int) -> range:
@@ -99,7 +112,9 @@ def _with_borders(lines: Sequence[str], first: int, last: int) -> range:
         line = lines[index] if 0 <= index < len(lines) else ""
         return bool(_RULE.fullmatch(line) and line.strip(" \t=_-"))
 
-    return range(first - 1 if is_border(first - 1) else first, last + 2 if is_border(last + 1) else last + 1)
+    is_under_row = first > 1 and contains_any(lines[first - 2], _BARS)  # then it ends the table above
+    has_top = is_border(first - 1) and not is_under_row
+    return range(first - 1 if has_top else first, last + 2 if is_border(last + 1) else last + 1)
 
 
 def _split(lines: Sequence[str], delimiter: regex.Pattern[str], header: int, index: int) -> list[str]:
@@ -149,9 +164,16 @@ class _Rows:
         self._width = len(self._header)
         self._rows: list[TypedRow] = [{start: self._header}]
 
+    @property
+    def end(self) -> int:
+        """The index after the last line that was read."""
+        return max(self._rows[-1]) + 1
+
     def read(self) -> list[TypedRow]:
         """The header and its rows; empty if they are not a RAG table."""
         for index in _filled_lines(self._lines, range(self._start + 1, len(self._lines))):
+            if self._lines[index] == "\f" and not self._is_spaced:
+                continue
             if not self._add(index):
                 break
         if self._is_spaced and self._width >= MIN_COLUMNS and not self._is_whole():
@@ -173,7 +195,13 @@ class _Rows:
         return True
 
     def _is_new_header(self, cells: Sequence[str]) -> bool:
-        return cells == self._header or (_is_header(cells) and all(map(may_be_header, cells)))
+        if cells == self._header:
+            return True
+        return (
+            _is_header(cells)
+            and not _is_rated(cells)
+            and ("status" in map(column_role, cells) or all(map(may_be_header, cells)))
+        )
 
     def _rest_of_row(self, index: int, cells: list[str]) -> list[str]:
         """The cells that a wrapped line adds to the row directly above it; empty if it adds none."""
@@ -195,7 +223,9 @@ class _Rows:
             filled = sum(map(bool, cells))
             if _is_rated(cells):
                 return filled > 1 and not (self._is_spaced and self._starts_above(index, cells))
-            return not self._is_spaced or (filled >= max(MIN_COLUMNS, self._width - 1) and bool(cells[0]))
+            is_full = filled >= max(MIN_COLUMNS, self._width - 1) and bool(cells[0])
+            is_numbered = filled > 1 and REFERENCE.fullmatch(cells[0]) is not None
+            return not self._is_spaced or is_full or (is_numbered and _is_rated(self._below(index)))
         if not 1 < len(cells) < self._width:
             return False
         if _is_rated(cells[-1:]) and column_role(self._header[len(cells) - 1]) == "status":  # no comment follows
@@ -218,7 +248,7 @@ class _Rows:
     def _is_whole(self) -> bool:
         """Whether no header line is above the rows that were read, and no more rows or wrapped text follow them."""
         margin = _indent(self._lines[self._start]) + len(self._header[0])
-        end = max(self._rows[-1]) + 1
+        end = self.end
         for line in (*self._lines[self._start - 1 : self._start], *self._lines[end : end + 1]):
             if not _RULE.fullmatch(line) and (_indent(line) > margin or len(_GAP.split(line.strip())) >= MIN_COLUMNS):
                 return False
@@ -236,10 +266,12 @@ class _Rows:
         if not any(has_words(text) for row in rows for at, text in enumerate(row) if at != column):
             return False  # totals
         texts = [row[column].strip("*") for row in rows if any(row[1:])]
+        is_headed = column_role(self._header[column]) == "status"
         grades = {rag_grade(text) for text in texts} - {None}
+        if is_headed and not self._is_spaced:  # "Behind schedule"
+            grades |= {found.status for found in map(read_status, texts) if found and found.status in GRADES}
         if not grades or 2 * sum(_is_rated([text]) for text in texts) < len(texts):
             return False
-        is_headed = column_role(self._header[column]) == "status"
         may_be_form = len(texts) == 1 and self._width < MIN_COLUMNS and column_role(self._header[0]) != "title"
         return len(grades) > 1 or (is_headed and not may_be_form)
 

@@ -74,7 +74,8 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
     tables = {span: _table(rows) for span, rows in find_headed_tab_tables(lines)}
     tabbed = {index for span in tables for index in span}
     for typed in find_typed_tables(lines):
-        if tabbed.isdisjoint(typed.lines):
+        is_tabbed_list = typed.lines in tables and not typed.has_header  # its first row only resembles a header
+        if is_tabbed_list or tabbed.isdisjoint(typed.lines):
             tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
     spans = sorted(tables, key=lambda span: span.start)
     for span in reversed(spans):
