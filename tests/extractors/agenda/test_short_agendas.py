@@ -6,6 +6,7 @@ import pytest
 
 from agendaparse import parse_text
 from agendaparse.extractors.agenda.label import read_agenda
+from agendaparse.split.pages.agenda_pages import is_agenda
 from tests.layout.build import layout_pages, lines, page
 
 TITLES = ["Welcome", "Harbour Fees", "Buoys"]
@@ -28,6 +29,8 @@ def listed(form):
     ("heading", "form"),
     [
         *[("Agenda:", form) for form in FORMS],
+        ("# Agenda", "\n## {title}\n\nA short report."),
+        ("Agenda", "{n}. {title} ({n}0-{n}9)"),
         ("Items for discussion", "{n}. {title}"),
         ("Agenda\nNo | Subject | Lead", "{n} | {title} | Chair"),
         ("| Agenda | | Pages |\n|---|---|---|", "| {n}. | {title} | |"),
@@ -55,6 +58,11 @@ def test_other_lines_under_the_heading_are_not(text):
     assert not parse_text(text).agenda
 
 
+def test_a_title_may_be_under_its_number():
+    agenda = read_agenda(layout_pages(page(lines("Agenda", "Item 1", "Welcome", "Item 2", "Buoys")))[0].items)
+    assert [item.title for item in agenda.listed] == ["Welcome", "Buoys"]
+
+
 def test_pages_and_contacts_that_ran_into_titles_are_taken_out():
     first, second = parse_text("Agenda\n1. Minutes 1 - 2\n2. Buoys (Pages 3 - 5) Ann Ash Tel: 01632 960001").agenda
     assert (first.title, first.pages.last) == ("Minutes", 2)
@@ -65,3 +73,15 @@ def test_the_rows_of_a_rag_table_are_not_items():
     table = "\n## Repairs\n\n| No | Item | Status |\n|---|---|---|\n| 1 | Slipway | Red |\n| 2 | Crane | Green |"
     pack = parse_text("\n".join(["# Agenda\n", *listed("{n}. {title}"), table]))
     assert [item.title for item in pack.agenda] == TITLES
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        ["Agenda", "1. Fees", "2. Buoys", "Attendance:", "Ann Ash", "Bo Elm"],
+        ["Work Programme 2031/32", "Agenda items", "1. Fees", "2. Buoys"],
+        ["Reviews", "1. Dredging", "Topics", "- Fees", "- Buoys"],
+    ],
+)
+def test_the_heading_does_not_make_an_agenda_of_another_paper(typed):
+    assert not is_agenda(layout_pages(page(lines(*typed))))

@@ -8,7 +8,7 @@ from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda.entries import level_of
-from agendaparse.extractors.agenda.titles import without_presenters, without_time_slots
+from agendaparse.extractors.agenda.titles import with_title_from_below, without_presenters, without_time_slots
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.exclusions import considers_exclusion
@@ -20,7 +20,7 @@ from agendaparse.models.agenda import full_numbers
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
 MIN_REFERENCES = 5
 
-_TRAILING_RANGE = regex.compile(r" \d{1,3} [-–] \d{1,3}$")
+_TRAILING_RANGE = regex.compile(r" (?P<range>\d{1,3} ?[-–] ?\d{1,3})$| \((?P<range>\d{1,3} ?[-–] ?\d{1,3})\)$")
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
 
 
@@ -58,6 +58,7 @@ class ListedItem:
 def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
     """The items in printed order, with the headings of parts and the motions to exclude the public between them."""
     groups = without_presenters(without_time_slots(list(_groups(entries))), entries)
+    groups = list(map(with_title_from_below, groups))
     ranges = [_page_range(group) for group in groups]
     if _are_references(ranges):
         ranges = [None] * len(groups)
@@ -105,7 +106,7 @@ def _with_trailing_ranges(
         lacks_pages = ranges[index] is None and heading.has_role(RoleName.ITEM, RoleName.SUB_ITEM)
         if lacks_pages and (match := _TRAILING_RANGE.search(heading.text)):
             shortened[index] = [replace(heading, text=heading.text[: match.start()]), *under]
-            completed[index] = parse_pages_cell(match.group().strip())
+            completed[index] = parse_pages_cell(match["range"])
             if completed[index] is None:
                 return groups, ranges
     spans = [(found.first, found.last) for found in completed if found and found.first and found.last]

@@ -45,11 +45,26 @@ def _without_time(group: Group, *, is_number: bool) -> Group:
     time = replace(heading.excerpt(slot.group().strip(" -–—:")), role=_DESCRIPTION, side_blocks=())
     heading = replace(heading, text=text[slot.end() :], number=None if is_number else heading.number)
     if not heading.text:  # the title is in the next column
-        title = under.pop(0)
-        lines, sources = [*heading.lines, *title.lines], heading.sources + title.sources
-        heading = replace(heading, text=title.full_text.rstrip(":"), lines=lines, sources=sources)
-        heading.side_blocks += title.side_blocks
+        heading = _with_title(heading, under.pop(0))
     return [heading, time, *under]
+
+
+def with_title_from_below(group: Group) -> Group:
+    """Give an item whose number has a line to itself the title under it: "Item 3" / "Moorings"."""
+    heading, *under = group
+    if heading.text or heading.struck or not under or under[0].label or under[0].text.endswith((".", ":")):
+        return group
+    return [_with_title(heading, under[0]), *under[1:]]
+
+
+def _with_title(heading: Block, title: Block) -> Block:
+    return replace(
+        heading,
+        text=title.full_text.rstrip(":"),
+        lines=[*heading.lines, *title.lines],
+        sources=heading.sources + title.sources,
+        side_blocks=heading.side_blocks + title.side_blocks,
+    )
 
 
 def without_presenters(groups: Sequence[Group], entries: Sequence[Block]) -> list[Group]:

@@ -48,7 +48,8 @@ def _list_under_heading(entries: Sequence[Block], start: int) -> Sequence[int]:
 
     if not (first.bullet or is_standing_title(first.text)):
         return ()
-    listed = takewhile(is_title, range(start, len(entries)))
+    below = range(start, len(entries))
+    listed = filter(is_title, below) if first.bold else takewhile(is_title, below)  # a bold title may have text
     titles = [index for index in listed if entries[index].left <= first.left + SAME_EDGE_PT]
     return titles if len(titles) > 1 else ()
 

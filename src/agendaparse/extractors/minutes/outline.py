@@ -32,6 +32,7 @@ from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.meetings.closing_words import start_time
 from agendaparse.grammar.meetings.minutes_words import NEXT_MEETING, item_reference
 from agendaparse.grammar.numbers.time_slots import TIME_SLOT, are_times, start_with_times
 from agendaparse.grammar.sentences import is_finished
@@ -257,7 +258,8 @@ def _split_off_closing(outline: Outline) -> None:
     start = len(body)
     for index in range(len(body) - 1, max(-1, len(body) - MAX_CLOSING_BLOCKS), -1):
         block = body[index]
-        closes = block.has_role(RoleName.CLOSING)
+        is_above_closing = start == index + 1 < len(body) and len(block.text) <= MAX_SIGNATURE_CHARS
+        closes = block.has_role(RoleName.CLOSING) or (is_above_closing and start_time(block.text) is not None)
         if block.table is not None or (block.bullet and not closes):
             break
         if closes or (

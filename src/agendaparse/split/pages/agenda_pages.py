@@ -27,6 +27,7 @@ from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
+from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.grammar.vocabulary import BUILT_IN, using
 from agendaparse.split.pages.first_pages import (
     SHORT_WORDS,
@@ -93,20 +94,35 @@ def is_agenda(pages: Sequence[PageLayout]) -> bool:
 
 
 def _has_headed_list(blocks: Sequence[Block]) -> bool:
-    """Whether "Agenda" has a list directly under it, and nothing above it belongs to minutes or a report."""
+    """Whether "Agenda" has a list directly under it, and nothing around it belongs to another kind of paper."""
     heading = next((at for at, block in enumerate(blocks[:MAX_BLOCKS_ABOVE]) if may_head_agenda(block.full_text)), None)
     if heading is None or blocks[heading].pages != blocks[0].pages:  # a deck of slides has its agenda on the second
         return False
-    for block in blocks[:heading]:
-        if starts_present_list(block.text) or heads_minutes(block.text) or has_cue(block.text, "report title"):
-            return False
-        if is_narrative(block.text):
+    if any(map(_is_of_other_paper, blocks[:heading])) or _is_beside_other_headers(blocks, heading):
+        return False
+    for block in blocks[heading : heading + MAX_BLOCKS_ABOVE]:  # the notes of a meeting may start with its agenda
+        if block.label is None and heads_minutes(block.text):
+            break
+        if block.label is None and ":" in block.text and starts_present_list(block.text):
             return False
     below = blocks[heading + 1 : heading + 1 + LIST_BLOCKS]
     listed = [at for at, block in enumerate(below) if block.bullet or block.label or parse_number(block.text)]
     if len(listed) > 1:
         return not any(is_narrative(block.text) for block in below[: listed[1] + 2])
     return len(below) > 1 and is_standing_title(below[0].text) and not any(is_narrative(block.text) for block in below)
+
+
+def _is_of_other_paper(block: Block) -> bool:
+    """Whether a block would not be above an agenda: an earlier list, or part of minutes, a report or a work plan."""
+    text = block.text
+    if block.numeral == "1" or is_plan_title(text) or has_cue(text, "report title"):
+        return True
+    return starts_present_list(text) or heads_minutes(text) or is_narrative(text)
+
+
+def _is_beside_other_headers(blocks: Sequence[Block], heading: int) -> bool:
+    """Whether "Agenda items" heads a later column of a table, as it does after "Meeting" in a work plan."""
+    return heading > 0 and blocks[heading - 1].is_left_of(blocks[heading])
 
 
 def _follows_summons(blocks: Sequence[Block], heading: int) -> bool:

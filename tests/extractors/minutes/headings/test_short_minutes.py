@@ -43,3 +43,14 @@ def test_the_number_of_a_paragraph_does_not_wrap_into_the_next_item():
     typed = ["1. Moorings", "1.1 RESOLVED: that they be let.", "2. Buoys", "2.1 RESOLVED: that two be bought."]
     outline = find_outline(layout_pages(page(lines(*HEAD.splitlines(), *typed)))[0].items)
     assert [(item.number, item.title) for item in outline.items] == [("1", "Moorings"), ("2", "Buoys")]
+
+
+@pytest.mark.parametrize("form", ["{}\nResolved:", "- {}: RESOLVED"])
+def test_each_decision_may_have_a_title_without_a_number(form):
+    text = f"{form.format('Moorings')} that they be let.\n{form.format('Buoys')} that two be bought."
+    assert items(text) == [(None, "Moorings", 1), (None, "Buoys", 1)]
+
+
+def test_a_table_of_decisions_may_be_shorter_than_the_title_block():
+    table = "\n| No | Item | Decision |\n|---|---|---|\n| 1 | Pier | That it be let. |\n| 2 | Buoy | That it be sold. |"
+    assert items(table) == [("1", "Pier", 1), ("2", "Buoy", 1)]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import takewhile
 from math import inf
 
 from agendaparse.document import Block, Cell, Item, RoleName, Table
@@ -47,6 +48,7 @@ from agendaparse.extractors.minutes.headings.subheadings import is_label_within_
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
+from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 
 SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
@@ -82,7 +84,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     layouts = find_layout_tables([table for table in tables if table.ruled], total)
     frames = heading_boxes(tables, body) | tables_in_sequence(items, layouts)
-    is_notice = _is_notice(tables, total)
+    is_notice = _is_notice(tables, total - _title_block_chars(items))
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
     for item in items:
@@ -108,6 +110,13 @@ def _is_notice(tables: Sequence[Table], total: int) -> bool:
     found = {columns for table in tables if (columns := NoticeColumns.of(table)) is not None}
     parts = [table for table in tables if any(columns.fits(table) for columns in found) or read_motions(table)]
     return bool(found) and sum(len(table.text) for table in parts) >= NOTICE_SHARE * total
+
+
+def _title_block_chars(items: Sequence[Item]) -> int:
+    """The length of the text above the first table, if it has no numbers or sentences and so no items of its own."""
+    above = list(blocks_in(takewhile(lambda item: isinstance(item, Block), items)))
+    has_items = any(block.numeral or is_finished(block.text) for block in above)
+    return 0 if has_items else sum(len(block.text) for block in above)
 
 
 def _mark_titles(blocks: Sequence[Block], body_size: int) -> None:

@@ -22,11 +22,10 @@ from agendaparse.extractors.minutes.headings.features import (
     find_candidates,
 )
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
+from agendaparse.extractors.minutes.headings.plain_outlines import with_plain_outline
 from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
-from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
-from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.numbers.references import find_reference
 
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
@@ -84,9 +83,7 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     is_listed = any(block.role is LISTED_ITEM for block in stated.values())
     business = Business([] if is_listed else blocks)
     candidates = [] if is_listed else find_candidates(blocks, business)
-    chance = _with_exclusions(candidates, score(candidates))
-    chance |= dict.fromkeys(_only_list(blocks, candidates, chance, business), 1.0)
-    chance |= dict.fromkeys(_labels_among_numbers(blocks, candidates, chance), 0.0)
+    chance = with_plain_outline(blocks, candidates, _with_exclusions(candidates, score(candidates)), business)
     chance = with_examples(blocks, candidates, chance) | dict.fromkeys(stated, 1.0)
     found = _with_numbers(blocks, _choose(candidates, chance))
     groups = _group_headings(blocks, candidates, found) - stated.keys()
@@ -184,45 +181,6 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
         if found[one.index] >= LIKELY:
             above = one
     return found
-
-
-def _only_list(
-    blocks: Sequence[Block], candidates: Sequence[Candidate], chance: Mapping[int, float], business: Business
-) -> list[int]:
-    """The items of minutes that are one numbered list: "1. Moorings. Resolved: that the fees be raised".
-
-    The weights take such lines for the clauses of an item, which they cannot be if nothing else heads one.
-    """
-    numbered = [candidate for candidate in candidates if "#" in candidate.heading.shape]
-    titles = {entry.heading.index: entry.heading.title for entry in numbered if entry.chain == numbered[0].chain}
-    is_missed = all(chance[index] < LIKELY for index in titles) and business.under(titles) == titles.keys()
-    if business.records.isdisjoint(titles) and not is_missed:
-        return []
-    other_headings = [blocks[index] for index in chance.keys() - titles.keys() if chance[index] >= LIKELY]
-    if not all(block.has_role(RoleName.ATTENDANCE_LABEL) for block in other_headings):
-        return []
-    are_titles = all(title and not is_label_within_item(title) and not is_operative(title) for title in titles.values())
-    return list(titles) if are_titles else []
-
-
-def _labels_among_numbers(
-    blocks: Sequence[Block], candidates: Sequence[Candidate], chance: Mapping[int, float]
-) -> list[int]:
-    """The likely headings without a number, if all are only labels beside numbered items.
-
-    They are "Apologies: Cllr Oak" above the first item, and "Report of the Treasurer" directly under a title.
-    """
-    likely = [candidate.heading for candidate in candidates if chance[candidate.heading.index] >= LIKELY]
-    numbered = {heading.index for heading in likely if heading.number}
-    first = min(numbered, default=0)
-
-    def is_label(index: int) -> bool:
-        if index < first:
-            return blocks[index].has_role(RoleName.ATTENDANCE_LABEL)
-        return index - 1 in numbered and blocks[index].text.lower().startswith(("report of ", "report by "))
-
-    unnumbered = [heading.index for heading in likely if not heading.number]
-    return unnumbered if all(map(is_label, unnumbered)) else []
 
 
 def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
