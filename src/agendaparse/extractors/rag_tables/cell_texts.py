@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Cell
+from agendaparse.document import Block, Cell
 from agendaparse.grammar.line_breaks import needs_next_word
+from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.tables.rated_lists import REFERENCE
 
 
@@ -17,14 +18,21 @@ def separated_text(cell: Cell, *, has_themes: bool) -> str:
         has_themes: Whether bold words at its start count even if no line break is known to follow them.
     """
     blocks = [block for block in cell.blocks if block.full_text]
-    text = " ".join(f"• {block.text}" if block.bullet else block.full_text.strip() for block in blocks)
-    text = text.removeprefix("• ").strip()
+    parts = [block.full_text.strip() for block in blocks[:1]] + [_with_bullet(block) for block in blocks[1:]]
+    text = " ".join(parts)
     theme = _bold_start(cell)
     if not theme:
         return text
     first = blocks[0]
     is_own_line = theme == first.text or any(line.text.endswith(theme) for line in first.lines[:1])
     return text.replace(theme, f"{theme}:", 1) if is_own_line or has_themes else text
+
+
+def _with_bullet(block: Block) -> str:
+    """A block's text after its label. A dash stays one, because it may only be where "April - May" was wrapped."""
+    if not block.bullet:
+        return block.full_text.strip()
+    return f"{block.label if block.label and block.label in DASH_BULLETS else '•'} {block.text.strip()}"
 
 
 def start_with_themes(cells: Sequence[Cell]) -> bool:
