@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 
 from agendaparse.checks.coverage import Coverage, total_coverage
 from agendaparse.diagnostics import CATALOGUE, Severity
-from agendaparse.models import AgendaPack, Diagnostic, Quality, Section, Where
-from agendaparse.models.common import layout_page
-from agendaparse.models.navigation import file_of, starts_below
+from agendaparse.models import AgendaPack, Diagnostic, Quality, Section
+from agendaparse.models.navigation import file_of, section_at
 
 # The warnings that most often mean wrong facts, in that order; `tests/gate/review_flag.py` gives the rate of each.
 # Errors come before them and other warnings after.
@@ -101,22 +100,10 @@ def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int
     """
     files = {where.file for where in diagnostic.where if where.file}
     candidates = {index: one for index, one in enumerate(sections) if not files or file_of(one) in files}
-    cited = {_section_at(where, candidates) for where in diagnostic.where}
+    cited = {id(section_at(list(candidates.values()), where)) for where in diagnostic.where}
     indexes = (
-        [index for index in candidates if index in cited]
+        [index for index in candidates if id(sections[index]) in cited]
         or [index for index, one in candidates.items() if one.quality and diagnostic.code in one.quality.reasons]
         or candidates
     )
     return [index for index in indexes if sections[index].kind != "blank"]
-
-
-def _section_at(where: Where, sections: Mapping[int, Section]) -> int | None:
-    """The index of the last section that starts at or before a cited place."""
-    page = layout_page(where)
-    found: int | None = None
-    for index, section in sections.items():
-        start = layout_page(section.where[0]) if section.where else section.first_page
-        if page and start and start <= page and where.file in (None, file_of(section)):
-            is_shared = found is not None and sections[found].last_page == page
-            found = found if is_shared and starts_below(section, where) else index
-    return found

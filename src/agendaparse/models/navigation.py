@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.grouping import group_pairs
 from agendaparse.models.agenda import AgendaItem, full_numbers
-from agendaparse.models.common import MarkdownMixin, Record, Where, number_key
+from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, number_key
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -135,12 +135,20 @@ def _first_box(record: Paper) -> Where | None:
 
 
 def section_at(sections: Sequence[Section], where: Where) -> Section | None:
-    """The section that some evidence is in, by its page and, if several share that, by its box."""
-    on_page = [one for one in sections if where.page in one.pages]
-    return next((one for one in reversed(on_page[1:]) if not starts_below(one, where)), next(iter(on_page), None))
+    """The last section that starts at or before some evidence, by its page and, if several share that, by its box."""
+    page = layout_page(where)
+    found: Section | None = None
+    for section in sections:
+        start = layout_page(section.where[0]) if section.where else section.first_page
+        if not (page and start and start <= page and where.file in (None, file_of(section))):
+            continue
+        shares_page = found is not None and found.last_page == page
+        if not (shares_page and _starts_below(section, where)):
+            found = section
+    return found
 
 
-def starts_below(section: Section, where: Where) -> bool:
+def _starts_below(section: Section, where: Where) -> bool:
     """Whether a section starts further down the page that some evidence is on."""
     first = next((block.where[0] for block in section.blocks if block.where), None)
     return bool(first and first.page == where.page and first.bbox and where.bbox and first.bbox[1] > where.bbox[1])
