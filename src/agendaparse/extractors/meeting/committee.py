@@ -14,6 +14,7 @@ from agendaparse.document.rows import follows_below
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.extractors.meeting.lines import FrontMatter
+from agendaparse.extractors.meeting.positions import names_in_position, names_only_council
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
@@ -31,19 +32,22 @@ from agendaparse.grammar.meetings.names import (
     bodies_that_meet,
     body_in_heading,
     full_council_name,
+    has_only_meeting_words,
     is_deciding_member,
     is_full_council,
     is_generic_body,
     is_local_council,
     is_welsh,
+    main_part,
     names_function,
     without_meeting_kind,
     without_owner,
 )
 from agendaparse.grammar.meetings.publishers import corporation_in_heading
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold, folded_words
 from agendaparse.grammar.vocabulary import active
 
 # The evidence for a name, by where it is printed.
@@ -94,6 +98,8 @@ def committee_of(
     """
     candidates = list(_candidates(front, council))
     body = chooser.choose("committee", _ranked(_agreeing(candidates, title)), _NAME) or _deciding_member(front)
+    if title is None:
+        body = chooser.choose("committee", _completed(body, front, council), _NAME) or body
     if (known := find_known_committee(front.before_items, body.name if body else None)) is not None:
         body = NamedBody(known[0], "printed", known[1])
     elif council is not None and _meets_under_own_name(council.name, body):
@@ -103,6 +109,33 @@ def committee_of(
     elif body is None and title is not None:
         body = NamedBody(title.committee, "properties")
     return chooser.choose("committee", chain([body], _named_by_function(front), [_whole_body(front, council)]), _NAME)
+
+
+def _completed(body: NamedBody | None, front: FrontMatter, council: NamedBody | None) -> Iterator[NamedBody]:
+    """The names that are known by their position, if the known words gave no name or only a part of one."""
+    if body is not None and is_full_council(body.name):
+        return
+    for found in names_in_position(front, council):
+        name = without_meeting_kind(without_owner(found.name, council.name) if council else found.name)
+        if find_council_name(name) or (council and _means_council(name, council.name)):
+            continue
+        if body is None or is_generic_body(body.name) or _is_start_of(body.name, name):
+            yield replace(found, name=name)
+
+
+def _means_council(name: str, council: str) -> bool:
+    """Whether a name adds nothing to the council's: "Ambry PC", "APC", "Councillors of Ambry"."""
+    own = folded_words(council)
+    initials = "".join(word[0] for word in own)
+    return has_only_meeting_words(" ".join(word for word in folded_words(name) if word not in (*own, initials)))
+
+
+def _is_start_of(part: str, name: str) -> bool:
+    """Whether a name adds a qualifier or a last noun to a part: "Area Committee - North", "Roads Cabinet Committee"."""
+    rest = fold(name).removeprefix(fold(part))
+    if rest in ("", fold(name)):
+        return False
+    return len(main_part(name)) <= len(part) or is_generic_body(rest.strip())
 
 
 def _meets_under_own_name(council: str, body: NamedBody | None) -> bool:
@@ -121,7 +154,9 @@ def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | No
     is_session = council.source == "printed" and any(
         _SESSION.match(line.text) or council_before_paper_name(line.text) for line in front.before_items
     )
-    return replace(council, name=full_council_name(council.name)) if is_session else None
+    if is_session or names_only_council(front, council):
+        return replace(council, name=full_council_name(council.name))
+    return None
 
 
 def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:
@@ -154,12 +189,8 @@ def _deciding_member(front: FrontMatter) -> NamedBody | None:
 
 
 def _named_by_function(front: FrontMatter) -> Iterator[NamedBody]:
-    """Names without a noun such as "Committee": after a label, after "meeting of", or as the heading above the date."""
+    """Names with a word such as "Planning", in less certain positions: after "meeting of", or above the date."""
     lines = front.before_items
-    for line in lines:
-        label = BODY_LABEL.match(line.text)
-        values = front.values_of(line, label.end()) if label is not None else ()
-        yield from (NamedBody(text, "printed", [value]) for text, value in values if names_function(text))
     for statement in statements_of(front):
         names = bodies_that_meet(statement.text[:MAX_STATEMENT_CHARS]) if statement.before_items else ()
         yield from (NamedBody(name, "printed", statement.lines) for name in names if names_function(name))
@@ -227,13 +258,20 @@ def _heading_at(lines: Sequence[Block], *, english: bool) -> NamedBody | None:
 
 
 def _is_one_heading(lines: Sequence[Block]) -> bool:
-    """Whether lines are in one style, close below each other, and none is a council's name."""
+    """Whether lines are in one style, close below each other, and none is a council's name or an address."""
     for above, line in pairwise(lines):
         if not follows_below(above, line, MAX_HEADING_STEP) or _style(line) != _style(above):
             return False
         if find_council_name(above.text) or is_council_name(line.text):
             return False
+        if _is_address(above.text):
+            return False
     return True
+
+
+def _is_address(text: str) -> bool:
+    """Whether a line has several places, such as a room and a street. "Castle, Ambry and Elm" may start a name."""
+    return sum(map(is_place, text.split(","))) > 1 and not contains_any(text.lower(), (" and", "&"))
 
 
 def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:

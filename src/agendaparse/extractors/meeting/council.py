@@ -9,6 +9,7 @@ from itertools import takewhile
 
 from agendaparse.document import Block, Box
 from agendaparse.extractors.common.known_bodies import find_known_council
+from agendaparse.extractors.meeting.dates import MEETING_WORDS
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
@@ -17,18 +18,24 @@ from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.meetings.bodies import (
     NOT_A_PLACE,
     council_before_paper_name,
+    council_in_position,
     find_council_name,
     is_council_kind,
     is_council_name,
 )
-from agendaparse.grammar.meetings.names import bodies_that_meet, is_local_council
+from agendaparse.grammar.meetings.names import (
+    bodies_that_meet,
+    body_before_held,
+    is_local_council,
+    without_document_suffix,
+)
 from agendaparse.grammar.meetings.publishers import (
     corporation_in_heading,
     names_governing_board,
     organisation_in_heading,
 )
 from agendaparse.grammar.reports.contacts import find_emails
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.vocabulary import active
 
 CERTAIN = 100  # the weight, in mentions, of evidence that a council named in the text is the paper's own
@@ -58,6 +65,7 @@ _CALLED_IN_ENGLISH = regex.compile(r"^(?:notice\s+of\s+meeting|minutes\s+of)\b",
 _OWN_MINUTES = regex.compile(  # before the name of the council that confirms them
     r"\bminutes\s+of\s+(?:(?:the|last|previous|annual|ordinary|meeting|proceedings|of)\s+){1,6}$", regex.IGNORECASE
 )
+_ADDRESSED = regex.compile(r"(?:(?:an?\s)?report\s)?to:?\s(?:the\s)?", regex.IGNORECASE)
 _BEFORE_PLACE = frozenset(("the", "of", "and", "&", "london", "royal", "borough", "city", "county"))
 PROPERTIES = ("Author", "Company", "Title", "Subject", "Publisher", "Creator")
 
@@ -79,6 +87,11 @@ class NamedBody:
     lines: list[Block] = field(default_factory=list)
     block: Block | None = None
     location: tuple[int, Box] | None = None
+
+
+def name_of(body: NamedBody | None) -> str | None:
+    """The name of a body, if one was found."""
+    return body.name if body else None
 
 
 def council_of(
@@ -185,6 +198,8 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
             yield from (NamedBody(name, "printed", [line]) for name in languages)
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
+        elif number == 0 and council_in_position(before_dash):
+            yield NamedBody(before_dash, "printed", [line])
 
 
 def _represents(front: FrontMatter, line: Block) -> bool:
@@ -202,6 +217,8 @@ def bilingual_name_lines(front: FrontMatter) -> list[Block]:
 
 def _council_in_title(text: str) -> str | None:
     """The council named in a heading or in the sentence that calls the meeting."""
+    if whole := council_in_position(body_before_held(text) or ""):
+        return whole
     bodies = list(bodies_that_meet(text))
     named = next((name for body in bodies if (name := find_council_name(body)) is not None), None)
     if named is not None and _COUNCIL_OF.match(named):  # in "Council of the City of Ambry" the city is the publisher
@@ -233,34 +250,82 @@ def _council_of_properties(properties: Mapping[str, str]) -> NamedBody | None:
     return None
 
 
-def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: str | None) -> NamedBody | None:
-    """The name the document uses most; between equals, the one its e-mail addresses fit."""
-    if any(names_governing_board(line.text) for line in front.before_items[:LETTERHEAD_LINES]):
-        return None
-    names: Counter[str] = Counter()
-    first: dict[str, tuple[str, Block]] = {}
-    domains: set[str] = set()
-    for block in front.texts if texts is None else texts:
+@dataclass(slots=True)
+class _Mentions:
+    """The councils that a text names, by folded name, and the evidence of which is its publisher.
+
+    Attributes:
+        counts: How often each is named; `CERTAIN` or more if its minutes are confirmed.
+        first: The first mention of each.
+        headings: Those that head a paper or are its addressee.
+        domains: Those of the e-mail addresses in the text.
+    """
+
+    counts: Counter[str] = field(default_factory=Counter)
+    first: dict[str, NamedBody] = field(default_factory=dict)
+    headings: set[str] = field(default_factory=set)
+    domains: set[str] = field(default_factory=set)
+
+
+def _mentions_in(blocks: Iterable[Block], front: FrontMatter) -> _Mentions:
+    found = _Mentions()
+    for block in blocks:
         text = block.text
         if "@" in text:
-            domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
-        if front.lists_member(block) or not any(cue in text for cue in ("ouncil", "OUNCIL", "Borough of")):
+            found.domains.update(email.value.partition("@")[2].casefold() for email in find_emails(text))
+        if not contains_any(text, ("ouncil", "OUNCIL", "Borough of")) or front.lists_member(block):
             continue
-        name = find_council_name(text)
-        if name is not None:
+        if name := find_council_name(text):
             key = fold(name)
-            names[key] += CERTAIN if _OWN_MINUTES.search(text[: text.find(name)]) else 1
-            first.setdefault(key, (name, block))
-    if not names:
+            before = text[: text.find(name)]
+            found.counts[key] += CERTAIN if _OWN_MINUTES.search(before) else 1
+            found.first.setdefault(key, NamedBody(name, "text", block=block))
+            if block.label is None and (text == name or _ADDRESSED.fullmatch(before)):
+                found.headings.add(key)
+    return found
+
+
+def _council_of_text(front: FrontMatter, texts: Iterable[Block] | None, venue: str | None) -> NamedBody | None:
+    """The council that the text names most, of those that something besides a mention shows to be the publisher."""
+    if any(names_governing_board(line.text) for line in front.before_items[:LETTERHEAD_LINES]):
         return None
-    title = fold(" ".join(line.text for line in front.before_items))
-    confirmed = {key for key in names if _fits(key, domains) or _is_place_in_title(key, title, names[key], venue)}
-    best = max(names, key=lambda key: names[key] + (CERTAIN if key in confirmed else 0))
-    contradicted = names[best] == 1 and any(domain.endswith(".gov.uk") for domain in domains)
-    if (texts is None or contradicted) and best not in confirmed and names[best] < CERTAIN:
+    found = _mentions_in(front.texts if texts is None else texts, front)
+    if not found.counts:
         return None
-    name, block = first[best]
-    return NamedBody(name, "text", block=block)
+    ranked = found.counts.most_common()
+    if kind := _kind_that_meets(front):  # "the Parish Council" is not a district
+        ranked = [(key, count) for key, count in ranked if is_local_council(key) == is_local_council(kind)]
+    title = fold(" ".join(_titles(front)))
+    for key, count in ranked:
+        if count >= CERTAIN or _fits(key, found.domains) or _is_place_in_title(key, title, count, venue):
+            return found.first[key]
+    if texts is None:
+        return None
+    has_other_domain = any(domain.endswith(".gov.uk") for domain in found.domains)
+    for key, count in ranked:
+        if (key in found.headings or _is_around_agenda(key, front)) and (count > 1 or not has_other_domain):
+            return found.first[key]
+    return None
+
+
+def _titles(front: FrontMatter) -> Iterator[str]:
+    """The statements of the heading, without any sentence about something other than the meeting."""
+    for statement in statements_of(front):
+        text = statement.text
+        is_prose = text.endswith(".") and len(text.split()) > MAX_TITLE_WORDS
+        if statement.before_items and (not is_prose or MEETING_WORDS.search(text)):
+            yield text
+
+
+def _kind_that_meets(front: FrontMatter) -> str | None:
+    """The kind of council in a heading without its place: "Meeting of the Parish Council"."""
+    bodies = (body for text in _titles(front) for body in (without_document_suffix(text), *bodies_that_meet(text)))
+    return next((body for body in bodies if " " in body and is_council_kind(body)), None)
+
+
+def _is_around_agenda(name: str, front: FrontMatter) -> bool:
+    """Whether a council's place is in the address or the notices of a front sheet, and not only in its business."""
+    return any(_place_of(name) in fold(line.text) for line in front.lines if not front.lists_member(line))
 
 
 def _is_place_in_title(name: str, title: str, mentions: int, venue: str | None) -> bool:

@@ -11,13 +11,14 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
 from agendaparse.extractors.agenda import Agenda, read_agenda
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
+from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
 from agendaparse.extractors.membership.label import ListedMember, find_members, with_roles
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.members import mentions_committee
-from agendaparse.grammar.text import folded_words
+from agendaparse.matching.titles import same_body
 from agendaparse.split import Paper
 
 MAX_TITLE_BLOCKS = 4  # down to the label of a list of members that is published alone
@@ -85,8 +86,9 @@ def label_front_sheet(
     members = _membership(front, papers)  # first, so that a member's own council is not taken for this one
     front.member_blocks = frozenset(id(block) for member in members for block in member.line.sources)
     found = find_announcement(front, properties, pack_text)
-    council, body = (one.name if one else None for one in ((found.council, found.committee) if found else (None, None)))
-    return FrontSheet(agenda, found, with_roles(members, council, body))
+    if found is None:
+        return FrontSheet(agenda, None, with_roles(members, None, None))
+    return FrontSheet(agenda, found, with_roles(members, name_of(found.council), name_of(found.committee)))
 
 
 def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:
@@ -111,8 +113,7 @@ def _dates_on(sheets: Sequence[Paper]) -> set[date]:
 def _is_same_meeting(a: Announcement | None, b: Announcement | None) -> bool:
     if a is None or b is None or a.date is None or b.date is None:
         return False
-    own, other = (set(folded_words(one.committee.name if one.committee else "")) for one in (a, b))
-    return a.date.date.date == b.date.date.date and (own <= other or other <= own)
+    return a.date.date.date == b.date.date.date and same_body(name_of(a.committee), name_of(b.committee))
 
 
 def _is_supplement(sheets: Sequence[Paper]) -> bool:

@@ -72,6 +72,7 @@ _NO_PLACE = regex.compile(
 """Words after "held in" that are no place."""
 
 _INTRODUCED = regex.compile(r"(?:\bheld|\btake[sn]?\s+place|\btook\s+place|\bmeet(?:ing)?|⟧)[\s,]*$", regex.IGNORECASE)
+_VERB_OF_MEETING = regex.compile(r"\s(?:(?:to|will)\s(?:be\s)?)?(?:held|take\splace)(?=$|\s(?:at|in)\s)", regex.I)
 _SPANS = regex.compile(r"⟦[^⟧]*⟧")
 _DASHES = regex.compile(r"\s[-–—|]\s|^\s*[-–—|]|[-–—|]\s*$")
 _CONNECTORS = regex.compile(
@@ -199,8 +200,16 @@ def _in_sentence(text: str, *, strict: bool = False) -> Iterator[str]:
         is_introduced = MEETING_WORDS.search(before) or "⟦" in before or before.strip() == ""
         if not is_introduced or not 3 < len(place) < MAX_VENUE_CHARS or _NO_PLACE.match(place):
             continue
+        if _ends_name_of_body(place):
+            continue
         if is_place(place) or (not strict and ("," in place or _INTRODUCED.search(before))):
             yield place
+
+
+def _ends_name_of_body(text: str) -> bool:
+    """Whether the text after "in" is the rest of a name: "Ambry in" + "Bloom Committee held at Mill Hall"."""
+    verb = _VERB_OF_MEETING.search(text)
+    return verb is not None and (verb.end() < len(text) or not is_place(text[: verb.start()].rpartition(" ")[2]))
 
 
 def _masked(text: str) -> str:

@@ -12,6 +12,7 @@ from agendaparse.extractors.applications import (
     powers_of,
     refers_to_annex,
 )
+from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.minutes.attendance import label_attendance
 from agendaparse.extractors.minutes.body.decisions import find_decisions
 from agendaparse.extractors.minutes.body.motion_blocks import find_motion_blocks, join_movers
@@ -44,7 +45,8 @@ def label_minutes(
     outline.meeting = find_minutes_heading(outline, pages, properties or {})
     outline.attendance = label_attendance(outline, items)
     presiding = Presiding(outline.attendance.people)
-    council, committee = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
+    council = name_of(outline.meeting.council)
+    committee = name_of(outline.meeting.committee)
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
         try:

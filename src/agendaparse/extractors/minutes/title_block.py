@@ -24,9 +24,9 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.field_types import FieldChooser, is_plausible_body
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.listed import COMMITTEES
-from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee
+from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_title_case
 from agendaparse.grammar.meetings.minutes_words import DRAFT
-from agendaparse.grammar.meetings.names import bodies_that_meet
+from agendaparse.grammar.meetings.names import bodies_that_meet, may_be_name
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import is_place
@@ -209,7 +209,9 @@ def _name_without_noun(lines: Sequence[Block]) -> NamedBody | None:
     if not lines or is_link(lines[0]):
         return None
     text = lines[0].text.strip(" ,;.–—-|")
-    if not text[:1].isupper() or len(text.split()) > MAX_NAME_WORDS or _NOT_A_NAME.search(text) or _PAPER.search(text):
+    if len(text.split()) > MAX_NAME_WORDS or _NOT_A_NAME.search(text) or _PAPER.search(text):
+        return None
+    if not may_be_name(text) or (lines[0].text.endswith(".") and not is_title_case(text)):
         return None
     if _TITLE.search(text) or attendance_label(text) or starts_with_person(text) or find_council_name(text):
         return None

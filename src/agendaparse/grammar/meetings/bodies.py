@@ -5,11 +5,11 @@ from __future__ import annotations
 import datetime
 from dataclasses import dataclass
 from functools import lru_cache
-from itertools import dropwhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date, parse_time
 from agendaparse.grammar.meetings.nouns import (
+    BODY_NOUNS,
     COMMITTEE,
     COMMITTEE_OR_CABINET,
     COMMITTEE_OR_EXECUTIVE,
@@ -48,7 +48,7 @@ NOT_A_PLACE: frozenset[str] = frozenset(
 """Words that do not begin the name of a council, in lower case."""
 
 _KINDS = "|".join(kind.replace(" ", r"\s+") for kind in sorted(COUNCIL_KINDS, key=len, reverse=True))
-_LINK = r"(?:(?:of|and|upon|on|under|in|with|le|the|cum|&)\s+){0,2}"
+_LINK = r"(?:(?:of|and|upon|on|under|in|with|the|&|le|la|de|en|y|cum|sub|super|juxta|next)\s+){0,2}"
 _PROPER = r"\p{Lu}[\p{L}'’.]*(?:-[\p{L}'’]+)*"
 _PLACE = rf"(?P<place>{_PROPER},?(?:\s+{_LINK}{_PROPER},?){{0,6}}?)"
 _NO_PLACE = (  # words that may follow the name of a place in a longer heading
@@ -87,10 +87,14 @@ _COUNCIL = regex.compile(
     """,
     regex.VERSION0 | regex.VERBOSE,
 )
+_ANY_PLACE = regex.compile(
+    rf"(?!C(?:yngor|YNGOR)){_PROPER}(?:,?\s(?:(?!for|from|to)[\p{{Ll}}&]{{1,7}}\s){{0,2}}\(?{_PROPER}\)?){{1,5}}"
+    rf"\s(?i:(?:{_KINDS})\sCouncil)"
+)
 _KIND = regex.compile(rf"(?:(?:{_KINDS})\s+)?Council", regex.IGNORECASE)
 _HEAD_LAST = regex.compile(
     rf"(?:{'|'.join(sorted((h.replace(' ', '[ -]') for h in COMMITTEE_HEADS), key=len, reverse=True))})s?"
-    r"(?:\s*(?:\(.{1,50}\)|[-–]\s*\p{L}.{0,40}|(?:no\.?\s*)?\d{1,2}|for\s+\p{Lu}.{0,60}|on\s+\p{Lu}.{0,60})"
+    r"(?:\s*(?:\(.{1,80}\)|[-–]\s*\p{L}.{0,40}|(?:no\.?\s*)?\d{1,2}|for\s+\p{Lu}.{0,60}|on\s+\p{Lu}.{0,60})"
     r"|(?<=board|committee)\s+of\s+(?:the\s+whole|(?:county\s+)?\p{L}+)|\s+of\s+governors)?",  # Board of Trustees
     regex.IGNORECASE,
 )
@@ -113,7 +117,7 @@ _PAGE_TITLE = regex.compile(
 )
 _NO_NAME = regex.compile(
     rf"""
-      [:;!?@£] | \.\s | \d{{3,}} | \bagenda\s+for\b | \bcouncil\s+(?:chambers?|offices?)\b
+      [:;!?@£] | (?<!\bSt)\.\s | (?<!\bAct\s|\d)\d{{3,}} | \bagenda\s+for\b | \bcouncil\s+(?:chambers?|offices?)\b
     | \b(?:is|are|was|were|will|has|have|that|agreed|resolved|noted|considered|held|{APPENDIX})\b
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -151,9 +155,10 @@ OFFICER: regex.Pattern[str] = regex.compile(  # "Clerk to the Council", but not 
     s? \s+ (?:to|of|for) \b | \b (?:chief|deputy|assistant) \s+ executive
     (?: $ (?<! {COMMITTEE_OR_CABINET} \sfor\s .{{1,60}} ) | s?\s+(?:to|of|for)\b )"""
 )
-_NO_PLAIN = (NOT_A_PLACE - {"of", "and"}) | set(
+_NO_PLAIN = (NOT_A_PLACE - {"of", "and"}).union(
+    BODY_NOUNS,
     """full shadow arts british privy national schools school pension pack summons supplementary health clinical
-    consumer patients staff student regular open modern""".split()
+    consumer patients staff student regular open modern""".split(),
 )  # "Modern Council" is the default name of a site in a common publishing system
 
 
@@ -229,12 +234,36 @@ def _name_in(match: regex.Match[str]) -> str | None:
     before, _, last = match.group().rpartition(", ")
     is_list = before and contains_any(last.lower(), (" and ", " & ")) and not is_place(before)  # "Ash, Elm and Oak"
     words = _BEFORE_NAME.sub("", match.group() if is_list else last).split()
-    if [word.lower() for word in words[:2]] != ["city", "of"]:
-        words = list(dropwhile(lambda word: word.lower().strip(",.'’") in NOT_A_PLACE, words))
+    words = _from_place(words, ends_text=match.end() == len(match.string))
     if not words or is_council_kind(" ".join(words)) or words[0].lower() in ("council", "metropolitan"):
         return None
     is_meeting = words[0].lower() in MONTHS and words[1].lower() == "county"  # "for the March County Council"
     return None if is_meeting else " ".join(words)
+
+
+def _from_place(words: list[str], *, ends_text: bool) -> list[str]:
+    """The words from the start of the place. "All" is in it, except in "All Ambry Town Council meetings"."""
+    keys = [word.lower().strip(",.'’") for word in words]
+    if keys[:2] == ["city", "of"]:
+        return words
+    start = next((index for index, key in enumerate(keys) if key not in NOT_A_PLACE), len(keys))
+    if start == 0 or is_council_kind(" ".join(words[start:])):
+        return words[start:]
+    is_in_place = keys[start - 1] == "new" or (keys[start - 1] == "all" and ends_text)
+    return words[start - 1 :] if is_in_place else words[start:]
+
+
+def council_in_position(text: str) -> str | None:
+    """The council in a text that is printed where its name belongs, with any small words or brackets in its place.
+
+    Elsewhere "Ambry by the Sea Town Council" cannot be told from "Talk by the Ambry Town Council".
+    """
+    match = _ANY_PLACE.fullmatch(text)
+    if match is None or is_place(text.rpartition(",")[0]):  # "Mill Hall, Ambry Town Council"
+        return None
+    if _NO_START.match(text) or _BEFORE_NAME.match(text) or text.split()[0].lower() in NOT_A_PLACE:
+        return None
+    return text
 
 
 def _whole_text_name(text: str) -> str | None:
@@ -253,6 +282,7 @@ _BEFORE_NAME = regex.compile(
     .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons|chambers?|offices    # Inaugural Meeting of Ambry Council
            |rooms?|\p{{L}}+ed\sby
            |{COMMITTEE_OR_CABINET}|body|clerk|members?|chair\p{{L}}*)\b              # Health Panel of Ambry Council
+    (?!(?<=forum)\s(?:town|parish)\scouncil)                                        # not Ambry Forum Town Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -319,14 +349,14 @@ def is_committee(text: str) -> bool:
         return False
     if _NO_NAME.search(name) or _NO_START.match(name) or OFFICER.search(name):
         return False
-    return _is_complete_form(name) or (not _OF_THE_COUNCIL.search(name) and _is_title_case(name))
+    return _is_complete_form(name) or (not _OF_THE_COUNCIL.search(name) and is_title_case(name))
 
 
 def has_name_form(text: str) -> bool:
     """Whether a text is worded like the name of a body, whatever its last word: no sentence, title or job title."""
     if not text[:1].isupper() or _NO_NAME.search(text) or _NO_START.match(text) or OFFICER.search(text):
         return False
-    return _is_title_case(text)
+    return is_title_case(text)
 
 
 def _is_complete_form(name: str) -> bool:
@@ -343,7 +373,8 @@ def _has_head_noun(name: str) -> bool:
     return any(_HEAD_LAST.fullmatch(name, match.start()) for match in _HEAD_WORD.finditer(name))
 
 
-def _is_title_case(name: str) -> bool:
+def is_title_case(name: str) -> bool:
+    """Whether only linking words, and perhaps a final noun such as "committee", are in lower case."""
     lower_case = [word for word in name.split() if word[0].islower()]
     if (
         lower_case

@@ -6,8 +6,16 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
-from agendaparse.grammar.dates import LEAP_YEAR, find_dates
-from agendaparse.grammar.meetings.bodies import OFFICER, has_name_form, is_committee, is_council_name, may_name_body
+from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, find_dates, find_times
+from agendaparse.grammar.meetings.bodies import (
+    OFFICER,
+    council_in_position,
+    has_name_form,
+    is_committee,
+    is_council_name,
+    is_title_case,
+    may_name_body,
+)
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.nouns import (
     COMMITTEE,
@@ -15,16 +23,17 @@ from agendaparse.grammar.meetings.nouns import (
     COMMITTEE_OR_EXECUTIVE,
     WELSH_HEADS,
 )
+from agendaparse.grammar.meetings.venues import POSTCODE, is_place
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
-from agendaparse.grammar.text import fold, lower_case_words
+from agendaparse.grammar.text import fold, folded_words, lower_case_words
 
 MAX_HEADING_CHARS = 160
 MAX_HEADING_PARTS = 3  # between dashes
 MAX_FUNCTION_WORDS = 9
 
 _LABEL_WORDS = (
-    r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee|body|title"
+    r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee(?:\s+name)?|body|title"
     r"|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
 )
 BODY_LABEL = regex.compile(
@@ -49,6 +58,28 @@ _MEETING_OF = regex.compile(
       | \s* [,.;:(] | \s+ [-–—] \s | \s* $ )
     """
 )
+_BEFORE_HELD = regex.compile(  # "meeting of the Area Committee - North to be held"
+    r"""(?ix) \b (?:meeting|minutes) \s of \s (?:the\s)? (?P<body> (?: (?!meeting\sof\s) [^;:] ){3,160}? )
+    ,? \s (?: (?:which\s)? (?:(?:will|is\sto|to)\sbe\s|was\s)? held | (?:will|to)\stake\splace
+            | on \s (?:\p{L}{3,6}day|\d{1,2}\w{0,2}) ) \b"""
+)
+_MEETING_WORDS = frozenset(
+    """a an and the of for to be agenda minute minutes notes notice summons pack papers document supplement
+    supplementary draft approved confirmed unconfirmed revised public private open meeting session annual general agm
+    ordinary extraordinary extra special emergency budget regular monthly statutory inaugural adjourned virtual remote
+    hybrid online previous last above members membership councillors parishioners electors parish town community
+    details information order business cofnodion rhaglen cyfarfod""".split()
+)
+"""Words for the kind of paper or meeting, which name no body."""
+_TIME_OR_PLACE_LABEL = regex.compile(r"(?i)\bheld\b|\b(?:date|time|venue|place|location)(?:\sof\smeeting)?\s*(?::|$)")
+_OTHER_THAN_NAME = regex.compile(
+    r"""(?x) [:;!?@£|"“] | www\. | [.,]$ | \p{Ll}{3}\.\s | \d{5} | (?i: annual (?:\s\w+)? | parish ) $
+    | \b (?i: agenda | minutes? | notes | notice | summons | pack | supplement\w* | report | record | appendix | item
+            | meeting(?=\s) | page | part\s\w{1,3} | draft | cancell?ed | postponed
+            | is | are | was | were | will | that ) \b"""
+)
+_BEFORE_VENUE = regex.compile(r"\s(?:at|in|via)\s", regex.IGNORECASE)
+_QUALIFIER = regex.compile(r"\s[-–—]\s|\s\(")
 _AT_MEETING = regex.compile(  # "Decisions made at Transport Committee meeting on 3 May"
     r"\b(?:at|by)\s+(?:the\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+meeting\s+(?:on|held)\b"
 )
@@ -76,14 +107,15 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
         (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
                | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
                | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
-            (?: agenda | minutes | meeting | summons | notice\s+of\s+meeting | supplement | (?<=regular\s)session )
+            (?: (?:agenda|meeting) (?:\s+(?:pack|papers))? | minutes | summons | notice\s+of\s+meeting | supplement
+              | (?<=regular\s)session )
           | (?:held\s+)? in\s+public | public | open | draft )
     )+ \s* $
     """,
     regex.IGNORECASE,
 )
 _KIND_AFTER_DASH = regex.compile(r"\s[-–—]\s\p{L}+\smeeting$", regex.IGNORECASE)
-_SUFFIX_ENDS = ("agenda", "minutes", "meeting", "summons", "supplement", "session", "public", "open", "draft")
+_SUFFIX_ENDS = tuple("agenda pack papers minutes meeting summons supplement session public open draft".split())
 _MEETING_KIND = regex.compile(
     r"""(?x)
       ^ (?: annual | ordinary | extra(?:-?ordinary)? | special | emergency | budget | regular | inaugural ) \s+
@@ -119,6 +151,7 @@ _FUNCTION = regex.compile(  # of a body whose name has no noun such as "Committe
     regex.IGNORECASE | regex.VERBOSE,
 )
 _COUNCIL_OF_AREA = regex.compile(r"council\s+of\s+the\s+(?:\w+\s+)?(?:borough|city|county|district)\s+of\b", regex.I)
+_OF_OWN_COUNCIL = regex.compile(rf"(?<=\w\s{COMMITTEE})\sof\sthe\s(?:\w+\s)?council$", regex.IGNORECASE)
 _FULL_COUNCIL = regex.compile(r"\bcouncil$|^cyngor\b|\by cyngor\b")
 _GENERIC_BODIES = {*COMMITTEE_NOUNS, "sub committee"} - {"board", "commission", "forum"}  # a trust has one board
 
@@ -139,6 +172,50 @@ def bodies_that_meet(text: str) -> Iterator[str]:
             yield name.split()[0]
 
 
+def body_before_held(text: str) -> str | None:
+    """All the words between "meeting of" and "held", if they can be a name."""
+    for match in _BEFORE_HELD.finditer(text):
+        name = without_document_suffix(_without_venue(match["body"]).strip(" ,-–"))
+        is_cased = is_title_case(main_part(name)) or council_in_position(name)
+        if is_cased and may_be_name(name) and not _is_party_group(name):
+            return name
+    return None
+
+
+def _without_venue(text: str) -> str:
+    """The name in "Trustees at the Mill Hall". "Ambry in Bloom" has no venue."""
+    for word in _BEFORE_VENUE.finditer(text):
+        if is_place(text[word.end() :]) and not may_name_body(text.rpartition(" ")[2]):
+            return text[: word.start()]
+    return text
+
+
+def may_be_name(text: str) -> bool:
+    """Whether a text can be a name: it is not a sentence, a date, an address or only a kind of paper or meeting."""
+    if len(text) > MAX_HEADING_CHARS or not text[:1].isalnum() or text[0].islower() or has_only_meeting_words(text):
+        return False
+    is_time = find_dates(text, default_year=LEAP_YEAR) or find_times(text)
+    return not (is_time or _OTHER_THAN_NAME.search(text) or POSTCODE.search(text))
+
+
+def has_only_meeting_words(text: str) -> bool:
+    """Whether a text says no more than which paper or meeting it is: "Draft Minutes of the 12th Annual Meeting"."""
+    words = (word for word in folded_words(text) if word.isalpha() and len(word) > 2)
+    return all(word in _MEETING_WORDS or word in MONTHS for word in words)
+
+
+def starts_with_time_or_place(text: str) -> bool:
+    """Whether a line names no body before it says when or where: "Date: 4 June", "Minutes of the meeting held at"."""
+    starts = [found.start for found in find_dates(text)]
+    starts += [label.start() for label in _TIME_OR_PLACE_LABEL.finditer(text)]
+    return bool(starts) and has_only_meeting_words(text[: min(starts)])
+
+
+def main_part(name: str) -> str:
+    """A name without its subject or area: "Select Committee" in "Select Committee - Rural buses"."""
+    return _QUALIFIER.split(name, maxsplit=1)[0]
+
+
 def addressed_body(text: str) -> str | None:
     """The body whose members a letter is addressed to."""
     match = _ADDRESSED.match(text)
@@ -155,7 +232,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
     if not may_name_body(text):
         return None
     text = text.strip(" .,:-–")
-    if (shortened := _without_document_suffix(text)) != text:
+    if (shortened := without_document_suffix(text)) != text:
         text = without_meeting_kind(shortened)
     if len(text) > MAX_HEADING_CHARS or OFFICER.search(text) or _OTHER_POST.search(text):
         return None
@@ -165,7 +242,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         if is_committee(name):
             return name
     if find_dates(text, default_year=LEAP_YEAR):
-        head = _without_document_suffix(body_words(text, LEAP_YEAR))
+        head = without_document_suffix(body_words(text, LEAP_YEAR))
         head = text[: len(head) + 4] if fold(text).startswith(fold(f"the {head}")) else head  # "The Cabinet"
         return head if is_committee(head) else None
     body, _, owner = text.rpartition(", ")
@@ -185,7 +262,7 @@ def is_welsh(name: str) -> bool:
     return fold(name).startswith(WELSH_HEADS)
 
 
-def _without_document_suffix(text: str) -> str:
+def without_document_suffix(text: str) -> str:
     """A heading without the words after the name: "Agenda", "Meeting Minutes", "- Informal Meeting"."""
     if not text.rstrip().lower().endswith(_SUFFIX_ENDS):
         return text
@@ -204,6 +281,7 @@ def without_owner(name: str, council: str) -> str:
 
     If the rest names no committee ("Meeting of Ashby Council"), the result is the council.
     """
+    name = _OF_OWN_COUNCIL.sub("", name)
     if name == council or not all(word in name.casefold() for word in lower_case_words(council)[:1]):
         return name  # without compiling a pattern
     owner = regex.sub(r"['’]s\b", "(?:['’]?s)?", regex.escape(council))
@@ -246,4 +324,8 @@ def names_function(text: str) -> bool:
     """Whether a text can name a body by its work alone: "Overview and Scrutiny", but not "Labour Group"."""
     if len(text.split()) > MAX_FUNCTION_WORDS or _FUNCTION.search(text) is None:
         return False
-    return has_name_form(text) and not is_party(fold(text).removesuffix(" group"))
+    return has_name_form(text) and not _is_party_group(text)
+
+
+def _is_party_group(name: str) -> bool:
+    return is_party(fold(name).removesuffix(" group"))

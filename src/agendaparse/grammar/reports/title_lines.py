@@ -9,7 +9,8 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import names_member
-from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
+from agendaparse.grammar.meetings.bodies import has_name_form, is_committee, is_council_name
+from agendaparse.grammar.meetings.names import main_part, may_be_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS, SERVICE_WORDS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
@@ -228,6 +229,8 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     body, date = body_words(text), dates[0].date if dates else None
     if date is not None and names_deciding_member(body):
         return body, date
+    if date is not None and _names_committee(main_part(body)) and may_be_name(body):
+        return body, date
     too_long = date is None and len(body.split()) > _MAX_BODY_WORDS
     return (body, date) if _names_committee(body) and not too_long else (None, None)
 
@@ -264,7 +267,8 @@ def read_decision_maker(value: str) -> str | None:
         and body[:1].isupper()
         and not (is_name(body) or any(map(str.isdecimal, body)))
     )
-    return body if short_name or _DECIDES.search(body) else None
+    long_name = len(body.split()) > _MAX_SHORT_NAME_WORDS and has_name_form(body) and "," not in body
+    return body if short_name or long_name or _DECIDES.search(body) else None
 
 
 def meeting_in_title(title: str) -> tuple[str | None, dt.date] | None:

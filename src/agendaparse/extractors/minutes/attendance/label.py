@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in, sources_of
+from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.minutes.attendance.chair import (
     Election,
     apply_body,
@@ -120,8 +121,8 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         _read_list_at_end(outline, tables, roster)
     resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
-    council, body = (one.name if one else None for one in (outline.meeting.council, outline.meeting.committee))
-    apply_body(council, body, roster)
+    body = name_of(outline.meeting.committee)
+    apply_body(name_of(outline.meeting.council), body, roster)
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)

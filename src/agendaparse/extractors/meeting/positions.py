@@ -1,0 +1,111 @@
+"""Find the name of the body that meets by its position, so that it needs no known word such as "Committee"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import dropwhile, pairwise
+
+from agendaparse.document import Block
+from agendaparse.extractors.meeting.council import NamedBody, is_link
+from agendaparse.extractors.meeting.lines import FrontMatter, join_line_texts
+from agendaparse.extractors.meeting.statements import statements_of
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import attendance_label
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_title_case
+from agendaparse.grammar.meetings.names import (
+    BODY_LABEL,
+    body_before_held,
+    has_only_meeting_words,
+    main_part,
+    may_be_name,
+    names_function,
+    starts_with_time_or_place,
+    without_document_suffix,
+)
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.text import fold
+
+MAX_NAME_LINES = 3
+
+_BUILDING = regex.compile(r"(?:hall|room|chamber|office|house|civic centre)s?$", regex.IGNORECASE)
+
+
+def names_in_position(front: FrontMatter, council: NamedBody | None) -> Iterator[NamedBody]:
+    """The texts that are printed where the name belongs, the most certain first."""
+    yield from _after_labels(front)
+    for statement in statements_of(front):
+        if statement.before_items and (name := body_before_held(statement.text)):
+            yield NamedBody(name, "printed", statement.lines)
+    if heading := _heading_above_date(front, council):
+        yield heading
+
+
+def names_only_council(front: FrontMatter, council: NamedBody) -> bool:
+    """Whether the heading has nothing but the council, the kind of paper, and when and where the meeting is."""
+    lines = [line for line in front.before_items if not front.lists_member(line)]
+    texts = [fold(line.text).replace(fold(council.name), "") for line in lines]
+    return bool(council.lines) and all(
+        has_only_meeting_words(text) or starts_with_time_or_place(text) for text in texts
+    )
+
+
+def _after_labels(front: FrontMatter) -> Iterator[NamedBody]:
+    """The value in "Committee: Appeals". Without the colon, or after "Title:", it needs a word such as "Planning"."""
+    for line in front.before_items:
+        label = BODY_LABEL.match(line.text)
+        if label is None:
+            continue
+        is_certain = ":" in label.group() and not label.group().lower().startswith("title")
+        for text, value in front.values_of(line, label.end()):
+            is_beside = value is line or line.is_left_of(value) or line.position.shares_row(value.position)
+            is_name = is_certain and is_beside and _may_be_heading(text) and not front.lists_member(value)
+            if names_function(text) or (is_name and "," not in text and not is_place(text)):
+                yield NamedBody(text, "printed", [value])
+
+
+def _heading_above_date(front: FrontMatter, council: NamedBody | None) -> NamedBody | None:
+    """The only heading between the council and the date: "Ambry Council" / "Appeals" / "4 June 2031"."""
+    top = council.lines[-1] if council and council.lines else None
+    lines = front.before_items
+    if top is not None:
+        lines = list(dropwhile(lambda line: line is not top, lines))[1:]
+    lines = _lines_above_date(lines)
+    if not lines or len(lines) > MAX_NAME_LINES or is_link(lines[0]) or front.lists_member(lines[0]):
+        return None
+    if not all(_continues_name(above, line) for above, line in pairwise(lines)):
+        return None
+    if top is None and not is_committee(main_part(lines[0].text)):  # it may be the publisher
+        return None
+    if top is not None and top.emphasised and not lines[0].emphasised:  # a motto or an address in the letterhead
+        return None
+    name = without_document_suffix(join_line_texts(lines))
+    return NamedBody(name, "printed", lines) if _may_be_heading(name) and not _is_address(name, lines[0]) else None
+
+
+def _lines_above_date(lines: list[Block]) -> list[Block]:
+    """The lines before the details of the meeting, apart from "Agenda" and the like; none if no details follow."""
+    for index, line in enumerate(lines):
+        if starts_with_time_or_place(line.text):
+            return [above for above in lines[:index] if not has_only_meeting_words(above.text)]
+    return []
+
+
+def _continues_name(above: Block, line: Block) -> bool:
+    return line.sources[0] is above.sources[0] and line.emphasised and not is_place(line.text)
+
+
+def _may_be_heading(text: str) -> bool:
+    """Whether a text is set like a name, and is not that of a council, a person or a post, or a label."""
+    if not may_be_name(text) or not is_title_case(main_part(text)) or find_council_name(text):
+        return False
+    return not (starts_with_person(text) or is_job_title(text) or attendance_label(text) or label_field(text))
+
+
+def _is_address(text: str, line: Block) -> bool:
+    """Whether a text is "Town Hall, Ambry". A heading such as "Castle Hill Together" only has the words of one."""
+    if not is_place(text):
+        return False
+    return "," in text or text[0].isdecimal() or not line.emphasised or _BUILDING.search(text) is not None

@@ -1,0 +1,91 @@
+"""A name is the text in its position, whatever its words. In the cases, " / " separates paragraphs."""
+
+import pytest
+
+import agendaparse
+
+DISTRICT = "Ambry District Council"
+PARISH = "Ambry Parish Council"
+RECORD = (
+    "Present: Councillors Ann Ash (Chair) and Bo Elm / ## 1. Apologies / None. / ## 2. Pier / RESOLVED that it be let."
+)
+AGENDA = "Date: 6 May 2031 / Venue: Mill Hall / ## Agenda / 1. Apologies / 2. Minutes / 3. Pier"
+NAMES = [
+    "Grievances",
+    "Ambry in Bloom",
+    "Castle Hill Together",
+    "St. Elwin Area Committee",
+    "Ferries Act 1957 Panel",
+    "Task Group - Keeping the rural buses running through the winter months",
+    "Members' Allowances Panel",
+    "Staff Committee - Appeals Panel",
+]
+
+
+def parse(text):
+    return agendaparse.parse_text(text.replace(" / ", "\n\n"))
+
+
+@pytest.mark.parametrize("council", [DISTRICT, PARISH])
+@pytest.mark.parametrize("name", NAMES)
+def test_a_committee_is_read_whole(council, name):
+    assert parse(f"# {council} / # {name} / {AGENDA}").meeting.committee == name
+    (minutes,) = parse(
+        f"# {council} / Minutes of a meeting of the {name} held at Mill Hall on 6 May 2031 / {RECORD}"
+    ).minutes
+    assert (minutes.committee, minutes.venue) == (name, "Mill Hall")
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Serving Our Village", "# Working for you", "# The Old Forge, Mill Lane", "# Parish Office", "# Annual Meeting",
+        "# Clerk: Ann Ash", "# Mrs Ann Ash", "# Notice of Meeting", "# May Meeting", "# Meeting at Ambry Barn",
+        "# Ambry Annual Parish Meeting", "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
+        "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Cyngor Cymuned Ambri",
+    ],
+)  # fmt: skip
+def test_other_lines_of_a_heading_are_no_committee(line):
+    assert parse(f"# {PARISH} / {line} / {AGENDA}").meeting.committee == PARISH
+
+
+@pytest.mark.parametrize(
+    ("lines", "committee"),
+    [
+        ("Committee Name: Grievances", "Grievances"),
+        ("# Pier Committee – Agenda Pack", "Pier Committee"),
+        ("A meeting of the Pier Committee of the Council will be held.", "Pier Committee"),
+        ("A meeting of the Pier Committee is due to be held.", "Pier Committee"),
+        ("A meeting of the Pier Committee has been arranged to take place.", "Pier Committee"),
+        ("# Grievances / # Pier Matters", None),
+    ],
+)
+def test_where_a_name_ends(lines, committee):
+    assert parse(f"# {DISTRICT} / {lines} / {AGENDA}").meeting.committee == committee
+
+
+@pytest.mark.parametrize(
+    "place", ["New Ambry", "All Ambry", "Ambry by Elm", "Ambry sub Elm", "Ambry Forum", "Ambry (Elm)"]
+)
+def test_a_place_is_read_whole(place):
+    council = f"{place} Town Council"
+    meeting = parse(f"# {council} / {AGENDA}").meeting
+    (minutes,) = parse(f"Minutes of a meeting of {council} held on 6 May 2031 / {RECORD}").minutes
+    assert {meeting.council, meeting.committee, minutes.council, minutes.committee} == {council}
+
+
+def test_a_council_that_is_only_mentioned_is_not_the_publisher():
+    assert parse(f"# Pier Committee / {AGENDA} / 4. Letter from {DISTRICT}").meeting.council is None
+    heading = "Minutes of a meeting of the Parish Council held on 6 May 2031"
+    assert parse(f"{heading} / {RECORD} / Write to {DISTRICT} at bins@ambry.example.").minutes[0].council is None
+
+
+def test_a_sentence_is_not_a_committee():
+    (minutes,) = parse(f"Members stood in silence. / {RECORD}").minutes
+    assert minutes.committee is None
+
+
+@pytest.mark.parametrize("name", ["Roads Cabinet Committee", NAMES[5]])
+def test_the_committee_of_a_report_is_read_whole(name):
+    text = f"**PIER RENTS** / **{name} - 6 May 2031** / Report of: Treasurer / ## Recommendation / That rents rise."
+    assert parse(text).reports[0].committee == name
