@@ -12,6 +12,7 @@ from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.meetings.bodies import COUNCIL_KINDS
+from agendaparse.grammar.meetings.names import is_full_council, is_local_council
 from agendaparse.grammar.names.words import HONORIFICS
 
 MAX_NAME_CHARS = 200
@@ -42,7 +43,10 @@ _WHOLE_COUNCIL = frozenset(
 
 _UPPER_CASE_WORD = regex.compile(r"\p{Lu}{6,}")  # too long to be initials
 _LINKING_WORD = regex.compile(r"(?<=[\s-])(?:Cum|Le|On|Under|Upon|In|The|Of|And|Next)(?=[\s-])")
+_AMPERSAND = regex.compile(r" & ?|& |(?<=\p{Ll})&")  # not that between initials: "O&S"
+_KIND_OF_COUNCIL = regex.compile(rf" (?:(?:{'|'.join(COUNCIL_KINDS)}) )?council$", regex.IGNORECASE)
 _FORMAL_NAMES = (
+    (regex.compile(r"\bsub[ –-]{0,3}committee\b", regex.IGNORECASE), "Sub-Committee"),
     (regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE), ""),
     (regex.compile(r"^(\p{L}+) (?=\1 )"), ""),  # once in the logo, once in the heading
     (regex.compile(r"^Corporation of the (?=\p{Lu})"), ""),
@@ -65,7 +69,8 @@ def canonical_name(name: str | None) -> str | None:
     plain = _UPPER_CASE_WORD.sub(
         lambda word: word.group().capitalize(), name_case(" ".join(name.replace("’", "'").split()))
     )
-    plain = _LINKING_WORD.sub(lambda word: word.group().lower(), plain.replace("&", "and").replace(" - ", " – "))
+    plain = _KIND_OF_COUNCIL.sub(lambda kind: kind.group().title(), _AMPERSAND.sub(" and ", plain))
+    plain = _LINKING_WORD.sub(lambda word: word.group().lower(), plain.replace(" - ", " – "))
     for pattern, replacement in _FORMAL_NAMES:
         plain = pattern.sub(replacement, plain)
     if welsh := _WELSH_COUNCIL.fullmatch(plain):
@@ -80,7 +85,34 @@ def committee_name(committee: str | None, council: str | None) -> str | None:
     if not council or not name:
         return name
     own = name.removeprefix(council).strip(" ,–:") if name.startswith(council) else name
-    return council if not own or normalise_name(own) in ("committee", "meeting") or is_whole_council(own) else own
+    if not own or is_variant(own, council) or normalise_name(own) == "meeting":
+        return council
+    if normalise_name(own) == "committee":  # an authority has only one, but a council has many
+        return own if is_full_council(council) else council
+    is_lower_tier = is_local_council(own) and is_full_council(council) and not is_local_council(council)
+    return council if is_whole_council(own) and not is_lower_tier else own
+
+
+def is_variant(name: str, council: str) -> bool:
+    """Whether a name is a council's with other capitals or punctuation, or without its kind: "Ambry Council".
+
+    A town council has no such short form, since that may be the principal council of its area.
+    """
+    short_form = council if is_local_council(council) else _KIND_OF_COUNCIL.sub(" Council", council)
+    return normalise_name(name) in (normalise_name(council), normalise_name(short_form))
+
+
+@lru_cache(maxsize=4096)
+def may_be_spelling_of(name: str, council: str) -> bool:
+    """Whether a name is a variant of a council's, or could be a misprint of it."""
+    return is_variant(name, council) or differ_by_a_letter(name, council)
+
+
+def spelling_rank(name: str) -> tuple[int, int, str]:
+    """Rank the spellings of a name, whatever the order of the papers: the best has most punctuation and capitals."""
+    marks = [char for char in name if not char.isalnum() and char != " "]
+    capitalised = [word for word in name.split() if word[0].isupper()]
+    return len(marks), len(capitalised), name
 
 
 def differ_by_a_letter(name: str, other: str) -> bool:

@@ -14,7 +14,7 @@ from typing import Any
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import FoundFile
-from agendaparse.archive.names import canonical_name, differ_by_a_letter
+from agendaparse.archive.names import canonical_name, may_be_spelling_of
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part, read_parts
 from agendaparse.archive.writing.collect import Row
@@ -284,7 +284,7 @@ class KnownFiles:
         """Whether a paper that prints no council should get the one that the user now names."""
         if self._council is None or council_from == "front" or council == self._council:
             return False
-        return council_from != "spelling" or differ_by_a_letter(council or "", self._council)
+        return council_from != "spelling" or may_be_spelling_of(council or "", self._council)
 
     def has_current_options(self, version: str | None) -> bool:
         """Return whether a result was parsed with this run's profile and, if it names one, its model."""

@@ -10,7 +10,7 @@ from itertools import chain
 from pathlib import PurePosixPath
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import BODY_NOUNS
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, MEETING_NOUN
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.text import fold
 
@@ -31,6 +31,8 @@ _PAPER_WORDS = frozenset(
 _SYNONYMS = {"quarter": "q", "qtr": "q", "program": "programme", "updated": "update", "chairman": "chair"}
 KINDS_OF_BODY = frozenset((*BODY_NOUNS, "assembly", "group", "scrutiny")) - {"council", "forum"}  # "Public Forum"
 _BODY_WORDS = frozenset({"committee", "full", "meeting"})
+_LETTER_OF_BODY = regex.compile(r"(?<=\s['\"(]?)(?:[a-h]|i{1,3})(?=['\")]?(?:$|\s))")
+_NOUN_OF_BODY = regex.compile(rf"\b(?:sub|group|{MEETING_NOUN})\b", regex.IGNORECASE)
 _JOINED_WORDS = regex.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")  # "FloodWallReport"
 _PAPER_NUMBER = regex.compile(
     r"""(?x) (?: \b(?i: paper | report ) \ (?i: no | number | ref | reference ) \b [.:\ ]{0,3}   # "Paper No. 30-7"
@@ -190,7 +192,29 @@ def has_reference(name: str, reference: str) -> bool:
 def same_body(a: str | None, b: str | None) -> bool:
     """Whether two names can be those of one committee. Either may be shorter ("Full Council"), or unknown."""
     first, second = terms_of(a) - _BODY_WORDS, terms_of(b) - _BODY_WORDS
-    return first <= second or second <= first
+    if not (a and b and first and second):
+        return True
+    if not (first <= second or second <= first):
+        return False
+    return not (_differ(_letter_of(a), _letter_of(b)) or (first != second and _differ(_noun_of(a), _noun_of(b))))
+
+
+def _differ(a: str | None, b: str | None) -> bool:
+    return a is not None and b is not None and a != b
+
+
+def _letter_of(body: str) -> str | None:
+    """What tells a body from its sisters: "a" in "Licensing Panel A"."""
+    match = _LETTER_OF_BODY.search(fold(body))
+    return match.group() if match else None
+
+
+def _noun_of(body: str) -> str | None:
+    """What kind of body it is: "sub" for a sub-committee, "panel" for "Staff Committee - Appeals Panel"."""
+    nouns = _NOUN_OF_BODY.findall(fold(body).partition(" of ")[0])
+    if "sub" in nouns:
+        return "sub"
+    return nouns[-1] if nouns else None
 
 
 @lru_cache(maxsize=8192)

@@ -21,6 +21,7 @@ from agendaparse.archive.linking.moves import Moves
 from agendaparse.archive.linking.persons import LinkedPersons, link_persons
 from agendaparse.archive.linking.placement import Member, digest, place_files
 from agendaparse.archive.linking.schedule import Schedule
+from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import canonical_name
 from agendaparse.archive.people import Aliases, namesakes_key
@@ -75,7 +76,11 @@ def update_links(
 
     files = read_files(catalogue, councils)
     groups, schedule = place_files(files, catalogue)
-    digests = {meeting.id: digest(members, schedule.not_held.get(meeting.id)) for meeting, members in groups.items()}
+    spellings = CommitteeSpellings(files)
+    groups = {spellings.rename(meeting): members for meeting, members in groups.items()}
+    digests = {
+        meeting.id: digest(meeting, members, schedule.not_held.get(meeting.id)) for meeting, members in groups.items()
+    }
     new_chunks = chunks.difference(state.chunks)
     changed = {
         meeting: members
@@ -95,9 +100,11 @@ def update_links(
     item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
     packs = {member.file.row["pack"] for members in changed.values() for member in members}
     added = packs if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
-    persons = _update_persons(
-        catalogue, lambda table: schedule.relabel(items.moves.relabel(table)), added, aliases, run
-    )
+
+    def renamed(table: pa.Table) -> pa.Table:
+        return spellings.relabel(schedule.relabel(table))
+
+    persons = _update_persons(catalogue, lambda table: renamed(items.moves.relabel(table)), added, aliases, run)
 
     ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
     rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
@@ -106,7 +113,7 @@ def update_links(
     outdated = set(catalogue.chunks_with("files")) - current
 
     def relabelled(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
-        return {name: schedule.relabel(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
+        return {name: renamed(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
 
     rewrite_chunks(catalogue, outdated, relabelled, run)
     _update_documents(load_catalogue(store), files, schedule, packs, run)

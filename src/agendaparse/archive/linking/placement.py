@@ -76,14 +76,14 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
     return {meeting: list(members.values()) for meeting, members in groups.items()}, schedule
 
 
-def digest(members: Sequence[Member], not_held: NotHeld | None) -> str:
+def digest(meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> str:
     """Return a hash of everything on which the links of a meeting depend."""
     inputs = [
         (one.file.row["id"], one.file.json, one.file.council, sorted(one.file.replaces), one.file.for_old_date,
          one.published, one.certain, one.minutes)
         for one in members
     ]  # fmt: skip
-    return hashlib.sha256(repr((inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
+    return hashlib.sha256(repr((meeting.name.committee, inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
 
 
 class _Folder:

@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, lru_cache
 from typing import Any, Final
 from urllib.parse import unquote
 
-from agendaparse.archive.names import canonical_name, committee_name, differ_by_a_letter, meeting_key, normalise_name
+from agendaparse.archive.names import canonical_name, committee_name, may_be_spelling_of, meeting_key, normalise_name
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import find_council_name, is_council_name
 from agendaparse.grammar.meetings.publishers import council_in_letterhead
@@ -85,7 +84,10 @@ class MeetingContext:
         )
 
     def _means_own_council(self, printed: str | None) -> bool:
-        return printed in self.overruled or differ_by_a_letter(canonical_name(printed) or "", self.council or "")
+        if printed in self.overruled:
+            return True
+        name = canonical_name(printed)
+        return bool(name and self.council and may_be_spelling_of(name, self.council))
 
 
 def context_of(
@@ -100,13 +102,12 @@ def context_of(
         spelling: The right name of its council, if other papers show that it has a misprint.
     """
     name, council_from = _council_of(pack, council, source or "")
-    if name and spelling and differ_by_a_letter(name, spelling):
+    if name and spelling and name != spelling and may_be_spelling_of(name, spelling):
         name, council_from = spelling, "spelling"
     base = MeetingContext(name, council_from=council_from, overruled=_inferred_names(pack) if council else frozenset())
     if pack.meeting or pack.minutes:
         heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
-        # A heading that names the council alone is that of the council's own meeting.
-        own = base.for_meeting(heading.council, heading.committee or heading.council, heading.date) if heading else base
+        own = base.for_meeting(heading.council, heading.committee, heading.date) if heading else base
         return replace(own, meeting_from="front")
     written_for = {(report.committee, report.date) for report in pack.reports}
     committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
@@ -147,7 +148,7 @@ def _council_of(pack: AgendaPack, given: str | None, source: str) -> tuple[str |
     addressed = (_BODY_SUFFIX.sub("", report.committee or "") for report in pack.reports)
     if name := next(filter(None, [*found, *map(find_council_name, addressed)]), None):
         return canonical_name(name), "text"
-    if name := _council_from_heading(pack) or _council_from_text(pack):
+    if name := _council_from_heading(pack) or _council_of_contacts(pack):
         return canonical_name(name), "text"
     name = _council_from_folder(source)
     return canonical_name(name), "folder" if name else None
@@ -178,22 +179,17 @@ def _council_from_heading(pack: AgendaPack) -> str | None:
     return next(filter(None, map(council_in_letterhead, lines)), None)
 
 
-def _council_from_text(pack: AgendaPack) -> str | None:
-    """The council whose e-mail addresses a document gives; without any, the one it names far more than all others."""
-    names: Counter[str] = Counter()
-    domains: set[str] = set()
-    spelled: dict[str, str] = {}
-    for text in texts_in((*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans)):
-        if "@" in text:
-            domains.update(found.value.partition("@")[2].casefold() for found in find_emails(text))
-        if name := find_council_name(text):
-            names[normalise_name(name)] += 1
-            spelled.setdefault(normalise_name(name), name)
-    if domains:
-        own = [name for name in spelled.values() if any(_owns_domain(name, domain) for domain in domains)]
-        return own[0] if len(own) == 1 else None
-    (most, count), (_, second) = (*names.most_common(2), ("", 0), ("", 0))[:2]
-    return spelled[most] if count > 2 * max(second, 1) else None
+def _council_of_contacts(pack: AgendaPack) -> str | None:
+    """The council in the text whose e-mail addresses the authors have. Mentions alone do not show who publishes."""
+    officers = (officer for report in pack.reports for officer in report.contact_officers)
+    emails = [officer.email for officer in officers if officer.email]
+    emails += [found.value for text in texts_in(pack.work_plans) for found in find_emails(text)]
+    domains = {email.partition("@")[2].casefold() for email in emails}
+    if not domains or (pack.minutes and not pack.meeting):  # a report that is attached to minutes may be a visitor's
+        return None
+    names = filter(None, map(find_council_name, texts_in((*pack.reports, *pack.rag_tables, *pack.work_plans))))
+    own = {canonical_name(name) for name in set(names) if any(_owns_domain(name, domain) for domain in domains)}
+    return own.pop() if len(own) == 1 else None
 
 
 def _place_name(council: str) -> str:

@@ -151,9 +151,7 @@ def _add_report_meeting(paper: RowNode, context: MeetingContext, path: str) -> M
 
 
 def _add_minutes(paper: RowNode, minutes: models.Minutes, path: str, quality: models.Quality | None) -> None:
-    context = paper.context.for_meeting(
-        minutes.council, minutes.committee or minutes.council, minutes.date, f"{paper.id}/{path}"
-    )
+    context = paper.context.for_meeting(minutes.council, minutes.committee, minutes.date, f"{paper.id}/{path}")
     meeting = paper.add(
         "meetings", path, minutes, context=context,
         source="minutes", time=minutes.commenced and f"{minutes.commenced:%H:%M}", items=len(minutes.items),

@@ -1,0 +1,64 @@
+"""An archive joins the spellings of one body, and never guesses whose paper it has."""
+
+import pytest
+
+from agendaparse.archive.names import canonical_name, committee_name
+from agendaparse.matching.titles import same_body
+from tests.archive.papers import archive_of, minutes
+from tests.archive.small import ELMBURY
+
+
+def values(archive, column):
+    tables = ("files", "meetings", "items", "attendance")
+    return {row[column] for table in tables for row in archive.tables[table].rows()}
+
+
+@pytest.mark.parametrize("step", [1, -1])
+@pytest.mark.parametrize(
+    ("argument", "column", "names"),
+    [
+        ("body", "committee", ["Children's, Youth and Play Panel", "Childrens Youth & Play Panel"]),
+        ("council", "council", ["King's Elm-on-Sea Town Council", "Kings Elm on Sea Town Council"]),
+    ],
+)
+def test_spellings_join_in_any_order(tmp_path, step, argument, column, names):
+    for day, name in enumerate(names[::step], 1):
+        archive = archive_of(tmp_path, {f"{day}.md": minutes(date=f"{day} May 2030", **{argument: name})})
+    assert values(archive, column) == {names[0]}
+
+
+@pytest.mark.parametrize(("given", "stored"), [(ELMBURY, ELMBURY), ("Elmbury Town Council", "Elmbury Council")])
+def test_only_a_principal_council_has_a_short_form(tmp_path, given, stored):
+    archive = archive_of(tmp_path, {"a.md": minutes(council="Elmbury Council", body="Council")}, given)
+    assert values(archive, "council") == values(archive, "committee") == {stored}
+
+
+def test_an_unread_committee_is_unknown(tmp_path):
+    assert values(archive_of(tmp_path, {"a.md": minutes(body="quayside folk")}), "committee") == {None}
+
+
+@pytest.mark.parametrize("name", ["O&S Committee", "Parish Council", "Committee"])
+def test_names_that_stay_as_printed(name):
+    assert committee_name(name, ELMBURY) == name
+
+
+def test_the_kind_of_a_body_has_one_spelling():
+    assert canonical_name("Pay&Grading Subcommittee") == "Pay and Grading Sub-Committee"
+    assert canonical_name("Elmbury district council") == ELMBURY
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "expected"),
+    [
+        ("Taxi Sub-Committee A", "Taxi Sub-Committee B", False),
+        ("Taxi Panel (A)", "Taxi Panel (C)", False),
+        ("Taxi Committee", "Taxi Sub Committee", False),
+        ("Cabinet", "Cabinet Grants Committee", False),
+        ("Taxi Panel", "Taxi Panel B", True),
+        ("Roads Committee", "Roads and Paths Cabinet Committee", True),
+        ("Full Council", ELMBURY, True),
+        ("Taxi", "Taxi Sub-Committee", True),
+    ],
+)
+def test_sister_committees_stay_apart(first, second, expected):
+    assert same_body(first, second) == same_body(second, first) == expected
