@@ -139,7 +139,7 @@ def test_a_title_tagged_with_smaller_lines_is_split_from_them() -> None:
     (only,) = layout_pages(
         page([title, marked("Date: 16 January 2025", 0, 120), marked("Time: 4.30pm", 0, 134)]), tags=[tag("P", 0)]
     )
-    assert texts(only) == ["Schools Forum \u2013 Agenda", "Date: 16 January 2025 Time: 4.30pm"]
+    assert texts(only) == ["Schools Forum \u2013 Agenda", "Date: 16 January 2025", "Time: 4.30pm"]
 
 
 def test_marked_content_outside_the_tree_can_be_furniture() -> None:

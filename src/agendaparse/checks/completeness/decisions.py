@@ -99,7 +99,7 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     declarers = {surname(one.person.name) for item in minutes.items for one in item.declarations if one.person}
     next_entries = _next_entries(blocks) if any(one.clauses for one in minutes.decisions()) else {}
     for item in minutes.items:
-        texts = [paragraph.text for paragraph in item.paragraphs]
+        texts = [paragraph.text.replace("• ", "") for paragraph in item.paragraphs]
         title = item.title or ""
         context = ItemContext(minutes.council, minutes.committee, title, is_notified="planning" in title.lower())
         yield from _check_resolutions(item, texts, context)
@@ -107,7 +107,7 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         yield from _check_declarations(item, texts, declarers)
         yield from _check_applications(item, texts)
         for one in item.resolutions:
-            is_last = bool(texts) and texts[-1].endswith(one.text[-COMPARED_CHARS:])
+            is_last = bool(texts) and texts[-1].endswith(one.text.replace("• ", "")[-COMPARED_CHARS:])
             text = one.text.removesuffix(",") if is_last else one.text  # with nothing after it, a mistyped full stop
             if is_cut_short(text) or text.endswith(_OPEN_ENDINGS):
                 yield implausible("resolution", one.text, "appears to be cut short", one.where)
@@ -133,7 +133,8 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
     if lost := [text for text in lost if not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
-        yield diagnostic.model_copy(update={"where": next(one.where for one in item.paragraphs if lost[0] in one.text)})
+        position = next(index for index, text in enumerate(texts) if lost[0] in text)
+        yield diagnostic.model_copy(update={"where": item.paragraphs[position].where})
 
 
 def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[str]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 from statistics import median_high
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
+from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of, text_of_blocks
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows
@@ -30,7 +30,7 @@ class ItemParagraph:
         """Its text without its own number."""
         first, *rest = self.blocks
         first_text = first.text if self.label is not None else first.full_text
-        return " ".join(filter(None, [first_text, *(block.full_text for block in rest)]))
+        return text_of_blocks(rest, first_text)
 
 
 def group_paragraphs(body: Sequence[Block], number: str | None) -> list[ItemParagraph]:

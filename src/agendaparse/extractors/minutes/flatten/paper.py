@@ -114,7 +114,7 @@ def _is_notice(tables: Sequence[Table], total: int) -> bool:
 
 def _title_block_chars(items: Sequence[Item]) -> int:
     """The length of the text above the first table, if it has no numbers or sentences and so no items of its own."""
-    above = list(blocks_in(takewhile(lambda item: isinstance(item, Block), items)))
+    above = [item for item in takewhile(lambda item: not isinstance(item, Table), items) if isinstance(item, Block)]
     has_items = any(block.numeral or is_finished(block.text) for block in above)
     return 0 if has_items else sum(len(block.text) for block in above)
 
