@@ -31,6 +31,7 @@ UNMARKED = [
     "Members:\nAll are welcome at Top Lock, Mill Lane",
     "1. The gates leak.\n2. The path floods.",
     "Status\nRed: work has stopped\nAmber: work is slow\nGreen: all is well",
+    "Key to ratings\nRED\nStopped\nAMBER\nSlow\nGREEN\nFine",
     "Of nine locks, four are Green, three are Amber, and two are Red.",
     "Ann Ash, Green\nBo Elm, Green\nCy Oak, Green",
 ]

@@ -14,6 +14,7 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
+from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.text import contains_any
 from agendaparse.grouping import group_consecutive
 
@@ -238,11 +239,13 @@ def _rag_marks(lines: Sequence[str]) -> Iterator[PartMark]:
         rows = [lines[index] for index in group]
         statuses = [status.lower() for index in group for status in rated[index]]
         grades = set(statuses) - {"complete", "completed"}
-        if any(map(_is_status_header, lines[max(first - MAX_ROW_LINES - 1, 0) : first + 1])):
+        above = lines[max(first - MAX_ROW_LINES - 1, 0) : first + 1]
+        if any(map(_is_status_header, above)):
             is_table = len(grades) > 1 or (len(statuses) >= MIN_STATUSES and bool(grades))
         else:
             is_table = len(statuses) >= MIN_STATUSES and len(grades) > 1 and not grades <= {"red", "green"}
-        if is_table and not _is_key(rows):
+        is_headed_key = len(statuses) == len(grades) and any(map(KEY_HEADING.match, above))
+        if is_table and not (is_headed_key or _is_key(rows)):
             yield PartMark(first, lines[first], lines[max(first - 1, 0) : group[-1] + 1])
 
 

@@ -197,3 +197,14 @@ def test_the_latest_of_several_coloured_results_is_the_actual() -> None:
         ("7.9", "8.8", "red"),
         ("96%", "97%", "green"),
     ]
+
+
+def test_the_colours_of_departments_are_no_status_although_most_cells_are_blank():
+    rows = [
+        ["Sell salt", "#R ENV"],
+        ["to farms", "#R"],
+        ["Let rooms", "#G FIN"],
+        ["by the day", "#G"],
+        ["or week", "#G"],
+    ]
+    assert read_tables(table(["Saving", ""], *rows))[0] == ()

@@ -28,7 +28,7 @@ _TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))"
 _ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
 _TREND_HEADER = regex.compile(r"\b(?:trend|direction|dot)\b", regex.IGNORECASE)
 _COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
-_LOOSE_STATUS = regex.compile(r"(?<![a-z] )\b(?:Red|Amber|Green|RED|AMBER|GREEN)\b(?! (?:[A-Z][a-z]+ )?[a-z])")
+_LOOSE_STATUS = regex.compile(r"(?<![a-z] \(?)\b(?:Red|Amber|Green|RED|AMBER|GREEN)\b(?! (?:[A-Z][a-z]+ )?[a-z])")
 _LABELLED_STATUS = regex.compile(
     r": (?<=(?i:status|rag|rating): )(?i:red|amber|green(?! ?belt)|o(?:n|ff) t(?:rack|arget))\b|^RAG(?: \w{6})?:$"
 )

@@ -270,10 +270,17 @@ def _follows_groups(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
     )
 
 
+def _is_code(text: str) -> bool:
+    """Whether a text is initials such as a department's, and not a rating: "ENV", but not "LOW" or "YES"."""
+    is_rating = RANK.fullmatch(text) or read_status(text) or text == "YES"
+    return len(text) == MAX_CODE and text.isalpha() and text.isupper() and not is_rating
+
+
 def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection | None:
     """The objection to a column in which each name has its colour. A verdict ("Limited") follows what it judges."""
     names, pairs = {*status.texts}, {(cell.text, cell.fill) for cell in status.cells if cell.text}
-    if not status.is_text or status.holds_ratings or len(pairs) > len(names):
+    are_names = (status.is_text and not status.holds_ratings) or (len(names) > 1 and all(map(_is_code, names)))
+    if not are_names or len(pairs) > len(names):
         return None
     if not status.repeats and len(names) > len({fill for _, fill in pairs}):
         return None
@@ -282,5 +289,5 @@ def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection
     is_first = not any(c.is_text and not c.repeats and c.index < status.index for c in others)
     if not is_first and not all(name.isupper() and len(name) <= MAX_CODE for name in names):
         return None
-    has_codes = status.mostly(str.isupper)
+    has_codes = status.mostly(str.isupper) or all(map(_is_code, names))
     return Objection.CATEGORIES if has_codes and not GRADES.issubset(status.lights) else Objection.COLOURED_NAMES

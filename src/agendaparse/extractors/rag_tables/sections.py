@@ -9,10 +9,9 @@ from itertools import islice
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.rows import find_header, names_columns, repeats_header
-from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.status_keys import KEY_HEADING
 
-KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
 MAX_KEY_ROWS = 8
 MIN_ROWS = 2  # of a section, with its header
 MIN_COLUMNS = 3

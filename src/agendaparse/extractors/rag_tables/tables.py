@@ -13,7 +13,7 @@ from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
 from agendaparse.extractors.rag_tables.reshape import heading_status
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
-from agendaparse.extractors.rag_tables.sections import KEY_HEADING, split_at_key, split_at_new_headers
+from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.structure import (
     RagStructure,
     box_structure,
@@ -26,6 +26,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.tables.columns import column_role, names_subject
+from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.split import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)

@@ -58,6 +58,7 @@ _DIRECTION_DEFINITIONS: dict[Direction, str] = {
 _STATUSES = {status: regex.compile(pattern, regex.VERBOSE) for status, pattern in _STATUS_DEFINITIONS.items()}
 _DIRECTIONS = {name: regex.compile(pattern, regex.VERBOSE) for name, pattern in _DIRECTION_DEFINITIONS.items()}
 MAX_DEFINITION = 200  # characters
+KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
 
 
 def symbol_entries(text: str) -> list[tuple[str, str]]:
