@@ -42,7 +42,7 @@ def test_a_committee_is_read_whole(council, name):
         "Serving Our Village", "# Working for you", "# The Old Forge, Mill Lane", "# Parish Office", "# Annual Meeting",
         "# Clerk: Ann Ash", "# Mrs Ann Ash", "# Notice of Meeting", "# May Meeting", "# Meeting at Ambry Barn",
         "# Ambry Annual Parish Meeting", "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
-        "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Cyngor Cymuned Ambri",
+        "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Ambry Barn on", "# Cyngor Cymuned Ambri",
     ],
 )  # fmt: skip
 def test_other_lines_of_a_heading_are_no_committee(line):
@@ -78,6 +78,13 @@ def test_a_council_that_is_only_mentioned_is_not_the_publisher():
     assert parse(f"# Pier Committee / {AGENDA} / 4. Letter from {DISTRICT}").meeting.council is None
     heading = "Minutes of a meeting of the Parish Council held on 6 May 2031"
     assert parse(f"{heading} / {RECORD} / Write to {DISTRICT} at bins@ambry.example.").minutes[0].council is None
+
+
+def test_a_name_does_not_start_in_the_sentence_before():
+    heading = "Minutes of a meeting of the Parish Council held in Ambry on 6 May 2031"
+    assert (
+        parse(f"{heading} / {RECORD} / It floods in Ambry. The Parish Council will write.").minutes[0].council is None
+    )
 
 
 def test_a_sentence_is_not_a_committee():

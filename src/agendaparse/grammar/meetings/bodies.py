@@ -231,9 +231,10 @@ def _name_in(match: regex.Match[str]) -> str | None:
     """The name in a match of `_COUNCIL`, without the capitalised words before the place; None if no place is left."""
     if (name := match["of"] or match["welsh"]) is not None:
         return " ".join(name.split())
-    before, _, last = match.group().rpartition(", ")
+    text = _SENTENCE_END.split(match.group())[-1]
+    before, _, last = text.rpartition(", ")
     is_list = before and contains_any(last.lower(), (" and ", " & ")) and not is_place(before)  # "Ash, Elm and Oak"
-    words = _BEFORE_NAME.sub("", match.group() if is_list else last).split()
+    words = _BEFORE_NAME.sub("", text if is_list else last).split()
     words = _from_place(words, ends_text=match.end() == len(match.string))
     if not words or is_council_kind(" ".join(words)) or words[0].lower() in ("council", "metropolitan"):
         return None
@@ -287,6 +288,8 @@ _BEFORE_NAME = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_SENTENCE_END = regex.compile(r"(?<=\p{L}{3})\.\s+")  # not after "St." or "Gt."
+_PAPER_NAME = regex.compile(r" (?:meeting )?(?:agenda|minutes|summons)$", regex.IGNORECASE)
 _BODY_OF = regex.compile(rf"^.*\b{COMMITTEE_OR_EXECUTIVE}\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
@@ -296,8 +299,8 @@ _OTHER_CUES = (
 
 def council_before_paper_name(text: str) -> str | None:
     """The council in a heading such as "Ambry Council Agenda"."""
-    name, _, last = text.rpartition(" ")
-    return name if last.lower() in ("agenda", "minutes", "summons") and is_council_name(name) else None
+    name = _PAPER_NAME.sub("", text)
+    return name if name != text and is_council_name(name) else None
 
 
 def is_council_kind(text: str) -> bool:
