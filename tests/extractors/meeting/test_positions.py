@@ -42,7 +42,8 @@ def test_a_committee_is_read_whole(council, name):
         "Serving Our Village", "# Working for you", "# The Old Forge, Mill Lane", "# Parish Office", "# Annual Meeting",
         "# Clerk: Ann Ash", "# Mrs Ann Ash", "# Notice of Meeting", "# May Meeting", "# Meeting at Ambry Barn",
         "# Ambry Annual Parish Meeting", "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
-        "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Ambry Barn on", "# Cyngor Cymuned Ambri",
+        "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Ambry Barn on",
+        "# Cyngor Cymuned Ambri",
     ],
 )  # fmt: skip
 def test_other_lines_of_a_heading_are_no_committee(line):
@@ -85,6 +86,17 @@ def test_a_name_does_not_start_in_the_sentence_before():
     assert (
         parse(f"{heading} / {RECORD} / It floods in Ambry. The Parish Council will write.").minutes[0].council is None
     )
+
+
+@pytest.mark.parametrize("title", ["Previous Minutes -", "Annex B: Minutes of", "Last Meeting Minutes:"])
+def test_the_date_in_the_title_of_minutes(title):
+    assert str(parse(f"# {title} 6 May 2031 / {RECORD}").minutes[0].date) == "2031-05-06"
+
+
+def test_the_heading_above_an_agenda_that_is_a_typed_table():
+    table = "Item | Title | Pages\n1 | Apologies | -\n2 | Minutes | 1 - 2\n3 | Pier | 3 - 6"
+    meeting = parse(f"{DISTRICT}\nPier Committee\nDate: 6 May 2031 / Agenda\n{table}").meeting
+    assert (meeting.committee, str(meeting.date)) == ("Pier Committee", "2031-05-06")
 
 
 def test_a_sentence_is_not_a_committee():

@@ -72,6 +72,9 @@ _TITLED = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_TITLE_IN_PACK = regex.compile(  # before the date of minutes: "Previous Minutes - ", "Appendix A: Minutes of "
+    r"(?i)(?:\w+\s\w{1,2}\s?[:–-]\s)?(?:(?:previous|last)\s(?:meeting\s)?)?minutes(?:\sof)?[\s:,(–-]+"
+)
 _END_TIME = regex.compile(
     r"\b(?:end(?:s|ing)?|finish\w*|close[sd]?|conclude\w*|until|till|no\s+later|register|by|before)\b[^.]{0,25}$",
     regex.IGNORECASE,
@@ -183,6 +186,8 @@ def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list
             weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, text, line)
             if is_merged and not (_TITLED.match(text) and weight > OF_MEETING and not find_dates(text[: date.start])):
                 weight = IN_MERGED_TEXT * (weight >= OF_MEETING + WITH_TIME)
+            if index == 0 and _TITLE_IN_PACK.fullmatch(text[: date.start]):
+                weight = weight or IN_HEADING
             if weight > 0:
                 found.append(MeetingDate(date, line, text, statement.lines, weight))
     return sorted(found, key=lambda mention: -mention.weight)

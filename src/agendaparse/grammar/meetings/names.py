@@ -73,7 +73,8 @@ _MEETING_WORDS = frozenset(
 """Words for the kind of paper or meeting, which name no body."""
 _TIME_OR_PLACE_LABEL = regex.compile(r"(?i)\bheld\b|\b(?:date|time|venue|place|location)(?:\sof\smeeting)?\s*(?::|$)")
 _OTHER_THAN_NAME = regex.compile(
-    r"""(?x) [:;!?@£|"“] | www\. | [.,]$ | \p{Ll}{3}\.\s | \d{5} | (?i: annual (?:\s\w+)? | parish | \s(?:at|on|in|of|the|and) ) $
+    r"""(?x) [:;!?@£|"“] | www\. | [.,]$ | \p{Ll}{3}\.\s | \d{5}   # a field, a sentence, a contact
+    | (?i: annual (?:\s\w+)? | parish | \s(?:at|on|in|of|the|and) ) $   # unfinished: "Ambry Annual", "Mill Hall on"
     | \b (?i: agenda | minutes? | notes | notice | summons | pack | supplement\w* | report | record | appendix | item
             | meeting(?=\s\w) | page | part\s\w{1,3} | draft | cancell?ed | postponed
             | is | are | was | were | will | that ) \b"""
