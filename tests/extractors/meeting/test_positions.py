@@ -94,7 +94,7 @@ def test_the_date_in_the_title_of_minutes(title):
 
 
 def test_the_heading_above_an_agenda_that_is_a_typed_table():
-    table = "Item | Title | Pages\n1 | Apologies | -\n2 | Minutes | 1 - 2\n3 | Pier | 3 - 6"
+    table = "Item No. | Title | Page No.\n1. | Minutes | 1 - 2\n2. | Interests | \n3. | Pier | 3 - 6"
     meeting = parse(f"{DISTRICT}\nPier Committee\nDate: 6 May 2031 / Agenda\n{table}").meeting
     assert (meeting.committee, str(meeting.date)) == ("Pier Committee", "2031-05-06")
 

@@ -14,7 +14,7 @@ from agendaparse.document.rows import follows_below
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.extractors.meeting.lines import FrontMatter
-from agendaparse.extractors.meeting.positions import names_in_position, names_only_council
+from agendaparse.extractors.meeting.positions import names_in_position
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
@@ -154,9 +154,7 @@ def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | No
     is_session = council.source == "printed" and any(
         _SESSION.match(line.text) or council_before_paper_name(line.text) for line in front.before_items
     )
-    if is_session or names_only_council(front, council):
-        return replace(council, name=full_council_name(council.name))
-    return None
+    return replace(council, name=full_council_name(council.name)) if is_session else None
 
 
 def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:

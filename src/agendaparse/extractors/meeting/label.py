@@ -18,7 +18,6 @@ from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.members import mentions_committee
-from agendaparse.matching.titles import same_body
 from agendaparse.split import Paper
 
 MAX_TITLE_BLOCKS = 4  # down to the label of a list of members that is published alone
@@ -111,6 +110,8 @@ def _dates_on(sheets: Sequence[Paper]) -> set[date]:
 
 
 def _is_same_meeting(a: Announcement | None, b: Announcement | None) -> bool:
+    from agendaparse.matching.titles import same_body  # a single agenda starts faster without it
+
     if a is None or b is None or a.date is None or b.date is None:
         return False
     return a.date.date.date == b.date.date.date and same_body(name_of(a.committee), name_of(b.committee))

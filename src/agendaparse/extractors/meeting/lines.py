@@ -194,12 +194,10 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
     order = {id(block): index for index, (block, _) in enumerate(blocks)}
     listed, used = agenda.item_blocks, agenda.used
 
-    has_geometry = all(block.lines for block in (*listed[:1], *listed[-1:]))  # the cells of a typed table have none
-
     def order_of(block: Block, line: int) -> tuple[int, float]:
         """The position of a block's line: on its page, or in reading order for a source without geometry."""
-        if not (has_geometry and block.lines):
-            return 0, order.get(id(block), 0)
+        if not block.lines:  # an item may be a part that was cut from a printed block
+            return 0, next((order[id(source)] for source in (block, *block.sources) if id(source) in order), 0)
         return block.lines[line].page, block.lines[line].box.mid_y
 
     found: list[Block] = []

@@ -26,7 +26,6 @@ from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.text import fold
 
 MAX_NAME_LINES = 3
 
@@ -41,15 +40,6 @@ def names_in_position(front: FrontMatter, council: NamedBody | None) -> Iterator
             yield NamedBody(name, "printed", statement.lines)
     if heading := _heading_above_date(front, council):
         yield heading
-
-
-def names_only_council(front: FrontMatter, council: NamedBody) -> bool:
-    """Whether the heading has nothing but the council, the kind of paper, and when and where the meeting is."""
-    lines = [line for line in front.before_items if not front.lists_member(line)]
-    texts = [fold(line.text).replace(fold(council.name), "") for line in lines]
-    return bool(council.lines) and all(
-        has_only_meeting_words(text) or starts_with_time_or_place(text) for text in texts
-    )
 
 
 def _after_labels(front: FrontMatter) -> Iterator[NamedBody]:
