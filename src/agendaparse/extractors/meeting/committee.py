@@ -43,7 +43,7 @@ from agendaparse.grammar.meetings.names import (
     without_meeting_kind,
     without_owner,
 )
-from agendaparse.grammar.meetings.publishers import corporation_in_heading, organisation_in_heading
+from agendaparse.grammar.meetings.publishers import corporation_in_heading
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
@@ -256,13 +256,13 @@ def _heading_at(lines: Sequence[Block], *, english: bool) -> NamedBody | None:
 
 
 def _is_one_heading(lines: Sequence[Block]) -> bool:
-    """Whether lines are in one style, close below each other, and none is the publisher or an address."""
+    """Whether lines are in one style, close below each other, and none is a council's name or an address."""
     for above, line in pairwise(lines):
         if not follows_below(above, line, MAX_HEADING_STEP) or _style(line) != _style(above):
             return False
         if find_council_name(above.text) or is_council_name(line.text):
             return False
-        if _is_address(above.text) or (not above.emphasised and organisation_in_heading(above.text) == above.text):
+        if _is_address(above.text):
             return False
     return True
 
