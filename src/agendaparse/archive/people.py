@@ -19,6 +19,7 @@ from agendaparse.archive.names import ID_HASH_CHARS, canonical_name, person_key
 from agendaparse.archive.query.persons import ArchivedPerson, Mention, MergeEvidence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
+from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
 from agendaparse.grouping import group_by, group_pairs
 
@@ -77,7 +78,9 @@ def aliases_of(council: str | None, people: Mapping[str, Iterable[str]]) -> Alia
 @lru_cache(maxsize=8192)
 def surname_of(name: str) -> str:
     """Return the last word of a surname, in lower case: "ash" for "Mr T Ash" and for "Ash, T"."""
-    return (person_key(fold(name).partition(",")[0].partition(" (")[0]).split() or [""])[-1]
+    words = fold(name).partition(",")[0].partition(" (")[0].split()
+    last = "".join(words[-1:])  # alone, because `person_key` would take the "Lord" of "Ed Lord" for a title
+    return "".join(person_key(last).split()[-1:])
 
 
 def resolve_people(mentions: Iterable[Mention], stated: Mapping[str, str] | None = None) -> list[ArchivedPerson]:
@@ -89,12 +92,13 @@ def resolve_people(mentions: Iterable[Mention], stated: Mapping[str, str] | None
     """
     spellings = sorted(
         _spellings(list(mentions), stated or {}),
-        key=lambda one: (-_FULLNESS[one.fullness], -len(one.mentions), one.name),
+        key=lambda one: (-_FULLNESS[one.fullness], -len(one.mentions), -len(_initials(one.name)), one.name),
     )
     people: list[_Cluster] = []
     for spelling in spellings:
         possible = [person for person in people if person.is_compatible(spelling)]
         joined = [(person, evidence) for person in possible if (evidence := person.evidence_for(spelling)) is not None]
+        joined = _with_same_initials(joined, spelling) if len(joined) > 1 else joined
         joined = _serving(joined, spelling) if len(joined) > 1 else joined
         if len(joined) == 1:
             person, evidence = joined[0]
@@ -109,6 +113,19 @@ def resolve_people(mentions: Iterable[Mention], stated: Mapping[str, str] | None
         people.append(cluster)
     ids = _person_ids([person for person in people if not person.is_ambiguous])
     return [person.to_person(ids.get(person)) for person in people]
+
+
+def _with_same_initials(
+    joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling
+) -> list[tuple[_Cluster, MergeEvidence]]:
+    """Narrow several people to those who have all the initials: "G M Ash" is Gwen Mai Ash, and not Glyn Ash."""
+    initials = _initials(spelling.name)
+    exact = [(person, evidence) for person, evidence in joined if _initials(person.name) == initials]
+    return exact if exact and len(initials) > 1 else joined
+
+
+def _initials(name: str) -> list[str]:
+    return [word[0] for word in person_key(name).split()[:-1]]
 
 
 def _serving(joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling) -> list[tuple[_Cluster, MergeEvidence]]:
@@ -379,6 +396,6 @@ def _plain(name: str) -> str:
 @lru_cache(maxsize=8192)
 def _fullness(name: str) -> str:
     """Classify a name as "surname", "initials" or "given name"."""
-    if same_person(name, name) in ("surname", None):
+    if same_person(name, name) in ("surname", None) or name.partition(" ")[0] in PARTICLES:
         return "surname"
     return "initials" if any(len(word) == 1 for word in person_key(name).split()[:1]) else "given name"

@@ -13,7 +13,7 @@ from agendaparse.extractors.agenda import Agenda, read_agenda
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
 from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
-from agendaparse.extractors.membership.label import ListedMember, find_members, with_roles
+from agendaparse.extractors.membership.label import ListedMember, find_members, with_commas_restored, with_roles
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
@@ -123,7 +123,8 @@ def _is_supplement(sheets: Sequence[Paper]) -> bool:
 
 def _membership(front: FrontMatter | None, papers: Sequence[Paper]) -> Sequence[ListedMember]:
     """The members on the front sheet, or else those in a list that is a file of its own or in a forward plan."""
-    return next(filter(None, map(find_members, _membership_sources(front, papers))), ())
+    members = next(filter(None, map(find_members, _membership_sources(front, papers))), ())
+    return with_commas_restored(members, (block for paper in papers for block in blocks_in(paper.items)))
 
 
 def _membership_sources(front: FrontMatter | None, papers: Sequence[Paper]) -> Iterator[list[Block]]:

@@ -6,7 +6,7 @@ section takes the names below the label and to its right, as far as the next lab
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain, groupby, takewhile
 from typing import TYPE_CHECKING, NamedTuple, cast
@@ -25,7 +25,8 @@ from agendaparse.grammar.attendance.membership import (
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.names.attendees import is_confirmed, is_plausible_list
 from agendaparse.grammar.names.columns import ColumnKind, gives_parties, is_column_header, sole_remark, stated_ward
-from agendaparse.grammar.names.entries import plural_office, without_descriptions
+from agendaparse.grammar.names.entries import plural_office, with_whole_names, without_descriptions
+from agendaparse.grammar.names.known import may_lack_comma, split_by_mentions
 from agendaparse.grammar.names.members import (
     LONE_INITIAL,
     announced_column,
@@ -147,6 +148,22 @@ def _list_alone(rows: Sequence[list[TextCell]]) -> list[ListedMember]:
 
 def _has_names(cells: Sequence[TextCell]) -> bool:
     return any(members_in(cell.text, trusted=True) for cell in cells)
+
+
+def with_commas_restored(members: Sequence[ListedMember], blocks: Iterable[Block]) -> Sequence[ListedMember]:
+    """Split the entries that the rest of the pack shows to be two people: "Ann Ash Bo Elm"."""
+    if not any(may_lack_comma(member.person) for member in members):
+        return members
+    text = "\n".join(block.text for block in blocks)
+    people = [member.person for member in members]
+    found: list[ListedMember] = []
+    for member in members:
+        *before, last = split_by_mentions(member.person, people, text)
+        role: MemberRole = "member" if member.person.role else member.role
+        party = None if member.person.party else member.party
+        found += [ListedMember(person, role, party, member.line) for person in before]
+        found.append(member._replace(person=last))
+    return found
 
 
 def with_roles(members: Sequence[ListedMember], council: str | None, body: str | None) -> list[ListedMember]:
@@ -396,6 +413,7 @@ def _people_in(section: _MembershipSection) -> list[tuple[PersonText, MemberCell
     cells = list(_name_cells(section))
     found = ((person, cell) for cell in cells for person in section.people(cell))
     people = without_descriptions(found, (cell.text for cell in cells))
+    people = with_whole_names(people, [cell.text for cell in cells])
     *others, last = [person.position or "" for person, _ in people] or [""]
     is_signed = section.role == "member" and others and not any(others) and is_proper_officer(last)
     return people[:-1] if is_signed else people

@@ -40,7 +40,6 @@ from agendaparse.grammar.names.words import (
     NEVER_NAMES,
     PARTIES,
     PRINCIPAL_COUNCILS,
-    SECOND_SURNAMES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
 )
@@ -48,6 +47,7 @@ from agendaparse.grammar.vocabulary import cached
 
 BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\[[^\[\]]{0,200}\]|\{[^{}]{0,200}\}")
 MAX_ABBREVIATION = 4  # letters
+MIN_SORTED = 4  # names from which alphabetical order is no accident
 MAX_NAME = 5  # words that are enough to recognise a name
 _TOKEN = regex.compile(
     rf"""(?P<B>{BRACKETS.pattern})|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"""
@@ -69,12 +69,6 @@ _PUNCTUATED = regex.compile(
 )
 _DASHED = regex.compile(r"[BK]*(?P<mark>-)")
 _ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
-_BRITISH_SURNAME = regex.compile(
-    rf"""(?ix) (?! (?:ann|john|jean|paul|singh|kaur|luis|carlos|noor) $ )          # usual middle names
-    (?: y?[^aeiouy]* [aeiou]+ [^aeiouy]+ | (?:ma?c|o['’]).+ | {SECOND_SURNAMES}    # one syllable: "Croft"; "McAsh"
-      | white | patel | harris | morris | martin | morgan | clarke | moore | allen | lee
-      | .+ (?: [st]on | [ln]ey | er | ford | wood | field | ham | ck | ll | tt | [^aiou]s ) )"""
-)
 _ONLY_POSTS = JOB_WORDS - SURNAMES_TOO
 _OFFICER = regex.compile(r"\b(?:clerk|officer)\b", regex.IGNORECASE)
 
@@ -116,6 +110,17 @@ class ListStyle:
         shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
         lengths = [len(shape) for shape in shapes if "I" not in shape]
         return lengths.count(2) > 2 * lengths.count(3)
+
+    @cached_property
+    def _surname_before(self) -> dict[str, str]:
+        """Each surname and the one before it, if the entries without a bracket are in alphabetical order."""
+        surnames = [part.split()[-1].rstrip(".") for part in self._parts if "(" not in part]
+        is_sorted = len(surnames) >= MIN_SORTED and surnames == sorted(surnames, key=str.lower)
+        return {surname: before for before, surname in pairwise(["", *surnames])} if is_sorted else {}
+
+    def is_in_order(self, word: str, surname: str) -> bool:
+        """Whether the list is alphabetical, and a word fits directly before one of its surnames."""
+        return surname in self._surname_before and self._surname_before[surname] <= word <= surname
 
 
 class Boundary(NamedTuple):
@@ -229,11 +234,6 @@ def is_one_long_name(words: list[str]) -> bool:
     return not (CAPITALISED_PARTICLES.isdisjoint(words[2::2]) and NAME_PREFIXES.isdisjoint(words[1:-1:2]))
 
 
-def has_inner_surname(words: list[str]) -> bool:
-    """Whether the second of four words has the form of a British surname, so that a name probably ends with it."""
-    return len(words) == 4 and _BRITISH_SURNAME.fullmatch(words[1]) is not None
-
-
 def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle) -> list[tuple[int, int]]:
     """Split a name of four, six or more words into people whose commas are missing: "Ann Ash Bo Elm"."""
     pairs = _PAIRS.fullmatch(tokens.classes, *name)
@@ -243,7 +243,7 @@ def _in_pairs(text: str, tokens: Tokens, name: tuple[int, int], style: ListStyle
     starts = range(pairs.start("words") + 2, name[1], 2)
     words = text[tokens.spans[pairs.start("words")][0] : tokens.spans[name[1] - 1][1]].split()
     is_delimited = not style.in_lines and len(tokens.names) == 1 and len(words) == 4
-    if is_one_long_name(words) or (is_delimited and not has_inner_surname(words)):
+    if is_one_long_name(words) or (is_delimited and not style.is_in_order(words[1], words[3])):
         return [name]
     return list(pairwise([name[0], *starts, name[1]]))
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
@@ -11,6 +11,7 @@ from agendaparse.grammar.names.attendees import is_confirmed, people_listed
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.person import ANY_NAME, HONORIFIC, OFFICE, PARTICLE, is_plural_office, is_post_nominal
+from agendaparse.grammar.names.surnames import may_be_surname
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
 
@@ -24,6 +25,8 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
 )
 _AFTER_INITIALS = regex.compile(r"[;,]?\s(?<=,\s?(?:\p{Lu}\.?\s?){1,3}[;,]?\s)(?:and\s)?(?=\p{L}[\p{L}'’])")
 _ENTRY_BREAK = regex.compile(rf"[;\n]\s*|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)")
+_PLAIN_SURNAME = "Ash"  # stands in for an unusual name while the brackets and posts after it are read
+_LAST_WORD_OF_ENTRY = regex.compile(r"\p{Lu}\p{Ll}++(?=\.?$|\s*[(,;\t]|\s(?:[-–&]|and)\s)")
 _OWN_TITLE = regex.compile(rf"{CLLR}\.?\s.*+(?<![,&]|\sand)")
 _DESCRIBED = regex.compile(  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
     rf"""(?x) {CLLR}\.?\s [^,:|]++ [,:|]\s (?! (\p{{Lu}}\S+\s\p{{Lu}}\S+) ,\s (?1) \s(?:and|&)\s (?1) $ )  # not a list
@@ -89,6 +92,31 @@ def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[
     return kept
 
 
+def with_whole_names(found: list[tuple[PersonText, T]], lines: Sequence[str]) -> list[tuple[PersonText, T]]:
+    """In a list of full names, restore a surname that was taken for a remark: "Councillor Bo Senior"."""
+    full_names = sum(" " in person.name for person, _ in found)
+    if full_names == len(found) or 2 * full_names <= len(found):
+        return found
+    return [(_with_surname(person, lines), source) for person, source in found]
+
+
+def _with_surname(person: PersonText, lines: Sequence[str]) -> PersonText:
+    """Read a person's line again with a plain surname in the place of the word after their only name."""
+    if " " in person.name:
+        return person
+    for line in lines:
+        before, name, after = line.partition(f" {person.name} ")
+        word = _LAST_WORD_OF_ENTRY.match(after)
+        if word is None or not may_be_surname(word.group()):
+            continue
+        plain = f"{person.name} {_PLAIN_SURNAME}"
+        printed = f"{person.name} {word.group()}"
+        for other in read_entry(before + name + _PLAIN_SURNAME + after[word.end() :]):
+            if other.name == plain:
+                return replace(other, name=printed, office=person.office, raw=other.raw.replace(plain, printed))
+    return person
+
+
 def _is_list(entry: str) -> bool:
     """Whether three or more names of one length share a title: "Cllr Oak, Fir and Yew"."""
     lengths = [person.name.count(" ") for person in people_listed(entry)]
@@ -114,7 +142,7 @@ def read_inverted(found: regex.Match[str]) -> list[PersonText]:
     """Read "Ash, A.B. (Chair)". The name keeps its printed order."""
     initials = found["initials"]
     name = f"{found['surname']}, {initials if initials.count('.') > 1 else initials.rstrip('.')}"
-    placeholder = f"{found['office'] or 'Mr'} Ash"  # the grammar reads the brackets and posts after a plain name
+    placeholder = f"{found['office'] or 'Mr'} {_PLAIN_SURNAME}"
     people = people_listed(placeholder + found["rest"])[:1]
     raw = found.group().partition("\t")[0]
     return [replace(one, name=name, honorific=None, raw=raw, end=len(raw)) for one in people]

@@ -7,14 +7,15 @@ from dataclasses import replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.names.attendees import surname
-from agendaparse.grammar.names.person import CHAIR_ROLES, MEMBERS, PersonText, same_person
+from agendaparse.grammar.names.attendees import split_long_name, surname
+from agendaparse.grammar.names.person import CHAIR_ROLES, MEMBERS, PersonText, find_people, same_person
 from agendaparse.grammar.names.words import HONORIFICS
 
 # After an article they name a body: "the DC", "a member of the PC".
 _INITIALS = regex.compile(
     r"(?<![\p{L}\d&/.\-])(?<!\b(?:[Tt]he|[Aa]n?|[Oo]ur)\s)\p{Lu}(?:\.?\p{Lu}){1,3}(?![\p{L}\d&/\-])\.?(?=$|[\s,;:.)(])"
 )
+_NEXT_WORD = regex.compile(r" \p{Lu}\p{Ll}+")
 _KEY = regex.compile(r"\p{Lu}(?:\.?\s?\p{Lu}){1,3}\.?")
 
 
@@ -29,7 +30,7 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
     Returns:
         All of them in printed order. Initials are replaced by the name of the one person they can mean.
     """
-    people = list(found)
+    people = [_with_known_surname(person, text, names) for person in found]
     for person in names:
         at = text.find(person.name) if " " in person.name else -1
         while at >= 0:
@@ -49,6 +50,39 @@ def find_known(text: str, names: Sequence[PersonText], found: Sequence[PersonTex
             raw = text[match.start() : end]
             people.append(replace(known, role=None, position=None, raw=raw, start=match.start(), end=end, notes=()))
     return sorted(people, key=lambda person: person.start)
+
+
+def _with_known_surname(person: PersonText, text: str, names: Sequence[PersonText]) -> PersonText:
+    """Complete a name that stopped before an ordinary word, if an attendee has that surname: "Cllr Bo" "Senior"."""
+    word = _NEXT_WORD.match(text, person.end)
+    if word is None or all(known.name != person.name + word.group() for known in names):
+        return person
+    return replace(person, name=person.name + word.group(), raw=person.raw + word.group(), end=word.end())
+
+
+def may_lack_comma(person: PersonText) -> bool:
+    """Whether a name has four words, which may be two people."""
+    return person.name.count(" ") == 3 and not MEMBERS.is_added(person.name) and len(split_long_name(person)) == 2
+
+
+def split_by_mentions(person: PersonText, listed: Sequence[PersonText], text: str) -> list[PersonText]:
+    """Split "Ann Ash Bo Elm" if the paper also names "Ann Ash" or "Cllr Ash" alone.
+
+    "Bo Elm" alone may be a double surname, so it counts only if the paper repeats the full names of others too.
+
+    Args:
+        person: An entry of a list.
+        listed: All the people of that list.
+        text: The whole paper.
+    """
+    if not may_lack_comma(person):
+        return [person]
+    first, second = split_long_name(person)
+    rest = " ".join(text.split()).replace(person.name, "")
+    is_first_named = first.name in rest or any(same_person(first, other) for other in find_people(rest))
+    is_second_named = second.name in rest and any(" " in other.name and rest.count(other.name) > 1 for other in listed)
+    is_listed = MEMBERS.is_added(first.name) or MEMBERS.is_added(second.name)
+    return [first, second] if is_first_named or is_second_named or is_listed else [person]
 
 
 def _overlaps(people: Sequence[PersonText], start: int, end: int) -> bool:

@@ -17,10 +17,10 @@ from agendaparse.grammar.names.person import (
     MEMBERS,
     PersonText,
     build_person,
+    has_name_words,
     is_clerk,
     is_job_title,
     is_plural_office,
-    is_rare_name,
     is_staff,
     name_shaped,
     parse_role,
@@ -36,6 +36,7 @@ from agendaparse.grammar.names.segments import (
     read_trailing,
     with_remark,
 )
+from agendaparse.grammar.names.surnames import is_rare_name, may_be_surname
 from agendaparse.grammar.names.titles import CIVIC_HEAD
 from agendaparse.grammar.names.words import CIVIL_HONORIFICS, RARE_SURNAMES, SERVICE_POST, SURNAMES_TOO
 from agendaparse.grammar.sentences import sentence_end
@@ -48,6 +49,10 @@ _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _SURNAME_AND_INITIAL = regex.compile(  # "Councillors Ash, Elm B and Elm C"
     r"(?P<surname>\p{Lu}[\p{L}'’\-]{2,}+) (?P<initial>\p{Lu})(?=\.?(?:[,;]| \(| and )|\.?$(?<= and \S+ \S+))"
 )
+_PLAIN_ENTRY = regex.compile(  # "Bo Elm (Chair)", "B. C. Elm", "Elm"
+    r"(?P<given>\p{Lu}\p{Ll}++ |(?:\p{Lu}\.? )*+)(?P<surname>\p{Lu}\p{Ll}++)(?P<rest>(?: \([^()]*\))?)\.?"
+)
+_RANKS = ("Principal", "Assistant", "Chief", "Lead", "Trainee")  # posts that also start the titles of others
 _NOTE_START = regex.compile(r" (?:\(|[-–—] )")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
 _EVERYDAY_SURNAMES = SURNAMES_TOO | RARE_SURNAMES
@@ -130,8 +135,11 @@ class _ListParser:
         if self.listed and segment.kind in ("other", "job") and _SURNAME_AND_POST.fullmatch(segment.value):
             segment = _as_person(self.text, segment)
         self._start_office(segment)
-        if segment.kind in ("other", "job", "office") and (name := self._name_by_context(index, segment)):
-            self._start_office(segment := name)
+        if segment.kind in ("other", "job", "office"):
+            segment = self._name_by_context(index, segment) or self._name_by_place(index, segment) or segment
+            self._start_office(segment)
+        if self._is_ranked_post(segment):
+            segment = segment._replace(kind="job", value=self.text[segment.start : segment.end].rstrip("."))
         if segment.kind in ("other", "job") and len(self.found) > self.clause:
             segment = self._without_role(segment)
         if segment.kind == "role":
@@ -285,6 +293,36 @@ class _ListParser:
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):
             return found
         return found if self._is_expected(segment, found.person, among_names) else None
+
+    def _name_by_place(self, index: int, segment: NameSegment) -> NameSegment | None:
+        """Read an entry that has the form of the members around it: "Cllrs Ann Ash, Bo Senior and Cy Oak"."""
+        entry = _PLAIN_ENTRY.fullmatch(self.text, segment.start, segment.end)
+        if entry is None or not self._lists_members() or not may_be_surname(entry["surname"]):
+            return None
+        given = entry["given"]
+        if given and not has_name_words(given.split(), is_expected=True):
+            return None
+        neighbours = [*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3]]
+        if not neighbours or not all(_is_plain_name(other, is_full=bool(given)) for other in neighbours):
+            return None
+        if not given and (self.office.title is None or not self._takes_surnames()):
+            return None
+        name = PersonText(given + entry["surname"], raw=entry.group(), start=segment.start, end=segment.end)
+        return segment._replace(kind="person", person=read_trailing(name, entry["rest"])[0], evident=True)
+
+    def _lists_members(self) -> bool:
+        """Whether the list is still open, and "Councillors" or the chair heads it."""
+        if self.sentence or self.office.closed:
+            return False
+        if self.office.title is not None:
+            return self.office.plural
+        return self.listed and bool(self.found) and self.found[0].role == "chair" and not self.found[-1].office
+
+    def _is_ranked_post(self, segment: NameSegment) -> bool:
+        """Whether a rank and unknown words are the last person's post: "Ann Ash, Principal Marine Ecologist"."""
+        if segment.position not in _RANKS or not segment.untitled or segment.separator != ",":
+            return False
+        return len(self.found) == self.clause + 1 and not (self.found[-1].position or self.found[-1].office)
 
     def _is_expected(self, segment: NameSegment, person: PersonText, among_names: int) -> bool:
         """Whether a name without a title or initial, among other words, is a person and not part of a phrase."""
@@ -476,6 +514,13 @@ def _surname(text: str, segment: NameSegment) -> PersonText | None:
     if prose_follows and not confirmed and not _LOWER_CASE_NEXT.match(text, end, segment.end):
         return None
     return replace(person, raw=text[segment.start : end], end=end)
+
+
+def _is_plain_name(segment: NameSegment, *, is_full: bool) -> bool:
+    """Whether a segment is a person without a post or, unless full names are wanted, a surname."""
+    if segment.person is not None:
+        return not (segment.position or segment.person.position) and (" " in segment.person.name or not is_full)
+    return not is_full and _SURNAME.fullmatch(segment.value) is not None
 
 
 def _as_person(text: str, segment: NameSegment) -> NameSegment:

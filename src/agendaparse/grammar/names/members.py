@@ -14,7 +14,8 @@ from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.person import POSTS, is_clerk, is_rare_name, is_staff, post_kind
+from agendaparse.grammar.names.person import POSTS, is_clerk, is_staff, post_kind
+from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CHAIR_OF, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
 from agendaparse.grammar.text import folded_words

@@ -26,6 +26,7 @@ from agendaparse.grammar.names.words import (
     OFFICE_KINDS,
     OFFICES,
     PARTICLES,
+    PARTIES,
     PLURAL_OFFICES,
     POST_KINDS,
     POST_NOMINALS,
@@ -154,8 +155,13 @@ _POST = {letters.upper() for letters in POST_NOMINALS}
 COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
 """The initials of a council after a name: "Ann Ash HDC"."""
 _ABBREVIATION = regex.compile(r"\p{Lu}{2,3}\p{Ll}?\.?|\p{Lu}{3}C|\p{Lu}{1,2}Mc\p{Lu}")
+_DEGREE = r"[BMD]\.?(?:Sc|Eng|Ed|Phil|Litt)\b"
+_QUALIFICATION = regex.compile(
+    rf"{_DEGREE}|(?:FC|MCI|MRC|FRC)\p{{Lu}}{{1,2}}"
+)  # a fellow or member of a chartered body
+_CAPITALS = regex.compile(r"\p{Lu}{3,5}")
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
-_NAME_TOKEN = regex.compile(rf"(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")
+_NAME_TOKEN = regex.compile(rf"(?!{_DEGREE})(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")
 _NAME_START = regex.compile(rf"\p{{Lu}}|{NAME_PREFIX}|{_DOUBLE_F}")
 _JOB_PARTS = regex.compile(r"[/,]|(?<=\p{Ll})-(?=\p{Lu})")
 _POST_WORD = regex.compile(r"co-\p{L}+|\p{L}+(?:-bearer)?")
@@ -280,14 +286,6 @@ def name_shaped(text: str, *, is_expected: bool = False) -> bool:
     return is_short and len(words[-1].strip(".,'’")) > 1 and has_name_words(words, is_expected=is_expected)
 
 
-def is_rare_name(text: str) -> bool:
-    """Whether two words are a name if a label announces people, although one is a common word: "An Tran"."""
-    first, _, last = text.lower().partition(" ")
-    is_rare = first in RARE_GIVEN_NAMES or last in ("england", "ireland")  # other rare surnames end the names of wards
-    is_article = first == "an" and last[:1] in "aeiou"  # "An Objector"
-    return is_rare and not is_article and last.isalpha() and name_shaped(text, is_expected=True)
-
-
 def is_listed_member(name: str) -> bool:
     """Whether the profile lists a name or a surname."""
     return MEMBERS.is_added(name) or name in SURNAMES
@@ -301,7 +299,21 @@ def ends_with_member(line: str) -> bool:
 def is_post_nominal(token: str) -> bool:
     """Whether a word is post-nominal letters, such as "OBE" or "JP"."""
     letters = token.strip(",").replace(".", "")
-    return letters.upper() in _POST and (letters.isupper() or letters.lower() not in NAME_LIKE_LETTERS)
+    if letters.upper() in _POST:
+        return letters.isupper() or letters.lower() not in NAME_LIKE_LETTERS
+    return letters[:2].isupper() and _QUALIFICATION.fullmatch(letters) is not None
+
+
+def leading_letters(words: Sequence[str]) -> list[str]:
+    """The post-nominal letters that some words start with. After known ones, any abbreviation counts: "MBE KSG"."""
+    if not words or not is_post_nominal(words[0]):
+        return []
+    return list(takewhile(lambda word: is_post_nominal(word) or _is_unknown_abbreviation(word), words))
+
+
+def _is_unknown_abbreviation(word: str) -> bool:
+    is_known = word.lower() in NON_NAME_WORDS or word.lower() in PARTIES or COUNCIL_LETTERS.fullmatch(word)
+    return _CAPITALS.fullmatch(word) is not None and not is_known
 
 
 def build_person(match: regex.Match[str] | None, offset: int = 0, *, titled: bool = True) -> PersonText | None:
@@ -318,7 +330,7 @@ def build_person(match: regex.Match[str] | None, offset: int = 0, *, titled: boo
     kept = _without_ending(words[:count])
     if not kept or kept[-1].lower() in _TITLES_ALONE or not (titled or listed > 1 or _is_full_name(kept)):
         return None
-    letters = list(takewhile(is_post_nominal, words[count:])) if titled or count > 1 else []
+    letters = leading_letters(words[count:]) if titled or count > 1 else []
     letters = [] if _ends_name(words[count - 1]) else letters
     last_end = tokens[count + len(letters) - 1].end() - (2 if _is_possessive(words[count - 1]) else 0)
     name = " ".join(titles.split() + kept)
@@ -451,7 +463,7 @@ def _compare_given_names(left: list[str], right: list[str]) -> str | None:
     """The evidence, as `same_person` names it, that two people with one surname are the same."""
     if left == right:
         return "name" if left else "surname"
-    if not left or not right:
+    if not left or not right or _is_end_of(left, right) or _is_end_of(right, left):
         return "surname"
     if all(x[0] == y[0] and (x == y or len(x) == 1 or len(y) == 1) for x, y in zip(left, right, strict=False)):
         if len(left[0]) > 1 and len(right[0]) > 1:
@@ -459,6 +471,11 @@ def _compare_given_names(left: list[str], right: list[str]) -> str | None:
         initials = all(len(x) == 1 for x in left + right)
         return None if initials and len(left) != len(right) else "initials"
     return None
+
+
+def _is_end_of(particles: list[str], words: list[str]) -> bool:
+    """Whether some words only start a surname that a fuller name has too: "de Oak" and "Cy de Oak"."""
+    return words[-len(particles) :] == particles and all(word in PARTICLES for word in particles)
 
 
 @lru_cache(maxsize=2048)  # each name of a list is compared with all others

@@ -30,7 +30,7 @@ from agendaparse.grammar.names.person import (
     build_person,
     is_job_title,
     is_plural_office,
-    is_post_nominal,
+    leading_letters,
     name_shaped,
     parse_role,
     post_kind,
@@ -95,6 +95,7 @@ _SHORT_NOTE = 4  # words after a dash
 _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
 _KEY = regex.compile(r"\s*|\p{Lu}[\p{L}.'’ ]{0,5}\p{Lu}\p{Ll}?")
 _KEY_IN_BRACKETS = regex.compile(rf"\((?P<key>{_KEY.pattern})\)\.?")
+_ACRONYM = regex.compile(r"\p{Lu}{2}\p{L}{2,}(?<!C)")  # longer than initials, and no council: "Manager (SEND)"
 _POST_NEXT = regex.compile(r"\s*\(|\s+[-–—]|[–—]|-\s")
 _COUNCILLOR_AFTER = regex.compile(rf"(?:\p{{Lu}}\p{{Ll}}+\s+)?(?:{CLLR}\.?)")
 _REPRESENTING = regex.compile(
@@ -138,7 +139,9 @@ def _read_span(text: str, start: int, end: int) -> NameSegment:
         return _read_span(text, start + 1, start + len(part) - 1)
     key = _KEY_IN_BRACKETS.search(part) if "(" in part else None
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
-    if key is not None and (parse_role(post) or is_job_title(post)):  # "Ann Ash, Chair (AA)"
+    if key is not None and (
+        parse_role(post) or (is_job_title(post) and not _ACRONYM.fullmatch(key["key"]))
+    ):  # "Ann Ash, Chair (AA)"
         return _read_span(text, start, start + len(post))._replace(end=start + len(part), key=key["key"])
     unclassified = NameSegment("other", start, start + len(part), "", part)
     return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
@@ -155,7 +158,7 @@ def _read_qualifier(unclassified: NameSegment) -> NameSegment | None:
     if POSTS.is_added(words) or (post and not post["dash"] and not TITLED_NAME.match(words.partition("(")[2])):
         return unclassified._replace(kind="job", value=words)
     letters = words.partition("(")[0].split()
-    if (letters and all(map(is_post_nominal, letters))) or _SUBSTITUTION.fullmatch(words):
+    if (letters and leading_letters(letters) == letters) or _SUBSTITUTION.fullmatch(words):
         return unclassified._replace(kind="qualifier", value=words)
     return None
 
@@ -435,7 +438,7 @@ def apply_qualifier(person: PersonText, qualifier: str, *, post: bool = False) -
     of_whom = not post and (_REPRESENTING.fullmatch(words) or COUNCIL_LETTERS.fullmatch(words)) is not None
     if of_whom or keyed or sum(map(str.isalpha, words)) < MIN_LETTERS:
         return replace(person, notes=(*person.notes, words)), of_whom
-    if words and all(is_post_nominal(token) for token in words.split()):
+    if words and leading_letters(words.split()) == words.split():
         return replace(person, post_nominals=(*person.post_nominals, *words.split())), True
     if (compound := _apply_compound(person, words, post=post)) is not None:
         return compound
@@ -466,7 +469,7 @@ def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[Pers
         return None
     roles = [parse_role(part) for part in parts]
     parties = [part for part in parts if part.lower() in PARTIES]
-    key = next((part for part in parts if _KEY.fullmatch(part) and not is_job_title(part)), None)
+    key = next((part for part in (parts[0], parts[-1]) if _KEY.fullmatch(part) and not is_job_title(part)), None)
     if key is not None and not parties:  # "AB, Clerk"
         parts.remove(key)
         return apply_qualifier(replace(person, notes=(*person.notes, key)), ", ".join(parts), post=post)

@@ -228,3 +228,6 @@ RARE_SURNAMES: frozenset[str] = frozenset(
     child early human""".split()
 )
 """Words of `NEVER_NAMES` that are accepted as a surname after an office or honorific: "Councillor England"."""
+
+UNTITLED_RARE_SURNAMES: frozenset[str] = frozenset(("england", "ireland"))
+"""Those of them that need no title. The others often end the name of a ward."""

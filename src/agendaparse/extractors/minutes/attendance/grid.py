@@ -12,6 +12,7 @@ from agendaparse.extractors.minutes.attendance.list_lines import is_staff_label,
 from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.boundaries import MIN_SORTED
 from agendaparse.grammar.names.cells import (
     MAX_ACRONYM,
     continues,
@@ -34,7 +35,6 @@ MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which
 DESCRIPTION_SHARE = 0.25  # share of cells that are no names from which a column after the names describes them
 MIN_DESCRIBED = 3  # names with words after them, from which a block has a pattern
 SORTED_SHARE = 0.7  # share of neighbours in alphabetical order from which a list is sorted
-MIN_SORTED = 4  # names from which alphabetical order is evidence of the reading order
 WORD_MARGIN = 4  # characters allowed for the space before a word and for the varying width of letters
 _DITTOS = frozenset(('"', "“", "”", "''", "’’", ",,", "„", "-do-", "do.", "ditto"))
 _POST_SEPARATOR = regex.compile(r",\s\p{Lu}\p{Ll}|\s[-–—]\s")

@@ -31,7 +31,7 @@ from agendaparse.extractors.minutes.attendance.score import unaccounted_names
 from agendaparse.extractors.minutes.attendance.sentences import read_sentences
 from agendaparse.extractors.minutes.attendance.status import status_of
 from agendaparse.extractors.minutes.attendance.substitute_table import read_substitute_table
-from agendaparse.extractors.minutes.attendance.surnames import resolve_surnames
+from agendaparse.extractors.minutes.attendance.surnames import resolve_surnames, restore_commas
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import (
     LABEL_WORDS,
@@ -119,7 +119,9 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
         elections.extend(elections_in(heading, roster))
     if not any(one.status == "present" for one in roster.entries):
         _read_list_at_end(outline, tables, roster)
-    resolve_surnames([*outline.preamble, *(block for heading in outline.items for block in heading.body)], roster)
+    blocks = [*outline.preamble, *(block for heading in outline.items for block in heading.body)]
+    restore_commas(blocks, roster)
+    resolve_surnames(blocks, roster)
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
     body = name_of(outline.meeting.committee)
     apply_body(name_of(outline.meeting.council), body, roster)

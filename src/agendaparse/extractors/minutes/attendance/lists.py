@@ -40,7 +40,7 @@ from agendaparse.grammar.names.parse import (
     parse_role,
     starts_with_person,
 )
-from agendaparse.grammar.names.person import is_rare_name
+from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, CLLRS, VICE
 from agendaparse.grammar.sentences import ends_in_abbreviation, is_finished
 

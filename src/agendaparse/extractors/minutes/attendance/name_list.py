@@ -12,19 +12,24 @@ from agendaparse.extractors.minutes.attendance.status import Listed, is_employee
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, split_long_name
-from agendaparse.grammar.names.boundaries import has_inner_surname
 from agendaparse.grammar.names.cells import forename_last
-from agendaparse.grammar.names.entries import plural_office, read_as_members, read_entry, without_descriptions
+from agendaparse.grammar.names.entries import (
+    plural_office,
+    read_as_members,
+    read_entry,
+    with_whole_names,
+    without_descriptions,
+)
 from agendaparse.grammar.names.parse import PersonText, is_job_title
 from agendaparse.grammar.names.person import (
     CHAIR_ROLES,
     HONORARY_POST,
     MAX_NAME_WORDS,
     is_listed_member,
-    is_rare_name,
     name_shaped,
     singular_office,
 )
+from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grouping import group_consecutive
 from agendaparse.models import AttendanceStatus
@@ -92,6 +97,7 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
     """
     found = without_descriptions(_people_in(names, roster), (line.text for line in names.lines))
+    found = with_whole_names(found, [line.text for line in names.lines])
     found = _without_stray_words(_with_run_ons_split(found))
     people = [person for person, _ in found]
     unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
@@ -172,10 +178,7 @@ def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
     """
     split = [(one, lines) for person, lines in found for one in split_long_name(person)]
     is_repeated = len(split) > max(MIN_FULL_NAMES, len(found) + 1)  # one long name among short ones may be real
-    is_evident = is_repeated or any(has_inner_surname(person.name.split()) for person, _ in found)
-    is_plausible = (
-        is_evident and len(split) >= MIN_FULL_NAMES and all(person.name.count(" ") < 2 for person, _ in split)
-    )
+    is_plausible = is_repeated and all(person.name.count(" ") < 2 for person, _ in split)
     return split if is_plausible else [one for one in found if _own_words(one[0]) <= MAX_NAME_WORDS]
 
 

@@ -1,4 +1,4 @@
-"""Doubtful words in a list of surnames, which the rest of the minutes decide.
+"""Doubtful words in a list of names, which the rest of the minutes decide.
 
 "Cllrs Ash Elm and Oak" may lack a comma or start with a first name. "Cllrs Ash and Elm, Oak" may end with a member or
 with a place. Both are taken as printed unless the minutes use the word in the other way.
@@ -8,15 +8,34 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.known import may_lack_comma, split_by_mentions
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import MEMBERS
 from agendaparse.grammar.names.words import SURNAMES_TOO
+
+
+def restore_commas(blocks: Sequence[Block], roster: Roster) -> None:
+    """Split the entries that the minutes show to be two full names: "Ann Ash Bo Elm"."""
+    if not any(may_lack_comma(entry.person) for entry in roster.entries):
+        return
+    text = "\n".join(block.text for block in blocks)
+    people = roster.people
+    parts = (_entries_for(split_by_mentions(entry.person, people, text), entry) for entry in roster.entries)
+    roster.set_entries(list(chain.from_iterable(parts)))
+
+
+def _entries_for(people: Sequence[PersonText], entry: Attendee) -> list[Attendee]:
+    """An entry for each person whom one entry held. Its role and post belong to the last."""
+    others = (
+        Attendee(person, entry.status, sources=entry.sources, listed_as=entry.listed_as) for person in people[:-1]
+    )
+    return [*others, replace(entry, person=people[-1])]
 
 
 def resolve_surnames(blocks: Sequence[Block], roster: Roster) -> None:
@@ -41,10 +60,7 @@ def _split(member: Attendee, listed: Set[str], blocks: Sequence[Block]) -> list[
     if not is_doubtful or MEMBERS.is_added(person.name) or not all(_is_member(word, blocks) for word in before):
         return [member]
     others = (PersonText(word, person.office, raw=word) for word in before)
-    return [
-        *(Attendee(one, member.status, sources=member.sources, listed_as=member.listed_as) for one in others),
-        replace(member, person=replace(person, name=last, raw=person.raw[person.raw.find(last) :])),
-    ]
+    return _entries_for([*others, replace(person, name=last, raw=person.raw[person.raw.find(last) :])], member)
 
 
 def _places(members: Sequence[Attendee], blocks: Sequence[Block]) -> list[Attendee]:
