@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.findings import lost_fields, missing_fields
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of
 from agendaparse.checks.completeness.values import check_names
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import is_label
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.meetings.nouns import OWN_BODY
@@ -45,7 +46,8 @@ _ABSENCE_TITLE = regex.compile(r"(?:to\s[\p{L} ]{3,30})?apolog\w+(?:\s(?:for|of)
 _COUNCILLOR = regex.compile(
     r"""
     \b(?:Councillors?|Cllrs?\.?|COUNCILLORS?|Alderman|Bailie)\s    # Councillor
-    ((?:\p{Lu}[\p{L}’'.-]{0,30}\ ?){1,4})                          # A. Brook
+    ((?:\p{Lu}[\p{L}’'.-]{0,30}\ ?){1,4}+)                         # A. Brook
+    (?!(?:will|would)\b)                                           # but not in a remark on later meetings
     """,
     regex.VERBOSE,
 )
@@ -143,7 +145,7 @@ def _number_present(minutes: Minutes) -> int:
 
 
 def _is_name(text: str) -> bool:
-    if text in IGNORED_PEOPLE:
+    if text in IGNORED_PEOPLE or is_label(text):
         return False
     return any(len(word) > 2 for word in words_in(text)) and is_plausible_name(text) and not is_description(text)
 

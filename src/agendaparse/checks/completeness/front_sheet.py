@@ -6,7 +6,7 @@ import datetime as dt
 from collections.abc import Iterator
 from itertools import pairwise
 
-from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields
+from agendaparse.checks.completeness.findings import about, implausible, lost_fields, missing_fields
 from agendaparse.checks.completeness.headings import check_headings
 from agendaparse.checks.completeness.printed import TITLE_BLOCKS, committee_line, first_line_with, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, check_titles
@@ -18,7 +18,7 @@ from agendaparse.grammar.names.members import members_in
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import CHAIR, VICE_CHAIR_MARK
 from agendaparse.grammar.text import folded_words, words_in
-from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models import AgendaPack, Diagnostic, Section
 
 _CHAIR = regex.compile(rf"\({CHAIR}\)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"(?:committee\s)?member(?:s|ship)\b", regex.IGNORECASE)
@@ -39,9 +39,9 @@ _NOT_IN_TITLE = regex.compile(
 )
 
 
-def _membership_heading(text: str) -> str | None:
+def _membership_heading(lines: list[str]) -> str | None:
     """The heading of a membership list that has something like a name beside or below it."""
-    for line, below in pairwise(text.splitlines()):
+    for line, below in pairwise(lines):
         label = read_list_label(line) if _MEMBERS.match(line) else None
         first = (label.rest or below).partition(",")[0] if label is not None and label.is_heading else ""
         if name_shaped(" ".join(first.split()[:2])):
@@ -83,23 +83,38 @@ def check_front_sheet(pack: AgendaPack) -> Iterator[Diagnostic]:
     sheet = next((section for section in pack.sections if section.kind == "front_sheet"), None)
     if sheet is None:
         return
-    meeting, text = pack.meeting, "\n".join(lines_of(sheet.blocks))
-    lines, roles = text.splitlines(), {member.role for member in pack.membership}
-    date = meeting.date if meeting else None
-    items = pack.agenda or _is_called_off([sheet.watermark or "", *lines[:TITLE_BLOCKS]], date)
-    yield from missing_fields("front sheet", {"date": date, "items": items}, sheet.where)
-    printed = {
-        "committee": None if meeting and meeting.committee else committee_line(sheet.blocks),
-        "chair": None if "chair" in roles else first_line_with(_CHAIR, lines),
-        "vice-chair": None if "vice_chair" in roles else first_line_with(VICE_CHAIR_MARK, lines),
-        "membership": None if pack.membership else _membership_heading(text),
-        "a member": _line_with_lost_member(pack, lines),
-        "page ranges": _unused_range(pack, text),
-    }
-    yield from lost_fields("front sheet", printed, sheet.where)
+    lines = "\n".join(lines_of(sheet.blocks)).splitlines()
+    yield from about("meeting", _check_meeting(pack, sheet))
+    yield from about("membership", _check_membership(pack, sheet, lines))
+    yield from about("agenda", _check_agenda(pack, sheet, lines))
+
+
+def _check_meeting(pack: AgendaPack, sheet: Section) -> Iterator[Diagnostic]:
+    meeting = pack.meeting
+    yield from missing_fields("front sheet", {"date": meeting and meeting.date}, sheet.where)
+    if meeting is None or not meeting.committee:
+        yield from lost_fields("front sheet", {"committee": committee_line(sheet.blocks)}, sheet.where)
     if meeting is not None:
         yield from check_bodies(meeting.committee, meeting.council, sheet.where)
+
+
+def _check_membership(pack: AgendaPack, sheet: Section, lines: list[str]) -> Iterator[Diagnostic]:
+    roles = {member.role for member in pack.membership}
+    printed = {
+        "chair": None if "chair" in roles else first_line_with(_CHAIR, lines),
+        "vice-chair": None if "vice_chair" in roles else first_line_with(VICE_CHAIR_MARK, lines),
+        "membership": None if pack.membership else _membership_heading(lines),
+        "a member": _line_with_lost_member(pack, lines),
+    }
+    yield from lost_fields("front sheet", printed, sheet.where)
     yield from check_names(member.person for member in pack.membership)
+
+
+def _check_agenda(pack: AgendaPack, sheet: Section, lines: list[str]) -> Iterator[Diagnostic]:
+    date = pack.meeting.date if pack.meeting else None
+    items = pack.agenda or _is_called_off([sheet.watermark or "", *lines[:TITLE_BLOCKS]], date)
+    yield from missing_fields("front sheet", {"items": items}, sheet.where)
+    yield from lost_fields("front sheet", {"page ranges": _unused_range(pack, "\n".join(lines))}, sheet.where)
     yield from check_titles(pack.agenda)
     yield from check_headings(pack.agenda, sheet.blocks, "agenda")
     for item in pack.agenda:

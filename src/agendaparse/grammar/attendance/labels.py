@@ -13,7 +13,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.job_titles import names_other_body
-from agendaparse.grammar.names.person import parse_role
+from agendaparse.grammar.names.person import name_shaped, parse_role
 from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
 from agendaparse.grammar.names.words import CHAIR_WORDS, CIVIL_HONORIFICS
 from agendaparse.grammar.vocabulary import WordList, cached
@@ -313,7 +313,8 @@ def _split_at_built_in_labels(text: str) -> list[str]:
             continue  # "Ann Ash (Chair: Housing Panel)"
         is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
         is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdecimal() and words.lower() not in _POSTS)
-        if label is not None and (is_set_apart or _has_word(words, _UNMISTAKABLE)):
+        follows_chair = parse_role(text[start:names]) is not None and name_shaped(text[names:begin])
+        if label is not None and (is_set_apart or follows_chair or _has_word(words, _UNMISTAKABLE)):
             parts.append(text[start:begin].rstrip(" ("))
             start, names = begin, begin + label[1]
     return [*parts, text[start:]]

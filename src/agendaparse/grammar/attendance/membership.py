@@ -48,7 +48,7 @@ COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
 _HEADING = regex.compile(
     rf"""(?x)
     (?: (?: section | part ) \s \w{{1,2}} \s? [:.–-] \s )? (?: list \s of \s )?  # "Section 1: List of Members"
-    (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {DECIDING_NOUN} \s+ member (?: s | ship )   # "Planning Committee Members"
+    (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {DECIDING_NOUN} \s+ member (?: ship | s )   # "Planning Committee Members"
       | member (?: s | ship )? \s+ (?: list | summoned )
       | (?: councillors | members ) \s+ on \s+ (?: the | this ) \s+ {DECIDING_NOUN}
       | (?: trustees | governors ) (?= : | $ )
@@ -93,7 +93,7 @@ _GROUP_HEADING = regex.compile(
 )
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
-_CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s){{2,4}}\((?i:{CHAIR})\)")  # "Members Ann Ash (Chair), Bo Elm"
+_CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s+){{0,4}}(?:\(|[-–]\s)?(?i:{CHAIR})\b")  # "Ann Ash (Chair), Bo Elm"
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
 MAX_LABEL_CHARS = 80

@@ -112,7 +112,8 @@ _OFFICE_KIND = (
 _MISPRINTED = r"c(?:llc)?[li]{2,4}r|counc[ie]l{1,3}[eo]r"  # "CllCllr", "ClIr", "Councilllor"
 _JOINED = r"(?-i:(?<=\.)(?=\p{Lu})|(?<=[lM]rs?|llors?)(?=\p{Lu}))"  # no space in "Cllrs.Ann", "MrsAsh", "A.Ash"
 _SPACE = rf"(?:\s+|{_JOINED})"
-_NO_OFFICE = rf"(?:{_JOINED}|(?![\p{{L}}.]))(?!\s+(?i:{CLLR})\b)"  # "The Lord Mayor Councillor Ash"
+_SECOND_OFFICE = rf"\s+(?i:{CLLR})\b(?!,|\s\({CHAIR})"  # "The Lord Mayor Councillor Ash", but not "Cllrs Bailie, Ash"
+_NO_OFFICE = rf"(?:{_JOINED}|(?![\p{{L}}.]))(?!{_SECOND_OFFICE})"
 _NO_INITIALS = r"(?!(?-i:CRS?|crs?|Cr(?<=Wg\sCr))\b)"  # "CR Ash" and "Wg Cr Ash" are no councillors
 OFFICE = rf"{_NO_INITIALS}(?i:{_OFFICE_KIND}(?:{regex.any_of((*OFFICES, *PLURAL_OFFICES))}|{_MISPRINTED})){_NO_OFFICE}"
 # "The PC" and "Lowick PC" are a parish council, "PC Roe" is a constable.
@@ -156,9 +157,8 @@ COUNCIL_LETTERS: regex.Pattern[str] = regex.compile(r"\p{Lu}{1,3}C")
 """The initials of a council after a name: "Ann Ash HDC"."""
 _ABBREVIATION = regex.compile(r"\p{Lu}{2,3}\p{Ll}?\.?|\p{Lu}{3}C|\p{Lu}{1,2}Mc\p{Lu}")
 _DEGREE = r"[BMD]\.?(?:Sc|Eng|Ed|Phil|Litt)\b"
-_QUALIFICATION = regex.compile(
-    rf"{_DEGREE}|(?:FC|MCI|MRC|FRC)\p{{Lu}}{{1,2}}"
-)  # a fellow or member of a chartered body
+_CHARTERED = r"(?:FC|MCI|MRC|FRC)\p{Lu}{1,2}"  # a fellow or member of a chartered institute or royal college
+_QUALIFICATION = regex.compile(f"{_DEGREE}|{_CHARTERED}")
 _CAPITALS = regex.compile(r"\p{Lu}{3,5}")
 _STATUTE = regex.compile(r"\b(?:Section|s\.?)\s?151\b", regex.IGNORECASE)  # the only number in a post
 _NAME_TOKEN = regex.compile(rf"(?!{_DEGREE})(?:{INITIAL})++(?=\p{{Lu}}[\p{{L}}'’])|\S+")

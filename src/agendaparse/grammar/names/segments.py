@@ -36,6 +36,7 @@ from agendaparse.grammar.names.person import (
     post_kind,
 )
 from agendaparse.grammar.names.split import DASH, LABEL, initials_after_surname
+from agendaparse.grammar.names.surnames import may_be_surname
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR_OF, CIVIC_STYLE, CLLR
 from agendaparse.grammar.names.words import JOB_WORDS, PARTIES
 from agendaparse.grammar.text import contains_any
@@ -139,9 +140,8 @@ def _read_span(text: str, start: int, end: int) -> NameSegment:
         return _read_span(text, start + 1, start + len(part) - 1)
     key = _KEY_IN_BRACKETS.search(part) if "(" in part else None
     post = part[: key.start()].strip() if key is not None and key.end() == len(part) else ""
-    if key is not None and (
-        parse_role(post) or (is_job_title(post) and not _ACRONYM.fullmatch(key["key"]))
-    ):  # "Ann Ash, Chair (AA)"
+    is_post = key is not None and is_job_title(post) and not _ACRONYM.fullmatch(key["key"])
+    if key is not None and (is_post or parse_role(post)):  # "Ann Ash, Chair (AA)"
         return _read_span(text, start, start + len(post))._replace(end=start + len(part), key=key["key"])
     unclassified = NameSegment("other", start, start + len(part), "", part)
     return _read_qualifier(unclassified) or _read_labelled(text, unclassified) or _read_name(text, unclassified)
@@ -218,7 +218,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     match, is_titled, role, position = _find_name(part)
     built = build_person(match, start, titled=is_titled)
     if match is None or built is None:
-        return _as_job(unclassified) or unclassified
+        return _after_plural_office(unclassified, match) or _as_job(unclassified) or unclassified
     name_end = built.end - start
     if not is_titled and not match.start() and (job := _as_job(unclassified)) and not _POST_NEXT.match(part, name_end):
         return job
@@ -240,6 +240,16 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         untitled=not is_titled,
         prose_follows=prose_follows,
     )
+
+
+def _after_plural_office(unclassified: NameSegment, match: regex.Match[str] | None) -> NameSegment | None:
+    """Keep the office of "Cllrs Senior, Ash and Elm" although its first name is in doubt. The list decides that."""
+    if match is None or not is_plural_office(match["office"] or ""):
+        return None
+    if " " in match["name"] or not may_be_surname(match["name"]):
+        return None
+    at = match.start("name")
+    return unclassified._replace(start=unclassified.start + at, value=unclassified.value[at:], plural=match["office"])
 
 
 def _as_job(unclassified: NameSegment) -> NameSegment | None:

@@ -59,6 +59,7 @@ _TOO_SHORT_FOR_TWO = regex.compile(  # "Cllr A. Ash (Chair)": most entries are l
 )
 _NAME_AND_POST = regex.compile(r"T*[NSI]+?[NS](?P<next>[CS]*[RPQ]+|T)")
 _POST_AND_NAME = regex.compile(r"[RPQCSNw]*(?:[RPQC](?P<next>T*[NSI]+[NS])|w[NS]+(?P<next>[NS]{2}))")
+_POST_END_AND_NAME = regex.compile(r"[^TIB-]*(?:[CPK]|[w/][NS]{1,2})(?:N[NS]|SN)")
 _TITLE_END = regex.compile(
     rf"\p{{Lu}}[\p{{L}}' ]{{2,40}}(?:\(|\s[-–—]\s(?:{HONORIFIC}\s|(?:\p{{Lu}}\.?\s?){{1,3}}\s?\p{{Lu}}\p{{L}}))"
 )
@@ -99,6 +100,8 @@ def split_list(text: str) -> tuple[Entry, ...]:
             boundaries: Iterable[Boundary] = ()
         elif separator == "," and (between_commas := _run_on_lines(last, part, following, style)):
             boundaries = [between_commas]
+        elif start and (after_post := _name_after_post(part, following, parts[:2], separator)):
+            boundaries = [after_post]
         else:
             boundaries = boundaries_in(part, style)
         for boundary in boundaries:
@@ -129,6 +132,19 @@ def _run_on_lines(last: str, part: str, following: str, style: ListStyle) -> Bou
     if found is None:
         return None
     return Boundary(spans[found.start("next") - 1][1], spans[found.start("next")][0], "\n")
+
+
+def _name_after_post(part: str, following: str, first_entry: list[str], separator: str) -> Boundary | None:
+    """Find the lost line break after a post in several parts: "Ann Ash, Head of Parks and Trees Bo Elm, Clerk"."""
+    if separator not in (",", "and") or not is_job_title(following):
+        return None
+    name, post = first_entry
+    if not (name_shaped(name) and is_job_title(post)):
+        return None
+    classes, spans, _ = tokenise(part)
+    if _POST_END_AND_NAME.fullmatch(classes) is None or starts_with_name(following):
+        return None
+    return Boundary(spans[-3][1], spans[-2][0], "\n")
 
 
 def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:

@@ -92,7 +92,7 @@ _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
 _NOT_ATTENDING = regex.compile(
-    r"""(?ix) \b (?: contact | cop(?:y|ies) | circulat\w+ | distribut\w+ | late(?:ness)?
+    r"""(?ix) \b (?: contact | cop(?:y|ies) | circulat\w+ | distribut\w+ | (?:sent|issued)\s+to | late(?:ness)?
                    | move[dr] | propose[dr] | seconde[dr] ) \b"""
 )
 _VERB = regex.compile(
@@ -275,7 +275,11 @@ def is_list(text: str) -> bool:
     covered = sum(len(person.raw) + 2 for person in people)
     covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
     office = _FIRST_WORD.match(text)
-    covered += len(office.group()) if office else 0
+    group = _BEFORE_COLON.match(text)
+    if group is not None and group["words"].endswith("s") and _MEMBER_WORDS.search(group["words"]):
+        covered += group.end()  # "Employer representatives: Bo Elm"
+    elif office is not None:
+        covered += office.end()
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:OFFICE_LABEL_CHARS]
     return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
 

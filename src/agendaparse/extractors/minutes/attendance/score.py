@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence, Set
 from itertools import pairwise
 from typing import NamedTuple
 
-from agendaparse.extractors.minutes.attendance.list_lines import ListLine, has_verb
+from agendaparse.extractors.minutes.attendance.list_lines import ListLine, has_verb, heads_non_attendees
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import has_only_label_words, names_a_status
@@ -42,11 +42,13 @@ class OtherWords(NamedTuple):
 
     Attributes:
         certain: Headings and posts that the layout shows to be such.
+        posts: The attendees' posts and wards, split at slashes.
         in_posts: The words of the attendees' posts.
         initials: The initials printed beside their names.
     """
 
     certain: Set[str]
+    posts: Set[str]
     in_posts: Set[str]
     initials: Set[str]
 
@@ -56,7 +58,8 @@ class OtherWords(NamedTuple):
         attendees = default.entries
         in_posts = {word for one in attendees for word in (one.position or "").split()}
         initials = {note for one in attendees for note in one.person.notes if is_key(note, one.person.name)}
-        return cls(certain, in_posts, initials)
+        posts = {part.strip() for attendee in attendees for part in (attendee.position or "").split("/")}
+        return cls(certain, posts, in_posts, initials)
 
 
 def score_reading(lines: Sequence[ListLine], roster: Roster, others: OtherWords) -> float:
@@ -106,6 +109,8 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
     person = attendee.person
     if any(text.startswith(person.name) for text in others.certain) and not is_titled(person.raw):
         return NON_NAME
+    if person.name in others.posts and person.raw == person.name:
+        return PART_OF_POST
     first_word = person.name.partition(" ")[0]
     if first_word in others.initials or (first_word in others.in_posts and not is_confirmed(person)):
         return PART_OF_POST
@@ -141,7 +146,7 @@ def unaccounted_names(
         text = line.text[line.label[1] if line.label else 0 :]
         if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
             continue
-        if line.label is not None or line.is_names or not has_verb(line.text):
+        if line.label is not None or line.is_names or not (has_verb(line.text) or heads_non_attendees(line.text)):
             found.extend(name for name in _name_like(text) if not _is_known(name, known_words, attendees))
     return list(dict.fromkeys(found))
 
