@@ -180,3 +180,19 @@ def test_a_meeting_page_with_minutes_lacks_no_paper():
     pack = agendaparse.parse(html.encode())
     assert (len(pack.agenda), len(pack.minutes)) == (2, 1)
     assert "paper-missing" not in pack.quality.reasons
+
+
+@pytest.mark.parametrize(
+    ("line", "is_reported"),
+    [
+        ("Papers issued to members: Harbour Dredging Rota, two quotes for the gate.", False),
+        ("The Clerk said that Councillor Di Yew would miss the summer meetings.", False),
+        ("The Clerk sat beside Councillor Di Yew, who had the keys.", True),
+    ],
+)
+def test_words_below_the_attendance_that_name_no_attendee(line, is_reported):
+    pack = agendaparse.parse_text(
+        "Minutes of the Parks Committee held on 3 March 2031\n\nPresent: Cllrs Ann Ash (Chair), Bo Elm and Cy Oak\n\n"
+        f"{line}\n\n1. Pier\n\nResolved: That the pier be let.\n\n2. Park\n\nResolved: That the park be mown.\n"
+    )
+    assert ("attendance-unaccounted" in pack.quality.reasons) == is_reported

@@ -7,6 +7,7 @@ import datetime as dt
 import pytest
 
 from agendaparse import UsageError
+from agendaparse.archive.people import surname_of
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.people import ArchivedPerson, Mention, resolve_people
 from agendaparse.archive.reader import Archive
@@ -111,3 +112,12 @@ def test_people_of_an_archive(archive: Archive) -> None:
     assert ("B. Clark", "Clark") in {person.spellings for person in archive.person("Clark")}
     with pytest.raises(UsageError):
         archive.person("  ")
+
+
+@pytest.mark.parametrize(("full", "short"), [("Cy de Teal", "de Teal"), ("Gwen Mai Teal", "G M Teal")])
+def test_a_short_name_joins_the_full_name_that_has_all_of_it(full: str, short: str) -> None:
+    assert {full, short} in spellings(mention(full), mention("Glyn Teal"), mention(short, 2021))
+
+
+def test_a_surname_may_be_a_title() -> None:
+    assert surname_of("Ed Lord") == surname_of("Lord") == "lord"

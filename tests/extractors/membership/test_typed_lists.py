@@ -29,6 +29,7 @@ def described(found):
         "--- Member list ---\nAnn Ash - Chair\nBo Elm\nCy Oak",
         "Board Members\nIndependent Chair: Ann Ash\nEmployer representatives: Bo Elm\nTenant members: Cy Oak",
         "The members of the committee are Ann Ash (Chair), Bo Elm and Cy Oak.",
+        "Committee Membership 2031/32\nAnn Ash - Chair\nBo Elm\nCy Oak",
         "Members Ann Ash (Chair), Bo Elm, Cy Oak",
         "Members\nCllr Ann Ash (Chair)\n- Clean Air\nCllr Bo Elm\nCllr Cy Oak",
     ],

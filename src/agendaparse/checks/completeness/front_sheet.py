@@ -12,6 +12,7 @@ from agendaparse.checks.completeness.printed import TITLE_BLOCKS, committee_line
 from agendaparse.checks.completeness.values import check_bodies, check_names, check_titles
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.meetings.editions import date_change
 from agendaparse.grammar.names.attendees import is_formal, surname
 from agendaparse.grammar.names.members import members_in
@@ -65,7 +66,8 @@ def _line_with_lost_member(pack: AgendaPack, lines: list[str]) -> str | None:
             continue
         cells = (label.rest if label else line).split("\t")
         people = (one for cell in cells for one in members_in(cell, trusted=True) if one.office or is_formal(one))
-        if any(not one.position and surnames.isdisjoint(folded_words(one.name)) for one in people):
+        names = (person.name for person in people if not person.position and person.name not in IGNORED_PEOPLE)
+        if any(surnames.isdisjoint(folded_words(name)) for name in names):
             return line
     return None
 

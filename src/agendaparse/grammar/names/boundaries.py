@@ -212,6 +212,8 @@ def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
     gaps = [tokens.classes[before[1] : name[0]] for before, name in pairwise(names)]
     is_dashed = len(gaps) > 1 and "\t" not in text and all(map(_DASHED.fullmatch, gaps))  # "Ann Ash - Bo Elm - Cy Fir"
     for (before, name), gap in zip(pairwise(names), gaps, strict=True):
+        if gap == "/" and text.find("\t", 0, tokens.spans[before[0]][0]) >= 0:  # one ward: "Tarn/Holm/Hazel Moor"
+            continue
         punctuated = (_DASHED if is_dashed else _PUNCTUATED).fullmatch(gap)
         if punctuated is not None and (is_dashed or _separates(punctuated["mark"], tokens, before, name, style)):
             at = before[1] + punctuated.start("mark")

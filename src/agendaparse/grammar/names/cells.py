@@ -33,7 +33,7 @@ _FORENAME_LAST = regex.compile(  # has the groups that `read_inverted` needs
     rf"""(?x) (?!{OFFICE}\b) (?P<office>) (?P<surname> (?i:{PARTICLE})* (?P<word>\p{{Lu}}[\p{{L}}'’\-]++) ) ,\s
     (?P<initials> (?&word) (?:\s(?&word))? ) (?P<rest> (?: \s?\([^()]*\) | \t.* | \s[-–]\s.* )? )"""
 )
-_NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
+_NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—|]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
 _POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
 _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")

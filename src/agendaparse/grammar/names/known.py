@@ -8,7 +8,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import split_long_name, surname
-from agendaparse.grammar.names.person import CHAIR_ROLES, MEMBERS, PersonText, find_people, same_person
+from agendaparse.grammar.names.person import CHAIR_ROLES, MEMBERS, PersonText, find_people, parse_role, same_person
 from agendaparse.grammar.names.words import HONORIFICS
 
 # After an article they name a body: "the DC", "a member of the PC".
@@ -62,11 +62,14 @@ def _with_known_surname(person: PersonText, text: str, names: Sequence[PersonTex
 
 def may_lack_comma(person: PersonText) -> bool:
     """Whether a name has four words, which may be two people."""
-    return person.name.count(" ") == 3 and not MEMBERS.is_added(person.name) and len(split_long_name(person)) == 2
+    if person.name.count(" ") != 3 or MEMBERS.is_added(person.name):
+        return False
+    first, *others = split_long_name(person)
+    return bool(others) and parse_role(first.name) is None
 
 
 def split_by_mentions(person: PersonText, listed: Sequence[PersonText], text: str) -> list[PersonText]:
-    """Split "Ann Ash Bo Elm" if the paper also names "Ann Ash" or "Cllr Ash" alone.
+    """Split "Ann Ash Bo Elm" if the paper also names "Ann Ash", "AA" or "Cllr Ash" alone.
 
     "Bo Elm" alone may be a double surname, so it counts only if the paper repeats the full names of others too.
 
@@ -79,7 +82,7 @@ def split_by_mentions(person: PersonText, listed: Sequence[PersonText], text: st
         return [person]
     first, second = split_long_name(person)
     rest = " ".join(text.split()).replace(person.name, "")
-    is_first_named = first.name in rest or any(same_person(first, other) for other in find_people(rest))
+    is_first_named = any(same_person(first, other) for other in find_known(rest, [first], find_people(rest)))
     is_second_named = second.name in rest and any(" " in other.name and rest.count(other.name) > 1 for other in listed)
     is_listed = MEMBERS.is_added(first.name) or MEMBERS.is_added(second.name)
     return [first, second] if is_first_named or is_second_named or is_listed else [person]

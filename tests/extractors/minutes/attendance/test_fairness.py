@@ -42,6 +42,7 @@ def test_who_did_not_send_apologies(more):
         ("Elm (Vice-Chair) (in the Chair)", ""),
         ("Elm (Vice-Chair in the Chair)", ""),
         ("Elm (Vice-Chair)", "Councillor Elm took the chair."),
+        ("Elm (Vice-Chair)", "In her absence the Vice-Chair took the chair."),
         ("Elm", "Councillor Elm was elected Chair for the meeting."),
     ],
 )

@@ -327,7 +327,8 @@ def names_by_status(text: str) -> dict[str, list[str]]:
             {"present": ["Ash", "Elm", "Fir", "Oak"]},
         ),
         (
-            "Present: Olu Ash, Zofia Elm, Ida Yew, Wei Fir Bo Pine\nIn attendance: PC Ann Oak; Sue Lime, Clerk",
+            "Present: Olu Ash, Zofia Elm, Ida Yew, Wei Fir Bo Pine\nIn attendance: PC Ann Oak; Sue Lime, Clerk\n"
+            "Wei Fir thanked the police.",
             {"present": ["Olu Ash", "Zofia Elm", "Ida Yew", "Wei Fir", "Bo Pine"], "also_present": ["PC Ann Oak"], "officer": ["Sue Lime"]},
         ),
         (

@@ -65,6 +65,7 @@ _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?: {CIVIC_HEAD} (?:\s+of\s.*)? | speaker | president )"""
 )
+_DEPUTY_PRESIDED = regex.compile(rf"(?i)\bthe\s{VICE}{CHAIR}\s(?:took\sthe\schair|chaired\sthe\smeeting|presided)")
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
 
 
@@ -175,6 +176,13 @@ def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:
         if at is not None and roster.entries[at].status == "present":
             roster.entries[at].role = "chair"
             return
+
+
+def apply_deputy(blocks: Iterable[Block], roster: Roster) -> None:
+    """Give the chair to the only vice-chair present, if the minutes say that "the Vice-Chair took the chair"."""
+    deputies = [entry for entry in roster.entries if entry.role == "vice_chair" and entry.status == "present"]
+    if len(deputies) == 1 and not roster.has_presider and any(_DEPUTY_PRESIDED.search(block.text) for block in blocks):
+        deputies[0].role = "chair"
 
 
 def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:

@@ -205,7 +205,7 @@ def _join_wrapped(rows: Sequence[ListRow], columns: Sequence[ListSpan]) -> list[
             column = _column_of(span, columns, alone=len(row.spans) == 1)
             cell = _cell_above(above, column, first=not current, alone=len(row.spans) == 1)
             starts_entry = bool(current) and current[-1].row == index and is_name_cell(current[-1].span.text)
-            if cell is not None and starts_entry and not is_name_cell(cell.span.text) and "(" not in cell.span.text:
+            if cell is not None and starts_entry and _is_post_beside(cell.span.text, current[-1].span.text):
                 cell = None  # the post of a new name does not continue the post of the last
             if cell is not None and not row.spaced and _is_next_line(cell, span, full_names=full_names):
                 cell.append(span, index)
@@ -215,6 +215,12 @@ def _join_wrapped(rows: Sequence[ListRow], columns: Sequence[ListSpan]) -> list[
             current.append(cell)
         above = current
     return cells
+
+
+def _is_post_beside(text: str, name: str) -> bool:
+    """Whether a cell holds a post or a ward: it is no name, or lacks the title that the names on its left have."""
+    lacks_title = is_titled(name) and TITLED_NAME.match(text) is None and not _OFFICE_CELL.fullmatch(text)
+    return "(" not in text and (lacks_title or not is_name_cell(text))
 
 
 def _cell_above(above: Sequence[GridCell], column: int, *, first: bool, alone: bool) -> GridCell | None:

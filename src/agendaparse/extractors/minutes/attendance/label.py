@@ -17,6 +17,7 @@ from agendaparse.extractors.minutes.attendance.chair import (
     apply_chair_from_welcome,
     apply_chair_label,
     apply_civic_office,
+    apply_deputy,
     apply_elections,
     apply_listed_post,
     elections_in,
@@ -129,6 +130,7 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
+    apply_deputy([*outline.preamble, *opening], roster)
     apply_listed_post(outline.preamble, roster)
     if not _is_committee_meeting(outline):
         apply_civic_office(roster)

@@ -23,7 +23,7 @@ PERSON = 1.0
 NON_NAME = -0.5  # a person whose name another reading shows to be a heading or a post
 PART_OF_POST = 0.0  # a bare name that starts with a word of somebody's post, or with their initials
 FRAGMENT = -0.25  # a single word in a list of full names: half of a name that was split
-RUN_TOGETHER = -0.5  # a name of four or more words: probably two names
+RUN_TOGETHER = -0.5  # a name of four or more words, which is probably two, or one that ends with a ward
 MARK = 1.0  # a mark beside a name was understood
 ROLE = 0.25  # the chair or vice-chair was found
 NAME_AS_POST = -0.25  # a job title that looks like another person's name
@@ -121,9 +121,10 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
     ]
     if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
         return PERSON if is_listed_member(person.name) else FRAGMENT
+    runs_into_post = len(words) > 2 and words[-1] in others.posts
     return (
         PERSON
-        + RUN_TOGETHER * (sum(word[0].isupper() for word in words) > 3)
+        + RUN_TOGETHER * (runs_into_post or sum(word[0].isupper() for word in words) > 3)
         + ROLE * (attendee.role is not None)
         + MISPLACED_MEMBER * (person.office is not None and attendee.listed_as in ("officer", "public"))
         + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
@@ -146,7 +147,9 @@ def unaccounted_names(
         text = line.text[line.label[1] if line.label else 0 :]
         if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
             continue
-        if line.label is not None or line.is_names or not (has_verb(line.text) or heads_non_attendees(line.text)):
+        if line.label is None and heads_non_attendees(line.text):
+            continue
+        if line.label is not None or line.is_names or not has_verb(line.text):
             found.extend(name for name in _name_like(text) if not _is_known(name, known_words, attendees))
     return list(dict.fromkeys(found))
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from itertools import chain, pairwise
+from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
@@ -26,8 +26,20 @@ def restore_commas(blocks: Sequence[Block], roster: Roster) -> None:
         return
     text = "\n".join(block.text for block in blocks)
     people = roster.people
-    parts = (_entries_for(split_by_mentions(entry.person, people, text), entry) for entry in roster.entries)
-    roster.set_entries(list(chain.from_iterable(parts)))
+    entries: list[Attendee] = []
+    restored: set[str] = set()
+    repeats: list[Attendee] = []  # later statements about the restored people, which can now be merged
+    for entry in roster.entries:
+        parts = split_by_mentions(entry.person, people, text)
+        if entry.person.name in restored:
+            repeats.append(entry)
+        else:
+            entries += _entries_for(parts, entry)
+        if len(parts) > 1:
+            restored.update(person.name for person in parts)
+    roster.set_entries(entries)
+    for entry in repeats:
+        roster.add(entry)
 
 
 def _entries_for(people: Sequence[PersonText], entry: Attendee) -> list[Attendee]:
