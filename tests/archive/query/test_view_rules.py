@@ -77,3 +77,11 @@ def test_an_item_is_deferred_unless_its_decision_first_settles_it(tmp_path):
     with archive_of(tmp_path, {"minutes.md": text}) as opened:
         found = {row["title"] for row in opened.tables["items"].where(deferred=True).rows()}
     assert found == {title for title, (_, is_deferred) in cases.items() if is_deferred}
+
+
+def test_a_recommendation_keeps_its_lead_in(tmp_path):
+    head = report("Quay Sale").partition("Recommendation")[0]
+    papers = {"report.md": f"{head}Recommendation\n\nCabinet is asked to note:\n\nThe price.\n"}
+    with archive_of(tmp_path, papers) as opened:
+        assert [row["lead_in"] for row in opened.tables.recommendation_outcomes.rows()] == ["Cabinet is asked to note:"]
+        assert "Cabinet is asked to note: The price." in [step.text for step in opened.timeline("quay sale")]

@@ -72,6 +72,12 @@ def test_the_addressee_is_only_a_body(lead_in: str, body: str) -> None:
     assert read_lead_in(lead_in) == body
 
 
+@pytest.mark.parametrize("text", ["The fee.", "(a) the fee;\n(b) the routes."])
+def test_markdown_shows_the_lead_in(text: str) -> None:
+    markdown = build.report(f"{HEAD}# Recommendations\nCabinet is asked to note:\n{text}").to_markdown()
+    assert "## Recommendation\n\nCabinet is asked to note:" in markdown
+
+
 def test_a_heading_need_not_name_a_body() -> None:
     assert recommendations("# Recommendations for action\nBuy salt.")[0].to is None
 
@@ -98,7 +104,9 @@ def test_what_follows_the_clauses_is_not_recommended(after: str) -> None:
         "2.1 Buy salt.\n# Fees\n2.2 Increase the fee.",
         "2.1 Spend these sums;\n# a) Salt\n£900;\n# b) Sand\n£400.\n2.2 Agree the fee.",
         "2.1 Leave the routes to the\nHead of Streets",
-        "Grant subject to conditions.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
+        "1. Buy salt.\nVehicles\n2. The Clerk is to hire a lorry.",
+        "That a course be chosen.\nEither:\n1. Buy salt.\nOr:\n2. Buy sand.",
+        "That permission be granted.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
     ],
 )
 def test_the_clauses_are_not_cut_short(text: str) -> None:

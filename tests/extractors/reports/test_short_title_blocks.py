@@ -35,6 +35,7 @@ def test_title(head: str, title: str) -> None:
     [
         ("Author: Town Clerk", "Town Clerk"),
         ("Report author - Ada Brook", "Ada Brook"),
+        ("• Author: Town Clerk\n• Status: For decision", "Town Clerk"),
         ("Presented by Ada Brook", "Ada Brook"),
         ("Lead officer: Head of Streets", "Head of Streets"),
         ("Contact officer: Head of Streets", None),

@@ -40,9 +40,9 @@ from agendaparse.grammar.reports.recommendations import (
 
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
+_PART_OF_RECOMMENDATION = regex.compile(r"(?:either|or|and|subject\sto|conditions?|informatives?)\b", regex.IGNORECASE)
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
-_MIN_CLAUSE_WORDS = 10  # of an unnumbered line that is a recommendation although it is set like a heading
 _MAX_PLAIN_HEADING_WORDS = 5
 _FRAME_PADDING_PT = 3.0
 _MIN_INDENT_PT = 9.0  # of clauses, from the number of their heading
@@ -195,9 +195,11 @@ def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bo
 
 
 def _is_complete(section: ReportSection, heading: Block) -> bool:
-    """Whether the last sentence is finished, and does not announce what a heading such as "Conditions" lists."""
+    """Whether the last sentence is finished, and does not announce what is under a heading."""
+    if _PART_OF_RECOMMENDATION.match(heading.text):
+        return False
     text = section.blocks[-1].text
-    announcing = {"following", "follow", "below", *words_of(heading.text.rstrip(":"))[-1:]}
+    announcing = {"following", "follow", "below", "these", *words_of(heading.text.rstrip(":"))[-1:]}
     return text.endswith(".") and announcing.isdisjoint(words_of(text))
 
 
@@ -265,9 +267,8 @@ def _is_in_recommendations(
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
-    if is_verb_subheading(block.text) or (
-        block.word_count >= _MIN_CLAUSE_WORDS and reads_as_recommendation(block.text)
-    ):
+    is_clause = block.word_count > _MAX_PLAIN_HEADING_WORDS and reads_as_recommendation(block.text)
+    if is_clause or is_verb_subheading(block.text):
         return True
     if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
         return True  # "GRANT subject to conditions"

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import follows_below
@@ -23,6 +23,7 @@ _MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label
 _VALUE_INDENT_PT = 50.0  # from the left edge of the labels to that of their values, at least
 _MAX_ITEMS = 60  # of a title block
 _MAX_VALUE_WORDS = 30  # a longer paragraph starts the body
+_MAX_LINES_ABOVE_LIST = 4  # of fields
 _LABEL_LOOKAHEAD = 6  # blocks
 _TITLE_BLOCK_FIELDS = ("title", "committee", "date", "key_decision")
 
@@ -34,6 +35,7 @@ def mark_label_rows(flow: Flow) -> None:
         for label, block in (*zip(above, row, strict=False), *pairwise([*above, *row])):
             if block.label and _starts_value(label, block):
                 block.text, block.label, block.kind = block.full_text, None, "paragraph"
+    _remove_bullets_of_fields(top)
     _mark_lists(top)
     for blocks in _runs_before_body(top):
         printed_rows = list(rows_of([block for block in blocks if not _is_marked(block)]))
@@ -53,6 +55,17 @@ def _starts_value(label: Block, block: Block) -> bool:
         return label_field(label.text) == "agenda_item"
     is_bare = (block.label or "").isdecimal() and not (label.label or block.text.endswith(".") or is_heading(block))
     return is_bare and label_field(label.text) == "wards"
+
+
+def _remove_bullets_of_fields(top: Flow) -> None:
+    """Make plain lines of a title block that is typed as a list: "- Author: Town Clerk", "- Status: For decision"."""
+    blocks = [item for item in top if isinstance(item, Block)]
+    start = next((index for index, block in enumerate(blocks[:_MAX_LINES_ABOVE_LIST]) if block.bullet), len(blocks))
+    listed = list(takewhile(lambda block: block.bullet and ": " in block.text, blocks[start:]))
+    if any(label_field(block.text.partition(":")[0]) in ("title", "author", "report_author") for block in listed):
+        for block in listed:
+            block.label = None
+            block.kind = "paragraph"
 
 
 def _is_marked(block: Block) -> bool:

@@ -13,6 +13,7 @@ from agendaparse.extractors.reports.structure import LabelledText, Recommendatio
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.line_breaks import needs_next_word
+from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
@@ -186,7 +187,8 @@ def _addressee_in_heading(section: ReportSection) -> str | None:
     if section.to is None:
         return read_lead_in(section.title or "") or None
     is_abbreviation = section.to.isupper() and not (section.title or "").isupper()
-    return body_name(section.to) or (section.to if is_abbreviation else body_in_subheading(section.to))
+    is_body = is_abbreviation or names_function(section.to)  # "Overview and Scrutiny"
+    return body_name(section.to) or (section.to if is_body else body_in_subheading(section.to))
 
 
 def _lead_in_in_heading(section: ReportSection) -> list[str]:

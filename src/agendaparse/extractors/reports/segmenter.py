@@ -370,7 +370,10 @@ class _Segmenter(LabelReader):
         """Whether a paragraph is near the end of the body, in a report that labels no other as its recommendation."""
         if index < len(self.flow) - _LOOKAHEAD or (self.section is not None and self.section.kind != "body"):
             return False
-        return not any(isinstance(item, Block) and run_in_kind(item) == "recommendations" for item in self.flow)
+        blocks = (item for item in self.flow if isinstance(item, Block))
+        return not any(
+            run_in_kind(block) == "recommendations" or may_head_recommendations(block.text) for block in blocks
+        )
 
     @cached_property
     def _has_recommendations_heading(self) -> bool:
@@ -450,7 +453,7 @@ class _Segmenter(LabelReader):
 
 
 def _may_head_recommendations(block: Block) -> bool:
-    if is_heading(block) and (section_kind_of(block) == "recommendations" or may_head_recommendations(block.text)):
+    if section_kind_of(block) == "recommendations" and is_heading(block):
         return True
     return block.lead != "" and run_in_kind(block) == "recommendations"
 

@@ -190,7 +190,7 @@ _OPENING = regex.compile(
 )
 _ALTERNATIVES = regex.compile(
     r"""
-    (?:any\s)? (?: (?:other|alternative|rejected)\soptions? | alternatives | options(?=\s(?:considered|rejected|not)) )
+    (?:any\s)? (?: (?:other|alternative|rejected)\soptions? | (?:alternatives|options)(?=\s\w) )
     (?:\s(?:considered|rejected|and|but|not|recommended))* \s?(?::|$)      # Other options considered and rejected
     """,
     regex.IGNORECASE | regex.VERBOSE,

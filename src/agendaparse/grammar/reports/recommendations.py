@@ -120,7 +120,7 @@ _RECOMMENDING = regex.compile(
     regex.IX,
 )
 _STATEMENT = regex.compile(
-    r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s\w+ed\b))\s"
+    r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s(?:\w+ed|to)\b))\s"
 )
 _ACTION = regex.compile(
     r"""
@@ -151,7 +151,7 @@ _BEFORE_NAME = regex.compile(
 _AFTER_NAME = regex.compile(
     rf"""
       (?:,\s|\s\()(?:in|on|for|with|by|under|after|following)\s                 # Cabinet, on this advice
-    | [\s(](?i:that|to|as|having|taking|acting|subject|should|{_DECIDE}s?)\b    # Cabinet to note
+    | [\s(](?i:that|to|as|having|taking|acting|noting|subject|should|{_DECIDE}s?)\b    # Cabinet to note
     | \s(?:in\s(?:accordance|consultation|its)|for\s(?:recommendation|approval|decision|noting|information))\b
     | (?<=\b(?=\p{{Lu}}){BODY_NOUN})\s                                       # Cabinet decides
       (?!(?i:and|or|of|for|on|sub|member|lead|{ANY_BODY_NOUN})s?\b)\p{{Ll}}
