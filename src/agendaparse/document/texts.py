@@ -33,3 +33,15 @@ def opening_texts(page: PageLayout) -> list[str]:
 def sources_of(blocks: Iterable[Block]) -> tuple[Block, ...]:
     """Return the original blocks that these were copied from, each once."""
     return tuple({id(source): source for block in blocks for source in block.sources}.values())
+
+
+def text_of_blocks(blocks: Iterable[Block], opening: str = "") -> str:
+    """The text of several blocks after any opening words, with their labels: "That we buy: • a boat • a buoy".
+
+    Every kind of bullet is written "•". It only separates, so the text never starts with one.
+    """
+    parts = [opening] if opening else []
+    for block in blocks:
+        if text := block.full_text:
+            parts.append(f"• {text}" if parts and block.bullet else text)
+    return " ".join(parts)

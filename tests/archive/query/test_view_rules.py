@@ -84,4 +84,4 @@ def test_a_recommendation_keeps_its_lead_in(tmp_path):
     papers = {"report.md": f"{head}Recommendation\n\nCabinet is asked to note:\n\nThe price.\n"}
     with archive_of(tmp_path, papers) as opened:
         assert [row["lead_in"] for row in opened.tables.recommendation_outcomes.rows()] == ["Cabinet is asked to note:"]
-        assert "Cabinet is asked to note: The price." in [step.text for step in opened.timeline("quay sale")]
+        assert "Cabinet is asked to note: The price." in [step.text for step in opened.timeline("quay sale").events]

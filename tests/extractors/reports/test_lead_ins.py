@@ -142,3 +142,7 @@ def test_a_reference_may_wrap_before_its_letter() -> None:
 )
 def test_a_label_after_its_noun_is_a_reference(above: str, rest: str, expected: bool) -> None:
     assert is_cross_reference(above, rest) is expected
+
+
+def test_bullets_stay_apart() -> None:
+    assert recommendations("# Recommendations\n• Buy salt\n• Spread it")[0].text == "Buy salt • Spread it"

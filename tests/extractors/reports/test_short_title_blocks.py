@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse import parse_text
 from agendaparse.grammar.reports.contact_lines import ContactLine, read_contact_lines
 from agendaparse.models import Report
 from tests.extractors.reports import build
@@ -21,6 +22,7 @@ def report(head: str) -> Report:
         ("Officer Report - Salt Bins", "Salt Bins"),
         ("Paper B: Salt Bins", "Salt Bins"),
         ("# Annual Report: Salt Bins", "Annual Report: Salt Bins"),
+        ("Salt Bins and Winter Gritting\nRoutes for 2031", "Salt Bins and Winter Gritting Routes for 2031"),
         ("Budget Review", "Budget Review"),
         ("OFFICER REPORT\nContact Centre Hours", "Contact Centre Hours"),
         ("Audience: Everyone\nSalt for the winter", "Salt for the winter"),
@@ -87,3 +89,10 @@ def test_officer_ends_a_post_or_starts_a_label(value: str, role: str | None) -> 
 def test_a_comma_separates_contacts_who_each_have_a_number(text: str, expected: list[str]) -> None:
     contacts = read_contact_lines([ContactLine(text, [])], only_contacts=True)
     assert [f"{contact.name} {contact.telephone}" for contact in contacts] == expected
+
+
+@pytest.mark.parametrize("separator", ["\t", " | "])
+def test_a_title_block_may_be_typed_in_two_columns(separator: str) -> None:
+    rows = [("Committee", "Cabinet"), ("Subject", "Salt Bins"), ("Report of", "Town Clerk"), ("Key decision", "No")]
+    (found,) = parse_text("\n".join(map(separator.join, rows)) + "\n\nRecommendation\nThat salt be bought.").reports
+    assert (found.title, found.author, found.key_decision) == ("Salt Bins", "Town Clerk", False)

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
 from agendaparse.document import Block, RoleName, Table
 from agendaparse.document.position import HANGING
 from agendaparse.grammar.debates.decisions import Cue, find_cues, opening_cue
@@ -55,15 +53,3 @@ def opening_cue_of(block: Block) -> Cue | None:
 def is_standalone_cue(block: Block) -> bool:
     """Whether a block is only a decision cue, such as "It was APPROVED:", with the decision below it."""
     return (cue := opening_cue_of(block)) is not None and not block.text[cue.end :].strip()
-
-
-def text_of_blocks(blocks: Iterable[Block], opening: str = "") -> str:
-    """The text of several blocks after any opening words, with their labels: "That we buy: • a boat • a buoy".
-
-    Every kind of bullet is written "•". It only separates, so the text never starts with one.
-    """
-    parts = [opening] if opening else []
-    for block in blocks:
-        if text := block.full_text:
-            parts.append(f"• {text}" if parts and block.bullet else text)
-    return " ".join(parts)

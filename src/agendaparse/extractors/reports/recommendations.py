@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block
-from agendaparse.document.texts import sources_of
+from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.reports.flow_blocks import is_numbered, with_text
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
@@ -116,7 +116,7 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
     found: list[RecommendationText] = []
     for draft in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
-        text = " ".join(part.full_text for part in parts)
+        text = text_of_blocks(parts)
         if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
@@ -260,9 +260,7 @@ def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
         elif clauses and not _is_subheading(part, following):
             clauses[-1].append(part)
     return [
-        LabelledText(
-            first.numeral or "", " ".join([first.text, *(p.full_text for p in rest)]), sources_of([first, *rest])
-        )
+        LabelledText(first.numeral or "", text_of_blocks(rest, first.text), sources_of([first, *rest]))
         for first, *rest in clauses
     ]
 

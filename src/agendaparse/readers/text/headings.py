@@ -57,23 +57,12 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
         after_gap = above is None or row - above > 1 or above in found
         after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))
-        if not is_usual and below == row + 1 and _fills_line_of_paragraph(lines[row], lines[below]):
-            continue
         if starts_block and _heads_next_line(label, is_usual, lines[below], margins[row] - _printed_end(lines[row])):
             found.add(row)
     for row in filled:
         if _ITEM_NOTE.fullmatch(lines[row].strip()):
             found.update(_title_above(lines, row))
     return found
-
-
-def _fills_line_of_paragraph(line: str, below: str) -> bool:
-    """Whether a line of prose is as full as the wrapped line below it, in a paragraph narrower than the page."""
-    if sum(word.islower() for word in line.split()) < MIN_WORDS or ends_clause(below):
-        return False
-    label, text = _split_label(below)
-    words = text.split()
-    return label is None and len(words) >= MIN_WORDS and _printed_end(f"{line} {words[0]}") > _printed_end(below)
 
 
 def _is_row_of_amounts(line: str, above: str, below: str) -> bool:

@@ -21,6 +21,7 @@ from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.pseudo_markdown import as_columns
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
+from agendaparse.readers.text.title_grids import find_title_grids
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_rows_of_amounts
 
 WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # of a character cell and of the font, in points
@@ -77,6 +78,8 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
         is_tabbed_list = typed.lines in tables and not typed.has_header  # its first row only resembles a header
         if is_tabbed_list or tabbed.isdisjoint(typed.lines):
             tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
+    taken = {index for span in tables for index in span}
+    tables |= {span: _table(rows) for span, rows in find_title_grids(lines) if taken.isdisjoint(span)}
     spans = sorted(tables, key=lambda span: span.start)
     for span in reversed(spans):
         lines[span.start : span.stop] = [_TABLE]

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.blocks import text_of_blocks
+from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label

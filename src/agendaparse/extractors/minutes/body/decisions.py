@@ -8,8 +8,9 @@ from functools import cached_property
 from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block
+from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.minutes.block_roles import DECIDED
-from agendaparse.extractors.minutes.blocks import cues_in, opening_cue_of, text_of_blocks
+from agendaparse.extractors.minutes.blocks import cues_in, opening_cue_of
 from agendaparse.extractors.minutes.body.clauses import DecisionClause, find_clauses
 from agendaparse.extractors.minutes.body.continuation import Continuation
 from agendaparse.extractors.minutes.body.false_cues import without_false_cues

@@ -7,7 +7,8 @@ from dataclasses import dataclass, field
 from statistics import median_high
 
 from agendaparse.document import Block
-from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of, text_of_blocks
+from agendaparse.document.texts import text_of_blocks
+from agendaparse.extractors.minutes.blocks import is_standalone_cue, opening_cue_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decisions import announces_decision
 from agendaparse.grammar.numbers.labels import Label, follows

@@ -7,8 +7,7 @@ from collections.abc import Mapping, Sequence
 from itertools import zip_longest
 
 from agendaparse.document import Block
-from agendaparse.document.texts import sources_of
-from agendaparse.extractors.minutes.blocks import text_of_blocks
+from agendaparse.document.texts import sources_of, text_of_blocks
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.motion_blocks import IN_HEADING, MotionBlock, motion_above
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph, paragraph_starts

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Block, Table
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, run_in_kind, section_kind_of
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
@@ -17,6 +18,8 @@ _LABEL_LOOKAHEAD = 5  # blocks
 _MARGIN_LOOKAHEAD = 30  # blocks
 _PROSE_WORDS = 25
 _SENTENCE_WORDS = 12
+_MIN_LOWER_CASE_WORDS = 3  # in a short sentence
+_PROSE_FIELDS = ("title", "purpose", "other")  # whose values may be sentences
 _VALUE_INDENT_PT = 50.0  # from the left margin to a column of values, at least
 _FIRST_NUMBERS = frozenset(("1", "1.0", "1.00", "1.1", "1.01", "A"))
 _OPENING_SECTIONS = frozenset(("summary", "purpose", "recommendations", "reason", "contents"))
@@ -44,7 +47,19 @@ def find_extent(flow: Flow) -> tuple[int, int]:
         end = index + 1
         if isinstance(item, Table) or _is_typical(item) or (item.position.follows_in_row and certain == index):
             certain = end
+    if 0 < certain < end and _is_text_below_field(flow[certain - 1], flow[certain]):
+        return certain, certain
     return certain, min(end, certain + _MAX_TRAILING_LINES)
+
+
+def _is_text_below_field(field: Block | Table, item: Block | Table) -> bool:
+    """Whether a short sentence or a heading follows a field such as "Author: Town Clerk", and is not its end."""
+    label = field.field_label if isinstance(field, Block) else None
+    if label is None or not label.value or label.field in _PROSE_FIELDS or ends_mid_phrase(label.value):
+        return False
+    text = item.text
+    has_prose_words = sum(word.islower() for word in text.split()) >= _MIN_LOWER_CASE_WORDS
+    return is_opening_heading(text) or (text[:1].isupper() and text.endswith(".") and has_prose_words)
 
 
 def _is_typical(block: Block) -> bool:

@@ -15,6 +15,7 @@ from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.grammar.field_types import is_plausible_title
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_unknown_label
@@ -59,6 +60,7 @@ _COMMITTEE_SCORE = 3.0
 _MEMBER_SCORE = 2.0
 _FORM_NAME_SCORE = 1.5  # "Planning Committee Report"
 _WITH_DATE_BONUS = 1.0
+_MIN_WRAPPED_WORDS = 5  # in the first line of a title that wraps
 _MAX_TITLE_WORDS = 40
 _SITE_SCORE = 2.8  # what a line must beat if the site of an application can name the report
 _EDGE_PT = 4.0
@@ -142,7 +144,7 @@ def reads_as_subject(line: Block) -> bool:
 
 
 def full_title(first: Block, lines: Sequence[Block]) -> tuple[str, list[Block]]:
-    """The text and blocks of a title that is centred or flush right, where layout made each line a block."""
+    """The text and blocks of a title that is centred, flush right or typed, where layout made each line a block."""
     blocks = [first]
     for line in lines[next(i for i, other in enumerate(lines) if other is first) + 1 :]:
         if not _continues_title(blocks[-1], line):
@@ -193,7 +195,19 @@ def _overlap(one: str, other: str) -> float:
     return 2 * len(a & b) / max(len(a) + len(b), 1)
 
 
+def _wraps_in_plain_text(above: Block, line: Block) -> bool:
+    """Whether a long plain title is directly above a shorter line that no other field can hold."""
+    if is_heading(above) or is_heading(line) or line.position.row != above.position.row + 1:
+        return False
+    if above.word_count < _MIN_WRAPPED_WORDS or not 1 < line.word_count <= above.word_count:
+        return False
+    is_other = ":" in line.text or line.text.endswith(".") or is_opening_heading(line.text) or has_job_word(line.text)
+    return not is_other and line_kind(line.text) == "subject" and reads_as_subject(line)
+
+
 def _continues_title(above: Block, line: Block) -> bool:
+    if not above.lines:
+        return _wraps_in_plain_text(above, line)
     is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
     if not is_next or line.emphasis != above.emphasis:
         return False
