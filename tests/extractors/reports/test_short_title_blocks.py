@@ -96,3 +96,8 @@ def test_a_title_block_may_be_typed_in_two_columns(separator: str) -> None:
     rows = [("Committee", "Cabinet"), ("Subject", "Salt Bins"), ("Report of", "Town Clerk"), ("Key decision", "No")]
     (found,) = parse_text("\n".join(map(separator.join, rows)) + "\n\nRecommendation\nThat salt be bought.").reports
     assert (found.title, found.author, found.key_decision) == ("Salt Bins", "Town Clerk", False)
+
+
+def test_the_date_under_a_contact_is_not_part_of_the_post() -> None:
+    found = build.report("# Gritting\n# Background\nIt snows.\n# Contact\nAda Brook, Parks Officer\nDated 4 May 2031")
+    assert [contact.role for contact in found.contact_officers] == ["Parks Officer"]

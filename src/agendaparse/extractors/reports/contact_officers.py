@@ -20,7 +20,7 @@ from agendaparse.grammar.reports.contact_names import name_with_role, split_peop
 from agendaparse.grammar.reports.contacts import find_details, find_emails, find_telephones
 from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label
-from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
+from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, is_date_line
 from agendaparse.grammar.text import fold
 
 _LINE_KINDS = {
@@ -172,9 +172,10 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
     """The values in a row of contact details; none if its label is about other people, such as those consulted."""
     if len(row) < 2:
         label = read_label(row[0].text)
-        is_other_field = label is not None and bool(label.value) and label.field not in _CONTACT_FIELDS
-        looks_like_name = is_other_field and is_name(row[0].text)  # "Version Final"
-        return () if label and is_other_field and (label.marked or looks_like_name) else row
+        if label is None or not label.value or label.field in _CONTACT_FIELDS:
+            return row
+        is_other_field = label.marked or is_name(row[0].text) or is_date_line(label.value)  # "Version Final"
+        return () if is_other_field else row
     if not (row[0].text.endswith(":") or label_field(row[0].text)):
         return row
     heads_column = (
