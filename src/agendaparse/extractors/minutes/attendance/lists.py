@@ -259,8 +259,6 @@ class _ListReader:
             return not above.text.endswith(":")
         if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_untitled_name(line.text):
             return False
-        if any(other.label is not None and other.label[0] in ("apologies", "absent") for other in below):
-            return False  # it would head nothing
         return not any(one.is_entry and one.block.emphasised for one in below)
 
     def _starts_unlabelled_list(self, at: int) -> bool:
