@@ -28,6 +28,10 @@ TEXTS = {
     "l": "Paint | 750 | land",
     "m": "Mr O’Dowd planted 2,000 trees in 2033/2034 | 2,000 shrubs | 3,100 in fees",
     "n": "The weir costs £7 Million, the lock £8 MILLION and a seat £320-460.",
+    "o": "ZZ12 4QT gets £1,500,000, then £0.500m.",
+    "p": "ZZ124QT gets £1½ million, then £500K from S106.",
+    "q": "Section 106 gives £1.5-million.",
+    "r": "A 1.5m wall takes £500 thousand from s.106.",
 }
 
 
@@ -64,7 +68,7 @@ MATCHES = {
     "m": ["odowd", "O'Dowd", "o dowd", "2033/34", '"2000 trees"', "£3100", "why weren't trees planted"],
     "h": ["what is the precept for 2031/32", "WHAT IS THE PRECEPT", "2031-32", "2031/2032", '"levy"', "£12000.50"],
     "i": ["31/0077/OUT", "31/0077", "a 917"],
-    "in": ["million"],
+    "inpq": ["million"],
     "n": ["£7m", "£7 Million", "£8 million", "£320", "£460", "£320-460", "320-460"],
     "ij": ["£2m", "£2 million"],
     "k": ["flat IT", "it"],
@@ -129,10 +133,37 @@ def test_the_words_are_marked_and_the_text_stays_text(archive, monkeypatch, caps
     assert "<b>\x1b[7mslow\x1b[0m</b> & \\u001b[2J" in capsys.readouterr().out
 
 
-@pytest.mark.parametrize("words", ["park -(free OR date)", "park NOT (free)", "bus OR (fly tipping)", "(a b) OR bus"])
-def test_brackets_that_would_be_misread_are_refused(archive, words):
-    with pytest.raises(agendaparse.UsageError, match="Brackets"):
-        archive.search(words)
+@pytest.mark.parametrize(
+    ("words", "found"),
+    [
+        ("flytipping -(rose OR deter)", "c"),
+        ("park NOT (free)", "e"),
+        ("flytipping -(layby blocked)", "ab"),
+        ("weir OR (the layby cameras)", "bn"),
+        ("(sold bus) OR (walk (free OR zebra)) OR ()", "df"),
+        ("weir OR (layby -cameras)", "cn"),
+        (" OR ".join(f"(zebra{n} yak{n})" for n in range(20)) + " OR (cameras deter)", "b"),
+        ("(" * 400 + "weir" + ")" * 400 + " OR paint", "ln"),
+        ("wei* OR " + " OR ".join(f"z{letter}*" for letter in "abcdefghijk"), "n"),
+    ],
+    ids=lambda text: text[:30],
+)
+def test_brackets_and_long_lists_of_alternatives(archive, words, found):
+    assert keys(archive.search(words)) == found
+
+
+@pytest.mark.parametrize(
+    ("found", "spellings"),
+    [
+        ("opq", ["£1,500,000", "£1.5m", "£1500k", "£1.5 million", "£1½ million", "£1.5-million", "1,500,000"]),
+        ("opr", ["£500,000", "£500k", "£0.5m", "£500 thousand", "500k"]),
+        ("op", ["ZZ12 4QT", "zz124qt"]),
+        ("pqr", ["section 106", "S106", "s.106", '"section 106"']),
+        ("", ["£1,500,001", "£50k", "section 10"]),
+    ],
+)
+def test_a_sum_or_reference_is_found_in_any_spelling(archive, found, spellings):
+    assert {words: keys(archive.search(words)) for words in spellings} == dict.fromkeys(spellings, found)
 
 
 def test_a_prefix_with_many_completions_finds_them_all(archive, monkeypatch):
@@ -143,6 +174,6 @@ def test_a_prefix_with_many_completions_finds_them_all(archive, monkeypatch):
 def test_a_search_that_would_take_too_long_is_refused(archive, monkeypatch):
     monkeypatch.setattr("agendaparse.archive.query.search.terms.MAX_POSTINGS", 5)
     assert len(archive.search("the")) > 5
-    for words in (f'"{"the " * 50}"', "a* b* c* d* e* f* g* h* i*"):
-        with pytest.raises(agendaparse.UsageError, match=r"common words|8 prefixes"):
+    for words in (f'"{"the " * 50}"', "a* b* c* d* e* f* g* h* i* l* p* s* t* w*"):
+        with pytest.raises(agendaparse.UsageError, match="common words"):
             archive.search(words)

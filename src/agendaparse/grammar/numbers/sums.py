@@ -8,7 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS
 from agendaparse.grammar.values import parse_float
 
-_FRACTIONS = {"¼": ".25", "½": ".5", "¾": ".75"}
+FRACTIONS = {"¼": ".25", "½": ".5", "¾": ".75"}
 _SUM = regex.compile(
     rf"""
     (?P<pound> £\s? | \bGBP\s? | (?<![\d,.]) )
@@ -52,7 +52,7 @@ def _is_range(low: regex.Match[str], high: regex.Match[str]) -> bool:
 
 def _number(found: regex.Match[str]) -> float:
     fraction = found["fraction"] or ""
-    return parse_float("0" + "".join(filter(str.isdecimal, found["whole"])) + _FRACTIONS.get(fraction, fraction)) or 0.0
+    return parse_float("0" + "".join(filter(str.isdecimal, found["whole"])) + FRACTIONS.get(fraction, fraction)) or 0.0
 
 
 def _scale(found: regex.Match[str]) -> str:

@@ -14,7 +14,7 @@ from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError
 
-_VERSION: Final = 6
+_VERSION: Final = 7
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.

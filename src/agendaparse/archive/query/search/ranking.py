@@ -116,8 +116,9 @@ class _Search:
             own = f"({own} OR {close_together(usual)})"
         columns = "" if self._kind else "{text heading}: "
         expression = " AND ".join([*(any_of(term.phrases) for term in required), f"({columns}{own})"])
-        excluded = [phrase for term in self._query.excluded for phrase in term.phrases]
-        return f"({expression}) NOT {any_of(excluded)}" if excluded else expression
+        groups = [*zip(self._query.excluded), *self._query.excluded_groups]
+        excluded = " OR ".join(" AND ".join(any_of(term.phrases) for term in group) for group in groups)
+        return f"({expression}) NOT ({excluded})" if excluded else expression
 
     def _select(self, expression: str, weight: str, values: Sequence[object] = (), limit: int = -1) -> list[_Match]:
         """The rows in scope that meet an expression, best first. On a tie, a record comes before its copies."""

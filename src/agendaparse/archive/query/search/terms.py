@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import accumulate, pairwise
+from itertools import accumulate, chain, pairwise
 from typing import Final, Literal, NamedTuple
 
+from agendaparse.archive.query.search.spellings import other_spellings
 from agendaparse.archive.query.search.tokens import any_form, find_words, same_form, token_of
 from agendaparse.archive.query.search.vocabulary import Vocabulary
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.venues import POSTCODE
+from agendaparse.grammar.numbers.units import SCALE_WORD
 
 MAX_QUERY_CHARS: Final = 1000
 MAX_COMPOUND_PARTS: Final = 4
@@ -18,7 +21,7 @@ MAX_COMPOUND_CHARS: Final = 30
 MAX_COMPOUND_PHRASE: Final = 12  # words; a longer phrase was copied from a paper, and is matched as it is
 MAX_SHORT_TOKENS: Final = 40  # of a query that is run whatever its words
 MAX_POSTINGS: Final = 1_000_000  # that a longer one may read, which takes about two seconds
-MAX_PREFIXES: Final = 8  # in one query
+MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets; further alternatives are taken as phrases
 MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
 
@@ -33,22 +36,20 @@ _STOP_WORDS: Final = _PARTICLES | frozenset(
     with would you your arent didnt doesnt dont hasnt havent hows isnt wasnt werent whens wheres""".split()
 )
 _AFTER_HOW: Final = frozenset("big far long many much often soon".split())
+_NO_BRACKET = r'[^()"“”]++ | ["“”] [^"“”]*+ ["“”]'
+_GROUP = rf"(?: {_NO_BRACKET} | \( (?: {_NO_BRACKET} | \( (?: {_NO_BRACKET} )*+ \) )*+ \) )*+"
 _TYPED = regex.compile(
-    r"""(?x)
-    (?P<not> (?<![^\s(]) (?: - | NOT\ + ) )?                        # -leisure
+    rf"""(?x)
+    (?P<not> (?<![^\s(]) (?: - | NOT\ + | NOT(?=\() ) )?            # -leisure
     (?: ["“”] (?P<quoted>[^"“”]*) ["“”]?                            # "leisure centre"
-      | (?P<plain> (?:£\ ?)? \w+ (?: (?: [-‐‑–/.'’‘`&@] | (?<=\d)[,:](?=\d) ) \w+ )*    # fly-tipping, 30/0412/FUL
-                   (?: (?<=\d)\ (?i:[mb]illion) )? )                # £5 million
+      | (?(not) | (?<=\bOR\ *) ) \( (?P<group>{_GROUP}) \)          # -(levy OR permits), bench OR (bus shelter)
+      | (?<!\w) \( (?P<group>{_GROUP}) \) (?=\ *OR\b)               # other brackets change nothing
+      | (?P<plain> £\ ? [\d,.]++ [¼½¾]? [-\ ]? (?i:{SCALE_WORD}) (?![\w&/–-])           # £5 thousand
+                 | (?:£\ ?)? \w+ (?: (?: [-‐‑–/.'’‘`&@] | (?<=\d)[,:](?=\d) ) \w+ )*    # fly-tipping, 30/0412/FUL
+                   (?: (?<=\d)\ (?i:[mb]illion) )? )                # 5 million
         (?P<prefix>\*)?                                             # leis*
     )"""
 )
-_QUOTED = regex.compile(r'["“”][^"“”]*["“”]?')
-_UNSUPPORTED_GROUP = regex.compile(
-    r"""(?x) (?<![^\s(]) (?: - | NOT\ * ) \( [^()]{1,200}+ [()]     # -(levy OR permits)
-    | \bOR [\ (]{0,9} (?&several) | (?&several) [\ )]{0,9} OR\b     # bench OR (bus shelter)
-    (?(DEFINE) (?<several> \( [^()]{0,200}? (?<! \bOR | [(\ ] ) \ ++ (?! OR\b | \) ) [^)]{0,200}+ \) ) )"""
-)
-_YEARS = regex.compile(r"(?:20)?(\d\d)[-–/](?:20)?(\d\d)")  # 2030/31 is also printed as 2030/2031
 _SUM_OR_REFERENCE = regex.compile(r"£|\d[^\w'’]|[^\w'’]\d|\p{L}\d|^(?!(?:19|20)\d\d$)\d{3}")  # but not a year
 
 
@@ -79,10 +80,11 @@ class Occurrence(NamedTuple):
 
 @dataclass(frozen=True)
 class Query:
-    """The terms that a match has all of, and those that it has none of."""
+    """The terms that a match has all of, and those that it has none of. It also lacks a term of each excluded group."""
 
     terms: tuple[Term, ...] = ()
     excluded: tuple[Term, ...] = ()
+    excluded_groups: tuple[tuple[Term, ...], ...] = ()
 
     def find(self, text: str) -> list[Occurrence]:
         """Return the occurrences of the terms in a text, in order."""
@@ -106,63 +108,84 @@ class Query:
 class _Typed(NamedTuple):
     text: str
     words: tuple[str, ...]
-    kind: Literal["plain", "quoted", "prefix", "reference"]
+    kind: Literal["plain", "quoted", "prefix", "reference", "group"]
     is_excluded: bool
 
 
 def parse_query(text: str, vocabulary: Vocabulary) -> Query:
-    """Analyse words, "phrases", prefixes*, -exclusions and alternatives with OR.
+    """Analyse words, "phrases", prefixes*, -exclusions, alternatives with OR, and brackets.
 
     Raises:
-        UsageError: The search has no words, is too long, or has brackets that would change its meaning.
+        UsageError: The search has no words, is too long, or would be very slow.
     """
-    _check(text)
-    typed = list(_split(text))
-    wanted = [one for one in typed if not one.is_excluded]
-    if not wanted:
+    if len(text) > MAX_QUERY_CHARS:
+        raise UsageError(
+            f"The search has {len(text):,} characters; the limit is {MAX_QUERY_CHARS:,}.", remedy="Use fewer words."
+        )
+    terms = _terms(text, vocabulary)
+    if not terms:
         raise UsageError("There is nothing to search for.", remedy='Give words, such as: flood wall "leisure centre"')
-    kept = [at for at in range(len(wanted)) if not _is_stop_word(wanted, at, has_case=not text.isupper())]
-    kept = kept or [at for at, one in enumerate(wanted) if one.text != "OR"] or [0]
-    terms: list[Term] = []
-    for before, at in zip((0, *kept), kept, strict=False):
-        term = _term(wanted[at], vocabulary)
-        term = replace(term, phrases=(*term.phrases, *_joined_with_neighbours(wanted, at, vocabulary)))
-        is_alternative = terms and any(one.text == "OR" for one in wanted[before:at])
-        terms.append(_either(terms.pop(), term) if is_alternative else term)
-    excluded = (_term(one, vocabulary) for one in dict.fromkeys(typed) if one.is_excluded)
-    query = Query(tuple(dict.fromkeys(terms)), tuple(excluded))
+    exclusions = dict.fromkeys(_exclusions(text))
+    excluded = (_term(typed, vocabulary) for typed in exclusions if typed.kind != "group")
+    groups = (_terms(typed.text, vocabulary, is_excluded=True) for typed in exclusions if typed.kind == "group")
+    query = Query(terms, tuple(excluded), tuple(filter(None, groups)))
     _check_cost(query, vocabulary)
     return query
 
 
+def _terms(text: str, vocabulary: Vocabulary, *, is_excluded: bool = False) -> tuple[Term, ...]:
+    """The conditions of a query or a group. "a OR (b c)" gives two: "a OR b" and "a OR c"."""
+    wanted = [typed._replace(is_excluded=is_excluded) for typed in _split(text) if not typed.is_excluded]
+    if not wanted:
+        return ()
+    kept = [at for at in range(len(wanted)) if not _is_stop_word(wanted, at, has_case=not text.isupper())]
+    kept = kept or [at for at, typed in enumerate(wanted) if typed.text != "OR"] or [0]
+    parts: list[Sequence[Term]] = []
+    for before, at in zip((0, *kept), kept, strict=False):
+        part = _terms_at(wanted, at, vocabulary)
+        if parts and part and any(typed.text == "OR" for typed in wanted[before:at]):
+            if len(part) > 1 and len(parts[-1]) * len(part) > MAX_COMBINATIONS:
+                part = [_term(wanted[at], vocabulary)]
+            parts[-1] = [_either(first, second) for first in parts[-1] for second in part]
+        elif part:
+            parts.append(part)
+    return tuple(dict.fromkeys(chain(*parts)))
+
+
+def _terms_at(typed: Sequence[_Typed], at: int, vocabulary: Vocabulary) -> Sequence[Term]:
+    if typed[at].kind == "group":
+        return _terms(typed[at].text, vocabulary, is_excluded=typed[at].is_excluded)
+    term = _term(typed[at], vocabulary)
+    return [replace(term, phrases=(*term.phrases, *_joined_with_neighbours(typed, at, vocabulary)))]
+
+
+def _exclusions(text: str) -> Iterator[_Typed]:
+    """What a query excludes. An exclusion inside an alternative holds for the whole query."""
+    for typed in _split(text):
+        if typed.is_excluded:
+            yield typed
+        elif typed.kind == "group":
+            yield from _exclusions(typed.text)
+
+
 def _check_cost(query: Query, vocabulary: Vocabulary) -> None:
-    tokens = [token for term in (*query.terms, *query.excluded) for phrase in term.phrases for token in phrase]
+    terms = chain(query.terms, query.excluded, *query.excluded_groups)
+    tokens = [token for term in terms for phrase in term.phrases for token in phrase]
     postings = accumulate(vocabulary.count([[token]]) for token in tokens)
     if len(tokens) > MAX_SHORT_TOKENS and any(total > MAX_POSTINGS for total in postings):
         raise UsageError("The search has too many common words.", remedy="Use fewer words, or longer prefixes.")
 
 
-def _check(text: str) -> None:
-    if len(text) > MAX_QUERY_CHARS:
-        raise UsageError(
-            f"The search has {len(text):,} characters; the limit is {MAX_QUERY_CHARS:,}.", remedy="Use fewer words."
-        )
-    if sum(bool(found["prefix"]) for found in _TYPED.finditer(text)) > MAX_PREFIXES:
-        raise UsageError(f"A search can have at most {MAX_PREFIXES} prefixes.", remedy="Use whole words.")
-    if _UNSUPPORTED_GROUP.search(_QUOTED.sub("phrase", text)):
-        raise UsageError(
-            "Brackets can only enclose alternatives, as in: parking (levy OR permits)",
-            remedy='Exclude each word (-levy -permits), and quote a longer alternative (bench OR "bus shelter").',
-        )
-
-
 def _split(text: str) -> Iterator[_Typed]:
     for found in _TYPED.finditer(text):
-        typed, is_excluded = found["plain"] or found["quoted"], bool(found["not"])
+        typed = found["plain"] or found["quoted"] or found["group"] or ""
+        is_excluded = bool(found["not"])
         words = tuple(word if typed[start] == "£" else word.lstrip("£") for word, start, _ in find_words(typed))
         if not words:
             continue
-        if found["quoted"] or found["prefix"]:
+        if found["group"]:
+            yield _Typed(typed, words, "group", is_excluded)
+        elif found["quoted"] or found["prefix"]:
             yield _Typed(typed, words, "quoted" if found["quoted"] else "prefix", is_excluded)
         elif _SUM_OR_REFERENCE.search(typed):  # the number before "million" already has its scale
             yield _Typed(typed, words[:-1] if words[-1] in ("million", "billion") else words, "reference", is_excluded)
@@ -196,9 +219,14 @@ def _term(typed: _Typed, vocabulary: Vocabulary) -> Term:
     else:
         form = any_form if typed.kind == "plain" and not typed.is_excluded else same_form
         phrases = [tuple(map(form, typed.words)), *_compounds(typed.words, form, vocabulary)]
-        if (years := _YEARS.fullmatch(typed.text)) and int(years[2]) == int(years[1]) + 1:
-            phrases += [(form(f"20{years[1]}"), form(end)) for end in (years[2], f"20{years[2]}")]
+        phrases += _respellings(typed.text, vocabulary)
     return Term(typed.text, typed.words, tuple(dict.fromkeys(phrases)), typed.kind in ("quoted", "reference"))
+
+
+def _respellings(text: str, vocabulary: Vocabulary) -> Iterator[Phrase]:
+    """The other spellings of a sum or a reference that occur in the archive."""
+    known = (words for words in other_spellings(text) if words[0].lstrip("£") in vocabulary)
+    return filter(vocabulary.has_phrase, (tuple(map(same_form, words)) for words in known))
 
 
 def _compounds(words: tuple[str, ...], form: Callable[[str], str], vocabulary: Vocabulary) -> Iterator[Phrase]:
@@ -231,10 +259,14 @@ def _joined_with_neighbours(typed: Sequence[_Typed], at: int, vocabulary: Vocabu
             is_open = all(one.kind in ("plain", "reference") and one.text != "OR" for one in typed[start:end])
             if is_open and _is_compound(words) and vocabulary.has_phrase(joined := (any_form("".join(words)),)):
                 yield joined
+            if is_open:
+                yield from _respellings(" ".join(words), vocabulary)
 
 
 def _may_join(words: Sequence[str]) -> bool:
-    """Whether joining words would leave their numbers as they are."""
+    """Whether joining words would leave their numbers as they are, or they are the halves of a postcode."""
+    if POSTCODE.fullmatch(" ".join(words).upper()):
+        return True
     return all(first[-1].isalpha() or second[0].isalpha() for first, second in pairwise(words))
 
 

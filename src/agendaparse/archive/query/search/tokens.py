@@ -17,6 +17,7 @@ from typing import Final
 import snowballstemmer
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.sums import FRACTIONS
 from agendaparse.grammar.text import fold
 
 MAX_CACHED_SEGMENTS: Final = 300_000
@@ -32,7 +33,8 @@ _WORD = regex.compile(
     r"""(?xi)
       (?P<sign> £\ ? | (?<=\|\ ) | (?<=£\ ?[\d,.]{1,12}[km]?) [-–] )?       # £50, a cell, the end of £30-50
       (?P<number> (?: \d{1,3} (?:,\d{3})+ (?!\d) | \d+ ) (?:\.\d+)* )       # 5,000.50, 3.1.2
-      (?: (?=\ ?(?P<scale>[mb])illion) | (?P<suffix>[\p{L}\d]*) )           # 5 million, 5k, 21st
+      (?: (?<=£\d{1,3}) (?P<fraction>[¼½¾]) )?
+      (?: (?=[-\ ]?(?P<scale>[mb])illion) | (?P<suffix>[\p{L}\d]*) )        # 5 million, 5k, 21st
     | \p{L} [\p{L}\p{M}\d]* (?: ['’‘`] \p{L}+ )*                            # A419, Mary's, O'Neill
     """
 )
@@ -84,7 +86,9 @@ def _normal_form(found: regex.Match[str]) -> str:
     if number := found["number"]:
         suffix = {"m": "m", "b": "bn"}.get((found["scale"] or "").lower()) or found["suffix"]
         is_count = _COUNT.match(found.string, found.end() - len(",000"))
-        is_money = found["sign"] or (not is_count and (found["sign"] is not None or not number.isdecimal()))
+        looks_like_sum = not number.isdecimal() and found["suffix"] != "m"  # "1.5m" is more often metres
+        is_money = found["sign"] or (not is_count and (found["sign"] is not None or looks_like_sum))
+        number += FRACTIONS.get(found["fraction"], "")
         text = f"{'£' if is_money else ''}{number.removesuffix('.00')}{suffix}"
         if not suffix:
             return text.replace(",", "")
