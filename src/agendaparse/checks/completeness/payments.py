@@ -14,6 +14,7 @@ from typing import NamedTuple
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import WEEKDAYS
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.money_columns import (
@@ -60,6 +61,27 @@ MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
 _ORDERS_PAYMENT = regex.compile(
     r"(?i)\b(?:(?:agreed|resolved) to pay|(?<!will )(?:be|was|were) paid(?! in)|payment of £\S+ to)\b"
+)
+_SETTLES = regex.compile(  # a sentence that approves, requests or records a payment, unlike a remark on money
+    r"""(?ix) \b(?: resolv | agree | approv | authori[sz] | ratif | propos | sign(?:ed|ing)?\b | invoice | cheque
+                 | (?: be | was | were | been ) \ (?: \w+\  )? (?: paid | made | settled )\b | (?: for | to )\ pay
+                 | (?: council | pc | clerk | treasurer | chair\w* | s?he | we ) \ (?: \w+\  ){0,2} paid\b
+                 | (?: bill | payment ) \ (?: of | for | from | to )\b | paid \ (?: to | by | on | £ )
+                 | ^paid | paid \W* $ )"""
+)
+_OTHERS_PAY = regex.compile(
+    r"""(?ix) (?<! \b(?: clerk | council | treasurer | rfo ) \ (?: \w+\  ){0,3} )
+              \b(?: asked | required | expected | they\ have\ agreed ) \ to\ pay\b
+    | \b(?: paid | pay ) \ (?: to\  )? the\ (?: parish\  | town\  | community\  )? council\b (?! ['’] | \ tax )"""
+)
+_NO_PAYMENT = regex.compile(  # an amount that the words beside it make a result, a limit, a change or a price
+    r"""(?ix) \b(?: (?: loss | profit | surplus | deficit | saving | discrepancy | increase | limit | price ) \ of
+                  | (?: payments | invoices | cheques ) \ (?: up\ to | over | above | under | below )
+                  | by | generated | (?<! \bbe\  ) raised | been\ given | approximately ) \ £\ ?[\d,.]++
+    | £\ ?[\d,.]++ \ (?: per | annually )\b"""
+)
+_TIMES = regex.compile(  # "Friday 7 June 10.00 12.30"
+    rf"(?i)\b(?:{regex.any_of(WEEKDAYS)}),? \d[^£\t.]{{0,40}}?(?:\W{{1,3}}[012]?\d\.[0-5][05]\b)+"
 )
 _VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 _OTHER_MONEY = regex.compile(
@@ -198,6 +220,7 @@ class _Scope:
 
     def covers(self, text: str, *, is_row: bool) -> bool:
         """Read the next text, and return whether it has amounts that may be payments."""
+        was_payments = self.is_payments
         if not is_row:
             self._read_words(text)
         if not has_money(text):
@@ -205,12 +228,14 @@ class _Scope:
         self._distance, self._has_rows = 0, True
         if any(is_balance_label(label) for entry in read_entries(text)[:1] for label in entry.before):
             self._set_subject("balances")
-        if self._subject == "payments":
+        if self.is_payments and (was_payments or introduces_list(text)):  # a remark on payments is not its own heading
             return True
         if self._subject is None and self._has_payments and is_row and _LISTED_AMOUNT.search(text):
             return True  # a further list, under a heading that does not say what it is
         is_listed = is_row and self._subject is not None
-        return (self._is_finance or self._has_payments) and not is_listed and _PAYING.search(text) is not None
+        if is_listed or not (self._is_finance or self._has_payments) or not _PAYING.search(text):
+            return False
+        return _SETTLES.search(text) is not None or (is_row and _LISTED_AMOUNT.search(text) is not None)
 
     def _read_words(self, text: str) -> None:
         is_heading = _is_heading(text)
@@ -293,7 +318,8 @@ def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
 
 
 def _is_heading(text: str) -> bool:
-    return text.count(" ") < MAX_HEADING_WORDS and not has_money(text) and not has_finite_verb(text)
+    is_brief = text.count(" ") < MAX_HEADING_WORDS or text.endswith((" -", " –"))
+    return is_brief and not has_money(text) and not has_finite_verb(text)
 
 
 def _check_unclaimed(listed: Sequence[_Candidate], tables: Sequence[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
@@ -330,13 +356,15 @@ class _Ledger:
 
     def unexplained(self, candidate: _Candidate) -> Iterator[str]:
         """Yield the rows and sentences of a text that nothing accounts for."""
+        if not has_money(_TIMES.sub("", candidate.text)):
+            return
         entries = read_entries(candidate.text) if candidate.is_listed else ()
         yield from [" ".join(chain(*entry)) for entry in entries if not self._claim(entry)]
         known = {
             abs(one) for entry in entries for one in money_in("\t".join(chain(*entry))) if abs(one) <= abs(entry.pounds)
         }
         for _, sentence in sentences(candidate.text):
-            amounts = set(map(abs, money_in(_PART.sub("", sentence))))
+            amounts = set(map(abs, money_in(_NO_PAYMENT.sub("", _PART.sub("", sentence)))))
             if amounts - known - self._others - self._parts and not _is_other_money(sentence):
                 yield sentence
 
@@ -354,7 +382,7 @@ class _Ledger:
 
 def _is_other_money(text: str) -> bool:
     """Whether some words say that their amounts are not payments."""
-    if is_receipt_label(text) or is_unpaid_label(text) or is_balance_label(text):
+    if is_receipt_label(text) or is_unpaid_label(text) or is_balance_label(text) or _OTHERS_PAY.search(text):
         return True
     is_other = _OTHER_MONEY.search(text) or subject_of(text) not in (None, "payments")
     return bool(is_other) and not _ORDERS_PAYMENT.search(text)

@@ -16,9 +16,10 @@ def stacked_rows(cells: Sequence[Cell], width: int) -> list[list[str]]:
     filled = [cell for cell in cells if cell.text] if height else []
     if len(filled) < 2:
         return []
+    in_paragraphs = any(len(cell.blocks) == _stack_height(cell) and cell.blocks[0].tag for cell in filled)
     rows = [[""] * width for _ in range(height + 1)]  # the first is for a heading above the first label
     for cell in filled:
-        entries = _entries(cell, height)
+        entries = _entries(cell, height, in_paragraphs=in_paragraphs)
         has_heading = cell is filled[0] and len(entries) == height + 1 and entries[0].endswith(":")
         if len(entries) != height and not has_heading:
             return []
@@ -44,11 +45,10 @@ def _lines(cell: Cell) -> list[str]:
     return list(filter(None, lines))
 
 
-def _entries(cell: Cell, height: int) -> list[str]:
-    """The paragraphs of a cell if they are tagged or there are enough, or else its lines with wrapped ones joined."""
-    is_tagged = all(block.tag for block in cell.blocks) and not _stack_height(cell)
+def _entries(cell: Cell, height: int, *, in_paragraphs: bool) -> list[str]:
+    """The paragraphs of a cell if there are enough or each figure has its own; else its lines, with wraps joined."""
     has_enough = len(cell.blocks) >= height and all(block.text[:1].isupper() for block in cell.blocks)
-    if has_enough or (is_tagged and any(map(str.isalpha, cell.text))):
+    if has_enough or (in_paragraphs and any(map(str.isalpha, cell.text))):
         return [block.full_text for block in cell.blocks]
     entries: list[str] = []
     for line in _lines(cell):

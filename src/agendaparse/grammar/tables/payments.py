@@ -110,7 +110,11 @@ _ODD_PENCE = regex.compile(r"\d\.(?!00)\d\d")
 _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bills)|(?:for|in)\s+payment|to\s+pay)\b")
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
-_RECEIPT = regex.compile(r"(?i)\b(?:received|income(?!\s+tax))\b|^(?:receipt|credit)s?\s*(?:[:–-]|$)")
+_RECEIPT = regex.compile(  # "Hall income" and "Income from lettings", but not "Income survey" or "Audit of income"
+    r"""(?ix) \breceived\b | ^(?: receipt | credit )s? \s* (?: [:–-] | $ )
+    | \b (?<! \b(?: of | on | low ) [-\ ] ) income\b
+      (?! \s+ tax | \W+ (?: and\  )? exp | \ (?! (?: from | for | of | to | in | was | is | re )\b ) (?-i:\p{Ll}) )"""
+)
 _UNPAID = regex.compile(  # said of the payment itself, not of its purpose: "Salary (tax withheld)"
     rf"""(?ix) \b (?<! previously\  ) (?: on\ hold | not\ (?: approved | authorised | agreed )
       | not\ (?: to\  )? (?: pay | renew | continue | be\ (?: paid | renewed | approved ) )
@@ -146,6 +150,9 @@ _BALANCE = regex.compile(
     | \b(?: current | deposit | savings | reserve | business | community | premium | treasurer\W?s? ) \s+
         (?: account | a/c ) \W* (?: \w+ \W* )?$ | \bas \s+ at \s+ \d
     | ^(?: less \W+ )? payments \W*$                                            # a line of a bank reconciliation
+    | ^(?: less | plus | add ) \W+ (?: total \s+ )? (?: payments | expenditure | receipts | income )\b
+    | ^(?: total \s+ )? (?: payments | expenditure | spend ) \s+ (?: so \s+ far | (?: year \s+ )? to \s+ date )
+    | ^(?: (?: summary | statement ) \s+ of \s+ accounts? | (?: financial \s+ )? position ) \s+ (?: as | at | on )\b
     """
 )
 _PENCE = re.compile(r"\.\d\d")  # `re` finds a single first character much faster

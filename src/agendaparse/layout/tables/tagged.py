@@ -13,6 +13,7 @@ from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.marks import with_marks
+from agendaparse.layout.tables.shifted_rows import realigned
 from agendaparse.layout.tables.tagged_cells import (
     CELL_ROLES,
     ROW_GROUPS,
@@ -66,6 +67,7 @@ class TaggedTables:
         pages = sorted({page for cell in tagged for page in cell.runs})
         if self._fragmented.issuperset(pages):
             return None
+        tagged = realigned(tagged)
         match = GridMatch(tagged, {page: self._grids(page) for page in pages})
         match.correct_columns(tagged)
         cells = [self._cell(cell, match, repeated=cell.row in repeated) for cell in tagged]
