@@ -27,3 +27,7 @@ from agendaparse.grammar.numbers.sums import sums_in
 )
 def test_sums(text, pounds):
     assert sums_in(text) == pounds
+
+
+def test_a_fraction_or_a_hyphen_keeps_the_scale():
+    assert sums_in("£1½ million, £2.5-million or £¾m for a £5-mile") == [1_500_000, 2_500_000, 750_000, 5]

@@ -69,3 +69,47 @@ def test_the_line_above_a_table_can_call_it_payments():
 def test_a_frame_knows_the_unit_of_an_amount_column():
     table = Table(columns=("Cheque", "Amount"), rows=(("100231", "650.00"),))
     assert table.to_frame().attrs["units"] == {"Amount": "£"}
+
+
+@pytest.mark.parametrize(
+    ("title", "header", "rows", "pounds"),
+    [
+        (None, "Site|Old £’m|New £(000)|All £bn", "Quay|1|2|3", [1e6, 2e3, 3e9]),
+        ("Works (£m)", "£000|Old|New £", "Quay|1|2", [1e3, 2]),
+        ("Works (£m)", "Site|Spend to date|FTE|Height|Rise %", "Quay|1|2|3.5m|4", [1e6]),
+        ("Works (£m)", "Line|Old", "Levy|1;Band D (£)|2;Number of homes|3;Rise (%)|4;Cut of 2%|5", [1e6, 2, 5e6]),
+        ("Works after a 3% rise", "Site|Cost|Budget", "Quay|1|2.5m", [1, 2.5e6]),
+        ("Works to the nearest £000", "Site|Cost", "Quay|4,000", [4000]),
+        (None, "Site|Cost (000s)|Visitors (000s)", "Quay|1|2", [1e3]),
+        (None, "Site|Old £000|New £000|Total|Price", "Quay|1|2|3|4", [1e3, 2e3, 3e3]),
+        (None, "Site|Old", "Revenue|£000;Quay|1;Capital|£m;Slip|2", [1e3, 2e6]),
+        ("Revenue in £000 and capital in £m", "Site|Cost", "Quay|1", []),
+        ("Works ($000)", "Site|Cost", "Quay|1", []),
+        ("Cheques signed", "", "412|Ash Ltd;413|Oak Ltd;414|Elm Ltd", []),
+        ("Cheques signed", "", "412|Ash Ltd £20.00;420|Oak Ltd £9.50", []),
+    ],
+)
+def test_the_nearest_unit_wins(title, header, rows, pounds):
+    amounts = [cell.amount for row in read_money(grid(header)[0], grid(rows), [title]) for cell in row]
+    assert [amount.pounds for amount in amounts if amount and amount.pounds] == pounds
+
+
+@pytest.mark.parametrize(
+    ("rows", "totals"),
+    [
+        ("Quay|4.1;Slip|2.3;Total works|6.5", [2]),
+        ("Quay|412.13;Slip|230.45;Harbours|642.59;Dues|-40.00;Net cost|602.59", [2, 4]),
+        ("Dues|90;Upkeep|70;Surplus|20", [2]),
+        ("Quay|100;Slip|200;Buoy|300", []),
+        ("One day|112.25;Two days|224.50;Three days|336.75", []),
+        ("Quay|90;Total Mobility scheme|5;Slip|20", []),
+    ],
+)
+def test_rounded_and_running_totals(rows, totals):
+    assert [index for index, row in enumerate(read_money(["Line", "£m"], grid(rows))) if row[0].total] == totals
+
+
+def test_a_payment_may_mention_income():
+    rows = grid("Ash Ltd|Income survey|50.00|50.00;Hall income||9.00|59.00;Oak Ltd|Audit of income|7.00|66.00")
+    money = read_money(["Payee", "Details", "Amount", "Running total"], rows)
+    assert [cell.amount.pounds for row in money for cell in row if cell.payment] == [50, 7]

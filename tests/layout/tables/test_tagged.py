@@ -237,3 +237,11 @@ def test_a_column_of_fills_without_text_is_found_in_a_padded_grid():
     tag = tagger.table([[*row[:2], ""] for row in ROWS])
     table = tagger.reader().table(tag)
     assert [row[2].fill for row in table.rows] == [None, 0x00B050, None]
+
+
+def test_figures_stay_in_their_printed_columns_if_a_span_is_wrong():
+    rows = [["Site", "Old", "New"], ["7", "410", "420"], ["8", "510", "520"]]
+    tagger = Tagger(Canvas().grid())
+    tag = tagger.table(rows)
+    tag.children[0].children[0].rowspan = 2
+    assert texts_of(tagger.reader().table(tag)) == rows

@@ -103,17 +103,16 @@ def _captions_below(texts: dict[int, TextLine], tables: Sequence[int]) -> dict[i
 
 
 def _units_above(texts: dict[int, TextLine], table: int) -> list[int]:
-    """The lines that give a table's unit, up to its heading: "(£000)", "All sums in this part are in thousands"."""
-    found: list[int] = []
+    """The nearest line with a table's unit, up to its heading: "(£000)", "All sums in this part are in thousands"."""
     for index in _beside(texts, table, -1):
         line = texts[index]
         is_earlier_note = index < table - 1 and index - 1 not in texts and index > 0 and _is_note(line)
         is_unit = names_unit(line.text) or (len(line.text.split()) <= MAX_NOTE_WORDS and scales_in(line.text))
         if is_unit and not is_earlier_note:
-            found.insert(0, index)
-        elif line.is_heading and not _is_caption(line):
+            return [index]
+        if line.is_heading and not _is_caption(line):
             break
-    return found
+    return []
 
 
 def _notes_below(texts: dict[int, TextLine], table: int) -> list[int]:

@@ -61,6 +61,8 @@ def _places(row: Sequence[TaggedCell], extents: Sequence[Interval]) -> list[rang
     """The columns that each cell of a row overlaps, or else the nearest."""
     if len(row) == len(extents):
         return [range(column, column + 1) for column in range(len(row))]
+    if len(row) == 1 and len(_overlapped(row[0], extents)) > 1:  # a caption or a heading
+        return [range(len(extents))]
     places = []
     for cell in row:
         distances = [abs(sum(extent) - sum(cell.extent)) for extent in extents]

@@ -1,0 +1,105 @@
+"""The amounts of a table are right or absent, wherever the table stands."""
+
+from __future__ import annotations
+
+import pytest
+
+import agendaparse
+from agendaparse.exporters.excel import write_excel
+from agendaparse.exporters.rowsets import PackRows
+
+REPORT = """<h1>Elmbury District Council</h1><p>Report to: Cabinet<p>Date: 4 June 2030<p>Title: Harbour Dues
+<h2>1. Recommendation</h2><p>That the dues be noted.<h2>2. Background</h2>"""
+APPENDIX = "<h1>Appendix C</h1><h2>Harbour Dues</h2><p>The dues are set each spring."
+MINUTES = """<h1>Elmbury Parish Council</h1><h2>Minutes of the meeting held on 4 June 2030</h2>
+<p>Present: Councillors Ann Ash and Bo Elm<h2>1. Apologies</h2><p>None.<h2>2. Finance</h2>"""
+
+
+def table(header, *rows):
+    body = "".join("<tr><td>" + row.replace("|^", "<td rowspan=2>").replace("|", "<td>") for row in rows)
+    return f"<table border=1><tr><th>{header.replace('|', '<th>')}{body}</table>"
+
+
+def parse(*parts):
+    return agendaparse.parse(f"<!doctype html><html><meta charset=utf-8><body>{''.join(parts)}".encode())
+
+
+def pounds(pack):
+    return list(pack.to_frame("table_cells")["pounds"].dropna())
+
+
+COSTS = table("Site|Cost", "Quay|4.5", "Slip|2")
+
+
+@pytest.mark.parametrize("paper", [REPORT, APPENDIX, MINUTES], ids=["report", "appendix", "minutes"])
+@pytest.mark.parametrize(
+    "around",
+    [
+        "<p>Table 1: Works (£m)</p>{}",
+        "<p>Table 1: Works<p>(in millions)</p>{}",
+        "<p>The sums below are in millions of pounds.</p>{}",
+        "{}<p>Table 1: Works in £ million",
+    ],
+)
+def test_the_scale_may_be_beside_the_table(paper, around):
+    assert pounds(parse(paper, around.format(COSTS))) == [4_500_000, 2_000_000]
+
+
+@pytest.mark.parametrize("paper", [REPORT, APPENDIX, MINUTES], ids=["report", "appendix", "minutes"])
+def test_an_unknown_scale_gives_a_warning_and_no_pounds(paper):
+    pack = parse(paper, table("Site|Cost £00s", "Quay|45", "Slip|20"))
+    assert pounds(pack) == []
+    assert [found.code for found in pack.diagnostics].count("table-scale-unclear") == 1
+
+
+@pytest.mark.parametrize(
+    ("layout", "titles"),
+    [
+        ("{0}<p>Table 1: Old</p>{0}<p>Table 2: New", ["Table 1: Old", "Table 2: New"]),
+        ("{0}<p>Table 1: New</p>{0}<p>Table 1 shows a rise.", [None, "Table 1: New"]),
+    ],
+)
+def test_a_caption_between_two_tables(layout, titles):
+    assert [found.title for found in parse(APPENDIX, layout.format(COSTS)).sections[0].tables] == titles
+
+
+@pytest.mark.parametrize(
+    ("rows", "expected"),
+    [
+        (["Quay|^450", "Slip", "Buoy|20"], [450, 20]),
+        (["<p>Quay<p>Slip|<p>450<p>1,300", "Buoy|20"], [450, 1300, 20]),
+        (["Quay|- 450", "Slip|£(30)", "Buoy|20*"], [-450, -30, 20]),
+    ],
+)
+def test_each_amount_counts_once_with_its_sign(rows, expected):
+    assert pounds(parse(REPORT, table("Site|Cost £", *rows))) == expected
+
+
+@pytest.mark.parametrize("first", ["Free", "n/a", "On request"])
+def test_a_first_row_without_figures_is_no_header(first):
+    (found,) = parse(REPORT, table("Boat|Fee", f"Canoe|{first}", "Yacht|£9", "Barge|£14")).reports[0].tables
+    assert found.columns == ("Boat", "Fee")
+
+
+@pytest.mark.parametrize(
+    ("sentence", "is_flagged"),
+    [
+        ("The fete made a loss of £90 because the bill for the band was high.", False),
+        ("The bowls club would be asked to pay £45 for water.", False),
+        ("The county makes payments of £60 to each warden.", False),
+        ("It was agreed to pay Ash Ltd £45 for water.", True),
+        ("The Clerk was asked to pay Ash Ltd £45 for water.", True),
+        ("The Clerk had paid Ash Ltd £45 for water.", True),
+    ],
+)
+def test_only_a_payment_is_unclaimed(sentence, is_flagged):
+    assert ("payments-unclaimed" in parse(MINUTES, "<p>", sentence).quality.reasons) == is_flagged
+
+
+def test_a_workbook_has_numbers_for_amounts_and_text_for_references(tmp_path):
+    openpyxl = pytest.importorskip("openpyxl")
+    pack = parse(REPORT, table("Ref|Site|Fee|Works", "2.10|Quay|£4.50|£1.2m", "2.11|Slip|£3.00|£500k"))
+    (path,) = write_excel(PackRows(pack), tmp_path / "pack.xlsx")
+    sheet = openpyxl.load_workbook(path)["printed 1"]
+    assert [row[:4] for row in sheet.values][1:] == [("2.10", "Quay", 4.5, 1_200_000), ("2.11", "Slip", 3, 500_000)]
+    assert sheet["C2"].number_format == '"£"#,##0.00'
