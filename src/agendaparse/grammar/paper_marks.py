@@ -40,10 +40,10 @@ _PREFIX = regex.compile(
 _MARK = regex.compile(
     rf"""
       (?P<author>
-          (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\b (?::|[^.]{{0,110}}\.?$)            # Report of the Clerk
+          (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\b (?::|.{{0,110}}$)                  # Report of the Clerk
         | (?:(?:report|paper)\ )?(?:prepared|written|submitted|presented|produced|compiled)\ by\b
-        | (?:(?:report|paper|lead)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))      # Author: Ann Ash
-        | (?:(?:\w+\ )?officer|from|by|lead|sponsor|director|presenter|owner)\ ?: )            # Lead officer:
+        | (?:(?:report|paper|lead|document)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))  # Author: Ann Ash
+        | (?:(?:\w+\ )?officer|from|by|lead|sponsor|director|presenter|(?:\w+\ )?owner)\ ?: )            # Lead officer:
     | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: )  # Subject: Fees
     | (?P<recommendation>
           (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}

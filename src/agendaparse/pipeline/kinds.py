@@ -20,12 +20,19 @@ from agendaparse.extractors.rag_tables import has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.readings import Choice, Reading, choose
 from agendaparse.split import Paper, revise_papers
-from agendaparse.split.pages.first_pages import has_report_title_block, is_briefing, is_slide_deck, is_standing_notice
+from agendaparse.split.pages.first_pages import (
+    has_report_title_block,
+    is_briefing,
+    is_slide_deck,
+    is_standing_notice,
+)
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
+from agendaparse.split.second_pass.marks import texts_of
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes import Outline
@@ -34,6 +41,7 @@ if TYPE_CHECKING:
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
+MAX_CAPTION_WORDS = 40  # of the heading, the key and the notes of a table
 MIN_LIST_LENGTH = 2  # people or items
 ENCLOSURE_KINDS = frozenset({"report", "appendix", "other"})  # a briefing or a strategy is rightly any of these
 
@@ -46,7 +54,6 @@ class KindEvidence:
     def __init__(self, paper: Paper, ctx: Context) -> None:
         """Take a paper, which is left unchanged."""
         self.paper = paper
-        self.minutes: Outline | None = None  # its structure, once it has been tried as minutes
         self._ctx = ctx.fresh()  # a failure is reported when the paper is labelled as its final kind
 
     @property
@@ -84,6 +91,22 @@ class KindEvidence:
             yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
         elif paper.kind == "minutes" and _may_be_log(paper):
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
+
+    @property
+    def needs_minutes_structure(self) -> bool:
+        """Whether only its structure can show that the paper is minutes."""
+        return _is_uncertain(self.paper) or not claims_to_be_minutes(self.paper.pages, self.paper.title)
+
+    @property
+    def is_bare_rag_table(self) -> bool:
+        """Whether the paper is RAG tables with at most a heading and a key. Their headers look like labels."""
+        rest = [item for item in self.paper.items if not isinstance(item, Table)]
+        if len(rest) > MAX_CAPTION_WORDS or sum(block.word_count for block in rest) > MAX_CAPTION_WORDS:
+            return False
+        marks = (marks_in(text) for item in self.paper.items for text in texts_of(item))
+        if any(found & {Mark.AUTHOR, Mark.RECOMMENDATION} for found in marks):
+            return False
+        return bool(self._ctx.guarded(has_rag_table, self.paper))
 
     def is_plausible(self, kind: SectionKind) -> bool:
         """Whether the paper can give a record of a kind. Only one whose first page does not say so is labelled."""
@@ -146,11 +169,15 @@ class KindEvidence:
         return self._ctx.guarded(label_front_sheet, [copy], self._ctx.properties) or FrontSheet()
 
     @cached_property
-    def _minutes_support(self) -> float:
+    def minutes(self) -> Outline | None:
+        """Its structure as minutes."""
         from agendaparse.extractors.minutes import label_minutes  # slow to import
 
-        paper, ctx = self.paper, self._ctx
-        self.minutes = outline = ctx.guarded(label_minutes, paper.items, paper.pages, ctx.properties)
+        return self._ctx.guarded(label_minutes, self.paper.items, self.paper.pages, self._ctx.properties)
+
+    @cached_property
+    def _minutes_support(self) -> float:
+        outline = self.minutes
         if outline is None:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble)
@@ -186,17 +213,22 @@ def resolve_kinds(
             return paper
         evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
         kind = evidence.likeliest_kind
-        message, kinds = None, {kind}
-        if not evidence.is_plausible(kind):
-            kind, message = "other", f"No {kind} could be read from this paper, so it gives no record."
+        message = None
+        kinds = {kind}
+        if kind == "report" and evidence.is_bare_rag_table:
+            kind = "other"
+        elif not evidence.is_plausible(kind):
+            message = f"No {kind} could be read from this paper, so it gives no record."
+            kind = "other"
         elif (other := evidence.close_runner_up) is not None:
-            message, kinds = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " "), {kind, other}
+            message = f"This paper was parsed as {kind}, but it may be {other}.".replace("_", " ")
+            kinds.add(other)
         if message is not None:
             severity: Severity = "info" if kinds <= ENCLOSURE_KINDS else "warning"
             ctx.add_diagnostic("section-uncertain", message, list(paper.blocks)[:1], severity=severity)
         kind = _standalone_kind(kind, evidence, has_agenda=has_agenda) if standalone else kind
         choice = evidence.choice if _is_uncertain(paper) else None
-        if evidence.minutes is not None:
+        if kind == "minutes" and evidence.needs_minutes_structure and evidence.minutes is not None:
             labelled.append((evidence.paper, evidence.minutes))
         return replace(paper, kind=kind, kind_probabilities={kind: 1.0}, kind_choice=choice)
 

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence, Set
+from copy import copy
 from itertools import islice, takewhile
 
 from agendaparse.extractors.agenda import Agenda
@@ -17,6 +18,8 @@ from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
+from agendaparse.grammar.text import folded_words
+from agendaparse.grouping import group_pairs
 from agendaparse.matching import papers as described
 from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
@@ -33,7 +36,8 @@ def match_papers(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> dict[
     """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
     quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
     front = label_front_sheet(papers, ctx.properties, with_supplements(agenda, papers))
-    items, meeting = ItemList(), extract_meeting(front, quiet)
+    items = ItemList()
+    meeting = extract_meeting(front, quiet)
     items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, quiet))
     name = described.MeetingName(*((meeting.council, meeting.committee, meeting.date) if meeting else (None,) * 3))
     return match_items(papers, items, name, ctx)
@@ -43,23 +47,43 @@ def match_items(
     papers: Sequence[Paper], items: ItemList, name: described.MeetingName, ctx: Context
 ) -> dict[Place, str]:
     """Match papers by their title blocks, and then the rest by their first lines, to the items that are still free."""
-    unmatched = [one for one in papers[1:] if one.agenda_item is None and one.kind not in _WITHOUT_SUBJECT]
+    unmatched = [paper for paper in papers[1:] if paper.agenda_item is None and paper.kind not in _WITHOUT_SUBJECT]
     found: dict[Place, str] = {}
+    free = items
     for describe in (_by_title_block, _by_first_lines):
         places = {
-            one: paper.place
+            description: paper.place
             for paper in unmatched
-            if paper.place not in found and (one := ctx.guarded(describe, paper))
+            if paper.place not in found and (description := ctx.guarded(describe, paper))
         }
-        matches = assign_papers(list(places), items, name, {}, complete=True)
+        matches = assign_papers(list(places), free, name, {}, complete=True)
         found |= {places[paper]: match.item.number for paper, match in matches.items() if match.item.number}
-        taken = {*found.values(), *(paper.agenda_item for paper in papers)}
-        items.items = [item for item in items.items if item.number not in taken]
-    on_minutes = [item.number for item in items.items if item.number and ABOUT_MINUTES.search(item.title or "")]
+        found |= _by_exact_title(places, free)
+        free = _without(free, {*found.values(), *(paper.agenda_item for paper in papers)})
+    on_minutes = [item.number for item in free.items if item.number and ABOUT_MINUTES.search(item.title or "")]
     minutes = [paper for paper in papers if paper.kind == "minutes"]
-    if len(on_minutes) == 1 and not any(one.agenda_item or one.place in found for one in minutes):
-        found |= {one.place: on_minutes[0] for one in minutes}  # they name their body otherwise than the agenda does
+    if len(on_minutes) == 1 and not any(paper.agenda_item or paper.place in found for paper in minutes):
+        found |= {paper.place: on_minutes[0] for paper in minutes}  # they name their body otherwise than the agenda
     return found
+
+
+def _by_exact_title(places: Mapping[described.Paper, Place], items: ItemList) -> dict[Place, str]:
+    """Match each report without an item number that has the very title of one item, however similar the others are."""
+    numbers = group_pairs(
+        (tuple(folded_words(item.title)), item.number) for item in items.items if item.title and item.number
+    )
+    found = {}
+    for paper, place in places.items():
+        title = paper.reports[0].title if paper.reports and not paper.number else None
+        if title and len(same := numbers.get(tuple(folded_words(title)), [])) == 1:
+            found[place] = same[0]
+    return found
+
+
+def _without(items: ItemList, numbers: Set[str | None]) -> ItemList:
+    rest = copy(items)
+    rest.items = [item for item in items.items if item.number not in numbers]
+    return rest
 
 
 def _by_title_block(paper: Paper) -> described.Paper:

@@ -32,6 +32,7 @@ from agendaparse.split import (
     revise_papers,
     split,
     unmarked_starts,
+    without_own_numbers,
 )
 
 logger = logging.getLogger(__name__)
@@ -80,6 +81,7 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
     """Find the agenda, and with its help the start and the kind of each paper."""
     layout = infer_printed_pages(layout)
     layout, unmarked = break_pages(layout, unmarked_starts(layout))
+    layout = without_own_numbers(layout, [start.page for start in unmarked if start.kind == "report"])
     ctx = context_of(layout)
     index = index_agenda(layout, unmarked, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
@@ -88,7 +90,8 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> SplitPack:
     """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
-    index, ctx = pack.agenda_index, context_of(pack.layout)
+    index = pack.agenda_index
+    ctx = context_of(pack.layout)
     cut = split(pack.layout, pack.unmarked, index.listing(ctx), starts)
     papers, minutes = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = attach_earlier_reports(papers, ctx)
@@ -106,7 +109,8 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
 
 def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
-    parts, ctx = pack.parts or ALL_PARTS, context_of(pack.layout)
+    parts = pack.parts or ALL_PARTS
+    ctx = context_of(pack.layout)
     labelled = label_pack(pack.papers, pack.agenda, parts, ctx, earlier or pack.labelled)
     records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()

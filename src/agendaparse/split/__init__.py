@@ -1,14 +1,15 @@
 """The split: where each paper of a pack starts, what kind it is and which agenda item it belongs to.
 
-    blocks -> candidates -> one score -> papers -> kinds -> agenda items -> check against the agenda
+    blocks -> candidates -> first pass -> second pass -> papers -> kinds -> agenda items -> check against the agenda
 
 1. `starts`, `bookmarks` and `paging` read what the publisher marked, which wins.
-2. `candidates` finds the other places where a paper may start, `score` weighs the evidence for each, and `boundaries`
-   accepts them in order. `agenda_starts` adds the pages without a title block that the agenda accounts for.
-3. `sources` combines these starts, and `papers` cuts there and gives each paper its kind. `bound_minutes` and `cases`
+2. `candidates` finds the other places where a paper may start. `boundaries` is the first pass: it adds up the `signals`
+   of each (`title_signals`, `page_signals`) and applies the `vetoes`.
+3. `second_pass` reads the whole of each paper, and adds or drops starts. `agenda_starts` adds the pages without a title
+   block that the agenda accounts for.
+4. `sources` combines these starts, and `papers` cuts there and gives each paper its kind. `bound_minutes` and `cases`
    find the papers inside papers.
-4. `assignment` ties the papers to agenda items.
-5. `reconcile` checks the result against the agenda.
+5. `assignment` ties the papers to agenda items, and `reconcile` checks the result against the agenda.
 
 `pages` has the tests of a single page that these steps share.
 """
@@ -16,7 +17,7 @@
 from agendaparse.split.assignment import Listing
 from agendaparse.split.bound_minutes import whole_paper
 from agendaparse.split.cases import cases_in
-from agendaparse.split.paging import infer_printed_pages
+from agendaparse.split.paging import infer_printed_pages, without_own_numbers
 from agendaparse.split.paper import Paper, revise_papers
 from agendaparse.split.papers import Split, first_listed_page, front_paper, split
 from agendaparse.split.sources import rejected_starts, unmarked_starts
@@ -26,4 +27,5 @@ from agendaparse.split.unpaged import break_pages
 __all__ = [
     "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "first_listed_page", "front_paper",
     "infer_printed_pages", "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper",
+    "without_own_numbers",
 ]  # fmt: skip

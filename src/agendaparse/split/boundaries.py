@@ -192,7 +192,10 @@ def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[
         if is_padded or _has_pack_numbers(here):
             is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
             return [Signal.FIRST_PAGE_OF_ITS_KIND] if is_start else []
-    signals = page_signals(title_signals(here.features), page, before)
+    title = title_signals(here.features)
+    if title and TITLE_ONLY.issuperset(title) and _is_second_page(here, before):
+        return [*title, Signal.PAGE_NUMBER_CONTINUES]
+    signals = page_signals(title, page, before)
     if not here.scan.paged:
         signals = [
             signal for signal in signals if signal not in (Signal.PAPER_SIZE_CHANGES, Signal.PAPER_SHAPE_CHANGES)
@@ -200,6 +203,14 @@ def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[
     if score(signals) >= THRESHOLD and follows_cover_page(here):
         signals.append(Signal.FOLLOWS_ITS_COVER)
     return signals
+
+
+def _is_second_page(here: Boundary, before: PageLayout) -> bool:
+    """Whether "Page 2" follows the first page of minutes, which often has no number and no running head."""
+    is_page_two = own_number(here.top) == 2 or (here.top.printed_number == "2" and before.printed_number is None)
+    if not is_page_two or before.number != here.open_paper.top.number:
+        return False
+    return here.open_paper.is_minutes and not closes_minutes(before)
 
 
 def _has_pack_numbers(here: Boundary) -> bool:

@@ -43,6 +43,22 @@ def infer_printed_pages(layout: DocumentLayout) -> DocumentLayout:
     return replace(layout, pages=pages)
 
 
+def without_own_numbers(layout: DocumentLayout, report_pages: Sequence[int]) -> DocumentLayout:
+    """Drop printed pages that are one report's own: other reports are before its "Page 1", and none has a later number.
+
+    Args:
+        layout: The document after layout.
+        report_pages: The PDF pages on which reports start, in order.
+    """
+    first = read_paging(layout.pages).pdf_page(1) if layout.paged else None
+    if first not in report_pages[1:] or any(page.stamped_item for page in layout.pages):
+        return layout
+    numbered = {page.number for page in layout.pages if page.printed_number not in (None, "1")}
+    if not numbered.isdisjoint(report_pages):
+        return layout
+    return replace(layout, pages=[replace(page, printed_number=None) for page in layout.pages])
+
+
 def read_paging(pages: Sequence[PageLayout], ranges: Mapping[str, tuple[int, int]] | None = None) -> Paging:
     """The mapping that most stamps agree on. Without stamps, the pack may be numbered from its first page."""
     printed = ((page.number, parse_int(page.printed_number)) for page in pages if page.printed_number is not None)

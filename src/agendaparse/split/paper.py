@@ -46,6 +46,11 @@ class Paper:
     index: int = 0
     starts: Sequence[Start] = ()
 
+    def set_kind(self, kind: SectionKind) -> None:
+        """Give it a kind that is certain."""
+        self.kind = kind
+        self.kind_probabilities = {kind: 1.0}
+
     def on_pages(self, pages: list[PageLayout]) -> Paper:
         """A copy with these pages, and their items."""
         return replace(self, pages=pages, items=stitch([item for page in pages for item in page.items]))

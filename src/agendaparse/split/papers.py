@@ -98,13 +98,13 @@ def split(
     starts = [start for start in starts if start.page == 1 or start.place > (list_end, 0)]
     if given is not None:
         starts = [
-            *(one for one in starts if one.place in given),
+            *(start for start in starts if start.place in given),
             *(Start(page, "model", index=at) for page, at in given),
         ]
     papers = list(_papers(layout, starts, list_end))
     for paper in papers:
         if kind := (given or {}).get(paper.place):
-            paper.kind, paper.kind_probabilities = kind, {kind: 1.0}
+            paper.set_kind(kind)
     assign_items(papers, paging, agenda)
     papers = resume_minutes(papers, paged=layout.paged)
     _link_appendices(papers, paged=layout.paged)
@@ -117,7 +117,8 @@ def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> I
     by_place: dict[Place, list[Start]] = defaultdict(list, {(number, 0): [] for number in fillers})
     for start in starts:
         by_place[start.place].append(start)
-    first, has_items = True, any(start.item for start in starts)
+    first = True
+    has_items = any(start.item for start in starts)
     for (number, index), run in cut_pages(layout.pages, by_place).items():
         own = by_place[number, index]
         heads_items = first and has_items and any(is_agenda_heading(start.title or "") for start in own)
@@ -156,6 +157,8 @@ def _paper(
     kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
     follows_first_paper = any(start.child for start in starts)
     kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
+    if any(start.kind == "report" and start.is_listed for start in starts) and not follows_first_paper:
+        kind = "report"  # an agenda may call its papers "Appendix A" and "Appendix B"
     is_certain_report = kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
     return Paper(
         kind,
@@ -199,7 +202,7 @@ def _pages_to_classify(pages: list[PageLayout], paged: bool) -> list[PageLayout]
             blocks = 0
         groups[-1].append(item)
         blocks += sum(1 for _ in blocks_in([item]))
-    furniture = [one for page in pages for one in page.furniture]
+    furniture = [text for page in pages for text in page.furniture]
     return [replace(pages[0], items=items, furniture=furniture, blank=not items) for items in groups]
 
 
@@ -249,17 +252,20 @@ def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
     reports: dict[str | None, Paper | None] = {}
     for paper in (paper for paper in papers if paper.kind != "blank"):
         item = paper.agenda_item
-        if paper.kind == "other" and item is not None and item not in reports and _is_report_of_item(paper, paged):
-            paper.kind, paper.kind_probabilities = "report", {"report": 1.0}
+        if item is not None and item not in reports and _is_report_of_item(paper, paged):
+            paper.set_kind("report")
         report = reports.setdefault(item, None)
         if paper.kind == "report":
             reports[item] = paper
         elif report is not None and (paper.kind == "appendix" or (paper.kind == "other" and item is not None)):
-            paper.kind, paper.parent = "appendix", report
+            paper.kind = "appendix"
+            paper.parent = report
 
 
 def _is_report_of_item(paper: Paper, paged: bool) -> bool:
     """Whether the first paper of an item is its report. Prose is, if it would be a report when published alone."""
+    if paper.kind != "other":
+        return False
     if has_report_wording(paper.pages) or is_briefing(paper.pages):
         return True
     if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_standing_notice(paper.pages, paper.title):

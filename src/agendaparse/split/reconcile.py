@@ -7,25 +7,21 @@ from string import ascii_lowercase
 
 from agendaparse.document import Notice
 from agendaparse.document.texts import OPENING_BLOCKS
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.label_features import SUBJECT_LABEL, label_count
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grouping import group_pairs
 from agendaparse.models.common import number_key
 from agendaparse.split.assignment import Listing
-from agendaparse.split.pages.first_pages import TITLE_BLOCK_LABELS
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
 
 CODE = "page-range-mismatch"
-LABEL_LINES = 6  # on each side of a subject, which hold the other labels of its title block
-
-_PRESENT = regex.compile(r"(?:members |councillors )?present ?:", regex.IGNORECASE)
 
 
 def reconcile(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> Iterator[Notice]:
     """Report where the papers that were found differ from those that the agenda lists."""
     yield from _missing_papers(papers, agenda)
-    yield from filter(None, map(_second_title_block, papers if agenda.titles else ()))
+    yield from filter(None, map(_minutes_in_report, papers if agenda.titles else ()))
     yield from _wrong_ranges(papers, paging, agenda.ranges)
 
 
@@ -39,26 +35,21 @@ def _missing_papers(papers: Sequence[Paper], agenda: Listing) -> Iterator[Notice
     main = [paper for paper in papers if paper.kind in ("report", "minutes")]
     found = {number_key(paper.agenda_item) for paper in papers if paper.agenda_item}
     found |= {key.rstrip(ascii_lowercase).partition(".")[0] for key in found}  # a sub-item's paper is its item's too
-    hint = " It may be a paper that has no item." * any(paper.agenda_item is None for paper in main)
+    hint = " It may be a paper that has no item." if any(paper.agenda_item is None for paper in main) else ""
     for number in agenda.promised if main else ():
         if number_key(number) not in found:
             item = f"item {number} ({agenda.titles[number]})"
             yield Notice("paper-missing", f"The agenda lists a paper for {item}, but none was found.{hint}", 1)
 
 
-def _second_title_block(paper: Paper) -> Notice | None:
-    """Report a list of those present, or the labels of a report, below the start of a paper that nothing marks."""
-    if paper.kind not in ("report", "minutes") or paper.bookmarked:
-        return None
-    blocks = list(paper.blocks)
-    texts = [block.text for block in blocks]
-    for at in range(OPENING_BLOCKS, len(texts)):
-        is_subject = SUBJECT_LABEL.match(texts[at]) and not set(texts[at : at + 2]) <= set(texts[:OPENING_BLOCKS])
-        is_report = is_subject and label_count(texts[at - LABEL_LINES : at + LABEL_LINES]) > TITLE_BLOCK_LABELS
-        if is_report or _PRESENT.match(texts[at]):
-            what = "the title block of a report" if is_report else "a list of those present"
-            message = f"Another paper may start here: there is {what} inside the {paper.kind}."
-            return Notice("section-uncertain", message, *blocks[at].where[0])
+def _minutes_in_report(paper: Paper) -> Notice | None:
+    """Report a list of those present that decisions follow, far down in a report that nothing marks."""
+    blocks = list(paper.blocks)[OPENING_BLOCKS:] if paper.kind == "report" and not paper.bookmarked else []
+    for at, block in enumerate(blocks):
+        is_list = starts_present_list(block.text) and ":" in block.text
+        if is_list and any(Mark.DECISION in marks_in(below.text) for below in blocks[at : at + OPENING_BLOCKS]):
+            message = "Another paper may start here: there is a list of those present inside the report."
+            return Notice("section-uncertain", message, *block.where[0])
     return None
 
 
@@ -88,7 +79,8 @@ def _mismatch(
     low: int, high: int, pages: Sequence[int], paging: Paging, *, starts_only: bool
 ) -> tuple[str, int] | None:
     """How the PDF pages of an item's papers differ from its range, and the PDF page to cite; None if they agree."""
-    first, last = paging.pdf_page(low), paging.pdf_page(high)
+    first = paging.pdf_page(low)
+    last = paging.pdf_page(high)
     if first is None or last is None:
         return f"the document ends before printed page {high}", 1
     if not pages:

@@ -27,12 +27,15 @@ from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
 
 
 def unmarked_starts(layout: DocumentLayout) -> list[Start]:
-    """The starts that are found without the agenda. In a fully marked pack, only bound-in minutes are looked for."""
+    """The starts that are found without the agenda: the bookmarks, and those that the text shows.
+
+    In a fully marked pack, the text is searched only for bound-in minutes.
+    """
     if not layout.paged:
         return list(_with_marks_in_text(_accepted_starts(layout), layout.pages))
-    bookmarks = _bookmarks(layout)
+    bookmarks = corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
     is_marked = _are_complete(bookmarks, layout.pages)
-    return list(_unmarked_minutes(layout, bookmarks)) if is_marked else _accepted_starts(layout)
+    return [*bookmarks, *(_unmarked_minutes(layout, bookmarks) if is_marked else _accepted_starts(layout))]
 
 
 def rejected_starts(layout: DocumentLayout) -> list[Start]:
@@ -61,13 +64,14 @@ def find_starts(
         titles: The title of each agenda item.
         agenda_end: The last PDF page on which an agenda item is printed.
     """
+    first_bookmarks, unmarked = _by_source(unmarked)
     if not layout.paged:
         return list(with_agenda(unmarked, layout.pages, titles))
     printed = [*stamp_starts(layout.pages), *listed]
     bookmarks = corrected_bookmarks(list(outline_starts(layout, titles)), layout.pages, printed)
     marked = [*bookmarks, *printed]
     if _are_complete(bookmarks, layout.pages):
-        minutes = unmarked if bookmarks == _bookmarks(layout) else _unmarked_minutes(layout, bookmarks)
+        minutes = unmarked if bookmarks == first_bookmarks else _unmarked_minutes(layout, bookmarks)
         return [*marked, *minutes, *_unmarked_appendices(layout.pages, bookmarks)]
     first_paper = min((start.page for start in marked if start.page > 1), default=0)
 
@@ -86,7 +90,8 @@ def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: 
         unmarked: The result of `unmarked_starts`.
         agenda_end: The last PDF page that is known to list agenda items, or 0.
     """
-    pages, bookmarks = layout.pages, _bookmarks(layout)
+    pages = layout.pages
+    bookmarks, unmarked = _by_source(unmarked)
     cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
     stamps = list(stamp_starts(pages)) if layout.paged else []
     ends = [start.page for start in (*bookmarks, *stamps) if start.page > cover and start.item]
@@ -97,7 +102,7 @@ def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: 
         ]
         last = min((*ends, *(start.page for start in unmarked if start.page > cover)), default=len(pages))
         unmarked = [*unmarked, *with_agenda(unmarked, pages[:last], {})]
-    places = [(page, 0) for page in ends] + [one.place for one in unmarked if one.place > (cover, 0)]
+    places = [(page, 0) for page in ends] + [start.place for start in unmarked if start.place > (cover, 0)]
     return min(places, default=None)
 
 
@@ -129,8 +134,10 @@ def is_blank_verso(page: PageLayout) -> bool:
     return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)
 
 
-def _bookmarks(layout: DocumentLayout) -> list[Start]:
-    return corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
+def _by_source(starts: Sequence[Start]) -> tuple[list[Start], list[Start]]:
+    """The bookmarks, and the other starts."""
+    bookmarks = [start for start in starts if start.source == "outline"]
+    return bookmarks, [start for start in starts if start.source != "outline"]
 
 
 def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:

@@ -72,6 +72,7 @@ class Start:
         signals: What it was scored on, if its source is `title`.
         veto: Why it is rejected, or None.
         kind: The kind of its paper, if the marks show it.
+        is_listed: Whether it is the first paper whose heading repeats a title of the agenda.
     """
 
     page: int
@@ -83,6 +84,7 @@ class Start:
     signals: tuple[Signal, ...] = ()
     veto: Veto | None = None
     kind: SectionKind | None = None
+    is_listed: bool = False
 
     @property
     def place(self) -> Place:

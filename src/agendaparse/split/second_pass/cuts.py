@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.split.candidates import PAGE_LINES
 from agendaparse.split.second_pass.headings import Heading
 from agendaparse.split.second_pass.marks import Marks, Titles, texts_of
 from agendaparse.split.second_pass.numbering import number_of
@@ -84,6 +85,11 @@ def _is_inside_series(site: Site) -> bool:
     line = site.marks.numbering.resumption(site.paper.end, site.heading.first, site.end)
     if line is None or site.above(Mark.CLOSE):
         return False
+    if (
+        site.heading.end < line < site.marks.find(Mark.RECOMMENDATION, site.heading.first) < site.own_end
+        and site.heading.is_named
+    ):
+        return False  # a quotation would not be cut off before its recommendation
     entry = site.titles.repeated_by(line)
     number = number_of(site.marks.items[line])
     return not (entry and entry.number and number and entry.number.parts == number.parts)
@@ -134,6 +140,8 @@ def _is_next_report(site: Site) -> bool:
         return False
     if heading.marks & paper.marks & {Mark.REPORT_HEADING, Mark.ITEM_HEADING}:
         return True
+    if not (site.titles.end or site.marks.has(Mark.RECOMMENDATION, heading.first, heading.end + PAGE_LINES)):
+        return False
     if not (site.above(Mark.RECOMMENDATION) and site.below(Mark.RECOMMENDATION)):
         return False
     if heading.entry:

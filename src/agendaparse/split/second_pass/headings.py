@@ -10,7 +10,7 @@ from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_features import REPORT_OF
 from agendaparse.models.section import SectionKind
-from agendaparse.split.candidates import TITLE_LINES
+from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES
 from agendaparse.split.second_pass.marks import Entry, Marks, Titles
 from agendaparse.split.second_pass.numbering import number_of
 
@@ -54,7 +54,8 @@ def find_headings(marks: Marks, titles: Titles) -> list[Heading]:
     for at in range(floor, len(marks.items)):
         if at < floor or not (marks.of[at] or titles.end):
             continue
-        if heading := _of_minutes(marks, at, floor) or _of_actions(marks, at) or _of_report(marks, titles, at, floor):
+        heading = _of_minutes(marks, at, floor) or _of_untitled_minutes(marks, titles, at, floor)
+        if heading := heading or _of_actions(marks, at) or _of_report(marks, titles, at, floor):
             headings.append(heading)
             floor = heading.end
     return headings
@@ -84,6 +85,18 @@ def _of_minutes(marks: Marks, at: int, floor: int) -> Heading | None:
         return Heading("minutes", _letterhead(marks, at, floor), present + 1, {Mark.PRESENT})
     if marks.has(Mark.DECISION, at, at + MAX_BLOCK_LINES) and is_title_line(marks, at):
         return Heading("minutes", _letterhead(marks, at, floor), at + 1)
+    return None
+
+
+def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | None:
+    """The first "Present:" after an agenda, with decisions below it. The title may be a date, or a running head."""
+    if Mark.PRESENT not in marks.of[at] or not titles.end or marks.has(Mark.PRESENT, titles.end, at):
+        return None
+    if not marks.has(Mark.DECISION, at, at + PAGE_LINES):
+        return None
+    for top in range(at, max(floor - 1, at - TITLE_LINES), -1):
+        if marks.lines.starts_page(top) or Feature.DATE in marks.lines.features(top):
+            return Heading("minutes", _letterhead(marks, top, floor), at + 1)
     return None
 
 

@@ -51,13 +51,17 @@ class _Revision:
         if not places:
             return
         paper = self._paper_at(0)
+        found_entries = {paper.entry, None}
         for at in places:
             start = self._by_marks(paper, at) if at in self._headings else self._starts[at]
             if not start.veto:
                 inner = self._paper_at(at, start.kind)
                 veto = reason_to_join(self._marks, paper, inner, first_from(self._firm, at + 1, self._total))
                 start = replace(start, veto=veto, kind="appendix" if is_email(self._marks, at) else start.kind)
-                paper = paper if veto else inner
+                if not veto:
+                    start = replace(start, is_listed=inner.entry not in found_entries)
+                    found_entries.add(inner.entry)
+                    paper = inner
             yield start
 
     def _add(self, heading: Heading) -> None:
