@@ -8,7 +8,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.reports.appendices import APPENDIX
-from agendaparse.grammar.text import folded_words
+from agendaparse.grammar.text import contains_any, folded_words
 
 MAX_CHARS = 200  # of a line that are read
 
@@ -31,9 +31,9 @@ class Mark(StrEnum):
 
 _LABEL_END = r"(?:\ ?:|\ [-–—]\ |\W*$)"
 _PREFIX = regex.compile(
-    rf"""[-=*\#_~\[\ ]*
+    rf"""[-=*\#_~\[(\ ]*
     (?: (?P<item>(?:agenda\ )?item(?:\ no\.?|\ number)?:?\ \d{{1,3}}[a-z]?\b)\W*    # Item 3 -
-      | (?:section|part|{APPENDIX})\ \w{{1,3}}\ ?[-–—:.]\                           # Section 2:
+      | (?:section|part|enclosure|{APPENDIX})\ \w{{1,3}}\ ?[-–—:.]\                 # Section 2:
     )?""",
     regex.IX,
 )
@@ -43,21 +43,24 @@ _MARK = regex.compile(
           (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\b (?::|.{{0,110}}$)                  # Report of the Clerk
         | (?:(?:report|paper)\ )?(?:prepared|written|submitted|presented|produced|compiled)\ by\b
         | (?:(?:report|paper|lead|document)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))  # Author: Ann Ash
-        | (?:(?:\w+\ )?officer|from|by|lead|sponsor|director|presenter|(?:\w+\ )?owner)\ ?: )            # Lead officer:
-    | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: )  # Subject: Fees
+        | by\ (?:the\ )?(?-i:\p{{Lu}})[^.]{{3,60}}$                                            # By Ann Ash, Clerk
+        | (?:(?:\w+\ )?(?:officer|director|owner)|from|by|lead|sponsor|presenter)(?:\ ?:|\ [-–]\ ) )
+    | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: | topic: )
     | (?P<recommendation>
           (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}
         | recommend(?:ations?|ed)\ (?:that|to|(?-i:\p{{Lu}}\p{{Ll}}))                          # RECOMMENDED that
-        | (?:(?:decision|action)s?\ (?:required|sought|requested)|proposed\ (?:decision|resolution)){_LABEL_END}
-        | (?:\w+\ ){{1,4}}(?:is|are)\ (?:asked|recommended|invited|requested)(?:\ to|\ that|:) # Members are asked to
+        | (?:(?:decision|action)s?\ (?:required|sought|requested)|(?:proposed|suggested)\ (?:decision|resolution))
+          {_LABEL_END}
+        | (?:\w+\ ){{1,4}}(?:is|are)\ (?:\w+\ )?(?:asked|recommended|invited|requested)      # Members are asked to
+          (?:\ to(?!\ attend)|\ that|:)
         | (?:we|I|officers)\ recommend\b )
     | (?P<decision>
           (?:it\ was\ |the\ \w+\ |members\ )?(?:resolved|agreed|decided)(?:\ that|\ to|\ \(|{_LABEL_END})
-        | (?:decision|resolution)\ ?: )                                                        # Decision: Approved
+        | (?:decision|resolution)\ ?:(?!\ (?:pending|required)) )                              # Decision: Approved
     | (?P<present> (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END} )
-    | (?P<sent> sent\ ?: | -*\ ?(?:original|forwarded)\ message )                              # Sent: Monday
+    | (?P<sent> sent\ ?: )                                                                     # Sent: Monday
     | (?P<minutes_heading>
-          (?!(?:to|that|approv(?:e|al)|confirm(?:ation)?|matters)\b)
+          (?!(?:to|that|agenda,|approv(?:e|al)|confirm(?:ation)?|matters)\b)
           (?:[\p{{L}},&'’:–—-]+\ ){{0,8}} (?:minutes|minute\ of|(?:notes?|record)\ (?:of|from)|meeting\ notes)\b
         | (?:previous|last)\ meeting\b )
     | (?P<report_heading>
@@ -68,6 +71,11 @@ _MARK = regex.compile(
     """,
     regex.IX,
 )
+_STEMS = (  # a cheap test before `_MARK`
+    ":", "report", "paper", "briefing", "by", "author", "title", "subject", "recommend", "asked", "invited",
+    "requested", "deci", "action", "resol", "agreed", "present", "attend", "minute", "note", "record", "meeting",
+    " - ", " – ",
+)  # fmt: skip
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
 _NOT_IN_SUBJECT = frozenset(
     "a an the of and for on to in s report reports paper officer subject title re page pages consider receive".split()
@@ -81,7 +89,7 @@ def marks_in(text: str) -> set[Mark]:
     line = text[prefix.end() if prefix else 0 : MAX_CHARS]
     if prefix and prefix["item"]:
         marks.add(Mark.ITEM_HEADING)
-    if line[:1].isupper() and (found := _MARK.match(line)):
+    if line[:1].isupper() and contains_any(line.lower(), _STEMS) and (found := _MARK.match(line)):
         marks.add(Mark(found.lastgroup or ""))
     elif line[:1].isupper() and starts_present_list(line) and not _is_remark(line):
         marks.add(Mark.PRESENT)

@@ -140,7 +140,7 @@ def _is_next_report(site: Site) -> bool:
         return False
     if heading.marks & paper.marks & {Mark.REPORT_HEADING, Mark.ITEM_HEADING}:
         return True
-    if not (site.titles.end or site.marks.has(Mark.RECOMMENDATION, heading.first, heading.end + PAGE_LINES)):
+    if not site.marks.has(Mark.RECOMMENDATION, heading.first, heading.end + PAGE_LINES):
         return False
     if not (site.above(Mark.RECOMMENDATION) and site.below(Mark.RECOMMENDATION)):
         return False

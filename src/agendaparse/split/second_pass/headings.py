@@ -120,6 +120,8 @@ def _of_report(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | N
     if heading is None:
         return None
     heading.first = _letterhead(marks, at, floor)
+    if Mark.AUTHOR in heading.marks and (top := _page_top(marks, heading.first, floor)) is not None:
+        return replace(heading, first=top)
     if heading.entry or Mark.SUBJECT in heading.marks or (is_title and not _is_label(marks, at)):
         return heading
     if heading.first > floor and _may_be_title(marks, heading.first - 1):
@@ -135,21 +137,33 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
     for at in range(first + 1, min(first + MAX_BLOCK_LINES, len(marks.items))):
         if Mark.RECOMMENDATION in heading.marks or not is_title_line(marks, at):
             break
+        is_value = Feature.AWAITS_VALUE in marks.lines.features(at - 1)
         entry = titles.repeated_by(at)
         found = marks.of[at]
         if Mark.MINUTES_HEADING in found and marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
             return None
-        is_title = bool(entry or found & NAMES_REPORT) and not _is_label(marks, at)
+        is_title = bool(entry or found & NAMES_REPORT) and not (is_value or _is_label(marks, at))
         if is_signature and is_title and not _heads_title(marks, first, at):
             return None
         is_numbered = number_of(marks.items[at]) is not None
         if (is_numbered and not is_title) or (is_title and Mark.AUTHOR in heading.marks and not is_signature):
             break
-        if is_title and heading.entry and (entry or Mark.REPORT_HEADING in found) and at > first + 2:
+        if is_title and _is_other_title(marks, heading, at, entry):
             break
         if entry or found:
             heading = replace(heading, end=at + 1, marks=heading.marks | found, entry=heading.entry or entry)
     return heading
+
+
+def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None) -> bool:
+    """Whether a title names another item than the lines above it, or is under two lines of no title block."""
+    if (
+        heading.entry
+        and (entry not in (None, heading.entry) or at > heading.first + 1)
+        and Mark.ITEM_HEADING not in marks.of[at]
+    ):
+        return True
+    return len([line for line in range(heading.end, at) if not marks.lines.features(line)]) > 1
 
 
 def _heads_title(marks: Marks, author: int, title: int) -> bool:
@@ -168,6 +182,16 @@ def _may_be_title(marks: Marks, at: int) -> bool:
     text = marks.items[at].text
     is_contact = not marks.lines.features(at).isdisjoint({Feature.CONTACT, *END_LABELS})
     return is_title_line(marks, at) and not is_contact and text[:1].isalnum() and heading_kind(text) in (None, "topic")
+
+
+def _page_top(marks: Marks, first: int, floor: int) -> int | None:
+    """The first line of the page, if there are only a few lines of a title block between it and `first`."""
+    for at in range(first - 1, max(floor - 1, first - TITLE_LINES), -1):
+        if marks.lines.starts_page(at + 1) or not _may_be_title(marks, at):
+            break
+        if marks.lines.starts_page(at):
+            return at
+    return None
 
 
 def _letterhead(marks: Marks, top: int, floor: int) -> int:

@@ -8,6 +8,8 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
+from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.paper_marks import Mark, marks_in, subject_words, without_prefix
@@ -78,6 +80,7 @@ class Titles:
         first = _agenda_start(marks)
         entries = [] if first is None else _unnumbered_entries(marks, first) or _numbered_entries(marks, first)
         self._entries = entries if len(entries) >= MIN_ITEMS else []
+        self._words = {word for entry in self._entries for word in entry.words}
         self.end = entries[-1].line + 1 if self._entries else 0
 
     def repeated_by(self, at: int) -> Entry | None:
@@ -89,8 +92,11 @@ class Titles:
             if len(text) > MAX_TITLE_CHARS or text.endswith(".") or not text[:1].isalnum():
                 continue
             words = subject_words(text)
+            if words.isdisjoint(self._words):
+                continue
             alike = [entry for entry in self._entries if _is_same_subject(words, entry.words)]
-            if alike and heading_kind(text) in (None, "topic") and Mark.AUTHOR not in marks_in(text):
+            is_field = Mark.AUTHOR in self._marks.of[at] and Mark.AUTHOR in marks_in(text)
+            if alike and not is_field and heading_kind(text) in (None, "topic") and not is_committee(text):
                 return min(alike, key=lambda entry: len(words ^ entry.words))
         return None
 
@@ -105,11 +111,17 @@ def _agenda_start(marks: Marks) -> int | None:
     for at, item in enumerate(marks.items[:MAX_LINES_ABOVE_AGENDA]):
         if isinstance(item, Block) and is_agenda_heading(without_prefix(item.text)):
             return at + 1
-        if any(is_standing_title(title) for _, title in _numbered_titles(item)[:MIN_ITEMS]):
+        if any(_is_first_business(title) for _, title in _numbered_titles(item)[:MIN_ITEMS]):
             return None if marks.has(Mark.PRESENT, 0, at) else at
-        if marks.of[at] & {Mark.MINUTES_HEADING, Mark.DECISION, Mark.RECOMMENDATION}:
+        names_minute_taker = item.text.startswith("Minutes: ") and is_person_name(item.text.partition(": ")[2])
+        if marks.of[at] & {Mark.MINUTES_HEADING, Mark.DECISION, Mark.RECOMMENDATION} and not names_minute_taker:
             break
     return None
+
+
+def _is_first_business(title: str) -> bool:
+    """Whether a title is one such as "Apologies". "Introduction" is first in the contents of a report too."""
+    return is_standing_title(title) and heading_kind(title) in (None, "topic")
 
 
 def _numbered_titles(item: Item) -> list[tuple[Label, str]]:
@@ -138,11 +150,15 @@ def _numbered_entries(marks: Marks, first: int) -> list[Entry]:
 
 
 def _unnumbered_entries(marks: Marks, first: int) -> list[Entry]:
-    """The lines in one style from an unnumbered "Apologies", until the heading of minutes or a report."""
+    """The cells of a table, or the lines in one style until the heading of minutes or a report."""
     entries: list[Entry] = []
     styles = set()
     for at, item in enumerate(marks.items[first : first + PAGE_LINES], first):
-        if isinstance(item, Table) or number_of(item) or not (entries or is_standing_title(item.text)):
+        if isinstance(item, Table):
+            if not entries and item.width > 1 and not _numbered_titles(item):
+                entries = [Entry(at, None, subject_words(cell.text)) for cell in item.cells if cell.row]
+            break
+        if number_of(item) or not (entries or _starts_list(item)):
             break
         styles.add((item.bullet, item.emphasised))
         heads_paper = marks.has(Mark.PRESENT, at, at + 2) or marks.has(Mark.AUTHOR, at, at + 2)
@@ -150,3 +166,8 @@ def _unnumbered_entries(marks: Marks, first: int) -> list[Entry]:
             break
         entries.append(Entry(at, None, subject_words(item.text)))
     return entries if len(entries) >= MIN_ITEMS else []
+
+
+def _starts_list(block: Block) -> bool:
+    """Whether a line has a bullet or a letter, or is "Apologies" or "10:05 Apologies"."""
+    return block.bullet or block.label is not None or is_standing_title(block.text.lstrip("0123456789:.-– "))

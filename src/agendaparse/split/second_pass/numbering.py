@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Item, Table
 from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.grammar.numbers.labels import Label
 
@@ -26,10 +26,11 @@ class _Style(NamedTuple):
 
 
 def number_of(item: Item) -> Label | None:
-    """The number that a line starts with: "4.", "24/01", "Item 4:"."""
-    if isinstance(item, Table) or not any(map(str.isdecimal, item.label or item.text[:MAX_PREFIX_CHARS])):
-        return parse_number(item.text) if isinstance(item, Block) and item.bullet else None
-    return parse_number(item.full_text)
+    """The number that a line starts with: "4.", "24/01", "Item 4:". A number alone is a figure or a page number."""
+    if isinstance(item, Table) or not item.text:
+        return None
+    text = item.full_text
+    return parse_number(text) if any(map(str.isdecimal, text[:MAX_PREFIX_CHARS])) else None
 
 
 class Numbering:

@@ -41,6 +41,7 @@ class _Revision:
         self._headings: dict[int, Heading] = {}
         for heading in find_headings(self._marks, self._titles):
             self._add(heading)
+        self._drop_repeated_entries()
         headings = self._headings.items()
         self._firm = sorted({*self._starts, *(at for at, found in headings if Mark.PRESENT in found.marks)})
         self._ends = sorted({*self._firm, *(at for at, found in headings if _ends_text_above(found))})
@@ -74,6 +75,16 @@ class _Revision:
             self._starts[heading.first] = replace(self._starts.pop(at), page=page.number, index=index)
             at = heading.first
         self._headings.setdefault(at, replace(heading, first=at))
+
+    def _drop_repeated_entries(self) -> None:
+        """An agenda title without an author is only a subheading, if a clearer heading elsewhere has that title."""
+        clear = {
+            at: found.entry for at, found in self._headings.items() if at in self._starts or Mark.AUTHOR in found.marks
+        }
+        taken = set(clear.values())
+        for at, heading in self._headings.items():
+            if at not in clear and heading.entry in taken:
+                heading.entry = None
 
     def _start_in(self, heading: Heading) -> int | None:
         """The start that is inside a heading's title block, or above it with no text between."""
