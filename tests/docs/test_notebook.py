@@ -24,7 +24,7 @@ def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) ->
     stored, now = nbformat.read(maker["NOTEBOOK"], as_version=4), maker["run"](tmp_path, all_samples() / "larkholme")
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
-    assert shown[1].count(["text/html"]) == 5
+    assert shown[1].count(["text/html"]) == 6
     assert shown[1].count(["image/png"]) == 3
 
 
