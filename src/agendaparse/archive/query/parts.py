@@ -29,6 +29,8 @@ _LABEL = regex.compile(
     | (?: ^ | (?<= [.:]\  ) ) (?: (?: [a-z] | [ivx]{2,4} | \d\d? ) \. | \d{1,3} (?: [./]\d{1,3} ){1,3} ) (?= \ \p{Lu} )
     | [•▪●]"""
 )
+# Bullets after a sentence such as "Members raised these points:" stay in its part.
+_INTRODUCED_POINTS = regex.compile(r"(?<=\p{Ll}: )(?:(?P<bullet>•)[^•\n]*+)++")
 _NO_SUBJECT = rf"""(?! (?: For | Against | Abst\w+ | {ANY_TITLE} | Amendment | It )\b
     | (?: Members | This\ Council | The\ \p{{Lu}}\w+ ) \ \p{{Ll}}+ (?: ed | es ) \b [^.:\n]{{0,60}} :
     | (?i: resol\w+ | agreed | decision | recommend\w+ | actions? | propos\w+ | second\w+ | vot\w+ | reasons? | note
@@ -205,7 +207,8 @@ def _labels(text: str, paragraphs: Sequence[Row]) -> Iterator[tuple[int, str]]:
         if row["number"]:
             yield start, row["number"]
         start += len(row["text"]) + 1
-    yield from ((found.end() + 1, found[0]) for found in _LABEL.finditer(text))
+    points = {start for listed in _INTRODUCED_POINTS.finditer(text) for start in listed.starts("bullet")}
+    yield from ((found.end() + 1, found[0]) for found in _LABEL.finditer(text) if found.start() not in points)
 
 
 def _parent(part: Part, previous: Part) -> Part | None:
