@@ -3,6 +3,7 @@
 import inspect
 import io
 import pickle
+import warnings
 
 import pytest
 
@@ -15,7 +16,6 @@ from tests.conftest import FIXTURES
 from tests.corpus import parsed
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
-without_warnings = pytest.mark.filterwarnings("ignore::agendaparse.AgendaParseWarning")
 
 PARTS = ("membership", "agenda", "minutes", "reports", "rag_tables")
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
@@ -65,7 +65,6 @@ def test_a_profile_applies_to_a_fragment():
     assert [member.person.name for member in members] == ["Ann Ash"]
 
 
-@without_warnings
 @pytest.mark.parametrize("part", PARTS)
 @pytest.mark.parametrize(
     "text",
@@ -78,7 +77,8 @@ def test_a_profile_applies_to_a_fragment():
     ],
 )
 def test_other_text_gives_no_more_than_parse(part, text):
-    assert extract(part, text=text) == getattr(agendaparse.parse_text(text), part)
+    with warnings.catch_warnings(action="ignore", category=AgendaParseWarning):
+        assert extract(part, text=text) == getattr(agendaparse.parse_text(text), part)
 
 
 def test_a_warning_has_its_diagnostic_and_points_at_the_call():

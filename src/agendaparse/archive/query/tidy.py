@@ -28,7 +28,7 @@ _LAST: Final = ("meeting_date", "committee", "council", "page", "label", "file",
 
 _FIRST: Final = {
     "meetings": ("meeting_date", "committee", "council", "time", "venue"),
-    "members": ("name", "role", "party"),
+    "members": ("name", "role", "party", "ward"),
     "agenda_items": ("number", "title"),
     "minutes": ("number", "title", "text"),
     "attendance": ("name", "status", "role"),
@@ -36,6 +36,7 @@ _FIRST: Final = {
     "resolutions": ("minute", "text"),
     "decisions": ("title", "text"),
     "reports": ("title", "author", "status", "key_decision"),
+    "recommendations": ("report", "lead_in", "text"),
     "rag_rows": MAIN_FIELDS,
     "work_plan_entries": ("title", "planned_date"),
     "paragraphs": ("title", "number", "text"),
