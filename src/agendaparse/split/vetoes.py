@@ -6,6 +6,7 @@ import datetime as dt
 from collections.abc import Callable, Iterator
 
 from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.paper_lines import (
     MAIN_LABELS,
@@ -27,6 +28,7 @@ from agendaparse.split.scan import Boundary
 from agendaparse.split.starts import Veto
 
 COVER_WORDS = 60  # a first page with no more words than this is a cover
+_LATER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _OWN_TOP = frozenset(
     {
         Labelled.AUTHOR,
@@ -50,6 +52,7 @@ def _rules_for(here: Boundary) -> Iterator[tuple[Veto, Callable[[Boundary], bool
     yield Veto.AGENDA_OF_FRONT_SHEET, _is_own_agenda
     if here.scan.paged and here.starts_page and here.open_paper.starts_page:
         yield Veto.INSIDE_MINUTES, _is_page_of_first_minutes
+        yield Veto.INSIDE_MINUTES, _is_later_page_of_minutes
         return
     yield Veto.INSIDE_TITLE_BLOCK, _continues_title_block
     if Feature.ATTENDANCE in here.features:
@@ -80,6 +83,14 @@ def _is_own_agenda(here: Boundary) -> bool:
 def _is_page_of_first_minutes(here: Boundary) -> bool:
     """A page between the title "Minutes" at the top of the document and the close of that meeting."""
     return here.top.number <= here.scan.minutes_end
+
+
+def _is_later_page_of_minutes(here: Boundary) -> bool:
+    """A page headed "Minutes, 4 May 2031, page 3", with the date of the open minutes."""
+    head = here.scan.lines.items[here.first].text
+    if "minutes" not in head.lower() or not _LATER_PAGE.search(head) or not here.open_paper.is_minutes:
+        return False
+    return Feature.ATTENDANCE not in here.features and bool(dates_in(here.features & here.open_paper.features))
 
 
 def _is_quoted(here: Boundary) -> bool:

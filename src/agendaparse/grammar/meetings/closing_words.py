@@ -36,7 +36,8 @@ _CLOSING_STEMS = ("clos", " ended", "conclu", "finish", " rose", "adjourned", "h
 _MEETING_ENDS = regex.compile(
     r"""
       \bmeeting\ (?:was\ |then\ |declared\ )*(?:closed|ended|concluded|finished|rose)\b(?!\ that|\ to\b)
-    | \bclos(?:ed|ure\ of)\ (?:the\ )?meeting\b(?!\ to\b) | \bbeing\ no\ (?:further|other)\ business | cyfarfod\ i\ ben
+    | (?<!\b(?:a|the|in)\ )\bclosed\ (?:the\ )?meeting\b(?!\ to\b)    # not "in a closed meeting"
+    | \bclosure\ of\ (?:the\ )?meeting\b(?!\ to\b) | \bbeing\ no\ (?:further|other)\ business | cyfarfod\ i\ ben
     """,
     regex.VERBOSE,
 )

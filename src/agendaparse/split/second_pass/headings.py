@@ -55,7 +55,7 @@ def find_headings(marks: Marks, titles: Titles) -> list[Heading]:
         if at < floor or not (marks.of[at] or titles.end):
             continue
         heading = _of_minutes(marks, at, floor) or _of_untitled_minutes(marks, titles, at, floor)
-        if heading := heading or _of_actions(marks, at) or _of_report(marks, titles, at, floor):
+        if heading := heading or _of_actions(marks, titles, at) or _of_report(marks, titles, at, floor):
             headings.append(heading)
             floor = heading.end
     return headings
@@ -100,10 +100,11 @@ def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> H
     return None
 
 
-def _of_actions(marks: Marks, at: int) -> Heading | None:
-    """A heading such as "Action sheet", just after the close of a meeting."""
+def _of_actions(marks: Marks, titles: Titles, at: int) -> Heading | None:
+    """A heading such as "Action sheet", just after the close of a meeting in a pack. Lone minutes keep theirs."""
     if (
-        Mark.ACTIONS_HEADING in marks.of[at]
+        titles.end
+        and Mark.ACTIONS_HEADING in marks.of[at]
         and marks.has(Mark.CLOSE, at - TITLE_LINES, at)
         and is_title_line(marks, at)
     ):

@@ -99,6 +99,10 @@ class _Revision:
         return None
 
     def _is_text(self, at: int) -> bool:
+        """Whether a line is a paper's text. "Decision required" just under "Officer report" is in its title block."""
+        is_bare_label = self._marks.items[at].text.lower().endswith((" required", " requested", " sought"))
+        if is_bare_label and self._marks.has(Mark.REPORT_HEADING, at - 1, at):
+            return False
         if self._marks.of[at] & {Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE}:
             return True
         return not self._scan.lines.features(at).isdisjoint({Feature.PROSE, Feature.TABLE, Feature.NUMBER})
