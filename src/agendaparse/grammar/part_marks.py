@@ -12,6 +12,7 @@ from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
@@ -49,7 +50,7 @@ _RUN_IN_LABEL = regex.compile(
 )
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
-        (?:to:?\ )?(?:(?:committee|board|cabinet|council|panel|parish|town|voting)\ )?
+        (?:to:?\ )?(?:(?:{MEETING_NOUN}|parish|town|voting)\ )?
             (?:members(?:hip)?|councillors)(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_LABEL_END}
       | {CHAIR}{_LABEL_END}                         # Chair: Ann Ash
       | (?=.{{3,60}}(?:\(|[-–|]\ |\t){CHAIR}\b(?!\ of))  # Ann Ash (Chair)

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import groupby, pairwise
+from math import floor
 
 from agendaparse.document import Block, Box, Cell, Item, Line, Run, Segment, Table
 from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable, is_group_heading
@@ -88,7 +89,7 @@ def _find(lines: Sequence[Line], wording: Wording) -> list[TypedTable]:
 
 def _typed_text(line: Line) -> str:
     """A line as plain text, with spaces for its indent and its gaps."""
-    indent = " " * min(int(line.segments[0].box.x0 / INDENT_PT), MAX_INDENT_CHARS)
+    indent = " " * min(floor(line.segments[0].box.x0 / INDENT_PT), MAX_INDENT_CHARS)
     return indent + "  ".join(map(_with_gaps, line.segments))
 
 

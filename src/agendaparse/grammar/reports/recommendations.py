@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
-from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, MEETING_NOUN
 
 _MAX_LEAD_IN_CHARS = 400
 
@@ -166,12 +166,12 @@ _OFFICER_RECOMMENDS = regex.compile(  # who gives the advice, and not who receiv
     r"(?!that\s)(?=.*\b(?:director|officer)\b).*\srecommends(?:\sthat)?\W*", regex.IGNORECASE
 )
 _CUE = regex.compile(
-    r"""
-      (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{1,2})?)) (?:\s?:[-–]?|\s[-–—]) \s+   # Recommendation 2:
-    | (?P<cue>(?i:recommendations?\sto\s)[^:.]{3,60}+):\s+                    # Recommendation to Council:
+    rf"""
+      (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{{1,2}})?)) (?:\s?:[-–]?|\s[-–—]) \s+  # Recommendation 2:
+    | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
     | (?=(?:It\sis|I|We)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)      # It is recommended that
-    | (?=(?:Members|(?:The\s)?(?:Committee|Council|Cabinet|Board))\s(?:is|are)\s(?i:asked|recommended)\sto\b)
+    | (?=(?:Members|(?:The\s)?{MEETING_NOUN})\s(?:is|are)\s(?i:asked|recommended)\sto\b)
     """,
     regex.VERBOSE,
 )
