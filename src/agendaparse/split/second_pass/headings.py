@@ -1,4 +1,4 @@
-"""Find the title blocks of short papers by their marks. `rules` decides which of them start a paper."""
+"""Find the title blocks of short papers by their marks. `cuts` decides which of them start a paper."""
 
 from __future__ import annotations
 
@@ -138,6 +138,8 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
     for at in range(first + 1, min(first + MAX_BLOCK_LINES, len(marks.items))):
         if Mark.RECOMMENDATION in heading.marks or not is_title_line(marks, at):
             break
+        if is_signature and _follows_end_matter(marks, at):
+            return None
         is_value = Feature.AWAITS_VALUE in marks.lines.features(at - 1)
         entry = titles.repeated_by(at)
         found = marks.of[at]
@@ -154,6 +156,11 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
         if entry or found:
             heading = replace(heading, end=at + 1, marks=heading.marks | found, entry=heading.entry or entry)
     return heading
+
+
+def _follows_end_matter(marks: Marks, at: int) -> bool:
+    """Whether a line starts a page, and the page before ends with a line such as "Contact: Ann Ash"."""
+    return marks.lines.starts_page(at) and not marks.lines.features(at - 1).isdisjoint({Feature.CONTACT, *END_LABELS})
 
 
 def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None) -> bool:
