@@ -334,7 +334,8 @@ def test_a_listed_heading_below_a_full_line_starts_an_item():
     canvas = Canvas(None)
     page = canvas.beginText(72, 760)
     full = f"{TALK} It will do so again in the spring."
-    page.textLines(minutes(f"{full}\n{full}\nOpen Door: a resident spoke.").replace("#", ""))
+    wrapped = f"{full[:-1]},\n{full.lower()}"  # shows the margin
+    page.textLines(minutes(f"{wrapped}\n{full}\nOpen Door: a resident spoke.").replace("#", ""))
     canvas.drawText(page)
     pack = agendaparse.parse(canvas.getpdfdata(), profile={"headings": ["Open Door"]})
     assert any("spring. Open Door" in block.text for block in pack.sections[0].blocks)

@@ -68,7 +68,7 @@ def test_a_field_shown_on_two_pages_has_one_value() -> None:
 
 def test_words_typed_on_the_page_are_read_in_lines() -> None:
     note = annotation("FreeText", (72, 400, 272, 480), Contents=String("Moved to the Corn Hall\rBring a chair"))
-    assert texts(pdf_with(note))[-1] == "Moved to the Corn Hall Bring a chair"
+    assert texts(pdf_with(note))[-2:] == ["Moved to the Corn Hall", "Bring a chair"]
 
 
 @pytest.mark.parametrize("flag", [2, 32])
