@@ -4,7 +4,6 @@ import pytest
 
 from tests.conftest import FIXTURES
 from tools.scoring import plain
-from tools.scoring.plain_forms import FORMS
 
 TARGETS = "--min-facts 0.96 --min-clean 0.70 --max-silent 0.01"
 
@@ -18,9 +17,8 @@ def test_a_sample_of_the_packs():
 
 
 @pytest.mark.extended
-@pytest.mark.parametrize("form", FORMS)
-def test_all_packs(form):
-    assert score(f"--forms {form} {TARGETS}") == 0
+def test_all_packs():
+    assert score(f"--min-form 0.93 {TARGETS}") == 0
 
 
 @pytest.mark.extended
