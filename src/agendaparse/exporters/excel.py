@@ -182,7 +182,7 @@ def _number_cell(sheet: Any, amount: Amount, places: int) -> Any:
     from openpyxl.cell import WriteOnlyCell
 
     cell = WriteOnlyCell(sheet, value=amount.number)
-    digits = f"{0:.{places}f}"
+    digits = format(0, f".{places}f")
     suffix = _SCALE_SUFFIXES.get(amount.unit or "", "")
     cell.number_format = digits if amount.pounds is None else f'"£"#,##{digits}{suffix}'
     return cell
