@@ -180,7 +180,6 @@ def test_a_voter_below_the_table_of_votes_is_reported(row, reasons):
 @pytest.mark.parametrize(
     ("body", "present", "chairs", "count"),
     [
-        ("Cabinet", "Councillors Ann Ash (Chair), Bo Elm, Jane Harris Tom Yew, Cy Fir", ["Ann Ash"], 5),
         ("Cabinet", "Councillors Ash, Chair, Young, Fir and Elm", ["Ash"], 4),
         ("Cabinet", "Cllr Ash (Chair), Cllr Elm (Chair - first item)", ["Ash", "Elm"], 2),
         ("Cabinet", "Cllr Ash (Chair), Cllr Elm\nIn attendance: An Objector", ["Ash"], 2),

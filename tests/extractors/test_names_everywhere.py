@@ -89,9 +89,15 @@ def test_name_is_read_whole(place):
 
 @pytest.mark.parametrize("gap", [", ", "\n"])
 @pytest.mark.parametrize("first", ["Al Elm", "Al Hazelton", "Al McPine"])
-def test_four_words_are_two_people_if_the_second_is_like_a_surname(first, gap):
+def test_four_words_are_two_people_if_the_paper_names_them_separately(first, gap):
     present = gap.join(["Present:\nBo Elm", f"{first} Ida Fir", "Cy Oak", "Di Yew"])
-    assert names_in(minutes(present=present), attendees) == [first, "Ida Fir"]
+    motion = f"Councillor {first} moved, seconded by Councillor Ida Fir, that the pier be let."
+    assert names_in(minutes(motion, present), attendees) == [first, "Ida Fir"]
+
+
+def test_a_missing_comma_that_nothing_settles_is_reported():
+    pack = parse(minutes(present="Present: Councillors Ann Ash (Chair), Bo Elm, Jane Harris Tom Yew, Cy Fir"))
+    assert "value-implausible" in pack.quality.reasons
 
 
 def test_letters_in_title_case_are_not_part_of_a_name():
