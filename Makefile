@@ -9,7 +9,7 @@ export AGENDAPARSE_PAPERS
 PYTEST = $(BIN)/pytest -n auto --dist worksteal
 NEEDS_MORE = extended or real_papers or cluster or s3 or browser
 WINDOWS ?= build/windows
-WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/cli tests/exporters tests/models tests/archive/inputs \
+WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
 	tests/batch/test_supervisor.py tests/readers/test_read.py
 # The build is pinned too, because the patterns that it compiles suit only one version of `regex`.
 INSTALL_PINNED = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet

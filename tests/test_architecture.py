@@ -38,7 +38,7 @@ def test_there_is_no_import_cycle() -> None:
 
 
 @pytest.mark.parametrize(
-    ("package", "later"), [("display", "archive|triage|exporters"), ("archive", "triage|deferred")]
+    ("package", "later"), [("display", "archive|triage|exporters"), ("archive", "triage|utils.deferred")]
 )
 def test_output_packages_do_not_import_back_even_lazily_or_for_types(package: str, later: str) -> None:
     imports = ((path, node.module) for path, node in source_nodes(ast.ImportFrom) if path.startswith(f"{package}/"))
@@ -118,17 +118,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
 
 def test_the_model_reader_is_independent_of_the_rules() -> None:
     found = {name for tree in trees("model_reader").values() for name in imported(tree)}
-    assert found == {
-        "atomic",
-        "document",
-        "encoding",
-        "errors",
-        "extras",
-        "grammar",
-        "model_reader",
-        "models",
-        "proxies",
-    }
+    assert found == {"document", "errors", "grammar", "model_reader", "models", "utils"}
 
 
 def test_records_are_built_without_reading_styles() -> None:

@@ -8,9 +8,10 @@ from types import SimpleNamespace
 
 import pytest
 
-from agendaparse import SourceError, errors, parse_text, programs
+from agendaparse import SourceError, errors, parse_text
 from agendaparse.archive.writing.meeting_context import context_of, date_from_path
 from agendaparse.batch.supervisor import _kill_tree
+from agendaparse.utils import programs
 
 
 @pytest.mark.parametrize("slash", "/\\")

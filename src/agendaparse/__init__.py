@@ -20,7 +20,8 @@ from agendaparse.errors import (
     TooLargeError,
     UsageError,
 )
-from agendaparse.logs import configure_logging as _configure_logging
+from agendaparse.utils.logs import configure_logging as _configure_logging
+from agendaparse.utils.old_names import register_old_names as _register_old_names
 from agendaparse.version import VERSION
 
 if TYPE_CHECKING:
@@ -186,6 +187,7 @@ _FUNCTION_MODULES = {
 }
 
 _configure_logging()
+_register_old_names()
 
 if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any misspelt name
 

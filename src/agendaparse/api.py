@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
 from typing import TYPE_CHECKING, Literal, cast
 
-from agendaparse.arguments import checks_types
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.errors import UsageError
@@ -33,6 +32,7 @@ from agendaparse.readers import (
     open_source,
     read,
 )
+from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader

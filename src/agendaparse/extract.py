@@ -8,7 +8,6 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack
 
 from agendaparse.api import Progress, parse
-from agendaparse.arguments import checks_types
 from agendaparse.corrections import Corrections
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
@@ -16,6 +15,7 @@ from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minut
 from agendaparse.pipeline.single_part import fragment_kind, warnings_about
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers import Engine, Form, Ocr, Source, SourceLike, Tables, open_source
+from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader

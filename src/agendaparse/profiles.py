@@ -16,7 +16,6 @@ from typing import Annotated, Any, NamedTuple, Self, cast
 
 from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationError, model_validator
 
-from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar.listed import MAX_HEADING_CHARS
 from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
@@ -25,6 +24,7 @@ from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary
 from agendaparse.models.common import FrozenMap, with_new_fields
 from agendaparse.readers.source import decode
+from agendaparse.utils.arguments import checks_types
 
 MAX_FILE_BYTES = 256 * 1024
 MAX_WORD_CHARS = 60

@@ -54,7 +54,7 @@ def test_write_errors_name_their_cause(
     def refuse(path: str, *_: object, **__: object) -> None:
         raise OSError(number, os.strerror(number), path)
 
-    monkeypatch.setattr("agendaparse.atomic.open", refuse, raising=False)
+    monkeypatch.setattr("agendaparse.utils.atomic.open", refuse, raising=False)
     with pytest.raises(SourceError, match=words) as caught:
         open_store(tmp_path / "archive", create=True)
     assert remedy in caught.value.remedy

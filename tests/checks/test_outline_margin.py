@@ -8,8 +8,8 @@ from agendaparse.document import PageLayout
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.numbers.heading_numbers import parse_number
-from agendaparse.readings import Reading, choose
 from agendaparse.split import Paper
+from agendaparse.utils.readings import Reading, choose
 
 PAPER = Paper("front_sheet", None, None, [PageLayout(1, 595, 842)])
 

@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.checks.readings import check_title_block
 from agendaparse.extractors.reports.title_block.readings import ReportHead
-from agendaparse.readings import Reading, choose
+from agendaparse.utils.readings import Reading, choose
 from tests.extractors.front_sheets import context, paper_of
 from tests.extractors.reports.build import report
 

@@ -12,7 +12,7 @@ from agendaparse.display.roles import Roles
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import open_source, read
-from agendaparse.readings import Reading, choose
+from agendaparse.utils.readings import Reading, choose
 from tests.cli.commands import run
 from tests.conftest import FIXTURES
 

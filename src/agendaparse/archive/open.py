@@ -7,9 +7,9 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from agendaparse.arguments import checks_types
 from agendaparse.errors import UsageError
-from agendaparse.extras import install_command
+from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.extras import install_command
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive

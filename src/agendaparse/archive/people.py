@@ -21,7 +21,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.text import fold
-from agendaparse.grouping import group_by, group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 Aliases = Mapping[str, Mapping[str, str]]
 """Council, or "" for any → a spelling → the name of the person that a profile says it is."""

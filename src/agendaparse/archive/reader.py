@@ -27,11 +27,11 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
 from agendaparse.archive.storage.migrations import read_pack
-from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.readers import Source, open_source
+from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     import duckdb

@@ -9,9 +9,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Unpack
 
 from agendaparse.archive.open import archive_needed
-from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
+from agendaparse.utils.arguments import checks_types, wrong_type
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:

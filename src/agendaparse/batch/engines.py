@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
 from agendaparse.errors import UsageError
-from agendaparse.extras import install_command
+from agendaparse.utils.extras import install_command
 
 
 class Engine(Protocol):

@@ -22,7 +22,7 @@ from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.grouping import group_by
+from agendaparse.utils.grouping import group_by
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
 _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")

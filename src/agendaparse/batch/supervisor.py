@@ -18,7 +18,7 @@ import psutil
 
 from agendaparse.batch.child import READY, receive, send
 from agendaparse.batch.jobs import FileLimits
-from agendaparse.logs import is_debugging
+from agendaparse.utils.logs import is_debugging
 
 T = TypeVar("T")
 

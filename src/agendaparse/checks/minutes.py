@@ -15,8 +15,8 @@ from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import parse_int
-from agendaparse.grouping import group_by
 from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, Section
+from agendaparse.utils.grouping import group_by
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
 _ABSENT = frozenset({"apologies", "absent"})

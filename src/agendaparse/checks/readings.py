@@ -11,8 +11,8 @@ from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.objections import MIN_JUDGED_HEADINGS
 from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.models import Diagnostic
-from agendaparse.readings import Choice, Reading
 from agendaparse.split import Paper
+from agendaparse.utils.readings import Choice, Reading
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes import Outline

@@ -128,7 +128,7 @@ class Output:
             self._start = ""  # later output continues this
             yield sys.stdout
             return
-        from agendaparse.atomic import atomic_write
+        from agendaparse.utils.atomic import atomic_write
 
         with atomic_write(target) as draft, draft.open("w", encoding="utf-8", newline="") as file:
             file.write(self._start)

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING
 from agendaparse.cli.options import EngineName, FormatName, TablesName
 from agendaparse.cli.output import ExitStatus, Output
 from agendaparse.errors import AgendaParseError, ModelError, UsageError
-from agendaparse.logs import is_debugging
+from agendaparse.utils.logs import is_debugging
 
 if TYPE_CHECKING:
     from agendaparse.checks.profile_entries import UnmatchedEntries

@@ -10,7 +10,6 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from agendaparse.arguments import checks_types
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import reassessed
@@ -30,6 +29,7 @@ from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Diagnostic
+from agendaparse.utils.arguments import checks_types
 
 _INHERITED = ("basis", "motion_index", "where")  # by an added resolution, from the parsed one that it replaces
 

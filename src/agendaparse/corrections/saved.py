@@ -9,11 +9,11 @@ from pathlib import Path
 
 from pydantic import BaseModel, ConfigDict, Field, JsonValue, ValidationError
 
-from agendaparse.arguments import checks_types
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.grouping import group_by
 from agendaparse.models import CorrectionAction, Where
 from agendaparse.readers.source import decode
+from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.grouping import group_by
 
 
 class Change(BaseModel):

@@ -9,10 +9,10 @@ from collections.abc import Mapping
 from difflib import get_close_matches
 from types import MappingProxyType
 
-from agendaparse.arguments import checks_types
 from agendaparse.diagnostics import archives, corrections, files, meetings, model, quality, tables
 from agendaparse.diagnostics.entry import CatalogueEntry, Severity
 from agendaparse.errors import UsageError
+from agendaparse.utils.arguments import checks_types
 
 __all__ = ["CATALOGUE", "SUBJECTS", "CatalogueEntry", "Severity", "entry_for", "explain"]
 

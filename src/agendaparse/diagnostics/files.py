@@ -1,7 +1,7 @@
 """Diagnostics from reading a file and laying out its pages."""
 
 from agendaparse.diagnostics.entry import CatalogueEntry
-from agendaparse.extras import install_command
+from agendaparse.utils.extras import install_command
 
 ENTRIES = (
     CatalogueEntry(

@@ -9,8 +9,8 @@ from itertools import zip_longest
 from typing import Any, Literal, NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.grouping import group_by
 from agendaparse.models import AgendaPack, Evidence, MinuteItem, Person, Record
+from agendaparse.utils.grouping import group_by
 
 _NAMES = ("person", "name", "title", "text", "reference", "number")  # the first that a record has identifies it
 _NOT_FACTS = frozenset((

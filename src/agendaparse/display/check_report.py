@@ -13,8 +13,8 @@ from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.display.changes import ProfileComparison
 from agendaparse.display.tables import E, markup, table
-from agendaparse.grouping import group_by
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.utils.grouping import group_by
 
 MAX_FINDINGS_SHOWN = 12  # of one group
 

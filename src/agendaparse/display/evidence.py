@@ -7,14 +7,14 @@ from itertools import islice
 from textwrap import shorten
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, runtime_checkable
 
-from agendaparse.arguments import checks_types
 from agendaparse.display.picture import SCALE, draw_text
 from agendaparse.errors import UsageError
-from agendaparse.grouping import group_pairs
 from agendaparse.models import Where
 from agendaparse.readers import Source, SourceLike, only_paper, open_source, read
 from agendaparse.readers.pdf import opened
 from agendaparse.readers.pdf.rendering import count_pages, has_text, render_page
+from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
     from PIL.Image import Image

@@ -12,12 +12,12 @@ from itertools import groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
-from agendaparse.arguments import checks_types
 from agendaparse.display.status import COLOURS, DARK, status_word
 from agendaparse.errors import UsageError
-from agendaparse.extras import install_command
 from agendaparse.models import AgendaPack, Model, RagTable
 from agendaparse.models.rag import RagStatus
+from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.extras import install_command
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes

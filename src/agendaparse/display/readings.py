@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from agendaparse.readings import Choice, Reading
+from agendaparse.utils.readings import Choice, Reading
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.headings.choice import HeadingScores

@@ -23,11 +23,11 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
-from agendaparse.grouping import group_by
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper, infer_printed_pages, rejected_starts
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
+from agendaparse.utils.grouping import group_by
 
 LINE_WIDTH = 110  # characters
 MAX_FEATURES = 5  # shown for a paper's kind, and as many against it

@@ -19,7 +19,7 @@ from agendaparse.document.content import Run
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.texts import blocks_in
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 T = TypeVar("T")
 

@@ -7,10 +7,10 @@ from itertools import chain
 from pathlib import Path
 
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.atomic import atomic_write
 from agendaparse.display.cells import write_rows
 from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
+from agendaparse.utils.atomic import atomic_write
 
 
 def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:

@@ -15,16 +15,16 @@ from lxml.etree import SerialisationError
 
 from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.atomic import atomic_write
 from agendaparse.display.cells import safe_cell
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
-from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_scale
 from agendaparse.grammar.tables.money_columns import is_identifier_header, read_money
 from agendaparse.models import Table
+from agendaparse.utils.atomic import atomic_write
+from agendaparse.utils.extras import install_command
 
 MAX_ROWS: Final = 1_048_576
 """Excel's limit for a sheet, including the header row."""

@@ -9,9 +9,9 @@ from agendaparse.archive.open import archive_needed
 from agendaparse.display.cells import flat
 from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import UsageError
-from agendaparse.extras import import_pandas
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, RagTable, Source
 from agendaparse.models.rag import MAIN_FIELDS
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd

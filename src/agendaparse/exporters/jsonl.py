@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from agendaparse.atomic import atomic_write
 from agendaparse.exporters.rowsets import Rowset
 from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.utils.atomic import atomic_write
 
 
 def write_jsonl(rowset: Rowset, target: Path) -> list[Path]:

@@ -7,8 +7,8 @@ from collections.abc import Sequence
 from agendaparse.grammar.capitals import name_case
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.text import fold
-from agendaparse.grouping import group_pairs
 from agendaparse.models import Meeting, Minutes, RagTable, Report
+from agendaparse.utils.grouping import group_pairs
 
 # In minutes, these generic names refer to the pack's own committee.
 _GENERIC_BODIES = frozenset({*COMMITTEE_NOUNS, "the committee", "council"})

@@ -17,7 +17,7 @@ from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.text import contains_any
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MarkedPart = Literal["membership", "agenda", "minutes", "reports", "rag_tables"]
 

@@ -11,7 +11,6 @@ from itertools import repeat
 
 from agendaparse.document import Block, Line, Run, Segment
 from agendaparse.grammar.text_widths import margin_windows
-from agendaparse.grouping import group_consecutive
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.continuation import completes_broken_word, continued_paragraph, is_next_line
 from agendaparse.layout.labels import is_label
@@ -21,6 +20,7 @@ from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
+from agendaparse.utils.grouping import group_consecutive
 
 
 def blocks_of(runs: Iterable[Run], page: int) -> list[Block]:

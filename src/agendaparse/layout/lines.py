@@ -13,8 +13,8 @@ from statistics import median_low
 
 from agendaparse.document import Box, Line, Run, Segment
 from agendaparse.grammar.text import SOFT_HYPHENS, SUPERSCRIPT_DIGITS, normalise
-from agendaparse.grouping import group_consecutive
 from agendaparse.layout.labels import is_label
+from agendaparse.utils.grouping import group_consecutive
 
 SAME_BASELINE = 0.25  # a bold number and its text may differ by a point
 ROWS_TRIED = 3  # a run can only share a baseline with the last few rows

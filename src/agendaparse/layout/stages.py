@@ -20,7 +20,6 @@ from agendaparse.document import (
     Table,
 )
 from agendaparse.grammar.tables.typed_rows import LISTED
-from agendaparse.grouping import group_by
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
 from agendaparse.layout.block_builder import make_block
@@ -47,6 +46,7 @@ from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
 from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
+from agendaparse.utils.grouping import group_by
 
 MAX_LISTED_PAGES = 12  # in one message
 

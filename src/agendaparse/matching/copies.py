@@ -20,13 +20,13 @@ from itertools import combinations, pairwise, product
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.editions import without_marks
 from agendaparse.grammar.numbers.sums import sums_in
-from agendaparse.grouping import group_by
 from agendaparse.matching.editions import Edition, Record, fuller_first, in_order, why_preferred
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.sittings import Outline, are_two_meetings
 from agendaparse.matching.titles import Terms, same_body, terms_of
 from agendaparse.models import Attendance, MinuteItem, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.texts import texts_in
+from agendaparse.utils.grouping import group_by
 
 MIN_OVERLAP = 0.5  # share of the shorter record's minutes, or of its pairs of words, that the other has
 MIN_SAME_TEXT = 0.85  # the same share, if no title or date shows that they are one paper

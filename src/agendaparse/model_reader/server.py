@@ -18,11 +18,11 @@ from typing import Any
 from urllib.parse import parse_qsl, urlsplit
 
 from agendaparse.errors import ModelError, UsageError
-from agendaparse.extras import install_command
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader.repetition import is_repeating
 from agendaparse.model_reader.replies import INTERRUPTED, Failure, NotACompletionError, Reply, read_parts
 from agendaparse.model_reader.requests import Request
+from agendaparse.utils.extras import install_command
 
 KEY_VARIABLE = "AGENDAPARSE_MODEL_KEY"
 TIMEOUT_VARIABLE = "AGENDAPARSE_MODEL_TIMEOUT"
@@ -245,7 +245,7 @@ def _http_client(url: str) -> Any:
 
     import openai
 
-    from agendaparse.proxies import proxy_for
+    from agendaparse.utils.proxies import proxy_for
 
     proxy = None if urlsplit(url).hostname in _LOOPBACK else proxy_for(url, use_all_proxy=True)
     has_certificates = os.environ.get("SSL_CERT_FILE") or os.environ.get("SSL_CERT_DIR")

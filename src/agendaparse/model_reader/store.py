@@ -12,13 +12,13 @@ from typing import Any, Protocol
 
 from pydantic import BaseModel
 
-from agendaparse.atomic import write_bytes
-from agendaparse.encoding import detect_encoding
 from agendaparse.errors import SourceError
 from agendaparse.model_reader.answer import pointers_in, read_answer
 from agendaparse.model_reader.pointers import Selector, anchor
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.text import NumberedText
+from agendaparse.utils.atomic import write_bytes
+from agendaparse.utils.encoding import detect_encoding
 
 MANUAL = "manual"
 """The name of the model whose answers the user gives through files."""

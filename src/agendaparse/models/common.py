@@ -23,7 +23,7 @@ from pydantic import (
     model_validator,
 )
 
-from agendaparse.deferred import deferred
+from agendaparse.utils.deferred import deferred
 
 REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows

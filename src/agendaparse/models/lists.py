@@ -5,8 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, Self, TypeVar
 
-from agendaparse.deferred import deferred
 from agendaparse.models.common import Model
+from agendaparse.utils.deferred import deferred
 
 K = TypeVar("K")
 M = TypeVar("M", bound=Model)

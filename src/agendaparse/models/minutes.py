@@ -7,11 +7,11 @@ from typing import Literal
 
 from pydantic import Field
 
-from agendaparse.deferred import deferred
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.lists import RecordGroups, RecordTuple, WithRecordTuples
 from agendaparse.models.table import Table
+from agendaparse.utils.deferred import deferred
 
 AttendanceStatus = Literal["present", "apologies", "also_present", "officer", "absent", "virtual"]
 """Attendance status. `virtual` is remote attendance by someone who is not listed as present."""

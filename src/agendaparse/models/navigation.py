@@ -6,7 +6,6 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from agendaparse.grouping import group_pairs
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, number_key
 from agendaparse.models.minutes import Minutes
@@ -14,6 +13,7 @@ from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
 from agendaparse.models.workplan import WorkPlan
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
     from agendaparse.models.pack import AgendaPack

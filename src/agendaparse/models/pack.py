@@ -6,8 +6,6 @@ from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from pydantic import AfterValidator, Field
 
-from agendaparse.arguments import checks_types
-from agendaparse.deferred import deferred
 from agendaparse.models import navigation
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.chunk import MAX_CHARS, TextChunk
@@ -22,6 +20,8 @@ from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
 from agendaparse.models.section import Section
 from agendaparse.models.workplan import WorkPlan
+from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.deferred import deferred
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -6,7 +6,6 @@ import datetime as dt
 
 from pydantic import Field
 
-from agendaparse.arguments import checks_types
 from agendaparse.models.application import Application
 from agendaparse.models.common import (
     Clause,
@@ -23,6 +22,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.lists import WithRecordTuples
 from agendaparse.models.table import Table
+from agendaparse.utils.arguments import checks_types
 
 
 class Consideration(Record):

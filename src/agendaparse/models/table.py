@@ -6,8 +6,8 @@ from typing import TYPE_CHECKING
 
 from pydantic import Field
 
-from agendaparse.extras import import_pandas
 from agendaparse.models.common import Evidence, MarkdownMixin, Record
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd

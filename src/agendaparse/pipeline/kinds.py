@@ -23,7 +23,6 @@ from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
-from agendaparse.readings import Choice, Reading, choose
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import (
     has_report_title_block,
@@ -33,6 +32,7 @@ from agendaparse.split.pages.first_pages import (
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 from agendaparse.split.second_pass.marks import texts_of
+from agendaparse.utils.readings import Choice, Reading, choose
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes import Outline

@@ -16,8 +16,8 @@ from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.parts import FRONT_PARTS
-from agendaparse.readings import Choice
 from agendaparse.split import Paper, cases_in, whole_paper
+from agendaparse.utils.readings import Choice
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes import Outline

@@ -19,13 +19,13 @@ from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
 from agendaparse.grammar.text import folded_words
-from agendaparse.grouping import group_pairs
 from agendaparse.matching import papers as described
 from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
 from agendaparse.matching.items import ItemList
 from agendaparse.models import Minutes, Report, Section
 from agendaparse.split import Paper, Place
+from agendaparse.utils.grouping import group_pairs
 
 TITLE_ITEMS = 24  # blocks and tables at the start of a paper that hold its title block
 TITLE_LINES = 16  # among which a title or an application number may be printed without a label

@@ -16,9 +16,9 @@ from pathlib import Path
 from agendaparse import limits
 from agendaparse.document import Document
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError
-from agendaparse.programs import LIBREOFFICE
 from agendaparse.readers.source import Source, open_source
 from agendaparse.readers.word import read_word
+from agendaparse.utils.programs import LIBREOFFICE
 
 INSTALL = f"Install LibreOffice ({LIBREOFFICE.advice()}), or open the file in a word processor and save it as .docx."
 

@@ -11,9 +11,9 @@ from email.message import Message
 from pathlib import PureWindowsPath
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grouping import group_pairs
 from agendaparse.readers.html.web_archive import MimePart, is_web_archive, mime_message, to_utf8
 from agendaparse.readers.source import Source, decode, from_bytes
+from agendaparse.utils.grouping import group_pairs
 
 MEDIA_TYPE = "message/rfc822"
 MAX_HEADER_BYTES = 64_000

@@ -8,8 +8,8 @@ from collections.abc import Callable, Iterator, Sequence
 
 from agendaparse.document import PageLayout, Table
 from agendaparse.errors import UsageError
-from agendaparse.extras import install_command
 from agendaparse.readers.source import Source
+from agendaparse.utils.extras import install_command
 
 logger = logging.getLogger(__name__)
 

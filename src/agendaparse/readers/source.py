@@ -13,10 +13,10 @@ from typing import BinaryIO
 from unicodedata import category
 
 from agendaparse import limits
-from agendaparse.encoding import BYTE_ORDER_MARKS, detect_encoding
 from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
+from agendaparse.utils.encoding import BYTE_ORDER_MARKS, detect_encoding
 
 SourceLike = str | os.PathLike[str] | bytes | BinaryIO
 

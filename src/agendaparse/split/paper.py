@@ -12,8 +12,8 @@ from agendaparse.layout.tables.stitch import stitch
 from agendaparse.models.section import SectionKind
 
 if TYPE_CHECKING:
-    from agendaparse.readings import Choice
     from agendaparse.split.starts import Place, Start
+    from agendaparse.utils.readings import Choice
 
 
 @dataclass(slots=True)

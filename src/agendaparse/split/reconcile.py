@@ -9,11 +9,11 @@ from agendaparse.document import Notice
 from agendaparse.document.texts import OPENING_BLOCKS
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.paper_marks import Mark, marks_in
-from agendaparse.grouping import group_pairs
 from agendaparse.models.common import number_key
 from agendaparse.split.assignment import Listing
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
+from agendaparse.utils.grouping import group_pairs
 
 CODE = "page-range-mismatch"
 

@@ -25,7 +25,6 @@ from agendaparse.archive.inputs.found import (
 )
 from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.archive.open import open_archive
-from agendaparse.arguments import checks_types, wrong_type
 from agendaparse.checks.profile_entries import UnmatchedEntries, unmatched_in
 from agendaparse.checks.quality import warnings_in
 from agendaparse.display.check_report import CheckedPaper, CheckReport, with_findings
@@ -36,6 +35,7 @@ from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
 from agendaparse.triage.compare import Comparer
+from agendaparse.utils.arguments import checks_types, wrong_type
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive

@@ -89,7 +89,7 @@ def test_simulated_scans_are_deterministic() -> None:
 
 
 def test_without_the_engine_the_diagnostic_names_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("agendaparse.programs.Program.find", lambda _: None)
+    monkeypatch.setattr("agendaparse.utils.programs.Program.find", lambda _: None)
     data = image_only(untagged("wickmere-parish"), dpi=60)
     pack = agendaparse.parse(data)
     assert pack.source.text_layer == "none"

@@ -82,12 +82,12 @@ def test_a_missing_language_is_recorded(tmp_path: Path, exit_code: int, language
 
 
 def test_languages_come_from_the_environment(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("agendaparse.programs.Program.find", lambda _: "/bin/tesseract")
+    monkeypatch.setattr("agendaparse.utils.programs.Program.find", lambda _: "/bin/tesseract")
     arguments: list[str] = []
     monkeypatch.setattr(Tesseract, "__init__", lambda self, command, languages: arguments.append(languages))
     find_tesseract()
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", "eng+cym")
     find_tesseract()
     assert arguments == ["eng", "eng+cym"]
-    monkeypatch.setattr("agendaparse.programs.Program.find", lambda _: None)
+    monkeypatch.setattr("agendaparse.utils.programs.Program.find", lambda _: None)
     assert find_tesseract() is None

@@ -25,10 +25,10 @@ from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
-from agendaparse.grouping import group_by, group_pairs
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
 from agendaparse.text.passages import passages_of
+from agendaparse.utils.grouping import group_by, group_pairs
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive

@@ -20,8 +20,8 @@ from typing import Any, BinaryIO, Final
 from urllib.parse import unquote_to_bytes
 
 from agendaparse.errors import SourceError
-from agendaparse.extras import install_command
 from agendaparse.readers.containers import BROKEN
+from agendaparse.utils.extras import install_command
 
 MAX_FILE_BYTES: Final = 1 << 30
 """Larger files are refused."""

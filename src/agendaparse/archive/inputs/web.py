@@ -29,7 +29,7 @@ from yarl import URL
 
 from agendaparse import limits
 from agendaparse.errors import DownloadTimeoutError, SourceError, UsageError
-from agendaparse.proxies import Login, proxy_for
+from agendaparse.utils.proxies import Login, proxy_for
 from agendaparse.version import VERSION
 
 T = TypeVar("T")

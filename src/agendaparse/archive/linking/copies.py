@@ -22,11 +22,11 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow, with_column
-from agendaparse.grouping import group_by
 from agendaparse.matching.copies import Copy, find_copies, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
+from agendaparse.utils.grouping import group_by
 
 UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped
 

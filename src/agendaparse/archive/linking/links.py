@@ -32,7 +32,7 @@ from agendaparse.archive.storage.migrations import read_parts
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.rows import to_arrow
 from agendaparse.archive.writing.writer import commit_tables, rewrite_chunks, select_files, write_chunk
-from agendaparse.grouping import group_by, group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 ALLOCATIONS_PER_COLLECTION = 100_000
 

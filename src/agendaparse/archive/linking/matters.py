@@ -21,7 +21,6 @@ from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.writing.collect import Row
 from agendaparse.grammar.dates import MONTHS
-from agendaparse.grouping import group_by, group_pairs
 from agendaparse.matching.titles import (
     ROUTINE_WORDS,
     STAGE_WORDS,
@@ -31,6 +30,7 @@ from agendaparse.matching.titles import (
     terms_of,
     words_only,
 )
+from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_GAP: Final = dt.timedelta(days=183)  # between two items that only their titles join
 MIN_DICE = 0.75  # of the words of two titles, one of which has all the words of the other

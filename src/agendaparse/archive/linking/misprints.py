@@ -9,7 +9,7 @@ from itertools import combinations
 from agendaparse.archive.names import differ_by_a_letter, is_variant, normalise_name, spelling_rank
 from agendaparse.archive.people import surname_of
 from agendaparse.archive.writing.collect import Row
-from agendaparse.grouping import group_by
+from agendaparse.utils.grouping import group_by
 
 MIN_SHARED_MEMBERS = 2
 MIN_SHARED_FRACTION = 0.6  # of the surnames under the misprinted name

@@ -13,7 +13,7 @@ from agendaparse.archive.people import Aliases, namesakes_key, resolve_people, s
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.persons import ArchivedPerson, Mention
 from agendaparse.archive.writing.collect import Row
-from agendaparse.grouping import group_pairs
+from agendaparse.utils.grouping import group_pairs
 
 Namesakes = tuple[str, str]
 """A council and a surname. People are resolved within these."""

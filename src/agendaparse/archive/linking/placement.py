@@ -14,9 +14,9 @@ from agendaparse.archive.linking.listings import Listings
 from agendaparse.archive.linking.schedule import NotHeld, Schedule
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.grouping import group_by
 from agendaparse.matching.papers import MeetingName
 from agendaparse.matching.titles import same_body
+from agendaparse.utils.grouping import group_by
 
 MAX_REPORTS_OF_ITEM = 50
 

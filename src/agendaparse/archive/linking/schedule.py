@@ -19,10 +19,10 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.rows import with_column
 from agendaparse.grammar.meetings.editions import DateChange
-from agendaparse.grouping import group_pairs
 from agendaparse.matching.editions import change_in
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
 from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
+from agendaparse.utils.grouping import group_pairs
 
 MAX_POSTPONEMENT: Final = dt.timedelta(days=92)  # if no new date is given
 MIN_SHARED_BUSINESS = 0.75  # of a postponed meeting and the one that took its place

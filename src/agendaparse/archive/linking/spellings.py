@@ -10,7 +10,7 @@ import pyarrow as pa
 from agendaparse.archive.linking.files import Meeting, StoredFile
 from agendaparse.archive.names import normalise_name, spelling_rank
 from agendaparse.archive.writing.rows import with_column
-from agendaparse.grouping import group_pairs
+from agendaparse.utils.grouping import group_pairs
 
 
 class CommitteeSpellings:

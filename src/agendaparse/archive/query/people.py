@@ -22,7 +22,7 @@ from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.views.members import AttendanceCounter
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.parse import parse_person, same_person
-from agendaparse.grouping import group_pairs
+from agendaparse.utils.grouping import group_pairs
 
 __all__ = ["ArchivedPerson", "Mention", "MergeEvidence", "find_people", "resolve_people"]
 

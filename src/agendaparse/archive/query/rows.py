@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from agendaparse.grouping import group_by
+from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from agendaparse.archive.query.tables import TableReader

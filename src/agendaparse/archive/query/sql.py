@@ -9,7 +9,7 @@ from typing import Final
 from agendaparse.archive.definitions.schema import RECORD_TABLES
 from agendaparse.archive.query.tables import Tables
 from agendaparse.errors import UsageError
-from agendaparse.extras import install_command
+from agendaparse.utils.extras import install_command
 
 try:
     import duckdb

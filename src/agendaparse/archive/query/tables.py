@@ -25,8 +25,8 @@ from agendaparse.archive.query.tidy import tidy_table
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
-from agendaparse.arguments import checks_types
 from agendaparse.errors import UsageError
+from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
     import pandas as pd

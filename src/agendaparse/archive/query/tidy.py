@@ -11,8 +11,8 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.columns import DECIMALS, ArchiveColumn, ArchiveTable
 from agendaparse.display.tidy import readable
-from agendaparse.extras import import_pandas
 from agendaparse.models.rag import MAIN_FIELDS
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd

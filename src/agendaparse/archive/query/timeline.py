@@ -26,9 +26,9 @@ from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.payments import money_in
-from agendaparse.grouping import group_pairs
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
 from agendaparse.models import Recommendation
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
     import pandas as pd

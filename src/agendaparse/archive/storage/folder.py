@@ -27,9 +27,9 @@ import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
-from agendaparse.atomic import TEMPORARY_PREFIX, temporary_name, write_bytes
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.extras import install_command
+from agendaparse.utils.atomic import TEMPORARY_PREFIX, temporary_name, write_bytes
+from agendaparse.utils.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})

@@ -13,8 +13,8 @@ from agendaparse.archive.writing.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.units import SCALE, unit_of
 from agendaparse.grammar.tables.money_columns import column_units, unclear_scale
 from agendaparse.grammar.text import WORD, words_in
-from agendaparse.grouping import group_pairs
 from agendaparse.text.passages import Passage, passages_of
+from agendaparse.utils.grouping import group_pairs
 
 MIN_QUOTE_CHARS = 25  # a shorter text may recur by chance, so it is indexed wherever it is printed
 _ROW_KINDS = ("rag", "work_plan", "agenda_item")  # kinds of text that are read from the rows of tables

@@ -17,12 +17,12 @@ from agendaparse.archive.writing.collect import Row, RowNode
 from agendaparse.archive.writing.full_text import add_full_text
 from agendaparse.archive.writing.meeting_context import MeetingContext, context_of
 from agendaparse.archive.writing.rag_rows import add_rag_rows
-from agendaparse.grouping import group_pairs
 from agendaparse.matching.editions import notice_in
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import SectionIndex
+from agendaparse.utils.grouping import group_pairs
 
 
 def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> dict[str, list[Row]]:

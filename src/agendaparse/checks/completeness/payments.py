@@ -51,8 +51,8 @@ from agendaparse.grammar.tables.payments import (
     subject_under,
     suggests_other_amounts,
 )
-from agendaparse.grouping import group_consecutive
 from agendaparse.models import Diagnostic, Minutes, Section, SectionBlock, Table
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADING_WORDS = 10
 MAX_BLOCKS_TO_AMOUNT = 10  # from a heading; each cell of a header may be a block

@@ -9,9 +9,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_HEADINGS
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.text import contains_any, lower_case_words
-from agendaparse.grouping import group_pairs
 from agendaparse.models import Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.navigation import section_at
+from agendaparse.utils.grouping import group_pairs
 
 Record = TypeVar("Record", Minutes, Report)
 Blocks = Sequence[SectionBlock]

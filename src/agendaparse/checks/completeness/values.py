@@ -10,8 +10,8 @@ from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import is_listed_member
-from agendaparse.grouping import group_pairs
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
+from agendaparse.utils.grouping import group_pairs
 
 MAX_BODY_WORDS = 14
 MAX_UPPER_CASE_SHARE = 0.25  # of the names in a list; so few in capitals are more likely to be headings

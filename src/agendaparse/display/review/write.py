@@ -15,7 +15,6 @@ from typing import Any, Unpack, cast
 
 from agendaparse import __version__
 from agendaparse.api import read_layout
-from agendaparse.arguments import checks_types
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.corrections.score import Verdict
@@ -31,6 +30,7 @@ from agendaparse.pipeline.profile import using_profile
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
 from agendaparse.schema import json_schema
+from agendaparse.utils.arguments import checks_types
 
 SCRIPTS = ("facts.js", "pages.js", "corrections.js", "quote.js", "find.js", "review.js")
 

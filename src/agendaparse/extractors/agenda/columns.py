@@ -15,9 +15,9 @@ from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.numbers.pages import find_page_range, parse_pages_cell
 from agendaparse.grammar.reports.contacts import find_telephones
-from agendaparse.grouping import group_by
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import text_of
+from agendaparse.utils.grouping import group_by
 
 MAX_FIELD_WORDS = 8  # of a time, a reference or a name
 MAX_NUMBER_CHARS = 13

@@ -41,9 +41,9 @@ from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
-from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.labels import split_label
+from agendaparse.utils.grouping import join_consecutive
 
 _LETTERED_CASE = regex.compile(  # "c. 31/0044 Mill House", "c. 19 Mill Lane"
     r"[a-z][.)]\s+(?=(?:\p{Lu}{1,3}/)?\d{2,4}/\d{3}|\d{1,3}\s+\p{Lu})"

@@ -31,7 +31,7 @@ from agendaparse.grammar.meetings.agenda_words import (
 )
 from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
-from agendaparse.readings import Choice
+from agendaparse.utils.readings import Choice
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
 MIN_TITLES = 2  # numbered standing titles that make an agenda

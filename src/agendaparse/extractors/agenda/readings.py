@@ -27,8 +27,8 @@ from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.members import is_certain_member
-from agendaparse.grouping import group_consecutive
-from agendaparse.readings import Choice, Reading, choose
+from agendaparse.utils.grouping import group_consecutive
+from agendaparse.utils.readings import Choice, Reading, choose
 
 RULES = "rules"  # the source of the default reading
 PAGE_RANGES = 2.0  # the weight of an item that has a page range

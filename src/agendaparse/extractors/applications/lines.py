@@ -13,7 +13,7 @@ from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import address_score, starts_site
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.text import join_lines
-from agendaparse.grouping import join_consecutive
+from agendaparse.utils.grouping import join_consecutive
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 
 from agendaparse.document import Cell, Table
 from agendaparse.grammar.tables.colours import GRADES, Colour, is_pale, is_signal, name_colour, plain_name
-from agendaparse.grouping import group_by
+from agendaparse.utils.grouping import group_by
 
 MAX_HIGHLIGHTED_SHARE = 0.3  # of the rows; a fill across more of them is banding
 

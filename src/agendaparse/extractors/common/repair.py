@@ -28,9 +28,9 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket, is_finished
 from agendaparse.grammar.text import join_lines
-from agendaparse.grouping import join_consecutive
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.breaks import next_word_fitted
+from agendaparse.utils.grouping import join_consecutive
 
 LEFT_EDGE_TOLERANCE = 4.0  # points by which two left edges may differ
 MAX_HANGING_INDENT = 75.0  # points from the left edge of a number to the further lines of its title

@@ -17,7 +17,7 @@ from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.members import is_certain_member, is_role_or_party, members_in
 from agendaparse.grammar.text import join_lines
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 _NO_VALUE = regex.compile(r"(?i)^(?:n/a|none)$|\s*\(\d+\)$")  # and the number of seats in "Labour (3)"
 

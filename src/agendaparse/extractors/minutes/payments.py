@@ -53,8 +53,8 @@ from agendaparse.grammar.tables.payments import (
     subject_under,
     with_purposes_last,
 )
-from agendaparse.grouping import group_consecutive, group_pairs
 from agendaparse.layout.labels import split_label
+from agendaparse.utils.grouping import group_consecutive, group_pairs
 
 MAX_HEADING_WORDS = 12
 MIN_FULL_LINE_WORDS = 10  # of a line of running text that wraps

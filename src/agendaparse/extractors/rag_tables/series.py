@@ -17,7 +17,7 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.periods import counts_down, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_PERIOD_CHARS = 40
 PERIOD_SHARE = 0.7  # of the rows name a period; the others may be "Year to date" or "Total"

@@ -10,9 +10,9 @@ from agendaparse.document import Cell, Item, Shape, Table
 from agendaparse.extractors.rag_tables.card_cues import cue_in, may_have_cards
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import read_status
-from agendaparse.grouping import group_consecutive
 from agendaparse.layout.page_breaks import join_blocks
 from agendaparse.layout.tables.edges import MAX_ICON_SIZE
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_CARD_CELLS = 12
 MAX_ACROSS = 8  # tiles

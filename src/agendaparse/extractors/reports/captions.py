@@ -7,7 +7,7 @@ from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, section
 from agendaparse.extractors.reports.structure import Caption
 from agendaparse.grammar.reports.recommendations import read_lead_in
 from agendaparse.grammar.tables.captions import TextLine, find_caption_lines
-from agendaparse.grouping import commonest
+from agendaparse.utils.grouping import commonest
 
 _SMALLER_PT = 0.8  # by which the type of a note is smaller than that of the text, at least
 

@@ -16,7 +16,7 @@ from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import line_kind
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 _SAME_EDGE_PT = 5.0
 _MAX_LINE_STEP = 1.5  # in line heights, between the lines of one label

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.applications import ApplicationText
 from agendaparse.grammar.reports.contact_lines import ContactLine
-from agendaparse.readings import Choice
+from agendaparse.utils.readings import Choice
 
 if TYPE_CHECKING:
     from agendaparse.extractors.reports.title_block.readings import ReportHead

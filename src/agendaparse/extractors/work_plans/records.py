@@ -8,8 +8,8 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.work_plans import LabelledPlan
 from agendaparse.extractors.work_plans.entries import PlannedItem
 from agendaparse.grammar.tables.plan_dates import has_no_date, printed_date
-from agendaparse.grouping import group_pairs
 from agendaparse.models.workplan import RegisterEntry, WorkPlan, WorkPlanEntry
+from agendaparse.utils.grouping import group_pairs
 
 
 def extract_work_plans(plans: Sequence[LabelledPlan], ctx: Context) -> tuple[WorkPlan, ...]:

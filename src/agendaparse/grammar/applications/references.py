@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 _TOKEN = regex.compile(
     r"""\m(?=[A-Z\d])(?<![/.£$-])(?:

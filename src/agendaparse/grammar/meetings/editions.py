@@ -12,7 +12,7 @@ from agendaparse.grammar.dates import DateText, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
-from agendaparse.grouping import group_pairs
+from agendaparse.utils.grouping import group_pairs
 
 MAX_LINE_CHARS = 400
 LEAD_IN_CHARS = 60  # before a date, in which words say what it is the date of

@@ -14,7 +14,7 @@ from agendaparse.grammar.names.titles import COMMON_HONORIFIC
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 Subject = Literal["payments", "receipts", "balances", "other"]
 """What the amounts under a heading are. "other" is for budgets, quotations, and receipts mixed with payments."""

@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import rag_grade, read_status
 from agendaparse.grammar.tables.typed_rows import TypedTable
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_ENTRIES = 3  # one fewer under a heading such as "RAG status"
 MAX_LINE_CHARS = 250

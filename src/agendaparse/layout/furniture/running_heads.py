@@ -14,7 +14,6 @@ from agendaparse.document import Block, Box, Furniture, Page, PageLayout
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
-from agendaparse.grouping import group_pairs
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.furniture.title_blocks import has_title_block_at, is_title_block
@@ -32,6 +31,7 @@ from agendaparse.layout.tolerances import (
     TOP_MARGIN_SHARE,
 )
 from agendaparse.layout.wording import NO_WORDING, Wording
+from agendaparse.utils.grouping import group_pairs
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers

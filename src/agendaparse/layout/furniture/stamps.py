@@ -15,9 +15,9 @@ from agendaparse.document import FurnitureKind
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.pages import bare_page_number, counted_page, item_page_stamp, item_stamp, page_stamp
 from agendaparse.grammar.values import parse_int
-from agendaparse.grouping import group_by
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.tolerances import CORNER_LABEL_SPREAD_PT, MAX_TITLE_GAP_PT, MIN_CORNER_LEFT_PT
+from agendaparse.utils.grouping import group_by
 
 MIN_PLAIN_STAMPS = 3  # numbers without "Page" that must agree to count as stamps
 MIN_AGREEING_SHARE = 0.6  # of the stamps must have the same offset

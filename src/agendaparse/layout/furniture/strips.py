@@ -9,9 +9,9 @@ from typing import NamedTuple
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
-from agendaparse.grouping import group_by
 from agendaparse.layout.lines import lines_of, text_of
 from agendaparse.layout.tolerances import FOOTER_SHARE, HEADER_SHARE, SIDE_SHARE, TEXT_MARGIN_PT
+from agendaparse.utils.grouping import group_by
 
 MAX_STAMP_CHARS = 30
 MIN_TAGGED_SHARE = 0.6  # of a page's characters are marked content, if the page is tagged

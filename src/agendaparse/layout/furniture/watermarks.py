@@ -7,8 +7,8 @@ from collections.abc import Iterator, Sequence
 from itertools import islice, pairwise
 
 from agendaparse.document import Box, Furniture, Page, Run
-from agendaparse.grouping import group_consecutive
 from agendaparse.layout.tolerances import MIN_WATERMARK_SIZE_PT
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_CROSSINGS = 3  # runs of the text that a watermark must touch
 MAX_SAMPLE = 100  # runs in one style that are compared with the text; a map has thousands at an angle

@@ -12,7 +12,7 @@ from operator import itemgetter
 from typing import NamedTuple
 
 from agendaparse.document import Box, Run, Shape
-from agendaparse.grouping import group_consecutive, group_pairs
+from agendaparse.utils.grouping import group_consecutive, group_pairs
 
 SNAP = 3.0  # lines this close look like one: a double border, or the sides of neighbouring fills
 MIN_LENGTH = 5.0

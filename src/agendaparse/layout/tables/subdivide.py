@@ -7,12 +7,12 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
-from agendaparse.grouping import group_pairs
 from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import extent, find_gaps, is_numeric, overlapping, runs_by_line, vertical_edges
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
 from agendaparse.layout.tables.tolerances import BASELINE_STEP, GAP_OVERLAP
+from agendaparse.utils.grouping import group_pairs
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
 SHARED_BASELINES = 0.6  # share of a cell's numbers that are level with those of the fullest cell

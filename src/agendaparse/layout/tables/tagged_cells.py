@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from agendaparse.document import Run, Spans, Tag
-from agendaparse.grouping import group_by
 from agendaparse.layout.tables.columns import Interval, extents_of
+from agendaparse.utils.grouping import group_by
 
 RunsAt = Callable[[tuple[int, int]], Sequence[Run]]
 """Looks up the runs with a PDF page and a marked-content id."""

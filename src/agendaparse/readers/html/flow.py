@@ -11,7 +11,6 @@ from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.tables.typed import find_typed_tables
-from agendaparse.grouping import group_consecutive
 from agendaparse.readers.html import elements
 from agendaparse.readers.html.attendance import attendance_kind, read_attendance
 from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_block, text_of
@@ -21,6 +20,7 @@ from agendaparse.readers.html.meeting_page import MeetingPage
 from agendaparse.readers.html.styles import HtmlStyle, style_within
 from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table, read_icon
 from agendaparse.readers.numerals import BULLET
+from agendaparse.utils.grouping import group_consecutive
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement

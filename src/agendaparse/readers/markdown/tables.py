@@ -14,7 +14,7 @@ from itertools import pairwise
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import printed_length
-from agendaparse.grouping import join_consecutive
+from agendaparse.utils.grouping import join_consecutive
 
 Rows = list[list[str]]
 

@@ -13,13 +13,13 @@ from dataclasses import replace
 from itertools import groupby
 
 from agendaparse.document import Box, Page, Run, Shape
-from agendaparse.grouping import group_pairs
 from agendaparse.readers.invisible import WHITE, is_black
 from agendaparse.readers.pdf.gaps import Part
 from agendaparse.readers.pdf.matrix import Matrix, box_of
 from agendaparse.readers.pdf.rendering import Raster
 from agendaparse.readers.pdf.textpage import BLANK, TextPage, clean
 from agendaparse.readers.pdf.visibility import MAX_COMPARISONS, Stretches
+from agendaparse.utils.grouping import group_pairs
 
 SIDEWAYS = (90, 270)
 MIN_BAR_EMS = 0.5  # no letter is solid black over this length

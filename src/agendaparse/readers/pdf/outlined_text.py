@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Box, Notice, Page, Shape
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_HEIGHT_PT = 4.0  # of a line
 MAX_HEIGHT_PT = 20.0

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from importlib.util import find_spec
 
-from agendaparse.extras import install_command
-from agendaparse.programs import TESSERACT
+from agendaparse.utils.extras import install_command
+from agendaparse.utils.programs import TESSERACT
 
 INSTALL = f"Run {install_command('ocr')} and install Tesseract ({TESSERACT.advice()})."
 

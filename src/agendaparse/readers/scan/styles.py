@@ -11,11 +11,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from agendaparse.document import Box, Run, Style
-from agendaparse.grouping import group_pairs
 from agendaparse.readers.pdf.geometry import ASCENT, DESCENT
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.words import Word, by_line
+from agendaparse.utils.grouping import group_pairs
 
 SIZE_TOLERANCE = 0.08  # sizes that differ by less than this share are the same size
 ASCENDER_HEIGHT = 0.72  # in font sizes: the height of tall letters above the baseline

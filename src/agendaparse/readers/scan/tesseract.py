@@ -12,11 +12,11 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.programs import TESSERACT
 from agendaparse.readers.hocr import pages_of, words_of
 from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
 from agendaparse.readers.scan.words import Word
+from agendaparse.utils.programs import TESSERACT
 
 TIMEOUT_SECONDS = 180  # a page takes two or three
 _MODES: dict[Shape, str] = {"page": "3", "block": "6", "line": "7"}

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from statistics import fmean
 
-from agendaparse.grouping import group_by
+from agendaparse.utils.grouping import group_by
 
 
 @dataclass(slots=True)

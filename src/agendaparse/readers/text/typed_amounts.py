@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 TAB = 8
 COLUMN_GAP_CHARS = 3  # the words of a justified line may be two spaces apart

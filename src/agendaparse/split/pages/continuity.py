@@ -10,8 +10,8 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.grammar.values import parse_int
-from agendaparse.grouping import commonest
 from agendaparse.split.pages.page_cache import cached_on_page
+from agendaparse.utils.grouping import commonest
 
 REPEATED_HEAD_BLOCKS = 5  # leading blocks that are equal when a title block is printed again
 STYLE_SAMPLE_BLOCKS = 40  # blocks of a page that its typefaces are counted over

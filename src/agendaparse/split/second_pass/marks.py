@@ -14,10 +14,10 @@ from agendaparse.grammar.numbers.heading_numbers import parse_number, step_betwe
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.paper_marks import Mark, marks_in, subject_words, without_prefix
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.grouping import group_pairs
 from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES, Lines
 from agendaparse.split.scan import first_from
 from agendaparse.split.second_pass.numbering import Numbering, number_of
+from agendaparse.utils.grouping import group_pairs
 
 MAX_FORM_ROWS = 16
 MAX_LINES_ABOVE_AGENDA = 80

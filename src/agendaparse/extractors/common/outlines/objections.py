@@ -12,7 +12,7 @@ from itertools import pairwise
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import continuity
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.readings import Reading
+from agendaparse.utils.readings import Reading
 
 MIN_JUDGED_HEADINGS = 4  # fewer headings score little even if they are right
 MIN_PLAUSIBLE_SCORE = 0.5  # ten plain headings reach it with two usual titles

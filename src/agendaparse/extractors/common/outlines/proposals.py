@@ -14,7 +14,7 @@ from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, He
 from agendaparse.extractors.common.outlines.series import continuity, find_series
 from agendaparse.extractors.common.outlines.styles import BlockStyle, body_style, style_of
 from agendaparse.grammar.numbers.heading_numbers import parse_number
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_HEADINGS = 2
 MAX_TITLE_CHARS = 600  # the title of a planning application includes its whole description

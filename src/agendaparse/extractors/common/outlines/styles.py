@@ -8,7 +8,7 @@ from itertools import compress
 from typing import NamedTuple
 
 from agendaparse.document import Block
-from agendaparse.grouping import commonest
+from agendaparse.utils.grouping import commonest
 
 MIN_LEAD_CHARS = 3  # an emphasised opening shorter than this is a symbol, not a title
 MIN_CAPITALS_CHARS = 4  # shorter text in capitals is an abbreviation

@@ -31,8 +31,8 @@ from agendaparse.grammar.names.person import (
 )
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import CLLRS
-from agendaparse.grouping import group_consecutive
 from agendaparse.models import AttendanceStatus
+from agendaparse.utils.grouping import group_consecutive
 
 _ENDS_WITH_SEPARATOR = regex.compile(r"(?:[,;&]|\band)\s*$")
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s\([^()]*\))?+")

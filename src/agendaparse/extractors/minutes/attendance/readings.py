@@ -44,7 +44,7 @@ from agendaparse.grammar.names.entries import read_entry
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.person import OFFICE_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
-from agendaparse.readings import Choice, Reading, choose
+from agendaparse.utils.readings import Choice, Reading, choose
 
 MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
 MIN_LIST_LINES = 4  # an item without columns and with fewer short lines is prose; only its paragraphs are read

@@ -12,7 +12,7 @@ from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.known import find_known, find_same
 from agendaparse.grammar.names.parse import PersonText, same_person
 from agendaparse.models import AttendanceStatus
-from agendaparse.readings import Choice
+from agendaparse.utils.readings import Choice
 
 MAX_INITIALS = 4  # letters that stand for a name
 

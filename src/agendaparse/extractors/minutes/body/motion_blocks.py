@@ -43,8 +43,8 @@ from agendaparse.grammar.debates.votes import Outcome, outcome_of
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.numbers.labels import follows
 from agendaparse.grammar.sentences import is_finished
-from agendaparse.grouping import join_consecutive
 from agendaparse.layout.page_breaks import is_footnote
+from agendaparse.utils.grouping import join_consecutive
 
 IN_HEADING = -1  # the index at which a motion starts if its movers are the heading of the minute
 MAX_BLOCKS_ABOVE = 40  # between a caption and the movers below its wording

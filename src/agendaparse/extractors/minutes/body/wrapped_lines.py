@@ -19,7 +19,7 @@ from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.sentences import ends_clause, first_sentence, has_subject_heading, is_finished
 from agendaparse.grammar.tables.payments import read_entries
-from agendaparse.grouping import group_consecutive
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_CLAUSE_WORDS = 6
 MIN_PROSE_WORDS = 10  # in a line of running text

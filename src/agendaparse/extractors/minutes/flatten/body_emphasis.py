@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 
 from agendaparse.document import Block
-from agendaparse.grouping import commonest
+from agendaparse.utils.grouping import commonest
 
 MAX_HEADING_CHARS = 80  # characters; longer blocks are taken to be body text
 BODY_SHARE = 0.75  # of the characters that must have an emphasis for it to be the style of the body

@@ -12,7 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
 from agendaparse.grammar.names.titles import ANY_CLLR, NOBLE_HONORIFIC, SHORT_TITLE
-from agendaparse.grouping import join_consecutive
+from agendaparse.utils.grouping import join_consecutive
 
 _ENDS_IN_TITLE = regex.compile(rf"(?r)(?:(?:,|\band|&)\s(?:{NOBLE_HONORIFIC}|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")

@@ -36,7 +36,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_number, step_betwe
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grouping import commonest, group_by
+from agendaparse.utils.grouping import commonest, group_by
 
 Features = dict[str, float]
 WordOdds = Mapping[str, float]

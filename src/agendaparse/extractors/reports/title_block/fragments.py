@@ -12,8 +12,8 @@ from agendaparse.extractors.reports.flow_blocks import Flow
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import join_lines, normalise
-from agendaparse.grouping import group_consecutive
 from agendaparse.layout.lines import cut_segment, text_of
+from agendaparse.utils.grouping import group_consecutive
 
 ALIGNMENT_PT = 4.0
 _LINE_GAP = 0.42  # between the lines of one paragraph, at most, in type sizes

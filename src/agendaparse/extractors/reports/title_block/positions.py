@@ -25,7 +25,7 @@ from agendaparse.grammar.reports.labels import LabelText, label_field, opening_f
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.sentences import has_open_bracket
 from agendaparse.grammar.text import fold
-from agendaparse.grouping import join_consecutive
+from agendaparse.utils.grouping import join_consecutive
 
 LabelStyle = Literal["bold", "left column", "wording", "colon"]
 """What marks a label that has no colon: bold type, a position in the left column, known words, or nothing."""

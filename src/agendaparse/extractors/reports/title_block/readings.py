@@ -19,7 +19,7 @@ from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.answers import read_key_decision
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.title_lines import line_kind, read_decision_maker
-from agendaparse.readings import Choice, Reading, choose
+from agendaparse.utils.readings import Choice, Reading, choose
 
 LAYOUT = "layout"
 """The name of the reading that follows the tables and paragraphs found by layout."""

@@ -8,7 +8,7 @@ import pytest
 from packaging.requirements import Requirement
 
 import agendaparse
-from agendaparse.extras import install_command
+from agendaparse.utils.extras import install_command
 from tests.conftest import ROOT
 from tests.source_files import source_nodes
 

@@ -4,7 +4,7 @@ import os
 
 import pytest
 
-from agendaparse.proxies import Proxy, proxy_for
+from agendaparse.utils.proxies import Proxy, proxy_for
 
 
 def set_proxies(monkeypatch, **values):

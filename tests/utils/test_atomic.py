@@ -4,7 +4,7 @@ import stat
 import pytest
 
 from agendaparse import SourceError
-from agendaparse.atomic import atomic_write, write_bytes
+from agendaparse.utils.atomic import atomic_write, write_bytes
 
 
 def test_a_failed_write_leaves_the_old_file_and_nothing_else(tmp_path):

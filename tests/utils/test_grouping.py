@@ -6,7 +6,7 @@ from operator import add
 
 import pytest
 
-from agendaparse.grouping import commonest, group_by, group_consecutive, join_consecutive
+from agendaparse.utils.grouping import commonest, group_by, group_consecutive, join_consecutive
 
 
 @pytest.mark.parametrize(("edges", "groups"), [([], []), ([5], [[5]]), ([1, 2, 3, 4, 9], [[1, 2, 3], [4], [9]])])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.readings import Reading, choose
+from agendaparse.utils.readings import Reading, choose
 
 
 def readings(**scores):

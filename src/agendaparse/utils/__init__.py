@@ -1,0 +1,1 @@
+"""Private helpers that know nothing about council papers. They import nothing from the package but its errors."""
