@@ -60,6 +60,30 @@ def test_a_title_and_a_recommendation_are_a_report():
     assert (report.title, report.recommendations[0].text) == ("Harbour Plan", "That the plan be adopted.")
 
 
+def test_a_fragment_keeps_to_the_budget_of_requests(tmp_path):
+    requests = []
+
+    def model(request):
+        requests.append(request)
+        return "no answer"
+
+    options = {"model": model, "answers": tmp_path, "max_requests": 1}
+    with warnings.catch_warnings(action="ignore", category=AgendaParseWarning):
+        items = extract_agenda(text=AGENDA, **options)
+    assert (len(items), len(requests)) == (3, 1)
+
+
+def test_one_file_of_several_is_no_fragment():
+    files = [AGENDA.encode(), MINUTE.encode()]
+    with warnings.catch_warnings(action="ignore", category=AgendaParseWarning):
+        assert extract_agenda(files) == agendaparse.parse(files).agenda
+
+
+def test_an_option_of_the_wrong_type_is_an_error():
+    with pytest.raises(UsageError, match="'pages'"):
+        extract_agenda(text=AGENDA, pages=3)
+
+
 def test_a_profile_applies_to_a_fragment():
     members = extract_membership(text="Councillors Ann Ash and Bo Elm", profile={"ignore": {"people": ["Bo Elm"]}})
     assert [member.person.name for member in members] == ["Ann Ash"]

@@ -7,17 +7,21 @@ import logging
 import os
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, nullcontext
+from dataclasses import dataclass, field, replace
+from functools import partial
 from typing import TYPE_CHECKING, Literal, cast
 
 from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.errors import UsageError
+from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.layout import TableReader, reread
 from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.parts import checked_parts, only_parts, parse_front
 from agendaparse.pipeline.profile import using_profile
+from agendaparse.pipeline.single_part import read_fragment
 from agendaparse.pipeline.stages import Stages, run_stages
 from agendaparse.readers import (
     Engine,
@@ -108,43 +112,15 @@ def parse(
         UsageError: An argument is invalid, none of the pages exists, or OCR is required and not installed.
         ModelError: The model's server refuses the key or does not have the model.
     """
-    wanted = checked_parts(parts)
-    if tables not in ("auto", "camelot"):
-        raise UsageError(f"There is no table reader {tables!r}.", remedy='Use "auto" or "camelot".')
-
-    def parse_file(file: SourceLike | Source) -> AgendaPack:
-        opened = open_source(file)
-        logger.debug("Parsing %r", opened.name)
-        if form is None and is_mail(opened):
-            from agendaparse.merge.mail import parse_mail  # slow to import, like all of `merge`
-
-            return parse_mail(opened, parse_file)
-        table_reader = camelot_reader(opened, password) if tables == "camelot" else None
-
-        def lay_out_pages(numbers: range | None) -> DocumentLayout:
-            document = read(
-                opened, password=password, engine=engine, ocr=ocr, pages=numbers, progress=progress, form=form
-            )
-            return _layout_of(document, table_reader)
-
-        with _collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
-            front_only = pages is None and corrections is None and reader is None and is_pdf(opened, form)
-            pack = parse_front(lay_out_pages, gather, wanted, merged=file is not source) if front_only else None
-            pack = pack or read_layout(lay_out_pages(pages), reader, wanted).pack
-        return pack if corrections is None else with_corrections(pack, corrections)
-
+    files = FileParser(
+        password=password, engine=engine, ocr=ocr, pages=pages, progress=progress, form=form, tables=tables,
+        corrections=corrections, parts=checked_parts(parts),
+    )  # fmt: skip
     options = ModelOptions(
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
         max_requests=max_requests, concurrent_requests=concurrent_requests,
     )  # fmt: skip
-    with using_profile(profile), reader_of(options) as reader:
-        if not isinstance(source, list | tuple):
-            return only_parts(parse_file(cast("SourceLike", source)), wanted)
-        if not source:
-            raise UsageError("There is no file to parse.", remedy="Give at least one.")
-        from agendaparse.merge import merge_packs
-
-        return only_parts(merge_packs([parse_file(file) for file in source]), wanted)
+    return files.parse_all(source, profile, options)
 
 
 @checks_types("model")
@@ -173,6 +149,75 @@ def parse_text(
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
         max_requests=max_requests, concurrent_requests=concurrent_requests,
     )  # fmt: skip
+
+
+@dataclass(frozen=True)
+class FileParser:
+    """Parses files with the options of `parse`. `expected` is the part that an `extract_` function asks for."""
+
+    password: str | None = field(default=None, repr=False)
+    engine: Engine = "auto"
+    ocr: Ocr = "auto"
+    pages: range | None = None
+    progress: Progress | None = None
+    form: Form | None = None
+    tables: Tables = "auto"
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None
+    parts: tuple[PartName, ...] | None = None
+    expected: MarkedPart | None = None
+
+    def parse_all(
+        self, source: SourceLike | Sequence[SourceLike], profile: ProfileLike | None, options: ModelOptions
+    ) -> AgendaPack:
+        """Parse one file, or parse several and merge them."""
+        if self.tables not in ("auto", "camelot"):
+            raise UsageError(f"There is no table reader {self.tables!r}.", remedy='Use "auto" or "camelot".')
+        with using_profile(profile), reader_of(options) as reader:
+            if not isinstance(source, list | tuple):
+                pack = self._parse_file(cast("SourceLike", source), reader, is_merged=False)
+                return only_parts(pack, self.parts)
+            if not source:
+                raise UsageError("There is no file to parse.", remedy="Give at least one.")
+            from agendaparse.merge import merge_packs
+
+            parser = self if len(source) == 1 else self._for_whole_papers()
+            packs = [parser._parse_file(file, reader, is_merged=True) for file in source]
+            return only_parts(merge_packs(packs), self.parts)
+
+    def _for_whole_papers(self) -> FileParser:
+        """The parser for the files of one pack. None is a fragment, because another may have the expected part."""
+        return replace(self, expected=None)
+
+    def _parse_file(self, file: SourceLike | Source, reader: ModelReader | None, *, is_merged: bool) -> AgendaPack:
+        opened = open_source(file)
+        logger.debug("Parsing %r", opened.name)
+        if self.form is None and is_mail(opened):
+            from agendaparse.merge.mail import parse_mail  # slow to import, like all of `merge`
+
+            return parse_mail(opened, partial(self._for_whole_papers()._parse_file, reader=reader, is_merged=True))
+        table_reader = camelot_reader(opened, self.password) if self.tables == "camelot" else None
+        lay_out_pages = partial(self._lay_out, opened, table_reader)
+
+        with _collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
+            pack = None
+            if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
+                pack = parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
+            if pack is None:
+                pack = self._parse_layout(lay_out_pages(self.pages), reader)
+        return pack if self.corrections is None else with_corrections(pack, self.corrections)
+
+    def _lay_out(self, opened: Source, table_reader: TableReader | None, pages: range | None) -> DocumentLayout:
+        document = read(
+            opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, progress=self.progress,
+            form=self.form,
+        )  # fmt: skip
+        return _layout_of(document, table_reader)
+
+    def _parse_layout(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
+        pack = read_layout(layout, reader, self.parts).pack
+        if self.expected is None:
+            return pack
+        return read_fragment(layout, pack, self.expected) or pack
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:

@@ -1,21 +1,22 @@
-"""One function for each of the five parts of a pack. They all call `parse`, so there is one pipeline."""
+"""One function for each of the five parts of a pack. They all use the pipeline of `parse`."""
 
 from __future__ import annotations
 
 import os
 import warnings
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, cast
 
-from agendaparse.api import Progress, parse
+from agendaparse.api import FileParser, Progress, parse
 from agendaparse.corrections import Corrections
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
-from agendaparse.pipeline.single_part import fragment_kind, warnings_about
-from agendaparse.profiles import Profile, ProfileLike, as_profile
-from agendaparse.readers import Engine, Form, Ocr, Source, SourceLike, Tables, open_source
-from agendaparse.utils.arguments import checks_types
+from agendaparse.pipeline.model_options import ModelOptions
+from agendaparse.pipeline.single_part import warnings_about
+from agendaparse.profiles import ProfileLike
+from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
+from agendaparse.utils.arguments import check_keywords, checks_types
 
 if TYPE_CHECKING:
     from agendaparse.model_reader.reader import ModelReader
@@ -138,21 +139,19 @@ def _parse_for(part: MarkedPart, source: Sources | None, text: str | None, optio
     function = f"extract_{part}"
     if unknown := sorted(options.keys() - ExtractOptions.__optional_keys__):
         raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}")
-    opened = _open(function, source, text)
-    pack = parse(opened, **options)
-    if kind := fragment_kind(pack, part):
-        profile = as_profile(options.get("profile") or Profile())
-        if profile.kind is None:
-            options["profile"] = profile.model_copy(update={"kind": kind})
-            fragment = parse(opened, **options)
-            pack = fragment if getattr(fragment, part) else pack
+    file_options: dict[str, Any] = dict(options)
+    check_keywords(parse, file_options, unchecked=("model",))
+    profile = file_options.pop("profile", None)
+    model_options = {name: file_options.pop(name) for name in options.keys() & ModelOptions.__optional_keys__}
+    parser = FileParser(**file_options, expected=part)
+    pack = parser.parse_all(_source_of(function, source, text), profile, cast("ModelOptions", model_options))
     for diagnostic in warnings_about(pack, part):
         warnings.warn(AgendaParseWarning(_describe(diagnostic, pack), diagnostic), stacklevel=_CALLER)
     return pack
 
 
-def _open(function: str, source: Sources | None, text: str | None) -> Any:
-    """The input in a form that `parse` can read twice, which a stream is not."""
+def _source_of(function: str, source: Sources | None, text: str | None) -> Sources:
+    """The file or the text that the caller gave."""
     if source is None and text is not None:
         return text.encode(errors="replace")
     if source is None or text is not None:
@@ -160,19 +159,18 @@ def _open(function: str, source: Sources | None, text: str | None) -> Any:
             f"{function}() takes either a file or text=.",
             remedy=f'Call {function}("pack.pdf") or {function}(text=string).',
         )
-    if isinstance(source, list | tuple):
-        return [_open_file(function, file) for file in source]
-    return _open_file(function, source)
+    for file in source if isinstance(source, list | tuple) else [source]:
+        _reject_text_as_path(function, file)
+    return source
 
 
-def _open_file(function: str, file: Any) -> Source:
+def _reject_text_as_path(function: str, file: object) -> None:
     if isinstance(file, str) and not os.path.lexists(file):
         shown = file if len(file) <= _MAX_QUOTED_CHARS else f"{file[:_MAX_QUOTED_CHARS]}…"
         raise SourceError(
             f"There is no file {shown!r}. For text, use text=.",
             remedy=f"Call {function}(text=string), or check the path.",
         )
-    return open_source(file)
 
 
 def _describe(diagnostic: Diagnostic, pack: AgendaPack) -> str:

@@ -203,7 +203,9 @@ class Block:
     def copy(self, position: Position = STANDALONE) -> Block:
         """Return a copy to label. The original is unchanged, so that its paper can be labelled as another kind."""
         copy = Block(*_printed(self))
-        copy.sources, copy.position, copy.table = (self,), position, self.table
+        copy.sources = (self,)
+        copy.position = position
+        copy.table = self.table
         return copy
 
     def set_role(self, role: Role) -> None:
@@ -356,7 +358,9 @@ def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
     at = "".join(texts).find(wanted)
     if at < 0 or not wanted:
         return lines
-    end, position, found = at + len(wanted), 0, []
+    end = at + len(wanted)
+    position = 0
+    found = []
     for line, squeezed in zip(lines, texts, strict=True):
         if position < end and position + len(squeezed) > at:
             found.append(line)

@@ -292,7 +292,9 @@ _ENGLISH_STOP_WORDS = frozenset("the of and to was were that by for with".split(
 def welsh_words(text: str) -> int:
     """Count Welsh stop words less English ones. A text of a few sentences is in Welsh if this is above 0."""
     words = text.casefold().split()
-    return sum((word in _WELSH_STOP_WORDS) - (word in _ENGLISH_STOP_WORDS) for word in words)
+    welsh = [word for word in words if word in _WELSH_STOP_WORDS]
+    english = [word for word in words if word in _ENGLISH_STOP_WORDS]
+    return len(welsh) - len(english)
 
 
 def in_capitals(text: str) -> bool:

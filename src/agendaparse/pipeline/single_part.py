@@ -7,9 +7,12 @@ from typing import Final
 
 from agendaparse.checks.completeness.printed import lines_of
 from agendaparse.checks.quality import sections_of, warnings_in
+from agendaparse.document import DocumentLayout
 from agendaparse.grammar.part_marks import MarkedPart, may_be_fragment
-from agendaparse.grammar.vocabulary import PaperKind
-from agendaparse.models import AgendaPack, Diagnostic, Section
+from agendaparse.grammar.vocabulary import PaperKind, active
+from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
+from agendaparse.pipeline.stages import check_pack, read_papers, split_at, split_pack
+from agendaparse.split import Place
 
 MAX_FRAGMENT_WORDS = 1000  # a longer paper shows its own kind
 
@@ -31,7 +34,24 @@ _DOUBTFUL_TABLE: Final = frozenset({"picture-not-read", "ocr-uncertain"})
 """The codes that concern RAG tables even in a paper where none was found."""
 
 
-def fragment_kind(pack: AgendaPack, part: MarkedPart) -> PaperKind | None:
+def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) -> AgendaPack | None:
+    """Read a document again as the kind of paper that has a part. None if it is no fragment of that part.
+
+    `pack` is its first reading. The second uses only the rules.
+    """
+    kind = _fragment_kind(pack, part)
+    if kind is None or active().kind is not None:
+        return None
+    split = split_pack(layout)
+    kinds: dict[Place, SectionKind] = {
+        paper.place: "blank" if paper.kind == "blank" else kind for paper in split.papers
+    }
+    split = split_at(split, kinds)._replace(diagnostics=())  # the caller has settled the split's doubts
+    fragment = check_pack(read_papers(split)).pack
+    return fragment if getattr(fragment, part) else None
+
+
+def _fragment_kind(pack: AgendaPack, part: MarkedPart) -> PaperKind | None:
     """The kind to read a document as, if it gave nothing for a part but is one short paper with that part's marks."""
     kind = _KIND_OF_PART.get(part)
     papers = [section for section in pack.sections if section.kind != "blank"]
@@ -63,11 +83,6 @@ def warnings_about(pack: AgendaPack, part: MarkedPart) -> list[Diagnostic]:
     return [diagnostic for diagnostic in warnings_in(pack.diagnostics) if _concerns(diagnostic, pack, part)]
 
 
-def _has_stated_kind(pack: AgendaPack) -> bool:
-    """Whether the caller gave the only paper its kind, which settles the split's doubts about it."""
-    return len(pack.sections) == 1 and any(diagnostic.code == "kind-from-profile" for diagnostic in pack.diagnostics)
-
-
 def _concerns(diagnostic: Diagnostic, pack: AgendaPack, part: MarkedPart) -> bool:
     """A diagnostic that names no part concerns the parts of the papers that it cites."""
     if diagnostic.part is not None:
@@ -76,8 +91,6 @@ def _concerns(diagnostic: Diagnostic, pack: AgendaPack, part: MarkedPart) -> boo
         return True
     if diagnostic.code == "nothing-recognised":
         return not getattr(pack, part)
-    if diagnostic.code == "section-uncertain" and _has_stated_kind(pack):
-        return False
     if diagnostic.code == "paper-missing":
         return part in ("minutes", "reports")
     cited = [pack.sections[index] for index in sections_of(diagnostic, pack.sections)]

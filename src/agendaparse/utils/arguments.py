@@ -51,6 +51,13 @@ def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     return decorate
 
 
+def check_keywords(function: Callable[..., object], keywords: Mapping[str, object], unchecked: Collection[str]) -> None:
+    """Raise `UsageError` if one of some keyword arguments has the wrong type for a function, without calling it."""
+    for name, value in keywords.items():
+        if name not in unchecked and not _fits(value, _type_of(inspect.unwrap(function), name)):
+            raise wrong_type(function, name, value)
+
+
 def wrong_type(function: Callable[..., object], name: str, value: object) -> UsageError:
     """Return the error for an argument of the wrong type."""
     shown = f"of type {type(value).__name__}" if name == "password" else reprlib.repr(value)
