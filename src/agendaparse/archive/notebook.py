@@ -184,8 +184,10 @@ def _timeline(timeline: Timeline) -> HtmlElement:
         step = (joined((kind, event.outcome)), _shortened(event.text or ""), _linked(event.citation))
         rows.append((*(item if event.kind == "item" else ("", "", "")), *step))
     heading = ("date", "body", "matter", "step", "text", "page")
-    note = [E.p(f"Matches left out because they belong to no item: {timeline.left_out:,}.")] * bool(timeline.left_out)
-    return E.div(E.h4(joined((timeline.title, timeline.council))), table(heading, rows), *note)
+    view = E.div(E.h4(joined((timeline.title, timeline.council))), table(heading, rows))
+    if timeline.left_out:
+        view.append(E.p(f"Matches left out because they belong to no item: {timeline.left_out:,}."))
+    return view
 
 
 def _linked(cited: Citation) -> HtmlElement | str:

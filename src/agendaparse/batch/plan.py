@@ -200,7 +200,9 @@ class KnownFiles:
             model: The digest of the model's options, if the run names a model. A paper with another is outdated.
         """
         self._model = model
-        self._version, self._redo, self._retry = version, redo, retry
+        self._version = version
+        self._redo = redo
+        self._retry = retry
         self._marks, self._council = marks or {}, canonical_name(council)
         self._catalogue: Catalogue | None = None
         self._unchanged: dict[bytes, bytes] = {}  # location, size and time → id

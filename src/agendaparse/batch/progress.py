@@ -93,7 +93,9 @@ class Lines(Progress):
             every: Seconds between progress lines.
         """
         super().__init__()
-        self._stream, self._every, self._last = stream or sys.stderr, every, time.monotonic()
+        self._stream = stream or sys.stderr
+        self._every = every
+        self._last = time.monotonic()
 
     def __exit__(self, *_: object) -> None:
         """Write a final line."""

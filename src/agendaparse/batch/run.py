@@ -110,7 +110,8 @@ class Summary:
             self.parsed += 1
             self.pages += outcome.pages or 0
             self.pictured += outcome.pictured
-            self.needs_review += bool(outcome.needs_review)
+            if outcome.needs_review:
+                self.needs_review += 1
         elif outcome.status == "duplicate":
             self.duplicates += 1
         elif outcome.left and outcome.form:
@@ -156,7 +157,10 @@ class BatchRun:
         """
         self._missing = MissingPapers(sources)
         self._waiting = waiting
-        self._setup, self._engine, self._progress, self._size = setup, engine, progress, chunk
+        self._setup = setup
+        self._engine = engine
+        self._progress = progress
+        self._size = chunk
         self._summary, self._unmatched = Summary(), UnmatchedEntries()
         self._known = KnownFiles(setup.version)
         self._warned: set[str] = set()
@@ -344,7 +348,8 @@ class BatchRun:
         self._summary.count(outcome)
         self._unmatched.add(outcome.unmatched)
         if outcome.status == "parsed":
-            self._summary.upgraded += outcome.job.id in self._known.from_older_parser
+            if outcome.job.id in self._known.from_older_parser:
+                self._summary.upgraded += 1
             for option in self._known.dropped.get(outcome.job.id, ()):
                 self._summary.dropped[option] = self._summary.dropped.get(option, 0) + 1
         self._progress.done(outcome)

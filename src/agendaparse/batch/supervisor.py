@@ -41,7 +41,10 @@ class Killed(Exception):
     def __init__(self, reason: str, message: str, seconds: float, peak_mb: int) -> None:
         """Store the details."""
         super().__init__(reason, message, seconds, peak_mb)
-        self.reason, self.message, self.seconds, self.peak_mb = reason, message, seconds, peak_mb
+        self.reason = reason
+        self.message = message
+        self.seconds = seconds
+        self.peak_mb = peak_mb
 
 
 class Supervisor:
@@ -159,7 +162,9 @@ class Supervisor:
         return Killed(reason, message, time.monotonic() - started, peak)
 
     def _crashed(self, started: float, peak: int) -> Killed:
-        process, code, last = self._process, None, ""
+        process = self._process
+        code = None
+        last = ""
         if process is not None:
             with contextlib.suppress(subprocess.TimeoutExpired):
                 code = process.wait(5)

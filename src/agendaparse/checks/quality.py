@@ -100,7 +100,8 @@ def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int
     """
     files = {where.file for where in diagnostic.where if where.file}
     candidates = {index: one for index, one in enumerate(sections) if not files or file_of(one) in files}
-    cited = {id(section_at(list(candidates.values()), where)) for where in diagnostic.where}
+    in_order = list(candidates.values())
+    cited = {id(section_at(in_order, where)) for where in diagnostic.where}
     indexes = (
         [index for index in candidates if id(sections[index]) in cited]
         or [index for index, one in candidates.items() if one.quality and diagnostic.code in one.quality.reasons]

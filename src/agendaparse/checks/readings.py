@@ -68,7 +68,9 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
     """
     if choice is None or not choice.best.value:
         return []
-    kind, best, where = paper.kind.replace("_", " "), choice.best, (ctx.cite_box(paper.first_page),)
+    kind = paper.kind.replace("_", " ")
+    best = choice.best
+    where = (ctx.cite_box(paper.first_page),)
     used = len(best.value)
     if best.objection:
         message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
@@ -127,7 +129,7 @@ def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagn
     return [
         Diagnostic(
             code=code,
-            message=f"{finding}: {', '.join(names[:NAMES_SHOWN])}{' …' * (len(names) > NAMES_SHOWN)}",
+            message=f"{finding}: {', '.join(names[:NAMES_SHOWN])}{' …' if len(names) > NAMES_SHOWN else ''}",
             where=(ctx.cite_box(paper.first_page),),
             counts={unit: len(names)},
         )

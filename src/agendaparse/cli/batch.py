@@ -16,6 +16,7 @@ from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
 from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:
     from agendaparse.batch.run import Summary
@@ -120,15 +121,18 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     if summary.not_held:
         yield f"Cancelled or moved, and therefore not in the table `meetings`: {_counted(summary.not_held, 'meeting')}."
     if summary.conflicts:
-        names = ", ".join(summary.conflicts[:_NAMES_SHOWN]) + ", …" * (len(summary.conflicts) > _NAMES_SHOWN)
+        names = ", ".join(summary.conflicts[:_NAMES_SHOWN])
+        if len(summary.conflicts) > _NAMES_SHOWN:
+            names += ", …"
         yield (
             f"Warning: editions of a paper differ in {_counted(len(summary.conflicts), 'file')} ({names}), and nothing "
             f"says which is current. Both are kept. Run: agendaparse check {quote(archive)}"
         )
     if summary.needs_review:
+        verb = "needs" if summary.needs_review == 1 else "need"
         yield (
             f"{summary.needs_review} of the {_counted(summary.parsed, 'paper')} parsed "
-            f"need{'s' * (summary.needs_review == 1)} review. Run: agendaparse check {quote(archive)}"
+            f"{verb} review. Run: agendaparse check {quote(archive)}"
         )
     elif summary.parsed and not summary.conflicts:
         yield "None of the papers parsed needs review."
@@ -181,4 +185,4 @@ def _lines_on_removals(summary: Summary, archive: str) -> Iterator[str]:
 def _counted(number: int, noun: str) -> str:
     """A number with a noun: "1 picture", "2 parts of a web page"."""
     head, of, rest = noun.partition(" of ")
-    return f"{number} {head}{'s' * (number != 1)}{of}{rest}"
+    return f"{number} {plural(head, number)}{of}{rest}"

@@ -15,6 +15,7 @@ from agendaparse.display.changes import ProfileComparison
 from agendaparse.display.tables import E, markup, table
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.utils.grouping import group_by
+from agendaparse.utils.plurals import plural
 
 MAX_FINDINGS_SHOWN = 12  # of one group
 
@@ -100,7 +101,9 @@ class ReviewGroup:
         if all(one.code != self.reason for _, one in found):
             shown.insert(0, _example(worst, next(iter(worst.warnings), None)))
         more = len(found) - MAX_FINDINGS_SHOWN
-        return shown + [("", f"{more:,} more; the csv and json formats list them all.")] * (more > 0)
+        if more > 0:
+            shown.append(("", f"{more:,} more; the csv and json formats list them all."))
+        return shown
 
 
 @dataclass(frozen=True)
@@ -140,7 +143,8 @@ class CheckReport:
     def headline(self) -> str:
         """How many papers need review, in a sentence."""
         flagged, total = len(self.needing_review), len(self.papers) - len(self.not_assessed)
-        return f"{flagged:,} of {total:,} paper{'s' * (total != 1)} need{'s' * (flagged == 1)} review."
+        verb = "needs" if flagged == 1 else "need"
+        return f"{flagged:,} of {total:,} {plural('paper', total)} {verb} review."
 
     @property
     def notes(self) -> list[str]:

@@ -62,7 +62,10 @@ class Fields:
         dates_and_times = {found.date for found in find_dates(text)} | {found.time for found in find_times(text)}
         for page, box in block.where:
             for field in (*self._by_page.get(page, ()), *(self._by_page.get(None, ()) if page is not None else ())):
-                share = _similarity(words, field.words) if field.words else float(field.value in dates_and_times) / 2
+                if field.words:
+                    share = _similarity(words, field.words)
+                else:
+                    share = 0.5 if field.value in dates_and_times else 0.0
                 # A group heading is outside the boxes of its records.
                 is_group_heading = share == 1.0 and field.path.endswith(".group")
                 if is_group_heading or (share and _cites(field, page, box)):
@@ -95,7 +98,7 @@ def _similarity(block: list[str], field: list[str]) -> float:
     """The similarity of two lists of words, from 0 to 1. It is 0 if neither mostly contains the other."""
     short, long = sorted((block, field), key=len)
     if len(short) == 1 and short[0].isdecimal() and len(long) > MAX_WORDS_WITH_NUMBER:
-        return float(block[:1] == field[:1]) / len(long)  # a number counts only at the start
+        return 1 / len(long) if block[:1] == field[:1] else 0.0  # a number counts only at the start
     if f" {' '.join(short)} " in f" {' '.join(long)} ":
         return len(short) / len(long)
     pairs = set(pairwise(short))

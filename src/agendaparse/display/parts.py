@@ -37,6 +37,7 @@ from agendaparse.models import (
 from agendaparse.models.common import Model
 from agendaparse.models.rag import RagStatus
 from agendaparse.text.cells import cells_of
+from agendaparse.utils.plurals import plural
 
 MAX_MOTION_CHARS = 240  # enough to identify a motion
 ATTENDED: dict[AttendanceStatus, str] = {
@@ -369,7 +370,7 @@ def _declarer(declaration: Declaration) -> str:
 def _interest_details(declaration: Declaration) -> tuple[str | None, str | None, str | None]:
     """The class of an interest, its items and whether the member left."""
     kind, items = declaration.kind, declaration.items
-    numbers = f"item{'s' * (len(items) > 1)} {', '.join(items)}" if items else None
+    numbers = f"{plural('item', len(items))} {', '.join(items)}" if items else None
     return kind and kind.replace("_", "-"), numbers, _WITHDREW[declaration.withdrew]
 
 

@@ -35,7 +35,9 @@ def parse_mail(source: Source, parse_file: Callable[[Source], AgendaPack]) -> Ag
     for text in texts:
         (packs if _has_records(text) else notes).append(text)
     if not packs and not mail.attachments:
-        packs, notes, errors = notes, [], text_errors
+        packs = notes
+        notes = []
+        errors = text_errors
     if not packs:
         raise errors[0] if errors else NotAPdfError.for_bytes(source.head, source.name or None, "is an empty e-mail")
     merged = merge_packs(packs) if len(packs) > 1 else from_file(packs[0], packs[0].source.name or "message")

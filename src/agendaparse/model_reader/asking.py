@@ -64,7 +64,9 @@ class Asker(AbstractContextManager["Asker"]):
         """Prepare to ask the model of the settings. Nothing is sent yet."""
         self.concurrency = settings.concurrent_requests or CONCURRENT_REQUESTS
         self.usage = Usage(folder=store.folders[0].path(""))
-        self._settings, self._store, self._name = settings, store, settings.selection.name or ""
+        self._settings = settings
+        self._store = store
+        self._name = settings.selection.name or ""
         self._server = Server(self._name, settings.url) if settings.is_served else None
         self.status = self._server.status if self._server else None
         self._queue: queue.SimpleQueue[tuple[Request, Future[Unanswered | None]] | None] = queue.SimpleQueue()

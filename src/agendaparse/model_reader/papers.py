@@ -7,6 +7,7 @@ from typing import Any, TypeVar
 
 from agendaparse.model_reader.merge import FRONT_KINDS
 from agendaparse.models import AgendaPack, Minutes, Report
+from agendaparse.models.navigation import SectionIndex
 
 R = TypeVar("R", Minutes, Report)
 
@@ -49,9 +50,10 @@ def front_index(pack: AgendaPack) -> int:
 def _by_section(pack: AgendaPack, records: Sequence[R]) -> Mapping[int, Sequence[R]]:
     """Group records by the index of their section. One whose section is unknown stays with the record before it."""
     indexes = {id(section): index for index, section in enumerate(pack.sections)}
+    sections = SectionIndex(pack)
     grouped: dict[int, list[R]] = {}
     index = 0
     for record in records:
-        index = indexes.get(id(pack.section_of(record)), index)
+        index = indexes.get(id(sections.section_of(record)), index)
         grouped.setdefault(index, []).append(record)
     return grouped

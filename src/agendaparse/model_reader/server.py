@@ -104,7 +104,9 @@ class Server:
         if address.scheme == "http":  # a local model may be too slow for a repeating reply to reach its limit
             self._values |= {"stream": True, "stream_options": {"include_usage": True}}
             self._choices = [(*one, *stream) for one in self._choices for stream in (_STREAM, ())]
-        self._loading_until, self._is_loading, self._received_chars = 0.0, False, 0
+        self._loading_until = 0.0
+        self._is_loading = False
+        self._received_chars = 0
         self._closed, self._turn = threading.Event(), threading.Lock()
         self._is_crowded, self._paused_until = False, 0.0
 

@@ -193,7 +193,8 @@ def render(entries: Sequence[Entry]) -> str:
             parts.append(f"\n=== page {page} ===")
         parts.append(" | " if entry.same_row and not new_page and previous == entry.number - 1 else "\n")
         text = _BRACKETED_NUMBER.sub("(", entry.text)  # so that the paper cannot imitate the numbering
-        parts.append(f"[{entry.number}{' ' * bool(entry.hint)}{entry.hint}] {text}")
+        hint = f" {entry.hint}" if entry.hint else ""
+        parts.append(f"[{entry.number}{hint}] {text}")
         previous = entry.number
     return "".join(parts).lstrip("\n")
 

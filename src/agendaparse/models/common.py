@@ -24,6 +24,7 @@ from pydantic import (
 )
 
 from agendaparse.utils.deferred import deferred
+from agendaparse.utils.plurals import plural
 
 REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
@@ -112,7 +113,7 @@ class Model(BaseModel):
             if isinstance(value, Model) and type(value).__str__ is Model.__str__:
                 yield from ((f"{name}.{inner}", short) for inner, short in islice(value._short_fields(), 1))
             elif isinstance(value, tuple | dict) and name != "bbox":
-                yield name, f"[{len(value)} item{'s' * (len(value) != 1)}]"
+                yield name, f"[{len(value)} {plural('item', len(value))}]"
             else:
                 yield name, _quoted(value) if isinstance(value, str) else str(value)
 

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import TYPE_CHECKING
 
 from agendaparse.models.agenda import AgendaItem, full_numbers
@@ -59,6 +60,7 @@ class ItemPapers(MarkdownMixin):
 def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
     """Collect the papers of an agenda item; see `AgendaPack.papers_for`."""
     numbers = _numbers_under(pack.agenda, item)
+    sections = SectionIndex(pack)
 
     def belongs(record: Section | Minutes | Report | RagTable | None) -> bool:
         return record is not None and record.agenda_item is not None and number_key(record.agenda_item) in numbers
@@ -69,7 +71,7 @@ def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
         reports=tuple(filter(belongs, pack.reports)),
         minutes=tuple(filter(belongs, pack.minutes)),
         rag_tables=tuple(filter(belongs, pack.rag_tables)),
-        work_plans=tuple(plan for plan in pack.work_plans if belongs(section_of(pack, plan))),
+        work_plans=tuple(plan for plan in pack.work_plans if belongs(sections.section_of(plan))),
     )
 
 
@@ -89,12 +91,16 @@ class SectionIndex:
     """Finds the sections of many records of one pack, without scanning all sections for each."""
 
     def __init__(self, pack: AgendaPack) -> None:
-        """Index the sections by file and page. The page None has all sections of a file."""
+        """Start an index. It is built when the first record is looked up."""
         self._pack = pack
-        self._sections = group_pairs(
-            ((file_of(section), page), section) for section in pack.sections for page in (None, *section.pages)
-        )
         self._paired: dict[int, Section] = {}
+
+    @cached_property
+    def _sections(self) -> Mapping[tuple[str | None, int | None], list[Section]]:
+        """The sections by file and page. The page None has all sections of a file."""
+        return group_pairs(
+            ((file_of(section), page), section) for section in self._pack.sections for page in (None, *section.pages)
+        )
 
     def section_of(self, record: Paper) -> Section | None:
         """Find the section that a record was read from, by its page, its box, its order or its title."""

@@ -247,7 +247,9 @@ def _is_selected(reader: ModelReader, result: AgendaPack | Section) -> bool:
 
 def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse]) -> _Starts:
     """Change the kind of each paper that the model's reading shows to be of another."""
-    kinds, uses, diagnostics = rules.kinds, dict(uses), []
+    kinds = rules.kinds
+    uses = dict(uses)
+    diagnostics = []
     for paper, own in rules.papers():
         place, answer = paper.place, answers.get(paper.place)
         if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):

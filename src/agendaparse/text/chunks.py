@@ -102,7 +102,9 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
         for line in _split(" | ".join(cells), available):
             if lines and length + len(line) > available:
                 yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
-                lines, length, first_row = [], 0, row
+                lines = []
+                length = 0
+                first_row = row
             lines.append(line)
             length, last_row = length + len(line) + 1, row
     if lines:

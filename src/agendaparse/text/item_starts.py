@@ -42,7 +42,9 @@ class _SectionLine:
     """A block of text, or one row of a table."""
 
     def __init__(self, position: TextPosition, block: SectionBlock, text: str) -> None:
-        self.position, self.block, self.text = position, block, text
+        self.position = position
+        self.block = block
+        self.text = text
 
     @cached_property
     def words(self) -> list[str]:

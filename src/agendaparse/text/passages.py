@@ -158,7 +158,8 @@ def _agenda_passages(base: Passage, pack: AgendaPack) -> Iterator[Passage]:
 def _between(blocks: Sequence[SectionBlock], start: TextPosition, end: TextPosition) -> tuple[SectionBlock, ...]:
     """The blocks from one position up to another, with the first and last cut to fit."""
     found = []
-    for index in range(start.block, end.block + (end.offset > 0)):
+    stop = end.block + 1 if end.offset > 0 else end.block
+    for index in range(start.block, stop):
         first = start.offset if index == start.block else 0
         last = end.offset if index == end.block else None
         found.append(blocks[index] if first == 0 and last is None else _part(blocks[index], first, last))

@@ -232,6 +232,8 @@ def _number_gaps(council: Sequence[_Meeting]) -> Iterator[_Finding]:
             between = council[bisect_left(dates, before.date) : bisect(dates, meeting.date)]
             used = {number for one in between for number in one.numbers}
             if missing := [number for number in range(last + 1, first) if (stem, number) not in used]:
-                numbers = f"{missing[0]} is" if len(missing) == 1 else f"{missing[0]} to {missing[-1]} are"
-                message = f"Minute{'s' * (len(missing) > 1)} {numbers} missing after the meeting of {before.date}."
+                subject = (
+                    f"Minute {missing[0]} is" if len(missing) == 1 else f"Minutes {missing[0]} to {missing[-1]} are"
+                )
+                message = f"{subject} missing after the meeting of {before.date}."
                 yield _finding(meeting, "minute-series-gap", message, meeting.minutes[0])

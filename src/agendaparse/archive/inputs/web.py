@@ -120,7 +120,10 @@ class RangeReader(io.RawIOBase):
 
     def __init__(self, url: str, size: int, seconds: float) -> None:
         """Start at the beginning of the file."""
-        self._url, self._size, self._seconds, self._position = url, size, seconds, 0
+        self._url = url
+        self._size = size
+        self._seconds = seconds
+        self._position = 0
 
     def readable(self) -> bool:
         """Return True."""

@@ -175,7 +175,9 @@ def read_parts(
     texts = tables["paragraphs"].filter(wanted).rows("id", "record", "number", "text")
     paragraphs = grouped((row for row in texts if "/paragraphs/" in row["id"]), "record")
     applications = grouped(tables["applications"].filter(wanted).rows(), "record")
-    moved, decided, found = grouped(motions, "minute"), grouped(decisions, "minute"), {}
+    moved = grouped(motions, "minute")
+    decided = grouped(decisions, "minute")
+    found = {}
     for minute in minutes:
         key = minute["id"]
         # A paragraph without a label is stored with the number of its minute.

@@ -7,6 +7,7 @@ from dataclasses import dataclass, field
 
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.results import NotebookDisplay
+from agendaparse.utils.plurals import plural
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,7 +120,7 @@ class AttendanceRate:
 
     def __str__(self) -> str:
         """Format as "attended 5 of 7 meetings; 2 left out because their attendance was not read"."""
-        text = f"attended {self.attended} of {self.expected} meeting{'s' * (self.expected != 1)}"
+        text = f"attended {self.attended} of {self.expected} {plural('meeting', self.expected)}"
         return f"{text}; {self.not_read} left out because their attendance was not read" if self.not_read else text
 
 

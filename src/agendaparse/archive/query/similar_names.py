@@ -74,7 +74,8 @@ def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
     groups: dict[str, list[int]] = defaultdict(list)
     for index, person in enumerate(people):
         for key in {*person.surname.split("-"), *_shortened(person.surname), f"{person.first_name} "}:
-            groups[key] += [index] * (len(key.strip()) > 2)
+            if len(key.strip()) > 2:
+                groups[key].append(index)
     for first, second in sorted({pair for group in groups.values() for pair in combinations(group, 2)}):
         one, other = people[first], people[second]
         if one.surname != other.surname and (one.meetings or other.meetings):

@@ -265,7 +265,10 @@ def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
 
 def _mentions(item: Row, steps: Sequence[_Step], hits: Sequence[Hit], query: Query) -> list[_Step]:
     """The best hits of an item, unless its title and its steps already show why it is listed."""
-    count = int(len(steps) == 1) if _is_named(item, query) else MAX_MENTIONS
+    is_named = _is_named(item, query)
+    if is_named and len(steps) > 1:
+        return []
+    count = 1 if is_named else MAX_MENTIONS
     best = list(islice(_new_texts(hits, steps, query), count))
     best.sort(key=lambda hit: (hit.citation.pack, hit.citation.page or 0))
     return [_Step("mention", asdict(hit.citation), hit.snippet.removeprefix(f"{item['title']}: ")) for hit in best]
@@ -352,4 +355,6 @@ def _result(motion: Row) -> str:
     vote = motion["vote"] or {}
     name = "amendment" if motion["kind"] == "amendment" else "motion"
     counts = [f"{vote[side]} {word}" for side, word in _SIDES.items() if vote.get(side) is not None]
-    return ", ".join([f"{name} {motion['outcome'] or 'put'}", *(counts or ["unanimous"] * bool(vote.get("unanimous")))])
+    if not counts and vote.get("unanimous"):
+        counts = ["unanimous"]
+    return ", ".join([f"{name} {motion['outcome'] or 'put'}", *counts])

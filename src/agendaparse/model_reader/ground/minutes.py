@@ -79,8 +79,10 @@ def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) 
         status = status or (None if group.status in ABSENT else group.status)
         for one in group.people or ():
             person, name = ground.person(one.name)
-            if person is None or status is None:
-                ground.unread += person is not None
+            if person is None:
+                continue
+            if status is None:
+                ground.unread += 1
                 continue
             role, role_words = ground.choice(one.role, one.role_words, read_chair_role)
             position, position_words = ground.value(one.position, values.title)
@@ -117,7 +119,7 @@ def ground_items(items: Sequence[answer.MinuteItem], ground: Grounder) -> Iterat
         records = _records(item, ground)
         if spans := [span for span in (number_words, title_words) if span]:
             where = ground.where(*spans)
-            heading = models.MinuteItem(number=number, title=title, level=int(bool(item.sub_item)), where=where)
+            heading = models.MinuteItem(number=number, title=title, level=1 if item.sub_item else 0, where=where)
             yield ItemDraft(heading, min(span.start for span in spans), max(span.end for span in spans), records)
         elif starts := [placed.start for found in records.values() for placed in found]:
             # If the heading was not found, its records must not go to the minute before.

@@ -196,7 +196,7 @@ def _agenda(items: Sequence[answer.AgendaItem], ground: Grounder) -> Iterator[tu
         if title and words is not None:
             where = ground.where(number_words, words, range_words)
             item = models.AgendaItem(
-                number=number, title=title, pages=pages, level=int(bool(one.sub_item)), where=where
+                number=number, title=title, pages=pages, level=1 if one.sub_item else 0, where=where
             )
             yield words.start, item
 

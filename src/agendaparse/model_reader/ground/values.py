@@ -58,10 +58,12 @@ class Grounder:
             return None, None
         self.pointers += 1
         span = self._spans.get(pointer)
-        value = None if span is None else read(span)
-        if span is None or value is None:
-            self.missing += span is None
-            self.unread += span is not None
+        if span is None:
+            self.missing += 1
+            return None, None
+        value = read(span)
+        if value is None:
+            self.unread += 1
             return None, None
         self.furthest = max(self.furthest, span.end.entry)
         return value, span

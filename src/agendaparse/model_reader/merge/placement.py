@@ -24,7 +24,9 @@ class PlacedMinute(NamedTuple):
 
 def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> list[PlacedMinute]:
     """Place the headings in order, and then each minute's records between its heading and the next."""
-    finder, start, minutes = _Finder(text), Position(0, 0), []
+    finder = _Finder(text)
+    start = Position(0, 0)
+    minutes = []
     for item in rules:
         heading = finder.place(item, (f"{item.number or ''} {item.title or ''}", item.title), start, None)
         minutes.append(PlacedMinute(heading, []))

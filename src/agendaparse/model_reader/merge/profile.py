@@ -30,7 +30,10 @@ def with_profile(
     if active() is BUILT_IN:
         return reading
     minutes = next(iter(rules.minutes), models.Minutes())
-    agenda, members, attendance, items = reading.agenda, reading.membership, reading.attendance, reading.items
+    agenda = reading.agenda
+    members = reading.membership
+    attendance = reading.attendance
+    items = reading.items
     fields = [one for one in reading.heading.records if not _is_stated(one.name, rules)]
     return replace(
         reading,
