@@ -15,7 +15,9 @@ from agendaparse.document import Box, Page, Run, Shape
 MAX_THICKNESS_PT, MIN_LENGTH_PT = 2.0, 2.0
 SAME_HEIGHT_PT, MAX_BREAK_PT = 0.3, 1.5  # between two rules that look like one
 # Height of a rule above the baseline: an underline is between the first two, a strike-through between the last two.
-LOWEST_UNDERLINE, HIGHEST_UNDERLINE, HIGHEST_STRIKE = -0.28, 0.13, 0.5
+LOWEST_UNDERLINE = -0.28
+HIGHEST_UNDERLINE = 0.13
+HIGHEST_STRIKE = 0.5
 MIN_OVERLAP, MIN_OVERLAP_SHARE = 0.5, 0.6  # a rule touches a run by this length, or by this share of a short run
 MAX_OVERHANG = 0.6  # of a rule beyond its words
 MIN_COVERED_SHARE = 0.8
@@ -117,7 +119,9 @@ def _split_at_strikes(run: Run, rules: list[Box]) -> list[Run]:
         )
         for start, end in pairwise(boundaries)
     ]
-    run.text, run.box, run.struck = first.text, first.box, first.struck
+    run.text = first.text
+    run.box = first.box
+    run.struck = first.struck
     return others
 
 

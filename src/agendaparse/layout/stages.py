@@ -47,6 +47,7 @@ from agendaparse.layout.tagged import join_labels, rotated_lines
 from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
 from agendaparse.utils.grouping import group_by
+from agendaparse.utils.plurals import plural
 
 MAX_LISTED_PAGES = 12  # in one message
 
@@ -119,7 +120,10 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             mark_centred(found, page.width)
             items += found
         pages.append(_page_layout(page, items, furniture[page.number] + tagged.repeated_headers[page.number]))
-        page.runs, page.shapes, page.links, page.tables = [], [], [], []
+        page.runs = []
+        page.shapes = []
+        page.links = []
+        page.tables = []
     mark_headings((page.items for page in pages), drawn=document.drawn)
     return pages
 
@@ -154,12 +158,13 @@ def _report_halves(numbers: Sequence[int]) -> list[Notice]:
     """One notice for all PDF pages that were read as two."""
     if not numbers:
         return []
-    message = f"Two pages are printed side by side on PDF page{'s' * (len(numbers) > 1)} {_listed(numbers)}."
+    message = f"Two pages are printed side by side on PDF {plural('page', len(numbers))} {_listed(numbers)}."
     return [Notice("two-pages-on-sheet", message, numbers[0])]
 
 
 def _listed(numbers: Sequence[int]) -> str:
-    return ", ".join(map(str, numbers[:MAX_LISTED_PAGES])) + " …" * (len(numbers) > MAX_LISTED_PAGES)
+    listed = ", ".join(map(str, numbers[:MAX_LISTED_PAGES]))
+    return f"{listed} …" if len(numbers) > MAX_LISTED_PAGES else listed
 
 
 def _attach_links(page: Page) -> None:

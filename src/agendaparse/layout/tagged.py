@@ -74,7 +74,7 @@ class TagFlow:
                 continue
             for child in children:
                 if isinstance(child, Tag):
-                    yield from self._walk(child, nesting + (tag.role == "L"))
+                    yield from self._walk(child, nesting + 1 if tag.role == "L" else nesting)
 
     def _list_item(self, tag: Tag, nesting: int) -> Iterator[Item]:
         """The label and the first paragraph of the body make one block; the rest follow it."""

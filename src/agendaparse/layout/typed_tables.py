@@ -67,10 +67,15 @@ def _tables_in_blocks(blocks: Sequence[Block], wording: Wording) -> Iterator[tup
     """Each table that consists of whole blocks, with the indices of those blocks."""
     if not wording.mentions_status("\n".join([block.text for block in blocks])):
         return
-    if not all(block.lines for block in blocks):
+    if all(block.lines for block in blocks):
+        yield from _tables_in_printed_lines(blocks, wording)
+    else:
         for typed in wording.find_typed_tables([block.full_text for block in blocks], None):
             yield typed.lines, _table_of_blocks(typed, blocks)
-        return
+
+
+def _tables_in_printed_lines(blocks: Sequence[Block], wording: Wording) -> Iterator[tuple[range, Table]]:
+    """The same for the blocks of a tagged PDF, where one paragraph may hold several rows."""
     page = blocks[0].lines[0].page
     runs = [[run for line in block.lines for run in line.runs] for block in blocks]
     printed = [line for block in blocks for line in block.lines if line.page == page]

@@ -102,10 +102,16 @@ def role_of_cell(cell: Cell, position: int, cells: Sequence[Cell], roles: dict[i
         return "number"  # one heading, such as "Agenda", is over both the numbers and the titles
     if role is not None:
         return "title" if role == "number" and not is_item_number(text) else role
-    timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
-    if timed and position == 0:
+    return _role_without_header(text, position, cells)
+
+
+def _role_without_header(text: str, position: int, cells: Sequence[Cell]) -> str:
+    """The role of a cell by its place in a row such as "10.15", "4", "Budget", "7 - 12". Only the title is needed."""
+    is_timed = len(cells) > 2 and _is_time(cells[0].text) and is_item_number(cells[1].text)
+    number_position = 1 if is_timed else 0
+    if position < number_position:
         return "other"
-    if position == timed:
+    if position == number_position:
         return "number" if len(cells) > position + 1 and is_item_number(text) else "title"
     return "pages" if _is_pages_cell(text) else "title"
 
@@ -208,6 +214,19 @@ def _is_pages_part(text: str) -> bool:
     )
 
 
+def _at_right(segments: Sequence[Segment]) -> list[Segment]:
+    """The segments that start far enough to the right to be in a side column."""
+    left = min(s.box.x0 for s in segments)
+    right = max(s.box.x1 for s in segments)
+    return [s for s in segments if s.box.x0 > left + SIDE_COLUMNS_FROM * (right - left)]
+
+
+def _side_headings(at_right: Sequence[Segment], segments: Sequence[Segment]) -> list[Segment]:
+    """Headings such as "Pages". The last line heads no column: "... ON RECYCLED" / "PAPER"."""
+    last_line = max(s.box.top for s in segments)
+    return [s for s in at_right if s.box.top < last_line and is_column_heading(s.text) in _SIDE_COLUMNS]
+
+
 def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -> LooseColumns:
     """Find the pages and contact columns that are set with tabs on one page.
 
@@ -219,10 +238,8 @@ def loose_columns(blocks: Sequence[Block], before: LooseColumns | None = None) -
     segments = [segment for block in blocks for line in block.lines for segment in line.segments]
     if not segments:
         return known
-    left, right = min(s.box.x0 for s in segments), max(s.box.x1 for s in segments)
-    at_right = [s for s in segments if s.box.x0 > left + SIDE_COLUMNS_FROM * (right - left)]
-    last_line = max(s.box.top for s in segments)  # which heads no column: "... ON RECYCLED" / "PAPER"
-    headings = [s for s in at_right if s.box.top < last_line and is_column_heading(s.text) in _SIDE_COLUMNS]
+    at_right = _at_right(segments)
+    headings = _side_headings(at_right, segments)
     in_header_row = [s for s in headings if any(other is not s and _are_level(other, s) for other in headings)]
     wards = [s for s in headings if s.text.lower().startswith("ward") and not s.text.endswith(":")]
     pages = _page_edges(at_right, _headed("pages", headings)) or _aligned_page_numbers(at_right, segments)

@@ -162,10 +162,13 @@ def _find_heading(entries: Sequence[Block]) -> int | None:
     for index, entry in enumerate(entries):
         if entry.label is None and is_agenda_heading(entry.text):
             heading, listed = index, 0
-        elif entry.label is not None:  # members may have numbers, which are no items
-            listed += is_standing_title(entry.text) or (
-                heading is not None and parse_standalone_name(entry.text) is None
-            )
+        elif entry.label is not None and _may_be_title(entry.text, is_under_heading=heading is not None):
+            listed += 1
         if listed >= MIN_TITLES:
             break
     return heading
+
+
+def _may_be_title(text: str, *, is_under_heading: bool) -> bool:
+    """Whether numbered text may be an item. Members may have numbers too: "1. Ann Ash"."""
+    return is_standing_title(text) or (is_under_heading and parse_standalone_name(text) is None)

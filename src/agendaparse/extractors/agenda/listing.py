@@ -139,7 +139,7 @@ def _item(group: Sequence[Block], pages: tuple[int, int] | None) -> ListedItem:
         else:
             title = rest or title
     number = heading.number.value if heading.number is not None else None
-    level = level_of(heading) or int(heading.has_role(RoleName.SUB_ITEM))
+    level = level_of(heading) or (1 if heading.has_role(RoleName.SUB_ITEM) else 0)
     return ListedItem(group, number, level, _TRAILING_DASH.sub("", title) or title, ground, pages)
 
 

@@ -148,11 +148,16 @@ def _weighted(
     are_notes = [_is_notes(entries, listed, breaks, is_first=listed is lists[0]) for listed in lists]
     found: list[HeadingCandidate] = []
     for listed, is_notes in zip(lists, are_notes, strict=True):
-        for one in listed:
-            entry = entries[one.index]
-            weight = one.weight + TYPICAL_WEIGHT * (is_standing_title(entry.text) + has_page_range(entry))
-            weight += NOTE_WEIGHT * (is_notes and not all(are_notes))
-            found.append(replace(one, weight=weight, part=sum(index <= one.index for index in breaks)))
+        for candidate in listed:
+            entry = entries[candidate.index]
+            weight = candidate.weight
+            if is_standing_title(entry.text):
+                weight += TYPICAL_WEIGHT
+            if has_page_range(entry):
+                weight += TYPICAL_WEIGHT
+            if is_notes and not all(are_notes):
+                weight += NOTE_WEIGHT
+            found.append(replace(candidate, weight=weight, part=sum(index <= candidate.index for index in breaks)))
     return sorted(found, key=attrgetter("index"))
 
 
@@ -225,9 +230,11 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
         if match is None:
             continue
         run = [*run, (entry, match)] if match["value"] == chr(ord("A") + len(run)) else []
-        for one, found in run if len(run) >= MIN_PLAIN_NUMBERS else ():
-            text = one.full_text[found.end() :] if one.label is None else one.text
-            one.kind, one.label, one.text = "list_item", found["label"], text
+        for block, found in run if len(run) >= MIN_PLAIN_NUMBERS else ():
+            if block.label is None:
+                block.text = block.full_text[found.end() :]
+            block.kind = "list_item"
+            block.label = found["label"]
 
 
 def _counted_lines(entry: Block) -> list[Block]:
@@ -257,11 +264,9 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
         if point is not None and any(is_next_label(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")
-            entry.label, entry.text, entry.position = (
-                point[1],
-                entry.text[point.end() :],
-                entry.position._replace(row_index=1),
-            )
+            entry.label = point[1]
+            entry.text = entry.text[point.end() :]
+            entry.position = entry.position._replace(row_index=1)
         yield entry
 
 

@@ -58,7 +58,9 @@ def is_next_line(before: Block, block: Block) -> bool:
         return False
     if group_heading(block.text) is not None or _has_next_number(before, block):
         return False
-    a, b, left = before.lines[-1].box, block.lines[0].box, text_left(before)
+    a = before.lines[-1].box
+    b = block.lines[0].box
+    left = text_left(before)
     edges = {round(box.x0) for box in (a, before.first_line_box) if box is not None}
     if left is not None:
         edges.add(round(left))
@@ -95,7 +97,9 @@ def split_by_style(block: Block) -> list[Block]:
 
     Any other paragraph is returned unchanged.
     """
-    bold, underlined, end = block.bold, block.underlined, len(block.lead)
+    bold = block.bold
+    underlined = block.underlined
+    end = len(block.lead)
     if block.lead:
         printed = next((run for line in block.lines for run in line.runs if any(map(str.isalpha, run.text))), None)
         bold, underlined = printed is None or printed.style.bold, printed is not None and printed.underlined

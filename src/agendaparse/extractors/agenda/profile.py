@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Role, RoleName
@@ -22,13 +22,27 @@ def with_listed_headings(entries: Sequence[Block], heading: int | None) -> Seque
     if not (HEADINGS.added or IGNORED_HEADINGS.added):
         return entries
     positions = [at for at, entry in enumerate(entries) if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM)]
-    items = (one for one in list_items(entries) if isinstance(one, ListedItem))
+    items = (item for item in list_items(entries) if isinstance(item, ListedItem))
     titles = {at: item.title for at, item in zip(positions, items, strict=True)}
-    dates = (at for at in range(min(positions, default=len(entries))) if find_dates(entries[at].text))
-    start = next(dates, -1) if heading is None else heading
+    start = _date_position(entries[: min(positions, default=len(entries))]) if heading is None else heading
     beside_times = {at + 1 for at in positions if TIME_SLOT.fullmatch(entries[at].text)}  # already their items' titles
     listed = mark_listed_headings(entries, titles, lambda at: at > start and at not in beside_times)
-    last = max([*positions, *listed], default=0)
+    return _with_descriptions(entries, titles, last=max([*positions, *listed], default=0))
+
+
+def _date_position(entries: Sequence[Block]) -> int:
+    """The position of the first entry with a date, or -1."""
+    return next((at for at, entry in enumerate(entries) if find_dates(entry.text)), -1)
+
+
+def _with_descriptions(entries: Sequence[Block], titles: Mapping[int, str], last: int) -> list[Block]:
+    """Make ignored headings, and the text under listed ones, descriptions of the item above.
+
+    Args:
+        entries: The entries, with the listed headings marked.
+        titles: The titles that were found without the profile, by position.
+        last: The position of the last item.
+    """
     found: list[Block] = []
     above: Role | None = None  # that of the open item
     for at, entry in enumerate(entries):
@@ -41,7 +55,10 @@ def with_listed_headings(entries: Sequence[Block], heading: int | None) -> Seque
         elif entry.has_role(RoleName.DESCRIPTION):
             entry.role = above and entry.role
         elif entry.role is not None:
-            above = entry.role if at in titles else above if entry.has_role(RoleName.COLUMN_HEADING) else None
+            if at in titles:
+                above = entry.role
+            elif not entry.has_role(RoleName.COLUMN_HEADING):
+                above = None
         elif above is LISTED and (at < last or (at == last + 1 and entry.text.endswith("."))):
             entry.role = _DESCRIPTION
         found.append(entry)
@@ -52,7 +69,9 @@ def _title_and_text(entry: Block) -> Iterator[Block]:
     """A listed heading with its number, and any text that runs on after its title."""
     end = listed_title_end(entry)
     rest = entry.text[end:].lstrip(" :;.…–—-")
-    number = entry.number or (item_number(entry.numeral, int(not entry.numeral.isdecimal())) if entry.numeral else None)
+    number = entry.number
+    if not number and entry.numeral:
+        number = item_number(entry.numeral, 0 if entry.numeral.isdecimal() else 1)
     has_text = bool(without_page_range(rest))
     yield replace(entry, number=number, text=entry.text if rest and not has_text else entry.text[:end])
     if has_text:

@@ -183,7 +183,8 @@ def _starts(section: Sequence[_Field]) -> list[int]:
     """Where cards start under one heading: at the heading if there is one card, else where the first label recurs."""
     counts = Counter(one.label for one in section if one.label)
     is_several = any(counts[one.label] > 1 for one in section if one.role in ("status", "target"))
-    first = next((one for one in section if counts[one.label] > is_several), None)
+    min_count = 2 if is_several else 1
+    first = next((field for field in section if counts[field.label] >= min_count), None)
     starts = [n for n, one in enumerate(section) if first and one.label == first.label]
     if not is_several:
         return starts[:1] if first and first.role == "title" and not _DESCRIPTION.search(first.label) else [0]

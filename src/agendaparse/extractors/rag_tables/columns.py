@@ -87,7 +87,8 @@ class RagColumn:
     def holds_times(self) -> bool:
         """Whether it has years, periods or dates. A number such as 2010 is a year only among others like it."""
         numbers = [text for text in self.texts if text.isdecimal()]
-        return self.mostly(is_time) and len(self.texts) > bool(numbers) and all(map(is_time, numbers))
+        min_count = 2 if numbers else 1
+        return self.mostly(is_time) and len(self.texts) >= min_count and all(map(is_time, numbers))
 
     @cached_property
     def holds_people(self) -> bool:

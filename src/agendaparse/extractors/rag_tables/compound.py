@@ -47,7 +47,8 @@ def split_compound_columns(header: TableHeader, rows: list[BodyRow]) -> tuple[Ta
 
 def _with_parts(row: BodyRow, column: int, names: Sequence[str], parts: Sequence[list[Block]], last: int) -> BodyRow:
     """A row with one cell divided. Its colour stays with the result. One that fits no field moves to `last`."""
-    cells = {n + (len(names) - 1) * (n > column): cell for n, cell in row.cells.items()}
+    added = len(names) - 1
+    cells = {(n + added if n > column else n): cell for n, cell in row.cells.items()}
     if not parts and column_role(names[0]) in ("lead", "due") and not _suits(row.text(column), names[0]):
         cells[last] = cells.pop(column, Cell(0, column))
     coloured = next((n for n, name in enumerate(names) if column_role(name) == "actual"), 0)

@@ -60,19 +60,33 @@ def _is_coloured(column: RagColumn, rows: int, roles: Collection[str | None]) ->
         return False
     if is_stripe(column.cells) and not (column.header and any(is_signal(cell.fill) for cell in column.cells)):
         return False
-    others = (column.read(cell) for cell in column.cells if not (cell.text[-1:].isdecimal() or light_in(cell)))
-    shown = len(column.lights) + sum(one is not None and one.status not in (None, *GRADES) for one in others)
     if len({*column.lights}) > 1:
-        return shown >= HEADED * rows
-    is_strong = not all(cell.fill is not None and is_pale(cell.fill) and not cell.drawings for cell in column.cells)
+        return _count_shown(column) >= HEADED * rows
     if "target" in roles and column.is_result and column.is_numeric:
-        return is_strong and column.lights[0] != "amber" and len(column.lights) >= HEADED * rows
+        return not _is_pale(column) and column.lights[0] != "amber" and len(column.lights) >= HEADED * rows
+    return _count_shown(column) >= UNHEADED * rows and _is_rated_in_one_colour(column, rows, roles)
+
+
+def _count_shown(column: RagColumn) -> int:
+    """How many cells are red, amber or green, or have a status that is no grade, such as "Complete"."""
+    others = (column.read(cell) for cell in column.cells if not (cell.text[-1:].isdecimal() or light_in(cell)))
+    return len(column.lights) + sum(found is not None and found.status not in (None, *GRADES) for found in others)
+
+
+def _is_pale(column: RagColumn) -> bool:
+    return all(cell.fill is not None and is_pale(cell.fill) and not cell.drawings for cell in column.cells)
+
+
+def _is_rated_in_one_colour(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
+    """Whether a column's only colour is a rating, as when every row says "Met" on green."""
     verdicts = [cell.text for cell in column.cells if light_in(cell)]
-    is_one_verdict = column.is_text and len({*verdicts}) == 1 < len(verdicts)
-    if shown < UNHEADED * rows or not (column.holds_ratings or is_one_verdict):
+    is_one_verdict = column.is_text and len(verdicts) > 1 and len({*verdicts}) == 1
+    if not (column.holds_ratings or is_one_verdict):
         return False
     is_supported = "title" in roles or (rows > 1 and not column.is_numeric)
-    return (is_strong and column.index > 0 and is_supported) or any(reading.raw for reading in column.grades)
+    if is_supported and column.index > 0 and not _is_pale(column):
+        return True
+    return any(reading.raw for reading in column.grades)
 
 
 def _shows_directions(column: RagColumn) -> bool:
@@ -92,10 +106,7 @@ def _shows_directions(column: RagColumn) -> bool:
 def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     """Whether words or symbols rate the rows without a status header. "On track" needs less support than "Green"."""
     if column.is_result:
-        if not scorecard and all(FIGURE.fullmatch(cell.text) and not cell.drawings for cell in column.cells):
-            return False  # a budget, whose thousands of cells need not be read
-        is_stated = column.variety > 1 and (scorecard or all(one.source != "colour" for one in column.grades))
-        return len(column.readings) >= HEADED * rows and (is_stated or any(one.named for one in column.grades))
+        return _are_rated_results(column, rows, scorecard=scorecard)
     may_be_rated = column.role in (None, "commentary", "group") or (column.role == "title" and column.index > 0)
     if not may_be_rated or not _states_statuses(column, UNHEADED * rows) or not column.grades:
         return False
@@ -107,12 +118,23 @@ def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     return (phrases or assessed or column.variety < len(column.grades)) and not _shows_directions(column)
 
 
+def _are_rated_results(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
+    """Whether results have a word or symbol for their status: "94% (Amber)"."""
+    if not scorecard and all(FIGURE.fullmatch(cell.text) and not cell.drawings for cell in column.cells):
+        return False  # a budget, whose thousands of cells need not be read
+    if len(column.readings) < HEADED * rows:
+        return False
+    is_stated = column.variety > 1 and (scorecard or all(grade.source != "colour" for grade in column.grades))
+    return is_stated or any(grade.named for grade in column.grades)
+
+
 def _states_statuses(column: RagColumn, count: float) -> bool:
     """Whether so many cells show a status by words or a symbol. A single letter is too weak."""
     possible = len(column.cells)  # the cells that show a status or have not been read yet
     for cell in column.cells:
-        one = column.read(cell)
-        possible -= not (one and (one.named or one.source == "icon"))
+        reading = column.read(cell)
+        if not (reading and (reading.named or reading.source == "icon")):
+            possible -= 1
         if possible < count:  # most columns fail within a few cells
             return False
     return True

@@ -69,31 +69,47 @@ def _title_scores(columns: Sequence[RagColumn], status: RagColumn, rows: int) ->
     aspects = [c for c in candidates if c.role is None and not c.repeats]  # "Cost" and "Benefits" of a "Service"
     for column in candidates:
         is_name = column.is_text and not _holds_codes(column) and not column.holds_times
-        is_headed = column.role == "title"
         is_aspect = len(aspects) > 1 and (column in aspects or aspects[1].index < column.index)
-        scores[column] = (
-            _TITLE_HEADERS.get(column.role, _OTHER_HEADER)
-            + DECLARED * (column.declared_role == "title")
-            - 6.0 * (not is_name)
-            - 3.0 * _repeats(column, rows)
-            - sum(_precedence(c, column, status, is_aspect=is_aspect) for c in earlier)
-            - 3.0 * (_lists_evidence(column) and (bool(earlier) or not is_headed))
-            - 1.0 * column.mostly(lambda text: text.count(" ") >= MAX_TITLE_WORDS)
-            - (0.0 if is_headed else 0.5) * (_holds_labels(column) + column.holds_people)
-        )
+        precedence = sum(_precedence(c, column, status, is_aspect=is_aspect) for c in earlier)
+        scores[column] = _title_score(column, rows, is_name=is_name, is_first=not earlier) - precedence
         if is_name and not _repeats(column, rows) and (column.role in _TITLE_HEADERS or column.is_prose):
             earlier.append(column)
     return scores
 
 
+def _title_score(column: RagColumn, rows: int, *, is_name: bool, is_first: bool) -> float:
+    """A column's score by its own header and cells. `is_first` is true if no earlier column names the rows."""
+    is_headed = column.role == "title"
+    score = _TITLE_HEADERS.get(column.role, _OTHER_HEADER)
+    if column.declared_role == "title":
+        score += DECLARED
+    if not is_name:
+        score -= 6.0
+    if _repeats(column, rows):
+        score -= 3.0
+    if not (is_first and is_headed) and _lists_evidence(column):
+        score -= 3.0
+    if column.mostly(lambda text: text.count(" ") >= MAX_TITLE_WORDS):
+        score -= 1.0
+    if not is_headed and _holds_labels(column):
+        score -= 0.5
+    if not is_headed and column.holds_people:
+        score -= 0.5
+    return score
+
+
 def _precedence(earlier: RagColumn, column: RagColumn, status: RagColumn, *, is_aspect: bool) -> float:
     """What an earlier column of names takes from a column's score. It takes most if the status is between them."""
-    is_rated = earlier.index < status.index < column.index and not _holds_labels(earlier)
-    if earlier.role == "group":
-        return (3.0 if earlier.is_prose else 1.5) * is_rated + 1.25 * is_aspect
-    if column.role == "title" != earlier.role:
-        return 3.0 * is_rated + (0.75 if _holds_labels(earlier) else 1.0)
-    return 3.0 * is_rated + 1.25
+    is_group = earlier.role == "group"
+    if is_group:
+        penalty = 1.25 if is_aspect else 0.0
+    elif column.role == "title" and earlier.role != "title":
+        penalty = 0.75 if _holds_labels(earlier) else 1.0
+    else:
+        penalty = 1.25
+    if earlier.index < status.index < column.index and not _holds_labels(earlier):
+        penalty += 1.5 if is_group and not earlier.is_prose else 3.0
+    return penalty
 
 
 def _lists_evidence(column: RagColumn) -> bool:
@@ -122,22 +138,36 @@ def _is_rating(text: str) -> bool:
 def _ref_score(column: RagColumn, title: RagColumn) -> float:
     """Above 0 for references, which are short and unique. Plain numbers may be counts, and need more evidence."""
     if column.declared_role:
-        return DECLARED * (column.declared_role == "ref")
+        return DECLARED if column.declared_role == "ref" else 0.0
     is_headed = column.role == "ref"
     if not (_holds_codes(column) or (is_headed and column.texts and not column.is_prose)):
         return 0.0
     if not is_headed and (column.holds_times or (column.index > 0 and column.mostly(_WORD.search))):  # "Phase 1"
         return 0.0
-    is_plain = column.mostly(FIGURE.fullmatch)
-    steps = [(len(a), a) < (len(b), b) or (b == column.texts[0] != a) for a, b in pairwise(column.texts)]
-    return (
-        (0.0 if not is_headed else 1.5 if _MAY_COUNT.search(column.header) else 4.0)
-        + (1.0 if column.index < title.index else -0.5 if column.index == title.index + 1 else -2.0)
-        + (1.0 if not is_plain else -1.0 if column.index > title.index else 0.5 if all(steps) else -1.0)
-        + 0.5 * (column.index == 0 and not _COUNT.search(column.header))
-        - 1.5 * (column.repeats and not all(steps))
-        - 3.0 * (column.is_text and not column.mostly(lambda text: has_digits(text) or text.isupper()))
-    )
+    score = _ref_position_score(column, title) + _ref_content_score(column, title)
+    if is_headed:
+        score += 1.5 if _MAY_COUNT.search(column.header) else 4.0
+    return score
+
+
+def _ref_position_score(column: RagColumn, title: RagColumn) -> float:
+    """References usually come first, and are seldom far to the right of the title."""
+    if column.index > title.index:
+        return -0.5 if column.index == title.index + 1 else -2.0
+    return 1.5 if column.index == 0 and not _COUNT.search(column.header) else 1.0
+
+
+def _ref_content_score(column: RagColumn, title: RagColumn) -> float:
+    """Codes such as "H2" score most. Plain numbers must be before the title, and rise or start again: 1, 2, 1."""
+    is_in_order = all((len(a), a) < (len(b), b) or (b == column.texts[0] != a) for a, b in pairwise(column.texts))
+    score = 1.0
+    if column.mostly(FIGURE.fullmatch):
+        score = 0.5 if is_in_order and column.index < title.index else -1.0
+    if column.repeats and not is_in_order:
+        score -= 1.5
+    if column.is_text and not column.mostly(lambda text: has_digits(text) or text.isupper()):
+        score -= 3.0
+    return score
 
 
 def _holds_labels(column: RagColumn) -> bool:

@@ -217,7 +217,12 @@ def _are_bands(subjects: Sequence[Sequence[_Band]], *, is_defined: bool, is_name
     full = [scale for scale in scales if len({*scale}) == len(GRADES)]
     if is_named or len(full) < MIN_CRITERIA:
         full = [scale for scale in full if sorted(scale) in (scale, scale[::-1])]
-    if (len(full) if is_named else len(subjects) + bool(full)) + is_defined < MIN_CRITERIA:
+    evidence = len(full) if is_named else len(subjects)
+    if full and not is_named:
+        evidence += 1
+    if is_defined:
+        evidence += 1
+    if evidence < MIN_CRITERIA:
         return False
     counts = (
         sum(len(one) for one in scales if one in full or one == sorted(one, reverse=down)) for down in (False, True)

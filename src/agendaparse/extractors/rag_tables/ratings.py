@@ -73,15 +73,29 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
 
 
 def _without_priorities(rated: list[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
-    """Put a status in plain words in the place of a coloured priority. Only a risk is rated by "High" or "Low"."""
+    """Put a status in plain words in the place of a coloured priority."""
+    priorities = _priorities(rated, columns)
+    if not priorities:
+        return rated
+    worded = [c for c in columns if c not in priorities and _has_status_words(c, rows)]
+    if not worded:
+        return rated
+    others = [c for c in rated if c not in priorities]
+    return others or [c for c in worded if any(reading.status for reading in c.readings)]
+
+
+def _priorities(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """The rated columns that are headed "Priority", or say "High" or "Low" of something other than a risk."""
     of_risks = any(_RISK.search(c.header) and not c.holds_ratings for c in columns)
     levels = [c for c in rated if not of_risks and c.is_text and c.mostly(RANK.fullmatch) and not names_rag(c.header)]
-    ranks = [c for c in rated if c in levels or _PRIORITY.search(c.header)]
-    worded = (c for c in columns if ranks and c not in ranks and c.role in ("status", "commentary") and not c.is_prose)
-    plain = [c for c in worded if 2 * sum(one.named for one in c.readings) > rows]
-    if not plain:
-        return rated
-    return [c for c in rated if c not in ranks] or [c for c in plain if any(one.status for one in c.readings)]
+    return [c for c in rated if c in levels or _PRIORITY.search(c.header)]
+
+
+def _has_status_words(column: RagColumn, rows: int) -> bool:
+    """Whether most rows have a short status such as "On track" in this column."""
+    if column.role not in ("status", "commentary") or column.is_prose:
+        return False
+    return 2 * sum(reading.named for reading in column.readings) > rows
 
 
 def _is_secondary(column: RagColumn) -> bool:
@@ -124,14 +138,30 @@ def _without_supporting_columns(rated: list[RagColumn], columns: Sequence[RagCol
     rated = without(factors)
     rated = without(filter(_is_secondary, rated))
     rated = without(c for c in rated if UNCONTROLLED.search(c.header))
-    hoped_for = (c for c in rated if c.role == rated[0].role and _follows(_PROPOSED, c, rated, columns))
-    rated = without(c for c in hoped_for if not _is_current(c, rated))
-    wording = (c for c in rated if c.role == "title" or (c.role != "status" and c.is_prose))
-    rated = without(c for c in wording if c.is_text and not c.holds_ratings)
-    thresholds = [c for c in rated if c.role in (None, "other") and c.is_numeric and len({*c.lights}) == 1]
-    rated = without(thresholds if len({c.lights[0] for c in thresholds}) > 1 else ())
+    rated = without(c for c in rated if _is_hoped_for(c, rated, columns))
+    rated = without(filter(_is_coloured_text, rated))
+    rated = without(_thresholds(rated))
     headed = [c for c in rated if c.role == "status"]
     return without(c for c in rated if _FUTURE.search(c.header) and headed != [c])
+
+
+def _is_hoped_for(column: RagColumn, rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
+    """Whether a column repeats the first rating after one such as "Further actions"."""
+    if column.role != rated[0].role:
+        return False
+    return _follows(_PROPOSED, column, rated, columns) and not _is_current(column, rated)
+
+
+def _is_coloured_text(column: RagColumn) -> bool:
+    """Whether a rated column holds titles or comments."""
+    is_wording = column.role == "title" or (column.role != "status" and column.is_prose)
+    return is_wording and column.is_text and not column.holds_ratings
+
+
+def _thresholds(rated: Sequence[RagColumn]) -> list[RagColumn]:
+    """The columns of limits, each in a colour of its own: "90%" on green beside "80%" on red."""
+    limits = [c for c in rated if c.role in (None, "other") and c.is_numeric and len({*c.lights}) == 1]
+    return limits if len({c.lights[0] for c in limits}) > 1 else []
 
 
 def _is_current(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
@@ -181,10 +211,16 @@ def _one_rating(columns: list[RagColumn]) -> list[RagColumn]:
     if len({(c.header, c.period) for c in current}) == 1 and current[0].header:
         # A score follows its factors, and the score after controls follows the one before.
         return current[-1:] if headed or len(current) <= SCORE_COLUMNS else []
-    may_be_chance = current[0].variety == 1 and len({c.is_numeric for c in current}) == 1
-    if not may_be_chance and all(one.agrees_with(current[0]) and not one.period for one in current):
+    if _repeat_one_rating(current):
         return columns if headed else [min(current, key=lambda c: (not c.holds_ratings, c.role is not None))]
     return [] if any(_rate_different_things(*pair) for pair in combinations(current, 2)) else columns
+
+
+def _repeat_one_rating(columns: Sequence[RagColumn]) -> bool:
+    """Whether columns agree in every row, as a score and its colour do. Two that are all green may do so by chance."""
+    first = columns[0]
+    may_be_chance = first.variety == 1 and len({c.is_numeric for c in columns}) == 1
+    return not may_be_chance and all(c.agrees_with(first) and not c.period for c in columns)
 
 
 def _rate_different_things(one: RagColumn, other: RagColumn) -> bool:

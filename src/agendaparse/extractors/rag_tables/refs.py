@@ -50,7 +50,8 @@ def split_refs(rows: Sequence[tuple[str, str | None]]) -> list[tuple[str | None,
 
 def _tidy(ref: str) -> str:
     """Close up "1. A" to "1.A", and restore the bracket of "2(b"."""
-    return ref.replace(". ", ".") + ")" * ("(" in ref)
+    ref = ref.replace(". ", ".")
+    return f"{ref})" if "(" in ref else ref
 
 
 def repair_refs(rows: Sequence[tuple[str, str | None]]) -> list[str | None]:

@@ -156,11 +156,9 @@ class _RowReader:
         if ref is None and _is_total_or_blank(row, values["title"], has_status=status is not None):
             return None
         printed_ref = values.get("ref")
-        if ref != (printed_ref and printed_ref.rstrip(".")):
-            message = f"The reference {printed_ref or ''!r} was changed to {ref!r} to fit the sequence."
-            self._note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+        self._note_repaired_ref(row, ref, printed_ref)
         target, tolerance = self._target(row, self._fields.get("target"))
-        previous = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
+        previous = self._previous_status(row, reading)
         by_row = [self._period_of_row(period) for period in row.history]
         before = by_row[-2] if len(by_row) > 1 else None
         return RowValues(
@@ -171,7 +169,7 @@ class _RowReader:
             status=status,
             status_raw=raw,
             status_source=reading.source if reading else "text" if raw else None,
-            previous_status=previous or (reading.previous if reading else None) or (before.status if before else None),
+            previous_status=previous or (before.status if before else None),
             direction=self._direction(row, name),
             due=values.get("due"),
             owner=values.get("lead"),
@@ -186,6 +184,16 @@ class _RowReader:
             cells={name: row.text(index) for index, name in self._names.items()},
             sources=row.own,
         )
+
+    def _note_repaired_ref(self, row: BodyRow, ref: str | None, printed: str | None) -> None:
+        if ref != (printed and printed.rstrip(".")):
+            message = f"The reference {printed or ''!r} was changed to {ref!r} to fit the sequence."
+            self._note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+
+    def _previous_status(self, row: BodyRow, reading: CellStatus | None) -> Status | None:
+        """The status in the column for the last period, or else the one in the status cell: "Green (was Amber)"."""
+        status = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
+        return status or (reading.previous if reading else None)
 
     def _read_status(self, row: BodyRow, column: int | None) -> CellStatus | None:
         if column is None:

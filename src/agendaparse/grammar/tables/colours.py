@@ -41,7 +41,9 @@ DARK = 0.30
 
 def hsv(rgb: int) -> tuple[float, float, float]:
     """Hue in degrees, saturation and value, both 0 to 1, of a colour 0xRRGGBB."""
-    red, green, blue = (rgb >> 16 & 255) / 255, (rgb >> 8 & 255) / 255, (rgb & 255) / 255
+    red = (rgb >> 16 & 255) / 255
+    green = (rgb >> 8 & 255) / 255
+    blue = (rgb & 255) / 255
     high, low = max(red, green, blue), min(red, green, blue)
     if high == low:
         return 0.0, 0.0, high

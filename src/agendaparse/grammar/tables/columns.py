@@ -212,6 +212,20 @@ _COMMON = frozenset(word for header in _SYNONYMS for word in words_in(header)) |
 HEADER_SPACES = regex.compile(r"[\s.:*?]+")
 
 
+def header_words(header: str) -> str:
+    """A header in lower case and without punctuation: "Ref. No:" gives "ref no"."""
+    return _single_spaced(fold(header))
+
+
+def without_brackets(words: str) -> str:
+    """The `header_words` that are outside brackets: "target (days)" gives "target"."""
+    return _single_spaced(HEADER_BRACKETS.sub(" ", words))
+
+
+def _single_spaced(words: str) -> str:
+    return HEADER_SPACES.sub(" ", words).strip(" -–/|")
+
+
 @cached(maxsize=2048)
 def column_role(header: str) -> ColumnRole | None:
     """The role of a column according to its header, or None.
@@ -219,7 +233,7 @@ def column_role(header: str) -> ColumnRole | None:
     Args:
         header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
     """
-    words = HEADER_SPACES.sub(" ", fold(header)).strip(" -–/|").replace("qtr", "quarter")
+    words = header_words(header).replace("qtr", "quarter")
     if not words:
         return None
     if (added := ADDED_HEADERS.get(header.strip(" :.?"))) is not None:
@@ -228,7 +242,7 @@ def column_role(header: str) -> ColumnRole | None:
         return _SYNONYMS[words]
     if _RAG_ASIDE.search(words):
         return "status"
-    unbracketed = HEADER_SPACES.sub(" ", HEADER_BRACKETS.sub(" ", words)).strip(" -–/|")
+    unbracketed = without_brackets(words)
     if unbracketed in _SYNONYMS:
         return _SYNONYMS[unbracketed]
     if is_only_period(unbracketed or words):

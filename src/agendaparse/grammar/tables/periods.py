@@ -120,7 +120,7 @@ def find_period(text: str) -> Period | None:
         return Period(label, full_year(months[-1]["year"]), month)
     month = next(filter(None, map(_last_month, tokens)), month if month and month <= 12 else None)
     if month is not None:
-        return Period(label, financial and financial + (month <= MARCH), month)
+        return Period(label, financial + 1 if financial and month <= MARCH else financial, month)
     if financial is not None:
         return Period(label, financial + 1, MARCH, whole_year=True)
     year = full_year(tokens[-1]["year"])
@@ -234,5 +234,5 @@ def last_day(period: str, *, reported: dt.date | None = None) -> dt.date | None:
         return None
     year = found.year
     if year is None and reported is not None:
-        year = reported.year - (found.month > reported.month)
+        year = reported.year - 1 if found.month > reported.month else reported.year
     return make_date(year, found.month, calendar.monthrange(year, found.month)[1]) if year else None

@@ -9,7 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE
-from agendaparse.grammar.tables.columns import HEADER_BRACKETS, HEADER_SPACES, column_role
+from agendaparse.grammar.tables.columns import HEADER_SPACES, column_role, header_words, without_brackets
 from agendaparse.grammar.tables.periods import quarter_of
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.vocabulary import cached
@@ -157,10 +157,10 @@ def plan_role(header: str) -> PlanRole | None:
     """The role of a column or label of a register, or None."""
     if not header or len(header) > 90:
         return None
-    words = HEADER_SPACES.sub(" ", fold(header)).strip(" -–/|")
+    words = header_words(header)
     if words.count(" / ") == 1:  # "Eitem / Item"
         return next(filter(None, map(plan_role, words.split(" / "))), None)
-    unbracketed = HEADER_SPACES.sub(" ", HEADER_BRACKETS.sub(" ", words)).strip(" -–/|") or words
+    unbracketed = without_brackets(words) or words
     found = (
         next((role for role, one in _KEYWORDS if one.search(unbracketed)), None)
         if len(unbracketed.split()) <= 12

@@ -185,7 +185,12 @@ def _year_offsets(dates: Sequence[_MonthDay]) -> list[int]:
     offsets = [0]
     for before, date in pairwise(dates):
         step = date.month - before.month
-        offsets.append(offsets[-1] + (step < -ROLLOVER_MONTHS) - (step > 12 - ROLLOVER_MONTHS and offsets[-1] > 0))
+        offset = offsets[-1]
+        if step < -ROLLOVER_MONTHS:
+            offset += 1
+        elif step > 12 - ROLLOVER_MONTHS and offset > 0:
+            offset -= 1
+        offsets.append(offset)
     return offsets
 
 
@@ -197,8 +202,9 @@ def _year_in_period(date: _MonthDay, offset: int, period: Period, dates: Sequenc
         return period.year + offset
     starts_in_first_year = dates[0].month >= MAY or (dates[0].month == MAY - 1 and dates[-1] != dates[0])
     if date.month in (MAY - 1, MAY):
-        return min(period.year - starts_in_first_year + offset, period.year)
-    return period.year - (date.month > MAY)
+        first_year = period.year - 1 if starts_in_first_year else period.year
+        return min(first_year + offset, period.year)
+    return period.year - 1 if date.month > MAY else period.year
 
 
 def _first_year(dates: Sequence[_MonthDay], new_years: int, plan_date: datetime.date) -> int:

@@ -64,15 +64,21 @@ def _heads_among(copies: Mapping[int, Block], found: FoundFurniture, wording: Wo
         return [first] if is_head else []
     if len(copies) >= MIN_COPIES and _ADDRESS.fullmatch(text):  # a contact address on every page
         return list(copies)
-    proven = {index for index in copies if _interrupts(found, index) and not _starts_title(found, index, copies[index])}
-    stamped = {index for index in copies if found.is_a(index - 1, "page_stamp") or found.is_a(index + 1, "page_stamp")}
-    if len(copies) >= MIN_COPIES and len(stamped) >= len(copies) - 1:
-        proven |= stamped
+    proven = _out_of_place(copies, found)
     titles = {index for index in copies if proven and has_title_block_at(found.items, index + 1, wording)}
     proven -= titles
     if len(proven) >= MIN_COPIES or (proven and (any(map(str.isdecimal, text)) or wording.mentions_issuer(text))):
         return [index for index in copies if index in proven or (index != first and index not in titles)]
     return []
+
+
+def _out_of_place(copies: Mapping[int, Block], found: FoundFurniture) -> set[int]:
+    """The copies that interrupt the text, and those beside a stamp such as "Page 7" if nearly all are."""
+    inside = {index for index in copies if _interrupts(found, index) and not _starts_title(found, index, copies[index])}
+    stamped = {index for index in copies if found.is_a(index - 1, "page_stamp") or found.is_a(index + 1, "page_stamp")}
+    if len(copies) >= MIN_COPIES and len(stamped) >= len(copies) - 1:
+        return inside | stamped
+    return inside
 
 
 def _starts_title(found: FoundFurniture, index: int, block: Block) -> bool:

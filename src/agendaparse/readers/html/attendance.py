@@ -52,7 +52,9 @@ def read_attendance(table: HtmlElement, heading: str) -> list[ListedAttendee]:
     attendees: list[ListedAttendee] = []
     for row in rows[1:]:
         texts: dict[int | None, str] = dict(enumerate(map(cell_text, row)))
-        name, role, status = texts[0], texts.get(role_column), attendance_kind(texts.get(status_column, heading))
+        name = texts[0]
+        role = texts.get(role_column)
+        status = attendance_kind(texts.get(status_column, heading))
         if name and status is not None:
             has_role = role and _ORDINARY_MEMBER.fullmatch(role) is None
             attendees.append(ListedAttendee(status, f"{name} ({role})" if has_role else name))

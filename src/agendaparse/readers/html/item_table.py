@@ -111,7 +111,8 @@ def _read_named_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellRead
         printed = cell_text(row[0])
         has_number_cell = len(row) > 1 and len(printed) <= MAX_NUMBER_CHARS
         number = (_parse_number(printed) or printed.removesuffix(".") or None) if has_number_cell else None
-        items.append(_split_row(number, _contents(row[has_number_cell:], read_cell), row))
+        cells = row[1:] if has_number_cell else row
+        items.append(_split_row(number, _contents(cells, read_cell), row))
     return items if any(item.number or item.minutes or item.decision for item in items) else []
 
 

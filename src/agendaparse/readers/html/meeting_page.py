@@ -16,6 +16,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.html.item_table import ItemRow
+from agendaparse.utils.plurals import plural
 
 ITEM_LEVEL = 3  # the heading level of items
 MAX_HEADINGS = 3  # that name the meeting
@@ -84,8 +85,8 @@ class MeetingPage:
         numbers = [row.number or "(unnumbered)" for row in self.rows if row.shortened]
         if not numbers:
             return []
-        items = f"item{'s' * (len(numbers) > 1)} {', '.join(numbers)}"
-        message = f"The page has a link in place of the full minutes of {items}."
+        noun = plural("item", len(numbers))
+        message = f"The page has a link in place of the full minutes of {noun} {', '.join(numbers)}."
         return [Notice("page-text-shortened", message, counts=Counter(f"item {number}" for number in numbers))]
 
 
@@ -167,7 +168,8 @@ def _quotes_decision(minutes: Sequence[Item], decision: Sequence[Item]) -> bool:
 def _under_title(row: ItemRow, content: Sequence[Item]) -> Iterator[Item]:
     """The title of a row as a numbered heading, then some of its content, in which any headings rank lower."""
     if row.title is not None and _is_note(row):
-        yield replace(row.title, text=row.title.text.removesuffix(":") + ":" * bool(content), bold=False)
+        note = row.title.text.removesuffix(":")
+        yield replace(row.title, text=f"{note}:" if content else note, bold=False)
     elif row.title is not None:
         label = f"{row.number}." if row.number and _TAKES_STOP.fullmatch(row.number) else row.number
         yield replace(row.title, kind="heading", label=label, level=ITEM_LEVEL, bold=True, lead="", tag="Item")

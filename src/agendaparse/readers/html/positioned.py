@@ -108,7 +108,7 @@ class _PageBuilder:
         if declarations.get("display") == "none" or (frame is None and self._bookmark(element, depth)):
             return
         style = style_within(element, style, declarations)
-        self._anchor(element, len(self.pages) + (frame is None))
+        self._anchor(element, len(self.pages) + 1 if frame is None else len(self.pages))
         if frame is None:
             frame = self._start_page(declarations)
         elif (position := _position(declarations, frame, style)) is not None:
@@ -118,7 +118,7 @@ class _PageBuilder:
             self._move(line, element, declarations, style)
         self._add_text(element.text, style, line)
         for child in element:
-            self._visit(child, style, frame, line, depth + (element.tag in ("ul", "outline")))
+            self._visit(child, style, frame, line, depth + 1 if element.tag in ("ul", "outline") else depth)
             self._add_text(child.tail, style, line)
         if element.tag == "text" and line is not None:
             _fit(line, (css_length(declarations, "width") or 0.0) * self._pixel)
@@ -219,11 +219,9 @@ def _box_of(element: HtmlElement) -> Box | None:
 
 def _position(declarations: Declarations, frame: _Container, style: HtmlStyle) -> tuple[float, float] | None:
     """The left and top of an element on its page; None if it is not positioned."""
-    left, top, bottom = (
-        css_length(declarations, "left"),
-        css_length(declarations, "top"),
-        css_length(declarations, "bottom"),
-    )
+    left = css_length(declarations, "left")
+    top = css_length(declarations, "top")
+    bottom = css_length(declarations, "bottom")
     if left is None or (top is None and bottom is None):
         return None
     if top is None:

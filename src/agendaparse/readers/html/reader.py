@@ -58,7 +58,9 @@ def read_html(text: str) -> Document:
     positioned = read_positioned(text, root)
     if positioned is not None:
         document.pages, document.outline = positioned
-        document.paged, document.drawn, document.page_count = True, False, len(document.pages)
+        document.paged = True
+        document.drawn = False
+        document.page_count = len(document.pages)
         return document
     inline_class_styles(root)
     if blacked_out := remove_blackouts(root):

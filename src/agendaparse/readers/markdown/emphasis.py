@@ -23,11 +23,12 @@ def tag_emphasis(line: str) -> str:
     parts: list[str] = _ASTERISKS.split(line)
     bold = italic = False
     for index in range(1, len(parts), 2):
-        count, was_bold, was_italic = len(parts[index]), bold, italic
+        count = len(parts[index])
+        closing = ("</i>" if italic else "") + ("</b>" if bold else "")
         if count % 2:
             italic = not italic
         if count == 3 or (count == 2 and not italic):  # inside italics, two end one span and start the next
             bold = not bold
-        closing = "</i>" * was_italic + "</b>" * was_bold
-        parts[index] = closing + "<b>" * bold + "<i>" * italic
+        opening = ("<b>" if bold else "") + ("<i>" if italic else "")
+        parts[index] = closing + opening
     return line if bold or italic else "".join(parts)

@@ -208,7 +208,9 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
         kind, end = next(((kind, end) for kind, ends in _TABLE_ENDS.items() if (end := ends(lines, at)) > at), ("", at))
         rows = list(lines[at:end])
         if not kind and (table := tabbed.get(at)):
-            kind, end, rows = "tabs", table.lines.stop, list(map("\t".join, table.rows))
+            kind = "tabs"
+            end = table.lines.stop
+            rows = list(map("\t".join, table.rows))
         if kind:
             if plain:
                 yield "", plain

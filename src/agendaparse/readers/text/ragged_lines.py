@@ -75,6 +75,24 @@ def _is_bare_field(text: str) -> bool:
     return _is_field(text) and text.count(":") == 1 and not is_label(text) and not _STARTS_LINE.match(text)
 
 
+def _starts_field(line: str, following: str) -> bool:
+    """Whether a line starts with a label, which may end on the next: "Also / Present:"."""
+    if _is_field(line) or is_label(line):
+        return True
+    joined = f"{line} {following}"
+    return (" " not in following and _is_field(joined)) or is_label(joined)
+
+
+def _wraps_label(above: str, line: str) -> bool:
+    """Whether a line starts with the rest of a label: "In / Attendance: Ann Ash"."""
+    return is_label(f"{above} {line.split(':')[0]}") and not _STARTS_LINE.match(line)
+
+
+def _is_unfinished(paragraph: Sequence[str]) -> bool:
+    """Whether a paragraph ends in a word such as "Councillor", or inside brackets or quotation marks."""
+    return _NEEDS_MORE.search(paragraph[-1]) is not None or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
+
+
 class _Habits:
     """What a text shows about its own lines: the margin, the words that go together, and the lines that recur."""
 
@@ -102,17 +120,19 @@ class _Habits:
             return not (_is_field(line) or _STARTS_LINE.match(line))  # the value of a field
         if verdict is Break.END:
             return ends_in_abbreviation(above) and self._is_full(above, line)
-        is_open = _NEEDS_MORE.search(above) is not None or _is_open(" ".join(paragraph[-MAX_OPEN_LINES:]))
-        wraps_label = is_label(f"{above} {line.split(':')[0]}") and not _STARTS_LINE.match(line)
-        if verdict >= Break.PAUSE or is_open or wraps_label:
+        if verdict >= Break.PAUSE or _is_unfinished(paragraph) or _wraps_label(above, line):
             return True
+        return self._continues_by_habit(paragraph, line, following)
+
+    def _continues_by_habit(self, paragraph: Sequence[str], line: str, following: str) -> bool:
+        """Decide a break that the wording leaves open. "Harbour / Board" is joined if another line has both words."""
         if _after_label(paragraph[0]).startswith(("That", "The ")) and self._completes_sentence(line, following):
             return True
+        above = paragraph[-1]
         is_known_pair = (above.split()[-1], line.split()[0]) in self._word_pairs
         if line[0] == "&" or (is_known_pair and (" " not in above or f"{above} {line}" in self._followers)):
             return True
-        wraps_field = (" " not in following and _is_field(f"{line} {following}")) or is_label(f"{line} {following}")
-        if _is_field(line) or wraps_field or is_label(line) or is_label(above):
+        if _starts_field(line, following) or is_label(above):
             return False
         return is_known_pair or self._is_cut(paragraph, line, following)
 
@@ -142,7 +162,12 @@ class _Habits:
             return True
         if _VERB.search(" ".join(paragraph[:MAX_STUB_WORDS])) or _STARTS_LINE.match(paragraph[0]):
             return self._completes_sentence(line, following)
-        if not is_stub or not above[-1].isalpha() or _VERB.search(line):
+        return is_stub and self._completes_title(paragraph, line, following)
+
+    def _completes_title(self, paragraph: Sequence[str], line: str, following: str) -> bool:
+        """Whether a line is the rest of a title that broke after a few words: "Harbour / Fees and Charges"."""
+        above = paragraph[-1]
+        if not above[-1].isalpha() or _VERB.search(line):
             return False
         is_first_word = len(paragraph) == 1 and " " not in above and " " in line
         return is_first_word or (above + line).isupper() or self._is_full(line, following or line)

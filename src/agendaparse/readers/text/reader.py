@@ -24,7 +24,9 @@ from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 from agendaparse.readers.text.title_grids import find_title_grids
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_rows_of_amounts
 
-WIDTH, HEIGHT, SIZE = 6.0, 12.0, 10.0  # of a character cell and of the font, in points
+WIDTH = 6.0  # of a character cell, in points
+HEIGHT = 12.0
+SIZE = 10.0  # of the font
 MARGIN_LINES = 1  # above and below the text of a page
 
 # On a grid each character has a column, so characters without width must be removed.

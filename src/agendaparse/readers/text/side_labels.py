@@ -56,34 +56,61 @@ def _is_numbered(line: str) -> bool:
 def _rearranged(lines: list[str]) -> list[str]:
     """The lines of a page with labels beside their text. Consecutive lone numbers take the next texts in turn."""
     width = max((len(line) for line in lines if _LABEL.fullmatch(line)), default=0) + LABEL_GAP_CHARS
-    found: list[str] = []
-    waiting: list[str] = []
-    indent = 0
+    page = _Page(width)
     for group in _line_groups(lines):
+        page.add(group)
+    return [*page.lines, *page.waiting]
+
+
+class _Page:
+    """The rearranged `lines` of a page so far, and the labels that are `waiting` for their text."""
+
+    def __init__(self, label_width: int) -> None:
+        self.lines: list[str] = []
+        self.waiting: list[str] = []
+        self._label_width = label_width
+        self._indent = 0
+
+    def add(self, group: Sequence[str]) -> None:
+        """Add the lines between two empty ones."""
         line = group[0]
-        is_value = len(waiting) == 1 and waiting[0].endswith(":") and _DATE.match(line) is not None
-        is_page_number = line.isdecimal() and not found
+        is_value = len(self.waiting) == 1 and self.waiting[0].endswith(":") and _DATE.match(line) is not None
+        is_page_number = line.isdecimal() and not self.lines
         if len(group) == 1 and _is_label(line) and not (is_value or is_page_number):
-            if waiting and (line.endswith(":") or waiting[-1].endswith(":")):
-                found.extend(("", *waiting, "", line))  # it is unclear which of them the next text belongs to
-                waiting = []
-            else:
-                waiting.append(line)
-            continue
-        if waiting and (is_value or not _is_numbered(line)):
-            label = waiting.pop(0)
-            indent = width if label.endswith(":") else NUMBER_INDENT_CHARS
-            found.extend(("", label.ljust(indent) + line, *(" " * indent + words for words in group[1:])))
-        elif found and line[0].islower() and len(found[-1]) > MIN_PROSE_CHARS and not ends_clause(found[-1]):
-            # An empty line inside a sentence.
-            found.extend(" " * indent + words for words in group)
+            self._add_label(line)
+        elif self.waiting and (is_value or not _is_numbered(line)):
+            self._add_beside_label(group)
+        elif line[0].islower() and self._ends_inside_sentence():
+            self._add_indented(group)
         else:
-            indent = 0
-            if waiting and waiting[-1].endswith(":"):  # it introduces a numbered list, and is not a side label
-                found.extend(("", *waiting))
-                waiting = []
-            found.extend(("", *group))
-    return [*found, *waiting]
+            self._add_paragraph(group)
+
+    def _add_label(self, label: str) -> None:
+        if self.waiting and (label.endswith(":") or self.waiting[-1].endswith(":")):
+            self.lines += ("", *self.waiting, "", label)  # it is unclear which of them the next text belongs to
+            self.waiting = []
+        else:
+            self.waiting.append(label)
+
+    def _add_beside_label(self, group: Sequence[str]) -> None:
+        label = self.waiting.pop(0)
+        self._indent = self._label_width if label.endswith(":") else NUMBER_INDENT_CHARS
+        self.lines += ("", label.ljust(self._indent) + group[0])
+        self._add_indented(group[1:])
+
+    def _add_indented(self, group: Sequence[str]) -> None:
+        self.lines += (" " * self._indent + line for line in group)
+
+    def _add_paragraph(self, group: Sequence[str]) -> None:
+        self._indent = 0
+        if self.waiting and self.waiting[-1].endswith(":"):  # it introduces a numbered list, and is not a side label
+            self.lines += ("", *self.waiting)
+            self.waiting = []
+        self.lines += ("", *group)
+
+    def _ends_inside_sentence(self) -> bool:
+        last = self.lines[-1] if self.lines else ""
+        return len(last) > MIN_PROSE_CHARS and not ends_clause(last)
 
 
 def _line_groups(lines: Sequence[str]) -> Iterator[list[str]]:
