@@ -106,35 +106,57 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         yield from _check_clauses(item, texts, next_entries)
         yield from _check_declarations(item, texts, declarers)
         yield from _check_applications(item, texts)
-        for one in item.resolutions:
-            is_last = bool(texts) and texts[-1].endswith(one.text.replace("• ", "")[-COMPARED_CHARS:])
-            text = one.text.removesuffix(",") if is_last else one.text  # with nothing after it, a mistyped full stop
-            if is_cut_short(text) or text.endswith(_OPEN_ENDINGS):
-                yield implausible("resolution", one.text, "appears to be cut short", one.where)
-            elif one.basis == "cue" and (fault := _fault_in(text, [label for label in labels if label != item.title])):
-                yield implausible("resolution", one.text, fault, one.where)
+        yield from _check_extents(item, texts, labels)
+
+
+def _check_extents(item: MinuteItem, texts: Sequence[str], headings: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report a resolution that appears to start or end in the wrong place."""
+    for resolution in item.resolutions:
+        text = resolution.text
+        if texts and texts[-1].endswith(text.replace("• ", "")[-COMPARED_CHARS:]):
+            text = text.removesuffix(",")  # with nothing after it, a mistyped full stop
+        if is_cut_short(text) or text.endswith(_OPEN_ENDINGS):
+            yield implausible("resolution", resolution.text, "appears to be cut short", resolution.where)
+        elif resolution.basis == "cue":
+            other_headings = [heading for heading in headings if heading != item.title]
+            if fault := _fault_in(text, other_headings):
+                yield implausible("resolution", resolution.text, fault, resolution.where)
 
 
 def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemContext) -> Iterator[Diagnostic]:
     """Report a cue or a clause that is in no record, or a possible decision in an item that has none."""
-    failed = sum(one.outcome == "lost" and "resolved" in (one.text or "").lower() for one in item.motions)
-    carried = [one for one in item.motions if one.outcome == "carried"]
-    outcomes = min(len(carried), sum(text.lower() == "resolved." for text in texts))  # of motions, without wording
     cued = [text for text in _cued_paragraphs(texts) if not IGNORED_DECISIONS.find_added(text)]
-    cues, found = len(cued) - failed - outcomes, len(item.resolutions)
-    unworded = sum(one.text is None for one in carried)  # each may account for one stray clause
+    cues = len(cued) - _count_cues_of_motions(item, texts)
+    found = len(item.resolutions)
     lost = _not_held(item, cued) if cues > found else []
-    lost = lost or _stray_clauses(item, texts)[unworded:]
-    if not (lost or found or item.applications or any(one.outcome for one in item.motions)):
-        sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
-        lost = [text for text in sentences if not is_conduct_of_debate(text)]
-    if not (lost or item.applications or any(one.basis == "cue" for one in item.resolutions)):
-        lost = _not_held(item, [one for text in texts for one in _agreements(text, item, context)])
+    if not lost:
+        unworded = sum(motion.outcome == "carried" and motion.text is None for motion in item.motions)
+        lost = _stray_clauses(item, texts)[unworded:]  # each such motion may account for one
+    if not lost and not item.applications:
+        lost = _lost_sentences(item, texts, context)
     if lost := [text for text in lost if not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
         diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
         position = next(index for index, text in enumerate(texts) if lost[0] in text)
         yield diagnostic.model_copy(update={"where": item.paragraphs[position].where})
+
+
+def _count_cues_of_motions(item: MinuteItem, texts: Sequence[str]) -> int:
+    """Count the cues that need no resolution: in the wording of a lost motion, or "Resolved." as an outcome."""
+    in_lost = sum(motion.outcome == "lost" and "resolved" in (motion.text or "").lower() for motion in item.motions)
+    carried = sum(motion.outcome == "carried" for motion in item.motions)
+    return in_lost + min(carried, sum(text.lower() == "resolved." for text in texts))
+
+
+def _lost_sentences(item: MinuteItem, texts: Sequence[str], context: ItemContext) -> list[str]:
+    """The sentences without a cue that may record a decision, and gave no record."""
+    if not item.resolutions and not any(motion.outcome for motion in item.motions):
+        sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
+        if lost := [sentence for sentence in sentences if not is_conduct_of_debate(sentence)]:
+            return lost
+    if any(resolution.basis == "cue" for resolution in item.resolutions):
+        return []
+    return _not_held(item, [sentence for text in texts for sentence in _agreements(text, item, context)])
 
 
 def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[str]:

@@ -205,11 +205,24 @@ def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[s
         line.text for line in draft.remarks if line.decision is not None and line.text.lower().startswith("approved")
     ]
     outcomes = [stated for text in (*cued, *decisions) if (stated := read_decision(text)) is not None]
-    moved = [one for one in map(read_decision, carried) if one is not None and one.outcome]
+    moved = [stated for stated in map(read_decision, carried) if stated is not None and stated.outcome]
     if outcomes:
-        last = next((one for one in reversed(outcomes) if one.outcome or one.conflicts), outcomes[-1])
-        is_contradicted = moved and all(are_opposite(one.outcome, last.outcome) for one in moved)
-        return StatedOutcome(None, last.raw, conflicts=True) if is_contradicted else last
+        return _last_outcome(outcomes, moved)
+    return _implied_outcome(draft, decisions, carried, moved)
+
+
+def _last_outcome(outcomes: Sequence[StatedOutcome], moved: Sequence[StatedOutcome]) -> StatedOutcome:
+    """The last outcome that the decisions state. It is a conflict if every carried motion says the opposite."""
+    last = next((stated for stated in reversed(outcomes) if stated.outcome or stated.conflicts), outcomes[-1])
+    if moved and all(are_opposite(motion.outcome, last.outcome) for motion in moved):
+        return StatedOutcome(None, last.raw, conflicts=True)
+    return last
+
+
+def _implied_outcome(
+    draft: Draft, decisions: Sequence[str], carried: Sequence[str], moved: Sequence[StatedOutcome]
+) -> StatedOutcome | None:
+    """The outcome where no decision states one: "RESOLVED that the officer's recommendation be accepted"."""
     narrative = text_of([line for line in draft.remarks if line.decision is None and line.field is None])
     accepted = next(filter(follows_officers, decisions), None)
     if accepted is None and (found := moved[-1] if moved else read_narrative(narrative)):

@@ -116,14 +116,26 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return _is_next_numbered_heading(section, block)
     if _continues_sentence(section, block) or is_verb_subheading(block.text):
         return False
-    if _heads_new_list(section, block, following) or _is_outside_frame(section, block, following):
-        return True
-    if _is_commentary(section, block, following) or _is_plain_heading(section, block, following):
-        return True
-    if is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}."):  # "B - Other options" after "A - ..."
+    if _starts_other_text(section, block, following):
         return True
     if _is_next_field(section, block):
         return not _clauses_resume(section, following)
+    return _is_end_matter(section, block, following)
+
+
+def _starts_other_text(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether an unnumbered block is narrative, or the heading of some."""
+    return (
+        _heads_new_list(section, block, following)
+        or _is_outside_frame(section, block, following)
+        or _is_commentary(section, block, following)
+        or _is_plain_heading(section, block, following)
+        or is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}.")  # "B - Other options" after "A - ..."
+    )
+
+
+def _is_end_matter(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a short line is a contact, a signature, a note or a label."""
     if block.word_count > _MAX_NAME_LINE_WORDS:
         return False
     if CONTACT_SENTENCE.match(block.text) or is_key_decision_mark(block.text):
@@ -267,14 +279,23 @@ def _is_in_recommendations(
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
-    is_clause = block.word_count > _MAX_PLAIN_HEADING_WORDS and reads_as_recommendation(block.text)
-    if is_clause or is_verb_subheading(block.text):
+    if _is_unnumbered_clause(section, block) or is_verb_subheading(block.text):
         return True
-    if _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text)):
-        return True  # "GRANT subject to conditions"
     if _subheads_clause(section, following) or _subheads_recommendation(section, block, following):
         return True
-    if section.run_in or block.emphasis >= own.emphasis or block.level <= own.level:
+    return not section.run_in and _is_styled_as_subheading(block, own, sections)
+
+
+def _is_unnumbered_clause(section: ReportSection, block: Block) -> bool:
+    """Whether a block asks for something. A short one must come first: "GRANT subject to conditions"."""
+    if block.word_count > _MAX_PLAIN_HEADING_WORDS and reads_as_recommendation(block.text):
+        return True
+    return _awaits_clauses(section) and (block.text.endswith(":") or reads_as_recommendation(block.text))
+
+
+def _is_styled_as_subheading(block: Block, own: Block, sections: Sequence[ReportSection]) -> bool:
+    """Whether a block is less prominent than its section's `own` heading, and unlike those of other sections."""
+    if block.emphasis >= own.emphasis or block.level <= own.level:
         return False
     others = (other.heading for other in sections if other.kind != "recommendations")
     return not any(heading is not None and heading.emphasis == block.emphasis for heading in others)

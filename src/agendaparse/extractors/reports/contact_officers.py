@@ -63,7 +63,9 @@ def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
         if names_other_people(entry.label):
             in_contact, about_others = False, True
         elif kind == "name" and not (about_others and fold(entry.label) == "name"):
-            in_contact, about_others, has_details = _names_contact(entry, following), False, False
+            in_contact = _names_contact(entry, following)
+            about_others = False
+            has_details = False
         elif entry.kind == "portfolio_holder" and has_details:  # any further details are the member's
             in_contact = False
         has_details = has_details or kind in ("telephone", "email")

@@ -111,7 +111,8 @@ class _FlowBuilder:
         index = 0
         for cell in cells:
             self._add_cell(cell, cells, kind, index)
-            index += bool(cell.blocks)
+            if cell.blocks:
+                index += 1
 
     def _add_cell(self, cell: Cell, cells: Sequence[Cell], kind: GridKind, index: int) -> None:
         """Add the blocks of a cell. If at most a number is beside the cell, each of its paragraphs is a row."""

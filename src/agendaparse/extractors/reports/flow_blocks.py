@@ -45,7 +45,9 @@ def working_copy(source: Block, position: Position = STANDALONE) -> Block:
         block.text, block.label = f"{block.label} {block.text}".strip(), None
         block.kind = "heading" if source.kind == "heading" else "paragraph"
     if block.label and block.label.isdecimal() and _PERIOD_LABEL.fullmatch(block.text):
-        block.text, block.label, block.kind = block.full_text, None, "paragraph"
+        block.text = block.full_text
+        block.label = None
+        block.kind = "paragraph"
     if not (block.lines or block.lead) and block.text[:4].isupper():
         block.lead = capitalised_heading(block.text)  # converters drop bold type but keep capitals
     return block

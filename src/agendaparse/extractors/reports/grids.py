@@ -188,7 +188,9 @@ def _may_start_with_label(row: Sequence[Cell]) -> bool:
     text = first.blocks[0].text
     if len(others) == 1 and len(text.split()) <= MAX_LABEL_WORDS:
         value = others[0]
-        if _is_emphasised(first) > _is_emphasised(value) or first.text.isupper() > value.text.isupper():
+        if _is_emphasised(first) and not _is_emphasised(value):
+            return True
+        if first.text.isupper() and not value.text.isupper():
             return True
     return text.endswith("?") or heading_kind(text) in _OPENING_SECTIONS
 

@@ -100,10 +100,12 @@ class _LabelGrid:
     def _are_column_labels(self, cells: Cells, labels: Sequence[LabelText], below: Cells) -> bool:
         if _are_prompts(cells, below) and self.has_known_label and (len(cells) > 1 or self.bold_labels):
             return True
-        if len(cells) > 1 and all(cell[0].bold for cell in cells) and not any(_starts_bold(cell[0]) for cell in below):
+        if len(cells) > 1 and _is_bold_above_plain(cells, below):
             return any(label.known for label in labels) and len(below) == len(cells)
-        if not all(label.known for label in labels) or (len(cells) == 2 and labels[0].marked > labels[1].marked):
+        if not all(label.known for label in labels):
             return False
+        if len(cells) == 2 and labels[0].marked and not labels[1].marked:
+            return False  # a label and its value: "Decision type: | Key"
         if len(cells) == 1 and is_release_status(labels[0].label) and not labels[0].marked:
             return is_option(below[0][0].text)  # "Public report" is complete unless a yes or no follows
         if len(cells) == 1 and labels[0].field == "key_decision" and is_option(below[0][0].text):
@@ -207,18 +209,21 @@ class _LabelGrid:
         known = read_label(text)
         if known is not None and not known.value:
             return known
-        is_lead = known is not None and known.label == block.lead.rstrip(" :")
-        is_author = known is not None and known.field in ("author", "report_author") and known.marked
-        if not (is_lead or is_author):  # "Author" is also a heading for contacts
+        if not _outranks_heading(known, block):
             heading, rest = run_in_heading(block) or (text, "")
             if (section := read_heading(heading)) is not None:
                 return _section_as_label(section.kind, heading, rest)
         if known is None and " " in text and reads_as_recommendation(text) and read_lead_in(text) is not None:
             return None
+        return self._leading_label(block, known)
+
+    def _leading_label(self, block: Block, known: LabelText | None) -> LabelText | None:
+        """The label of a block that is no section heading. `known` is the known label that it starts with."""
+        text = block.text
         unknown = read_unknown_label(text)
         if unknown is not None and not unknown.value:  # it may start with a known one
             return replace(unknown, field=known.field) if known is not None and " " in known.label else unknown
-        if known is not None and (is_lead or known.marked or fold(known.label) in RUN_ON_LABELS):
+        if known is not None and _is_set_off(known, block):
             return None if known.field == "purpose" and not is_status(known.value) else known
         if unknown is not None and (inner := _label_after_council(text)) is not None:
             return inner
@@ -247,6 +252,26 @@ class _LabelGrid:
             return None
         short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
+
+
+def _is_emphasised_lead(label: LabelText, block: Block) -> bool:
+    return label.label == block.lead.rstrip(" :")
+
+
+def _outranks_heading(label: LabelText | None, block: Block) -> bool:
+    """Whether words are a label although they may also head a section: "Author: Ada Brook"."""
+    if label is None:
+        return False
+    return _is_emphasised_lead(label, block) or (label.field in ("author", "report_author") and label.marked)
+
+
+def _is_set_off(label: LabelText, block: Block) -> bool:
+    """Whether emphasis or a colon separates a label from its value, or it needs neither: "Report of the Clerk"."""
+    return _is_emphasised_lead(label, block) or label.marked or fold(label.label) in RUN_ON_LABELS
+
+
+def _is_bold_above_plain(cells: Cells, below: Cells) -> bool:
+    return all(cell[0].bold for cell in cells) and not any(_starts_bold(cell[0]) for cell in below)
 
 
 def _are_prompts(cells: Cells, below: Cells) -> bool:
@@ -325,7 +350,9 @@ def _mark_label(cell: Sequence[Block], label: LabelText) -> None:
     first.field_label = label
     first.sources = (*first.sources, *(source for block in rest for source in block.sources))
     for block in rest:
-        block.text, block.label, block.value_of = "", None, first
+        block.text = ""
+        block.label = None
+        block.value_of = first
 
 
 def _is_false_label(cell: Sequence[Block], *, has_title_label: bool) -> bool:

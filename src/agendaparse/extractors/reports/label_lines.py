@@ -34,7 +34,9 @@ def mark_label_rows(flow: Flow) -> None:
     for above, row in pairwise(rows_of([item for item in top if isinstance(item, Block)])):
         for label, block in (*zip(above, row, strict=False), *pairwise([*above, *row])):
             if block.label and _starts_value(label, block):
-                block.text, block.label, block.kind = block.full_text, None, "paragraph"
+                block.text = block.full_text
+                block.label = None
+                block.kind = "paragraph"
     _remove_bullets_of_fields(top)
     _mark_lists(top)
     for blocks in _runs_before_body(top):

@@ -37,15 +37,32 @@ def entries_in(table: Table, listed: str) -> list[tuple[Block, str | None]]:
     """The entries of a list, each with its web address if it has one. Where a paper is held is left out."""
     rows = filled_rows(table.rows)
     if listed == "appendices":
-        paired = any(len(row) > 1 for row in rows)
-        named = [row for row in rows if not _is_header(row) and not (paired and len(row) == 1)]
-        return [(row[0].blocks[0].excerpt(" ".join(cell.text for cell in row)), None) for row in named]
+        return [(entry, None) for entry in _appendix_entries(rows)]
+    return _paper_entries(rows)
+
+
+def _appendix_entries(rows: Sequence[Sequence[Cell]]) -> list[Block]:
+    """One entry for each row, with its cells joined: "Appendix A | Site plan"."""
+    has_pairs = any(len(row) > 1 for row in rows)
+    named = [row for row in rows if not _is_header(row) and not (has_pairs and len(row) == 1)]
+    return [row[0].blocks[0].excerpt(" ".join(cell.text for cell in row)) for row in named]
+
+
+def _title_column(header: Sequence[Cell]) -> int:
+    """The column headed "Background papers", else one such as "Title", else the first."""
+    for index, cell in enumerate(header):
+        if heading_kind(cell.text) == "background_papers":
+            return index
+    return next((index for index, cell in enumerate(header) if _TITLE_COLUMNS.fullmatch(cell.text)), 0)
+
+
+def _paper_entries(rows: Sequence[Sequence[Cell]]) -> list[tuple[Block, str | None]]:
+    """One entry for each paragraph in the column of titles."""
     rows = [row for row in rows if len(row) > 1 or not _is_header(row)]
     column = 0
     if rows and _is_header(rows[0]):
-        names = [cell.text for cell in rows.pop(0)]
-        titled = [i for i, name in enumerate(names) if heading_kind(name) == "background_papers"]
-        column = (titled or [i for i, name in enumerate(names) if _TITLE_COLUMNS.fullmatch(name)] or [0])[0]
+        column = _title_column(rows[0])
+        rows = rows[1:]
     found: list[tuple[Block, str | None]] = []
     for row in rows:
         entries = [block for block in row[min(column, len(row) - 1)].blocks if block.text]

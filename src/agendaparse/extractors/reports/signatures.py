@@ -22,7 +22,9 @@ _SIGNED = regex.compile(r"(?:signed(?:\s+by)?|signature)\s*:?\s*(?:\.{3,}|_{3,}|
 _CLOSING_ITEMS = 16  # among which signatures are printed
 _MAX_LINES_BELOW = 3  # of an address or a date under a signature
 _TITLE_BLOCK_ITEMS = 30
-_MAX_NAME_WORDS, _MAX_ROLE_WORDS, _MAX_NAME_AND_ROLE_WORDS = 6, 14, 18
+_MAX_NAME_WORDS = 6
+_MAX_ROLE_WORDS = 14
+_MAX_NAME_AND_ROLE_WORDS = 18
 _MAX_ADDRESS_LINE_WORDS = 4
 
 

@@ -176,4 +176,5 @@ class ReportStructure:
             self.contacts or self.title_block.author,
             self.background_papers,
         )
-        return (2 * has_form + sum(map(bool, others))) / 5
+        form_points = 2 if has_form else 0
+        return (form_points + sum(map(bool, others))) / 5

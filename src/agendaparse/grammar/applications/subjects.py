@@ -86,8 +86,12 @@ class Subject(NamedTuple):
 @lru_cache(maxsize=2048)
 def address_score(text: str) -> int:
     """How many features of an address a text has: its first words, a postcode, words such as "Road"."""
-    start = 2 * (_STARTS_SITE.match(text) is not None)
-    return start + 2 * (_POSTCODE.search(text) is not None) + min(len(_PLACE_WORD.findall(text)), 2)
+    score = min(len(_PLACE_WORD.findall(text)), 2)
+    if _STARTS_SITE.match(text):
+        score += 2
+    if _POSTCODE.search(text):
+        score += 2
+    return score
 
 
 def starts_site(text: str) -> bool:

@@ -409,7 +409,9 @@ def _cue(match: regex.Match[str], start: int, end: int, *, starts_paragraph: boo
 
 def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a paragraph that starts with the verb ("RESOLVED that") or with "It was"."""
-    printed, verb, punctuated = _printed_verb(match), _verb(match), _is_punctuated(match)
+    printed = _printed_verb(match)
+    verb = _verb(match)
+    punctuated = _is_punctuated(match)
     rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
     if _NO_DECISION.match(rest):
         return False

@@ -286,27 +286,49 @@ class _Paragraph:
 
     def _both(self, cue: MoveCue, following: MoveCue | None) -> tuple[Act, Act] | None:
         """Read two cues that share two names: "moved and seconded by Cllrs Ash and Elm", "Motion (Ash/Elm)"."""
-        text, last = self._text, cue if cue.form == "pair" else following
-        if last is None or (last is not cue and (cue.seconds or not last.seconds)):
+        if cue.form == "pair":
+            last = cue
+        elif following is not None and self._are_joined(cue, following):
+            last = following
+        else:
             return None
-        if last is not cue and not _AND_NEXT.fullmatch(text, cue.end, last.start):
+        mover, seconder = self._two_names_after(last)
+        if mover is None:
+            mover, seconder = self._two_names_before(cue)
+        if mover is None or seconder is None or (last is cue and not (mover.certain or seconder.certain)):
             return None
-        gap = _BY.match(text, last.end) or _AFTER_LABEL.match(text, last.end)
-        one = self.name_from(gap.end()) if gap is not None and "." not in gap.group() else None
-        link = _AND.match(text, one.person.end) if one is not None else None
-        other = self.name_from(link.end()) if link is not None else None
-        if other is not None and not (_ENDS_ENTRY.match(text, other.person.end) or "respectively" in text):
-            other = None
-        if one is None and (lead := _BOTH_BEFORE.match(text, 0, cue.start)) is not None:
-            other = self._name_until(lead.start())
-            link = _AND_AT_END.match(text, 0, other.person.start) if other is not None else None
-            one = self._name_until(link.start()) if link is not None else None
-            if cue.passive and one is not None and not text.endswith(" of ", 0, one.person.start):
-                return None  # they are the nominees
-        if one is None or other is None or (last is cue and not (one.certain or other.certain)):
-            return None
-        start, end = min(cue.start, one.person.start), max(last.end, other.person.end)
-        return Act(cue, one.person, start, end, True), Act(last._replace(seconds=True), other.person, start, end, True)
+        start = min(cue.start, mover.person.start)
+        end = max(last.end, seconder.person.end)
+        moving = Act(cue, mover.person, start, end, certain=True)
+        return moving, Act(last._replace(seconds=True), seconder.person, start, end, certain=True)
+
+    def _are_joined(self, cue: MoveCue, following: MoveCue) -> bool:
+        """Return whether two cues are one phrase: "moved and seconded"."""
+        if cue.seconds or not following.seconds:
+            return False
+        return _AND_NEXT.fullmatch(self._text, cue.end, following.start) is not None
+
+    def _two_names_after(self, cue: MoveCue) -> tuple[_Name | None, _Name | None]:
+        """Return the names in "... seconded by Cllrs Ash and Elm"."""
+        text = self._text
+        gap = _BY.match(text, cue.end) or _AFTER_LABEL.match(text, cue.end)
+        first = self.name_from(gap.end()) if gap is not None and "." not in gap.group() else None
+        link = _AND.match(text, first.person.end) if first is not None else None
+        second = self.name_from(link.end()) if link is not None else None
+        if second is not None and not (_ENDS_ENTRY.match(text, second.person.end) or "respectively" in text):
+            return first, None
+        return first, second
+
+    def _two_names_before(self, cue: MoveCue) -> tuple[_Name | None, _Name | None]:
+        """Return the names in "Cllrs Ash and Elm moved ..."."""
+        text = self._text
+        lead = _BOTH_BEFORE.match(text, 0, cue.start)
+        second = self._name_until(lead.start()) if lead is not None else None
+        link = _AND_AT_END.match(text, 0, second.person.start) if second is not None else None
+        first = self._name_until(link.start()) if link is not None else None
+        if cue.passive and first is not None and not text.endswith(" of ", 0, first.person.start):
+            return None, None  # they are the nominees
+        return first, second
 
     # Names
 
@@ -351,37 +373,50 @@ class _Paragraph:
         return replace(holder, raw=printed, start=post.start(), end=post.end(), role=None, position=None)
 
     def _untitled(self, match: regex.Match[str], *, from_start: bool) -> _Name | None:
-        """Return the name among capitalised words, without the posts and common words around it.
-
-        A surname may be such a word itself, after a title or an initial: "Councillor Mayor", "A. Close".
-        """
-        titled = next((one for one in self._people if match.start() <= one.start < match.end()), None)
-        if from_start and titled and not any(map(self._is_name_word, self._text[match.start() : titled.start].split())):
-            return _Name(titled, True) if self._is_free(titled) else None  # "Deputy Mayor Cllr Ash"
-        words = list(_NAME_WORD.finditer(self._text, *match.span("name")))
-        has_title = match.start("name") > match.start()
-        is_whole = (has_title and len(words) == 1) or any(match["name"] == one.name for one in self._attending)
-        kept: list[regex.Match[str]] = []
-        for word in words if from_start else reversed(words):
-            follows_initial = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) is not None
-            if follows_initial or is_whole or self._is_name_word(word.group()):
-                kept.append(word)
-            elif kept or not from_start:
-                break
-        if not kept:
+        """Return the name among capitalised words, without the posts and common words around it."""
+        if from_start and (titled := self._titled_after_post(match)) is not None:
+            return _Name(titled, True) if self._is_free(titled) else None
+        words = self._name_words(match, from_start=from_start)
+        if not words:
             return None
-        start, end = min(word.start() for word in kept), max(word.end() for word in kept)
+        start = min(word.start() for word in words)
+        end = max(word.end() for word in words)
         name = self._text[start:end].removesuffix("'s").removesuffix("’s")
         person = PersonText(name=name, raw=name, start=start, end=start + len(name))
         if len(name.rstrip(".")) < 2 or not self._is_free(person):
             return None
-        if (has_title and start == match.start("name")) or any(same_person(name, one) for one in self._attending):
+        follows_title = match.start() < match.start("name") == start
+        if follows_title or any(same_person(name, attendee) for attendee in self._attending):
             return _Name(person, True)
         if (known := _called(name, self._attending)) is not None:
-            return _Name(
-                replace(known, role=None, position=None, notes=(), raw=name, start=start, end=person.end), True
-            )
+            person = replace(known, role=None, position=None, notes=(), raw=name, start=start, end=person.end)
+            return _Name(person, True)
         return _Name(person, False, whole=end == match.end() and not (from_start and _WORD_NEXT.match(self._text, end)))
+
+    def _titled_after_post(self, match: regex.Match[str]) -> PersonText | None:
+        """Return the person in "Deputy Mayor Cllr Ash"."""
+        titled = next((person for person in self._people if match.start() <= person.start < match.end()), None)
+        if titled is None or any(map(self._is_name_word, self._text[match.start() : titled.start].split())):
+            return None
+        return titled
+
+    def _name_words(self, match: regex.Match[str], *, from_start: bool) -> list[regex.Match[str]]:
+        """Return the first or the last run of words that can be a name.
+
+        A surname may be a post or a common word, after a title or an initial: "Councillor Mayor", "A. Close".
+        """
+        words = list(_NAME_WORD.finditer(self._text, *match.span("name")))
+        has_title = match.start("name") > match.start()
+        if (has_title and len(words) == 1) or any(match["name"] == attendee.name for attendee in self._attending):
+            return words
+        kept: list[regex.Match[str]] = []
+        for word in words if from_start else reversed(words):
+            follows_initial = _INITIAL_BEFORE.match(self._text, match.start(), word.start()) is not None
+            if follows_initial or self._is_name_word(word.group()):
+                kept.append(word)
+            elif kept or not from_start:
+                break
+        return kept
 
     def _is_name_word(self, word: str) -> bool:
         folded = fold(word).removeprefix("vice-")
@@ -406,18 +441,34 @@ class _Paragraph:
         """Give each seconder to the mover before it or, in the same sentence, after it."""
         pairs: list[Movers] = []
         for act in self._acts:
-            assert act.cue is not None
-            mover, seconder = last = pairs[-1] if pairs else Movers(None, None)
-            same_sentence = any(one and self._sentence_start(act.cue.start) < one.end for one in last)
-            is_open = mover is not None and seconder is None
-            if act.cue.seconds and is_open and mover is not None and self._seconds(act, mover):
-                pairs[-1] = Movers(mover, act)
-            elif act.cue.seconds:
+            joined = self._joined(pairs[-1], act) if pairs else None
+            if joined is not None:
+                pairs[-1] = joined
+            elif act.cue is not None and act.cue.seconds:
                 pairs.append(Movers(None, act))
-            elif mover is None and seconder is not None and seconder.person and same_sentence and act.person:
-                pairs[-1] = Movers(act, seconder)
-            elif not (mover and mover.person and same_sentence and (act.person is None or self._is_attribute(act))):
+            else:
                 pairs.append(Movers(act, None))
+        return self._with_missing_movers(pairs)
+
+    def _joined(self, pair: Movers, act: Act) -> Movers | None:
+        """Return a pair with the next act, or None if that belongs to another motion."""
+        assert act.cue is not None
+        mover, seconder = pair
+        if act.cue.seconds:
+            if mover is not None and seconder is None and self._seconds(act, mover):
+                return Movers(mover, act)
+            return None
+        sentence_start = self._sentence_start(act.cue.start)
+        if not any(earlier and sentence_start < earlier.end for earlier in pair):
+            return None
+        if mover is None and seconder is not None and seconder.person and act.person:
+            return Movers(act, seconder)  # "Seconded by Cllr Elm, Cllr Ash moved"
+        if mover is not None and mover.person and (act.person is None or self._is_attribute(act)):
+            return pair  # the cue is in the wording: "Cllr Ash moved that the plan proposed by Cllr Oak ..."
+        return None
+
+    def _with_missing_movers(self, pairs: Sequence[Movers]) -> list[Movers]:
+        """Complete each pair from the text between its neighbours."""
         named = [[act for act in pair if act is not None and act.person] for pair in pairs]
         ends = accumulate((max((act.end for act in acts), default=0) for acts in named), max, initial=0)
         starts = [min(act.start for act in pair if act is not None) for pair in pairs[1:]]

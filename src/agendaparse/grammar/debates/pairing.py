@@ -63,6 +63,13 @@ class PrintedResolution(NamedTuple):
     text: str
 
 
+class _Pair(NamedTuple):
+    """The indexes of a motion and a resolution."""
+
+    motion: int
+    resolution: int
+
+
 def pair_resolutions(
     motions: Sequence[PrintedMotion], resolutions: Sequence[PrintedResolution], *, nearby: int = NEARBY_RESOLUTIONS
 ) -> list[int | None]:
@@ -73,10 +80,30 @@ def pair_resolutions(
 
     The resolutions must be in printed order: a motion is compared with `nearby` of them on each side.
     """
+    ranks = _rank_pairs(motions, resolutions, nearby)
+    paired: dict[int, int] = {}
+    while ranks:
+        best = min(ranks.values())
+        tied = [pair for pair, rank in ranks.items() if rank == best]
+        clear = _unambiguous(tied)
+        paired.update((pair.resolution, pair.motion) for pair in clear)
+        settled = clear or tied  # the records of an unresolved tie stay unpaired
+        used = {pair.motion for pair in settled}
+        taken = {pair.resolution for pair in settled}
+        ranks = {pair: rank for pair, rank in ranks.items() if pair.motion not in used and pair.resolution not in taken}
+    return [paired.get(at) for at in range(len(resolutions))]
+
+
+def _rank_pairs(
+    motions: Sequence[PrintedMotion], resolutions: Sequence[PrintedResolution], nearby: int
+) -> dict[_Pair, tuple[float, ...]]:
+    """Rank each carried motion with each nearby resolution that may record it."""
     deciding = deciding_motions(motions)
-    stems = [_stems(one.text) for one in resolutions] if deciding else []
-    ranks: dict[tuple[int, int], tuple[float, ...]] = {}
-    starts = [one.first for one in resolutions]
+    if not deciding:
+        return {}
+    stems = [_stems(resolution.text) for resolution in resolutions]
+    ranks: dict[_Pair, tuple[float, ...]] = {}
+    starts = [resolution.first for resolution in resolutions]
     ends = sorted([*(motions[index].last for index in deciding), *starts])
     seen: Counter[int] = Counter()  # motions so far in each paragraph
     for index in deciding:
@@ -87,20 +114,20 @@ def pair_resolutions(
             resolution = resolutions[at]
             share = len(words & stems[at]) / (min(len(words), len(stems[at])) or 1)
             if (rank := _rank(motion, resolution, share, ends)) is not None:
-                ranks[index, at] = rank
-    paired: dict[int, int] = {}
-    while ranks:
-        best = min(ranks.values())
-        tied = [pair for pair, rank in ranks.items() if rank == best]
-        choices, claims = Counter(index for index, _ in tied), Counter(at for _, at in tied)
-        clear = {at: index for index, at in tied if choices[index] == claims[at] == 1}
-        if not clear:  # in "vote, resolution, vote, resolution" the first vote has one choice, which settles the rest
-            sole = [(index, at) for index, at in tied if choices[index] == 1]
-            clear = {at: index for index, at in sole if sum(other == at for _, other in sole) == 1}
-        paired |= clear
-        used, taken = (set(clear.values()), set(clear)) if clear else (set(choices), set(claims))
-        ranks = {pair: rank for pair, rank in ranks.items() if pair[0] not in used and pair[1] not in taken}
-    return [paired.get(at) for at in range(len(resolutions))]
+                ranks[_Pair(index, at)] = rank
+    return ranks
+
+
+def _unambiguous(tied: Sequence[_Pair]) -> list[_Pair]:
+    """Return those of equally good pairs that have no rival."""
+    choices = Counter(pair.motion for pair in tied)
+    sole = [pair for pair in tied if choices[pair.motion] == 1]
+    claims = Counter(pair.resolution for pair in tied)
+    if clear := [pair for pair in sole if claims[pair.resolution] == 1]:
+        return clear
+    # In "vote, resolution, vote, resolution" the first vote has one choice, which settles the rest.
+    sole_claims = Counter(pair.resolution for pair in sole)
+    return [pair for pair in sole if sole_claims[pair.resolution] == 1]
 
 
 def is_conduct_of_debate(text: str) -> bool:

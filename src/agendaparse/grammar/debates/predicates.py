@@ -320,6 +320,11 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "passive"
     if is_collective or group & {"has", "have", "had"}:
         return "active"
+    return _form_without_auxiliary(printed, before, rest, subject)
+
+
+def _form_without_auxiliary(printed: str, before: str, rest: str, subject: str) -> Form:
+    """Classify a lone past form: "Cllr Ash approved the plan", "Plan approved" or "the approved plan"."""
     if _APPOSITION.match(before) and rest.startswith(" to "):
         return "active"
     if _FRAGMENT_START.match(before) or subject.endswith((",", " and", "&")):
@@ -330,11 +335,9 @@ def _form(printed: str, group: set[str], before: str, rest: str, subject: str, *
         return "active"
     if not rest.strip(". "):  # any other "-ed" word is an adjective: "Fixed rate agreed"
         return "modifier" if _ANY_AUXILIARY.search(subject) else "fragment"
-    return (
-        "modifier"
-        if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) or _VERB_FOLLOWS.match(rest)
-        else "fragment"
-    )
+    if _FINITE_VERB.search(subject) or _NOUN_START.match(rest) or _VERB_FOLLOWS.match(rest):
+        return "modifier"
+    return "fragment"
 
 
 def _agent(collective: regex.Match[str] | None) -> tuple[Agent, str | None]:

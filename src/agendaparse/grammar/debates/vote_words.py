@@ -34,7 +34,9 @@ class Reworded(NamedTuple):
 
 def reworded(text: str) -> Reworded:
     """Replace the active profile's vote words by built-in words of the same meaning."""
-    result, ends, start = "", [], 0
+    result = ""
+    ends = []
+    start = 0
     for match in VOTE_WORDS.find_added(text):
         if (meaning := VOTE_WORDS.get(match.group())) is not None:
             wording = _BUILT_IN_WORDING.get(meaning, meaning)

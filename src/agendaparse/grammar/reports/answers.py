@@ -71,7 +71,9 @@ def ticked_option(text: str) -> str:
         return ""  # "Yes No ☐ ☒": the boxes were separated from their words
     first_words = _BOX.split(text, maxsplit=1)[0].split()
     boxes_first = not first_words or not (_BOX.match(text[-1:]) or _OPTION.fullmatch(first_words[-1]))
-    found = (_TICK_BEFORE if boxes_first and len(_BOX.findall(text)) > bool(first_words) else _TICK_AFTER).findall(text)
+    min_boxes = 2 if first_words else 1
+    tick = _TICK_BEFORE if boxes_first and len(_BOX.findall(text)) >= min_boxes else _TICK_AFTER
+    found = tick.findall(text)
     return found[0].strip(" -") if len(found) == 1 else ""
 
 

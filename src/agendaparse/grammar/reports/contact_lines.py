@@ -134,7 +134,8 @@ def _heads_details(lines: Sequence[ContactLine[T]], index: int) -> bool:
     """Whether a line is a name above its details. A label, a post or the mailbox must tell it from an address."""
     line, *below = lines[index : index + _NEAR + 2]
     has_post = len(below) > 1 and not find_details(below[0].text)
-    details = [one for text in takewhile(_is_details, (b.text for b in below[has_post:])) for one in find_details(text)]
+    texts = (other.text for other in (below[1:] if has_post else below))
+    details = [detail for text in takewhile(_is_details, texts) for detail in find_details(text)]
     if line.kind or not details or ":" in line.text or (has_post and not _is_post_or_team(below[0].text)):
         return False
     above, (name, post) = lines[index - 1].text if index else "", split_name_and_role(line.text)
@@ -296,7 +297,9 @@ class _ContactReader(Generic[T]):
             return  # the label of the next contact
         last, self.pending_role = self.last, role or self.pending_role
         if self.pending_role and last and last.name and not last.role and self.distance <= _MAX_FIELD_DISTANCE:
-            last.role, self.pending_role, self.distance = self.pending_role, None, 0
+            last.role = self.pending_role
+            self.pending_role = None
+            self.distance = 0
             last.cite(line.sources)
             self.role_separator = ", " if line.text.rstrip().endswith(",") else " "
 

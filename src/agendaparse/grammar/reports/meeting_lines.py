@@ -58,7 +58,9 @@ class AuthorLine(NamedTuple):
 
 def parse_author_line(text: str) -> AuthorLine:
     """Split "the Head of Parks to the Leisure Committee, 4 May 2031" into its author, body and date."""
-    author, committee, date = text, None, None
+    author = text
+    committee = None
+    date = None
     for match in _TO_BODY.finditer(text[:_MAX_AUTHOR_CHARS]):
         body, date = body_and_date(text[match.end() :])
         if is_committee(title_case(body)) and not _ITS_CLERK.search(text):

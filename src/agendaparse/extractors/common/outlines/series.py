@@ -32,14 +32,21 @@ MAX_FIRST_COUNT = 1.01  # a series starts with "1" or "1a"
 STRONG_EVIDENCE = 1.0  # a line with a greater weight is a heading by its wording or style
 
 # The weights of the link between two lines.
-NEXT, SKIPPED, GAP, REPEATED, BACKWARDS, RESTARTED = 1.5, 0.1, -1.0, -0.5, -2.5, -4.0
+NEXT = 1.5
+SKIPPED = 0.1
+GAP = -1.0
+REPEATED = -0.5
+BACKWARDS = -2.5
+RESTARTED = -4.0
 OTHER_SHAPE = -3.0
 OWN_LIST = -3.0  # "9" continues the "8" of a list, rather than item 8 above the list
 ONE_UNEMPHASISED = -0.7
 OTHER_STYLE = -0.5  # for each of emphasis, indent and size
 
 # The continuity of a number with the one before it, by which a whole outline is scored.
-NEXT_NUMBER, SMALL_GAP, LARGE_GAP = 1.0, 0.5, 0.1
+NEXT_NUMBER = 1.0
+SMALL_GAP = 0.5
+LARGE_GAP = 0.1
 REPEATED_NUMBER = -0.25  # a common misprint
 UNRELATED_NUMBER, EARLIER_NUMBER = -1.5, -2.0
 
@@ -217,7 +224,10 @@ def _style_weight(a: HeadingCandidate, b: HeadingCandidate) -> float:
     weight = 0.0
     if a.style != b.style:
         first, second = a.emphasis, b.emphasis
-        weight += ONE_UNEMPHASISED if bool(first) != bool(second) else OTHER_STYLE * bool(first and not first & second)
+        if bool(first) != bool(second):
+            weight += ONE_UNEMPHASISED
+        elif first and not first & second:
+            weight += OTHER_STYLE
     if abs(a.left - b.left) > EDGE_TOLERANCE and a.ordinal.is_integer() and b.ordinal.is_integer():
         weight += OTHER_STYLE
     return weight + (OTHER_STYLE if abs(a.style.size - b.style.size) > SIZE_TOLERANCE else 0.0)

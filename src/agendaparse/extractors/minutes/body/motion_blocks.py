@@ -289,8 +289,11 @@ def _motion(
             tokens.append(Token(Part.CUE, agreed.text))  # above the wording, it introduces a decision
     elif above < head.start:
         caption = rows[above].caption
-        motion.wording = _text_in(rows[above + bool(caption) : head.start])
-        motion.start, motion.is_closed, end = rows[above].index, head.first(Part.OUTCOME) is not None, head.end
+        wording_start = above + 1 if caption else above
+        motion.wording = _text_in(rows[wording_start : head.start])
+        motion.start = rows[above].index
+        motion.is_closed = head.first(Part.OUTCOME) is not None
+        end = head.end
         motion.head[:0] = [rows[above].block] if caption else []
         tokens[:0] = caption
     _describe(motion, tokens, rows[end:limit])
@@ -362,7 +365,7 @@ def _is_set_out(motion: MotionBlock, head: Sequence[_MotionRow], attending: Sequ
 def _wording_below(rows: Sequence[_MotionRow], start: int) -> tuple[int, bool]:
     """Return the row after the wording that starts at a row, and whether its vote or outcome is there."""
     is_marked = start < len(rows) and _starts_wording(rows[start])
-    end = start + is_marked
+    end = start + 1 if is_marked else start
     while end < len(rows) and not _ends_wording(rows[end]):
         end += 1
     if start < end < len(rows) and _is_vote(rows[end]) and not _is_between_clauses(rows, end):

@@ -115,7 +115,9 @@ class Debate:
         if not unseconded and self._last_moved is not None and self._last_moved.seconder is None:
             unseconded = [self._last_moved]  # its outcome was printed first
         if unseconded and not _is_same_person((question := unseconded[0]).proposer, new.seconder):
-            question.seconder, question.formal, question.text = new.seconder, True, question.text or new.text
+            question.seconder = new.seconder
+            question.formal = True
+            question.text = question.text or new.text
             question.sources += new.sources
         elif not (
             unseconded or event.recalled or any(_is_same_person(q.seconder, new.seconder) for q in self._pending)
@@ -187,32 +189,36 @@ class Debate:
 
     def _on_resolved(self, event: Resolved) -> None:
         """A resolution shows that the pending motion was carried, unless it decides the opposite."""
-        moved = self._questions[-1] if self._questions else None
-        if event.with_movers and moved and moved.kind != "amendment" and event.text.startswith(moved.text or ""):
-            moved.text = event.text
-            moved.kind = "procedural" if moved.kind == "original" and is_procedural(event.text) else moved.kind
-        question, self._last_resolved = self._question_resolved(event.text), None
-        named, outcome = outcome_in_decision(event.text) or (None, None)
-        if question is not None and outcome is not None and named == question.kind == "amendment":
-            self._decide(question, outcome)
-        if (
-            question is None
-            or question.kind == "amendment"
-            or question.amended
-            or (named, outcome) == ("amendment", "lost")
-        ):
+        if event.with_movers and self._questions:
+            _take_wording(self._questions[-1], event.text)
+        question = self._question_resolved(event.text)
+        self._last_resolved = None
+        if question is None:
             return
-        voted_on_later_motion = self._last_put is moved and moved is not question
-        is_on_conduct = is_conduct_of_debate(event.text) and not is_conduct_of_debate(question.text or event.text)
-        if question.kind != "procedural" and (is_on_conduct or (voted_on_later_motion and is_procedural(event.text))):
-            return  # the resolution only governs the debate on it
+        named, outcome = outcome_in_decision(event.text) or (None, None)
+        if outcome is not None and named == question.kind == "amendment":
+            self._decide(question, outcome)
+        if question.kind == "amendment" or question.amended or (named, outcome) == ("amendment", "lost"):
+            return
+        if self._only_governs_debate(event.text, question):
+            return
         self._end_debate_on(question)
         if named != "amendment" and outcome in ("lost", "withdrawn"):
             self._decide(question, outcome)
         elif not _decides_otherwise(event.text, question):
             self._decide(question, "carried")
             question.formal = question.formal or outcome == "carried"  # "that the proposal be agreed"
-            self._last_resolved, question.resolved_at = question, event.index
+            question.resolved_at = event.index
+            self._last_resolved = question
+
+    def _only_governs_debate(self, resolution: str, question: Question) -> bool:
+        """Return whether a resolution leaves a question undecided: "that the question be now put"."""
+        if question.kind == "procedural":
+            return False
+        if is_conduct_of_debate(resolution) and not is_conduct_of_debate(question.text or resolution):
+            return True
+        latest = self._questions[-1]
+        return self._last_put is latest and latest is not question and is_procedural(resolution)
 
     def _on_dissent(self, event: Dissent) -> None:
         for question in filter(None, (*self._named(event.reference), self._last_resolved, self._last_put)):
@@ -315,9 +321,18 @@ class Debate:
         if question is not None:
             amended = question.amended and ballot.outcome not in ("withdrawn", "deferred")
             return self._substantive(ballot) if amended else question
-        for decided in filter(None, (self._last_resolved if ballot.tally else None, last)):
-            if _matches_reference(decided, reference) and _restates(decided, ballot):
+        return self._question_restated(ballot) or self._question_without_mover(ballot)
+
+    def _question_restated(self, ballot: Ballot) -> Question | None:
+        """Return the question just resolved or put, if a ballot only adds its counts or outcome."""
+        for decided in filter(None, (self._last_resolved if ballot.tally else None, self._last_put)):
+            if _matches_reference(decided, ballot.reference) and _restates(decided, ballot):
                 return decided
+        return None
+
+    def _question_without_mover(self, ballot: Ballot) -> Question | None:
+        """Add a question for a counted vote on something that nobody is reported to have moved."""
+        reference = ballot.reference
         if (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not ballot.may_be_survey:
             kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
             return self._push(Question(kind, label=ballot.label, stated_aim=reference.aim))
@@ -383,28 +398,34 @@ class Debate:
 
     def _moved_before(self, event: Moved) -> Question | None:
         """Return the earlier question whose movers are only named again."""
+        if self._questions and self._supplies_mover(event, self._questions[-1]):
+            return self._questions[-1]
+        earlier = self._questions if event.recalled else self._pending[-1:]
+        return next((old for old in reversed(earlier) if self._repeats_mover(event, old)), None)
+
+    def _supplies_mover(self, event: Moved, last: Question) -> bool:
+        """Return whether an event names the mover of a question that was decided, announced or seconded without one."""
+        if last.proposer is not None:
+            return False
+        if event.after_decision:
+            return True
         new = event.question
-        last = self._questions[-1] if self._questions else None
-        was_announced = last in self._pending and last.kind == new.kind == "substantive" if last else False
-        was_seconded = (
-            event.recalled
-            and last is not None
-            and last in self._pending
-            and _is_same_person(last.seconder, new.seconder)
-        )
-        if last is not None and last.proposer is None and (event.after_decision or was_announced or was_seconded):
-            return last
-        for old in reversed(self._questions if event.recalled else self._pending[-1:]):
-            if not _is_same_person(old.proposer, new.proposer):
-                continue
-            same_wording = not old.text or (new.text or new.statement) in (None, old.text)
-            if old.seconder is None and old.kind == new.kind and old in self._pending and same_wording:
-                return old
-            same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
-            in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
-            if event.recalled and same_pair and ((old in self._pending and same_wording) or in_summary):
-                return old
-        return None
+        was_announced = last.kind == new.kind == "substantive"
+        was_seconded = event.recalled and _is_same_person(last.seconder, new.seconder)
+        return last in self._pending and (was_announced or was_seconded)
+
+    def _repeats_mover(self, event: Moved, old: Question) -> bool:
+        """Return whether an event is the same member's moving of an earlier question."""
+        new = event.question
+        if not _is_same_person(old.proposer, new.proposer):
+            return False
+        same_wording = not old.text or (new.text or new.statement) in (None, old.text)
+        is_under_debate = same_wording and old in self._pending
+        if is_under_debate and old.seconder is None and old.kind == new.kind:
+            return True
+        same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
+        in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
+        return event.recalled and same_pair and (is_under_debate or in_summary)
 
 
 def _matches_reference(question: Question, reference: QuestionReference) -> bool:
@@ -469,6 +490,15 @@ def _outcome_of_decision(question: Question, decided: Aim | None) -> Outcome | N
     if decided is None or (decided == "refuse" and question.aim is None and has_own_wording):
         return None
     return None if _aims_differ(question.aim, decided) else "carried"
+
+
+def _take_wording(question: Question, resolution: str) -> None:
+    """Give a motion the wording of the resolution that is printed with its movers."""
+    if question.kind == "amendment" or not resolution.startswith(question.text or ""):
+        return
+    question.text = resolution
+    if question.kind == "original" and is_procedural(resolution):
+        question.kind = "procedural"
 
 
 def _decides_otherwise(decision: str, question: Question) -> bool:

@@ -59,7 +59,7 @@ class Presiding:
             for change in _CHANGE_OF_CHAIR.finditer(text) if "chair" in text.lower() else ():
                 if (now := self._after(change, changes[max(changes)])) is not None:
                     is_after_motion = any(cue.start < change.start() for cue in find_move_cues(text))
-                    changes[index + is_after_motion] = now
+                    changes[index + 1 if is_after_motion else index] = now
                     self._now = self._now if change["vacated"] or _FOR_ONE_ITEM.search(text) else now
         return changes
 

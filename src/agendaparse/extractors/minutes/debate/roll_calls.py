@@ -80,31 +80,45 @@ class Roll:
     def to_event(self, blocks: Sequence[Block]) -> Ballot | Division | None:
         """Return the roll as an event; None if it has too little to be a vote."""
         sources = list(sources_of(blocks))
-        known = [one for one in self.sides if one.votes.voters or one.votes.count is not None]
-        sides = {one.heading.side: one.votes for one in known if one.heading.side is not None}
-        supporters = [(one.heading.reference, one.votes) for one in known if one.heading.side == "ayes"]
+        known = [side for side in self.sides if side.votes.voters or side.votes.count is not None]
+        votes = {side.heading.side: side.votes for side in known if side.heading.side is not None}
+        supporters = [(side.heading.reference, side.votes) for side in known if side.heading.side == "ayes"]
         if len(supporters) > 1:
-            return Division(supporters, sides.get("abstentions"), sources)
-        if len(sides) < 2 and not any(side.voters for side in sides.values()):
+            return Division(supporters, votes.get("abstentions"), sources)
+        if len(votes) < 2 and not any(side.voters for side in votes.values()):
             return None
+        if self._has_lost_columns(known):
+            return Ballot(QuestionReference(), sources=sources)
+        last = self.sides[-1]
+        if last.heading.side is not None and self._last_side_names_everyone():
+            votes[last.heading.side] = replace(last.votes, voters=[])
+        return _ballot(known, Tally(votes, sources=sources))
+
+    def _has_lost_columns(self, known: Sequence[RollSide]) -> bool:
+        """Whether headings without counts come first, and all the names follow the last of them."""
         *others, last = self.sides
-        unnamed = sum(one.votes.count or 0 for one in others if not one.votes.voters)
-        if unnamed and last.votes.count and len(last.votes.voters) == unnamed + last.votes.count:
-            last.votes.voters.clear()  # the counts show that these are the names of every side
-        has_bare_headings = last.votes.count is None and not any(one.heading.names for one in others)
-        if others and has_bare_headings and known == [last] and last.block is not None:
-            return Ballot(QuestionReference(), sources=sources)  # the columns are lost: all names follow the last side
-        kind = next((one.heading.reference.kind for one in known if one.heading.reference.kind), None)
-        tally = Tally(sides, sources=list(sources))
-        may_be_survey = any(one.heading.may_be_survey for one in known) and "abstentions" not in sides
-        all_said_aye = sides.keys() == {"ayes"} and known[0].mentions >= MIN_VOTERS_CALLED
-        return Ballot(
-            QuestionReference(kind),
-            tally=tally,
-            outcome="carried" if all_said_aye else None,
-            sources=sources,
-            may_be_survey=may_be_survey,
-        )
+        has_bare_headings = last.votes.count is None and not any(side.heading.names for side in others)
+        return bool(others) and has_bare_headings and known == [last] and last.block is not None
+
+    def _last_side_names_everyone(self) -> bool:
+        """Whether the counts show that the last names are those of every side: "For 2, Against 1: Ash, Elm, Oak"."""
+        *others, last = self.sides
+        unnamed = sum(side.votes.count or 0 for side in others if not side.votes.voters)
+        if not unnamed or not last.votes.count:
+            return False
+        return len(last.votes.voters) == unnamed + last.votes.count
+
+
+def _ballot(sides: Sequence[RollSide], tally: Tally) -> Ballot:
+    kind = next((side.heading.reference.kind for side in sides if side.heading.reference.kind), None)
+    all_said_aye = tally.sides.keys() == {"ayes"} and sides[0].mentions >= MIN_VOTERS_CALLED
+    return Ballot(
+        QuestionReference(kind),
+        tally=tally,
+        outcome="carried" if all_said_aye else None,
+        sources=list(tally.sources),
+        may_be_survey=any(side.heading.may_be_survey for side in sides) and "abstentions" not in tally.sides,
+    )
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,7 +142,10 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
     """Read a recorded vote that starts in the block at `start`."""
     if (in_rows := _read_rows(body, start, attending)) is not None:
         return in_rows
-    roll, before, after, end = Roll(), "", "", start
+    roll = Roll()
+    before = ""
+    after = ""
+    end = start
     current: RollSide | None = None
     for index in range(start, len(body)):
         block = body[index]
@@ -159,14 +176,16 @@ def read_roll_call(body: Sequence[Block], start: int, attending: Sequence[Person
 
 def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
     """Read rows of a name and, to its right, the vote, which must not be taken for the heading of the next name."""
-    roll, end, at = Roll(), start, start
+    roll = Roll()
+    end = start
+    at = start
     while at + 1 < len(body):
         name, is_beside = body[at], body[at + 1].left > body[at].left + COLUMN_TOLERANCE
         side = parse_side(body[at + 1].text) if is_beside else None
         is_row = not side.names and side.count is None if side else at > start  # an absent member has no vote
         if not (is_row and (_is_voter(name.text, attending) or is_person_name(name.text))):
             break
-        at += 1 + is_beside
+        at += 2 if is_beside else 1
         if side is not None:
             _add_side(roll, replace(side, names=name.text), name, attending)
             end = at

@@ -90,7 +90,7 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
         subjects = _numbered_titles(rows)
     if not (decides and subjects) and not (among_forms and (decides or subjects)):
         return None
-    starts = [index - (index > 0 and _number_in(rows[index - 1]) is not None) for index in subjects]
+    starts = [index - 1 if index > 0 and _number_in(rows[index - 1]) is not None else index for index in subjects]
     if len(starts) == 1 and all(not _has_label(row, _DECISION) for row in rows[: starts[0]]):
         starts = [0]  # the rows above the subject belong to its form
     blocks = [block for row in rows[: starts[0] if starts else None] for block in _field_blocks(row)]
@@ -204,7 +204,9 @@ def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Bl
     elif number is None and (blocks[0].label or "").endswith("."):
         number, texts[0] = working_copy(blocks[0]).number, blocks[0].text
     heading = Block("heading", " ".join(texts).strip(), pages=blocks[0].pages, sources=tuple(blocks), bold=True)
-    heading.style, heading.capitals, heading.indent = blocks[-1].style, blocks[-1].capitals, blocks[-1].indent
+    heading.style = blocks[-1].style
+    heading.capitals = blocks[-1].capitals
+    heading.indent = blocks[-1].indent
     heading.position = HANGING._replace(number_left=blocks[0].number_left)
     heading.label, heading.number = number.raw if number else None, number
     heading.set_role(SUBJECT)

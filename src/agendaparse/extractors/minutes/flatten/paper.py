@@ -157,7 +157,9 @@ def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Bl
         first.position = HANGING
     _attach_actions(row, cells, blocks, layout)
     if layout.titled and first.number is None and len(blocks) > 1:
-        first.kind, first.position, first.label = "heading", HANGING, None
+        first.kind = "heading"
+        first.position = HANGING
+        first.label = None
         for block in blocks[1:]:
             block.number = None  # it numbers a list within the item
     elif len(blocks) == 2 and layout.actions is None:

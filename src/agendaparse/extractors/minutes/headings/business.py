@@ -181,7 +181,8 @@ def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
             spans += [] if start is None else [range(start + 1, index)]
             start, has_wording = None, False
         elif len(block.text) <= MAX_MOVERS_CHARS and _moves(block):
-            unclosed += has_wording
+            if has_wording:
+                unclosed += 1
             start, has_wording = index, False
         elif _WORDING.match(block.text) and (start is not None or block.label is None):
             start, has_wording = index if start is None else start, True
@@ -205,7 +206,9 @@ def return_serial_numbers(blocks: Sequence[Block]) -> None:
         is_next = last is not None and title.number is not None and step_between(last, title.number) == 1
         if is_next and below.label is None and names_movers(below):
             last = below.number = title.number
-            below.label, title.label, title.number = title.label, None, None
+            below.label = title.label
+            title.label = None
+            title.number = None
 
 
 def _introduced_lists(blocks: Sequence[Block], decided: Sequence[int]) -> Iterator[int]:

@@ -215,7 +215,7 @@ def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]
             is_part = not _is_next(parent, one) or (one.column, one.emphasis) != (parent.column, parent.emphasis)
         else:
             is_part = _extends(one, parent) or _counts_afresh(parent, headings[at:])
-        found.append(replace(one, level=int(is_part)))
+        found.append(replace(one, level=1 if is_part else 0))
         parent = parent if is_part or one.number is None else one
     return found
 

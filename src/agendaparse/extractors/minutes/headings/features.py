@@ -143,7 +143,9 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
         set_heading_number(block, number)
     number, emphasis = block.number, emphasis_of(block)
     title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block, emphasis)]
-    bold, underlined, capitals = "bold" in emphasis, "underlined" in emphasis, "capitals" in emphasis
+    bold = "bold" in emphasis
+    underlined = "underlined" in emphasis
+    capitals = "capitals" in emphasis
     style = BlockStyle(block.size, bold, block.italic, underlined, capitals, marked="marked" in emphasis)
     return HeadingCandidate(index, number, title.strip(), style, block.number_left or block.indent)
 
@@ -229,7 +231,7 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
         "usual words": has_standing_words(title),
         "standing title": is_standing_title(title),
         "group title": GROUP_HEADING.match(title.strip(" :")) is not None,
-        "decision cue": (cue is not None) + states_decision(title),
+        "decision cue": [cue is not None, states_decision(title)].count(True),
         "only a decision cue": cue is not None and cue.end >= len(title),
         "decision label": labels_decision(title),
         "subject label": label_field(title.partition(":")[0]) == "title",
@@ -324,7 +326,9 @@ def _add_chains(candidates: Sequence[Candidate]) -> None:
         ]
         if links:
             _, _, step, before = min(links)
-            one.chain, one.features["step"], before.features["next step"] = before.chain, step, step
+            one.chain = before.chain
+            one.features["step"] = step
+            before.features["next step"] = step
             if before.style == one.style:
                 ends.remove(before)
         ends.append(one)
@@ -332,9 +336,14 @@ def _add_chains(candidates: Sequence[Candidate]) -> None:
 
 def _difference(a: HeadingCandidate, b: HeadingCandidate) -> int:
     """In how many ways two headings are set differently."""
-    stops = a.number is not None and b.number is not None and a.number.style != b.number.style
-    emphasis = 0 if a.style == b.style else (bool(a.emphasis) != bool(b.emphasis)) + (a.emphasis != b.emphasis)
-    return emphasis + stops + (a.style.size != b.style.size) + (abs(a.left - b.left) > EDGE_TOLERANCE)
+    differences = [
+        a.number is not None and b.number is not None and a.number.style != b.number.style,
+        a.style.size != b.style.size,
+        abs(a.left - b.left) > EDGE_TOLERANCE,
+    ]
+    if a.style != b.style:
+        differences += [bool(a.emphasis) != bool(b.emphasis), a.emphasis != b.emphasis]
+    return differences.count(True)
 
 
 def _step(before: HeadingCandidate | None, after: HeadingCandidate | None) -> int:
@@ -444,11 +453,13 @@ def _against_neighbours(
     heading: HeadingCandidate, before: HeadingCandidate | None, after: HeadingCandidate | None
 ) -> Features:
     """How a heading's number and style fit between its neighbours in the outline."""
-    from_before, to_after, across = _step(before, heading), _step(heading, after), _step(before, after)
+    from_before = _step(before, heading)
+    to_after = _step(heading, after)
+    across = _step(before, after)
     return {
         "step from before": from_before,
         "step to after": to_after,
-        "fills gap": (from_before == 1) + (to_after == 1) * (across != 1),
+        "fills gap": [from_before == 1, to_after == 1 and across != 1].count(True),
         "step across": across,
         "part of before": bool(heading.number and before and before.number and heading.number.is_under(before.number)),
         "unlike before": _difference(before, heading) if before else -1,

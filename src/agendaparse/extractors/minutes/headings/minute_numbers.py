@@ -172,7 +172,10 @@ def _move_numbers_up(found: Sequence[tuple[Block, Block, Label | None]]) -> None
         if paragraph.number is None and number is not None:
             _set_number(paragraph, number)
         unlabel_title(title)
-        title.label, title.number, paragraph.label, paragraph.number = paragraph.label, paragraph.number, None, None
+        title.label = paragraph.label
+        title.number = paragraph.number
+        paragraph.label = None
+        paragraph.number = None
 
 
 def _counted(block: Block, number: Label | None, series: RunningSeries) -> Label | None:

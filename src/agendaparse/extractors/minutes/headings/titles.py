@@ -162,7 +162,9 @@ def ignore_reference_style(block: Block) -> None:
     title = block.text[:start].rstrip()
     block.capitals = in_capitals(title)
     if block.lead.rstrip() == title:
-        block.bold, block.underlined, block.lead = bool(block.bold_spans), not block.bold_spans, ""
+        block.bold = bool(block.bold_spans)
+        block.underlined = not block.bold_spans
+        block.lead = ""
 
 
 def _lead_end(block: Block) -> int:

@@ -88,7 +88,9 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
     """Build one item."""
     if heading.failure is not None:
         raise heading.failure
-    body, paragraphs, decisions = heading.body, heading.paragraphs, heading.decisions
+    body = heading.body
+    paragraphs = heading.paragraphs
+    decisions = heading.decisions
     return MinuteItem(
         number=heading.number,
         title=heading.title,

@@ -40,27 +40,40 @@ def narrated_decisions(item: OutlineItem, motions: Sequence[PrintedMotion]) -> I
     found = list(_sentences(item))
     if not found:
         return
-    decided = [*item.decisions, *(one for one, evidence in found if evidence is Evidence.DECISION)]
-    is_approved = any(one.basis != "cue" or _is_on_minutes(one) for one in decided)
-    last_decided = max((one.start for one in decided), default=-1)
-    # There "This was agreed" is the result of a vote on something that is recorded already.
-    voted = {index for one in motions if one.outcome for index in range(one.first, one.last + 2)}
-    after_decision = {index for one in decided for index in (one.end - 1, one.end)}
-    for one, evidence in found:
-        if evidence is Evidence.NOTING and one.start < last_decided and not one.first.label:
+    recorded = _Recorded(item, motions, [decision for decision, evidence in found if evidence is Evidence.DECISION])
+    for sentence, evidence in found:
+        if recorded.covers(sentence, evidence):
             continue
-        if evidence is Evidence.SIGNING and (is_approved or any(motion.outcome and motion.text for motion in motions)):
-            continue
-        if one.start in voted and (evidence is Evidence.ASSENT or not names_business(one.text)):
-            continue
-        if evidence is Evidence.ASSENT and one.start in after_decision and not names_business(one.text):
-            continue
-        one = with_start(one, item.body)
-        if evidence is Evidence.ASSENT or (evidence is Evidence.DECISION and proposes(one.text)):
-            one = with_start(with_antecedent(one, item.body), item.body)
-        is_repeated = any(_is_repeated_by(one, other) for other in near(item.decisions, one.start))
-        if not is_repeated and not is_conduct_of_debate(one.text):
-            yield one
+        decision = with_start(sentence, item.body)
+        if evidence is Evidence.ASSENT or (evidence is Evidence.DECISION and proposes(decision.text)):
+            decision = with_start(with_antecedent(decision, item.body), item.body)
+        is_repeated = any(_is_repeated_by(decision, cued) for cued in near(item.decisions, decision.start))
+        if not is_repeated and not is_conduct_of_debate(decision.text):
+            yield decision
+
+
+class _Recorded:
+    """The clear decisions and the votes of a minute, which make weaker sentences redundant."""
+
+    def __init__(self, item: OutlineItem, motions: Sequence[PrintedMotion], narrated: Sequence[Decision]) -> None:
+        decisions = [*item.decisions, *narrated]
+        voted = [motion for motion in motions if motion.outcome]
+        self._has_approval = any(decision.basis != "cue" or _is_on_minutes(decision) for decision in decisions)
+        self._has_worded_vote = any(motion.text for motion in voted)
+        self._last_start = max((decision.start for decision in decisions), default=-1)
+        self._near_vote = {index for motion in voted for index in range(motion.first, motion.last + 2)}
+        self._after_decision = {index for decision in decisions for index in (decision.end - 1, decision.end)}
+
+    def covers(self, sentence: Decision, evidence: Evidence) -> bool:
+        """Whether a sentence adds no decision: "This was agreed" after a vote, or a point noted before a decision."""
+        if evidence is Evidence.NOTING and sentence.start < self._last_start and not sentence.first.label:
+            return True
+        if evidence is Evidence.SIGNING and (self._has_approval or self._has_worded_vote):
+            return True
+        is_assent = evidence is Evidence.ASSENT
+        if sentence.start in self._near_vote:
+            return is_assent or not names_business(sentence.text)
+        return is_assent and sentence.start in self._after_decision and not names_business(sentence.text)
 
 
 def _is_repeated_by(sentence: Decision, cued: Decision) -> bool:
@@ -70,28 +83,37 @@ def _is_repeated_by(sentence: Decision, cued: Decision) -> bool:
 
 def _sentences(item: OutlineItem) -> Iterator[tuple[Decision, Evidence]]:
     """Yield a decision for each deciding sentence that is outside the wording of resolutions and motions."""
-    body, context = item.body, item.context
+    body = item.body
     skipped = _settled(item) | inside_quotations(body)
-    skipped.update(index for one in item.decisions for index in range(one.start + 1, one.end))
-    wording = " ".join(one.text or "" for one in item.motions)
+    skipped.update(index for cued in item.decisions for index in range(cued.start + 1, cued.end))
+    wording = " ".join(motion.text or "" for motion in item.motions)
     for index, block in enumerate(body):
         if index in skipped or block.table is not None or starts_quotation(block) or is_standalone_cue(block):
             continue
-        cued = [(one.cue.start, one.cue.end + len(one.inline_text)) for one in item.decisions if one.start == index]
-        for start, end, evidence in find_decision_sentences(block.text, context):
+        for start, end, evidence in _unclaimed_sentences(item, index, wording):
             text = block.text[start:end]
-            is_taken = text.rstrip(".") in wording or any(low < end and start < high for low, high in cued)
-            if is_taken or evidence is Evidence.DOUBTFUL or _is_only_moved(text, context):
-                continue
             cue = Cue("noted" if evidence is Evidence.NOTING else "resolved", start, start)
             decision = Decision(cue, block, text, index, index + 1, basis="narrative")
-            is_last, below = end >= len(block.text), body[index + 1 : index + 2]
-            if is_last and (block.has_role(RoleName.CAPTION) or _goes_on(text, below)):
+            is_last = end >= len(block.text)
+            if is_last and (block.has_role(RoleName.CAPTION) or _goes_on(text, body[index + 1 : index + 2])):
                 continue_below(decision, body, paragraph_starts(item.paragraphs))
                 decision.clauses = find_clauses(decision.text, block, decision.continuation)
                 skipped.update(range(index, decision.end))
             if decision.continuation or names_business(text) or not is_unfinished(text):  # more than a lead-in
                 yield decision, evidence
+
+
+def _unclaimed_sentences(item: OutlineItem, index: int, wording: str) -> Iterator[tuple[int, int, Evidence]]:
+    """Yield the offsets of a block's deciding sentences that follow no cue and are not in the motions' `wording`."""
+    block = item.body[index]
+    for start, end, evidence in find_decision_sentences(block.text, item.context):
+        text = block.text[start:end]
+        if evidence is Evidence.DOUBTFUL or text.rstrip(".") in wording:
+            continue
+        in_block = (cued for cued in item.decisions if cued.start == index)
+        is_cued = any(cued.cue.start < end and start < cued.cue.end + len(cued.inline_text) for cued in in_block)
+        if not is_cued and not _is_only_moved(text, item.context):
+            yield start, end, evidence
 
 
 def _is_only_moved(sentence: str, context: ItemContext) -> bool:

@@ -75,7 +75,9 @@ class Fragment:
         source = self.blocks[0]
         block = source.excerpt(self.text, self.lines)
         block.sources, block.role = tuple(self.blocks), None
-        block.bold, block.lead, block.capitals = self.bold, self.lead, self.text.isupper()
+        block.bold = self.bold
+        block.lead = self.lead
+        block.capitals = self.text.isupper()
         block.bold_spans = source.bold_spans
         if self.bold or source.kind == "heading":
             block.kind = "heading"

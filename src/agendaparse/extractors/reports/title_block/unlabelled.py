@@ -107,7 +107,7 @@ def choose_lines(
 def _letterhead_penalty(line: Block, lines: Sequence[Block]) -> float:
     """The evidence that a line is the department in a letterhead: its words, and its position by the meeting's."""
     meeting_rows = [one.position.row for one in lines if one is not line and line_kind(one.text) in ("date", "meeting")]
-    penalty = _IN_ROW_PENALTY * (line.position.row in meeting_rows)
+    penalty = _IN_ROW_PENALTY if line.position.row in meeting_rows else 0.0
     if not is_department_name(line.text):
         return penalty
     is_above_meeting = any(row >= line.position.row for row in meeting_rows)
@@ -178,7 +178,8 @@ def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
         if line.field_label is not None:
             continue
         if line_kind(line.text) == "meeting":
-            yield line, _COMMITTEE_SCORE + _WITH_DATE_BONUS * (read_meeting_line(line.text)[1] is not None)
+            bonus = _WITH_DATE_BONUS if read_meeting_line(line.text)[1] is not None else 0.0
+            yield line, _COMMITTEE_SCORE + bonus
         elif below and names_deciding_member(line.text) and (line_kind(below.text) == "date" or _is_top(line, lines)):
             yield line, _MEMBER_SCORE
         elif body_in_form_name(line.text) is not None:
