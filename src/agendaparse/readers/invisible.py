@@ -21,5 +21,6 @@ def count_words(text: str) -> int:
 def invisible_words(count: int, page: int | None = None, box: Box | None = None) -> Notice:
     """The notice for words that were left out. It does not quote them: they may have been redacted."""
     holder = "The file" if page is None else f"PDF page {page}"
-    message = f"{holder} has {count} invisible or covered word{'s' * (count > 1)}, left out."
+    noun = "words" if count > 1 else "word"
+    message = f"{holder} has {count} invisible or covered {noun}, left out."
     return Notice("invisible-text-removed", message, page, box)

@@ -94,7 +94,9 @@ def _unpack(mail: Mail, part: MimePart) -> list[tuple[str, str]]:
 
 def _unpack_content(mail: Mail, part: MimePart) -> Iterator[tuple[str, str]]:
     """Add a part that is a file or an encoded message to `mail`, or yield it if it is text."""
-    data, kind, name = part.get_payload(decode=True), part.get_content_type(), _file_name(part)
+    data = part.get_payload(decode=True)
+    kind = part.get_content_type()
+    name = _file_name(part)
     if not isinstance(data, bytes) or not data.strip() or part.get_content_subtype().removeprefix("x-") in _NOT_PAPERS:
         return
     if charset := part.get_content_charset() if kind.startswith("text/") else None:

@@ -40,7 +40,9 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     document = None if text is None else _read(text, kind)
     if document is None or not (document.items or document.pages):
         raise NotAPdfError.for_bytes(source.head, source.name or None)
-    document.name, document.sha256, document.media_type = source.name, source.sha256, kind
+    document.name = source.name
+    document.sha256 = source.sha256
+    document.media_type = kind
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:

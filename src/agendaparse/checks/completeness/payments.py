@@ -141,26 +141,38 @@ def _check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagno
         if not any(has_money(cell) for row in table.rows for cell in row):
             continue
         money = list(_money(table, title))
-        start, heading = len(paid), table.title or title
+        heading = table.title or title
         yield from _check_vat(table, money, heading)
-        for row, cells in zip(table.rows, money, strict=True):
-            paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
-            totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
+        yield from _check_table_totals(table, money, heading, paid)
+
+
+def _check_table_totals(
+    table: Table, money: Sequence[Sequence[MoneyCell]], heading: str | None, paid: list[float]
+) -> Iterator[Diagnostic]:
+    """Check the totals of one table, and add its payments to `paid`, which has those of the tables before it."""
+    start = len(paid)
+    for row, cells in zip(table.rows, money, strict=True):
+        paid += [cell.amount.number for cell in cells if cell.payment and cell.amount]
+        totals = [cell.amount.number for cell in cells if cell.total and cell.amount and cell.amount.unit]
+        if totals and _is_wrong_total(row, totals, paid, start):
+            name = quoted(heading or "a table")
             found = sum(paid[start:])
-            is_own = len(paid) > start and not any(
-                is_balance_label(one) or subject_of(one) == "receipts" for one in row
-            )
-            if totals and is_own and not any(abs(one - found) < PENNY or is_sum_of_last(one, paid) for one in totals):
-                name = quoted(heading or "a table")
-                message = (
-                    f"The payments in {name} add up to £{found:,.2f}, but the printed total is £{max(totals):,.2f}."
-                )
-                counts = {"rows": len(paid) - start}
-                yield Diagnostic(code="payments-total-mismatch", message=message, where=table.where, counts=counts)
-            subject = heading_subject(row)
-            heading = row[0] if subject == "payments" and len(paid) == start else heading
-            if totals or subject not in (None, "payments"):
-                start = len(paid)
+            message = f"The payments in {name} add up to £{found:,.2f}, but the printed total is £{max(totals):,.2f}."
+            counts = {"rows": len(paid) - start}
+            yield Diagnostic(code="payments-total-mismatch", message=message, where=table.where, counts=counts)
+        subject = heading_subject(row)
+        if subject == "payments" and len(paid) == start:
+            heading = row[0]
+        if totals or subject not in (None, "payments"):
+            start = len(paid)
+
+
+def _is_wrong_total(row: Sequence[str], totals: Sequence[float], paid: Sequence[float], start: int) -> bool:
+    """Whether a row totals the payments from `start`, but has neither their sum nor that of any last payments."""
+    if len(paid) == start or any(is_balance_label(cell) or subject_of(cell) == "receipts" for cell in row):
+        return False
+    found = sum(paid[start:])
+    return not any(abs(total - found) < PENNY or is_sum_of_last(total, paid) for total in totals)
 
 
 def _money(table: Table, title: str | None) -> Iterator[list[MoneyCell]]:
@@ -251,12 +263,15 @@ class _Scope:
         elif is_heading and self._has_rows and self._subject != "payments" and " " in text:
             self._set_subject(None)
         elif not has_money(text):
-            self._distance += text.count(" ") + 1
-            if (
-                self._distance >= MAX_WORDS_WITHOUT_AMOUNT
-                and not self._subject == subject_of(self._title) == "payments"
-            ):
-                self._leave_heading()
+            self._pass_words(text)
+
+    def _pass_words(self, text: str) -> None:
+        """A heading lapses after many words without an amount, unless the whole item is about payments."""
+        self._distance += text.count(" ") + 1
+        if self._distance < MAX_WORDS_WITHOUT_AMOUNT:
+            return
+        if not (self.is_payments and subject_of(self._title) == "payments"):
+            self._leave_heading()
 
     def _leave_heading(self) -> None:
         """In an item that is not about finance, what follows is other business."""
@@ -264,7 +279,9 @@ class _Scope:
         self._has_payments &= self._is_finance
 
     def _set_subject(self, subject: Subject | None) -> None:
-        self._subject, self._has_rows, self._distance = subject, False, 0
+        self._subject = subject
+        self._has_rows = False
+        self._distance = 0
         self._has_payments |= subject == "payments"
 
 
@@ -278,19 +295,26 @@ def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[Se
             continue
         texts = [text for text, _ in _texts(block)]
         priced = filter(has_money, texts)
-        rows = [one for one in priced if looks_like_payment(one, under_finance=under_finance) and read_entries(one)]
-        if not rows or rules_out_payments(blocks[start].text):
+        rows = [text for text in priced if looks_like_payment(text, under_finance=under_finance) and read_entries(text)]
+        if not rows:
             continue
-        above = [one.text for one in blocks[max(start, index - MAX_BLOCKS_TO_AMOUNT) : index]]
-        above += [" ".join(block.table.columns)] if block.table is not None else []
+        above = [earlier.text for earlier in blocks[max(start, index - MAX_BLOCKS_TO_AMOUNT) : index]]
+        if block.table is not None:
+            above.append(" ".join(block.table.columns))
         above += texts[: texts.index(rows[0])]
-        heading = next((text for text in reversed(above) if subject_of(text) and not read_entries(text)), "")
-        lead_in = next((text for text in reversed(above) if text and not has_money(text)), "")
-        is_remark = has_finite_verb(lead_in) and not introduces_list(lead_in)
-        if suggests_other_amounts(blocks[start].text) or (suggests_other_amounts(lead_in) and not is_remark):
-            rows = list(filter(says_how_paid, rows))
-        if not rules_out_payments(heading):
-            yield from ((block, row) for row in rows)
+        yield from ((block, row) for row in _not_ruled_out(rows, blocks[start].text, above))
+
+
+def _not_ruled_out(rows: Sequence[str], title: str, above: Sequence[str]) -> Sequence[str]:
+    """The rows that may be payments despite the words above: none under "Budget", and only cheques under "Charges"."""
+    heading = next((text for text in reversed(above) if subject_of(text) and not read_entries(text)), "")
+    if rules_out_payments(title) or rules_out_payments(heading):
+        return []
+    lead_in = next((text for text in reversed(above) if text and not has_money(text)), "")
+    is_remark = has_finite_verb(lead_in) and not introduces_list(lead_in)
+    if suggests_other_amounts(title) or (suggests_other_amounts(lead_in) and not is_remark):
+        return list(filter(says_how_paid, rows))
+    return rows
 
 
 def _is_listed_payment(blocks: Blocks, index: int, *, under_finance: bool) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
 from itertools import islice
@@ -188,30 +188,41 @@ def _is_repeated(cell: Cell, header: TableHeader) -> bool:
 def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]) -> TableText:
     """The text and colours of a table, given the cells to show in each row of its body."""
     named = cell_colours(table, header.rows)
-    rows: list[list[str]] = []
-    colours: list[dict[int, str]] = []
-    pages: list[int] = []
-    for cells in body:
-        row = [""] * table.width
-        for cell in cells:
-            row[cell.column] = visible_text(cell)
-        coloured = {c.column: named[c.row, c.column] for c in cells if (c.row, c.column) in named} if named else {}
-        if not any(row) and not coloured:
-            continue
-        for line in stacked_rows(cells, table.width) or [row]:
-            rows.append(line)
-            colours.append(coloured)
-            pages.extend(cell.page for cell in cells[:1] if cell.page is not None)
+    rows = list(_printed_rows(body, table.width, named))
     with_colour = {column for _, column in named}
-    kept = [i for i, name in enumerate(header.columns) if name or i in with_colour or any(row[i] for row in rows)]
+    kept = [i for i, name in enumerate(header.columns) if name or i in with_colour or any(row.texts[i] for row in rows)]
     return TableText(
         title=header.captions[0] if header.captions else None,
         notes=header.captions[1:],
         columns=tuple(header.columns[i] for i in kept) if any(header.columns) else (),
-        rows=tuple(tuple([row[i] for i in kept]) for row in rows),
-        colours=tuple(tuple(map(row.get, kept)) for row in colours) if named else (),
-        pages=tuple(pages),
+        rows=tuple(tuple([row.texts[i] for i in kept]) for row in rows),
+        colours=tuple(tuple(map(row.colours.get, kept)) for row in rows) if named else (),
+        pages=tuple(row.page for row in rows if row.page is not None),
     )
+
+
+class _PrintedRow(NamedTuple):
+    """The text and colour in each column of a row, and its PDF page."""
+
+    texts: Sequence[str]
+    colours: Mapping[int, str]
+    page: int | None
+
+
+def _printed_rows(
+    body: Iterable[Sequence[Cell]], width: int, colours: Mapping[tuple[int, int], str]
+) -> Iterator[_PrintedRow]:
+    """Yield the rows that show a text or a colour. Rows without rules between them are separated."""
+    for cells in body:
+        texts = [""] * width
+        coloured = {}
+        for cell in cells:
+            texts[cell.column] = visible_text(cell)
+            if colours and (cell.row, cell.column) in colours:
+                coloured[cell.column] = colours[cell.row, cell.column]
+        if any(texts) or coloured:
+            for line in stacked_rows(cells, width) or [texts]:
+                yield _PrintedRow(line, coloured, cells[0].page)
 
 
 def has_traffic_lights(table: Table) -> bool:

@@ -118,10 +118,14 @@ def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
                 yield from (one for one in row.blocks if one is not heading.blocks[0])
             rows, gap = [line], 0
         elif _is_header(line.text) or _leads_into_payments(line.text):
-            heading, rows, gap = line, [], 0
+            heading = line
+            rows = []
+            gap = 0
             yield from line.blocks if _is_header(line.text) else ()
         else:
-            rows, gap = [], gap + (" " in line.text)  # a single word may be a note in the margin
+            rows = []
+            if " " in line.text:  # a single word may be a note in the margin
+                gap += 1
             if gap > MAX_LINES_BETWEEN_ROWS or line.text.count(" ") >= MAX_HEADING_WORDS:
                 heading = None
 
@@ -172,32 +176,39 @@ def _with_units(tables: Sequence[MinuteTable], body: Sequence[Block]) -> list[Mi
 
 
 def _read_tables(title: str | None, heading: Sequence[Block], body: Sequence[Block]) -> list[MinuteTable]:
-    texts = [title or "", *(block.full_text for block in body)]
-    has_table = any(block.table is not None for block in body)
-    may_list = has_table or is_about_finance(texts[0])
-    if not (any(map(has_money, texts)) and (may_list or any(map(may_mention_payments, texts)))):
+    if not _may_list_payments(title or "", body):
         return [table for block in body if (table := _printed_table(block))]
     if body and heading and len(heading[0].lines) > 1 and not body[0].lines and body[0].sources == heading[0].sources:
         body = [heading[0], *body[1:]]  # text that runs on after the title has the lines of the heading
-    parts: list[_Line | Block] = []
-    for is_table, group in groupby(body, lambda block: block.table is not None):
-        blocks = list(group)
-        lines = (one._replace(text=text) for one in _lines(blocks) for text in split_before_header(one.text))
-        parts += blocks if is_table else lines
     reader = _Reader()
     reader.read_title(title or "", heading)
-    runs = [list(run) for _, run in groupby(parts, lambda one: isinstance(one, Block) or bool(read_entries(one.text)))]
+    runs = [list(run) for _, run in groupby(_lines_and_tables(body), _has_rows)]
     for run, below in pairwise([*runs, []]):
-        for line in below[:MAX_LINES_BETWEEN_ROWS]:
-            if isinstance(line, _Line) and not read_entries(line.text):
-                reader.suggest_heading(line)
-        reader.judge_rows([part for part in run if isinstance(part, _Line)])
-        for part in run:
-            if isinstance(part, Block):
-                reader.read_table(part)
-            else:
-                reader.read_line(part)
+        reader.read_run(run, below)
     return reader.finish()
+
+
+def _may_list_payments(title: str, body: Sequence[Block]) -> bool:
+    """A quick test: a minute has an amount in its text, and either a table or a word about finance or paying."""
+    texts = [title, *(block.full_text for block in body)]
+    if not any(map(has_money, texts)):
+        return False
+    has_table = any(block.table is not None for block in body)
+    return has_table or is_about_finance(title) or any(map(may_mention_payments, texts))
+
+
+def _lines_and_tables(body: Sequence[Block]) -> Iterator[_Line | Block]:
+    """Yield the lines of a minute's text, and the block of each table, in printed order."""
+    for is_table, blocks in groupby(body, lambda block: block.table is not None):
+        if is_table:
+            yield from blocks
+        else:
+            for line in _lines(list(blocks)):
+                yield from (line._replace(text=text) for text in split_before_header(line.text))
+
+
+def _has_rows(part: _Line | Block) -> bool:
+    return isinstance(part, Block) or bool(read_entries(part.text))
 
 
 def _printed_table(block: Block) -> MinuteTable | None:
@@ -265,13 +276,17 @@ def _line(text: str, blocks: Sequence[Block], *, is_first: bool) -> _Line:
 
 def _wraps(above: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
     """Whether a printed line continues the one above it."""
-    before, after = above[-1].text, below[0].text
-    same_block = above[-1].block is below[0].block
-    if any(_is_amount(one.text) for one in below[1:]):  # the details of a row may start above its amount
+    before = above[-1].text
+    if any(_is_amount(cell.text) for cell in below[1:]):  # the details of a row may start above its amount
         is_cut = has_open_bracket(before) or before.endswith(",")
-        return is_cut and not any(has_money(one.text) for one in above) and not introduces_list(before)
-    if not same_block or (len(below) > 1 and not has_finite_verb(before)):
+        return is_cut and not any(has_money(cell.text) for cell in above) and not introduces_list(before)
+    if above[-1].block is not below[0].block or (len(below) > 1 and not has_finite_verb(before)):
         return False
+    return _continues_text(before, below[0].text)
+
+
+def _continues_text(before: str, after: str) -> bool:
+    """Whether two lines of a block are one text, as "Repair of the" and "gate £40.00" are, and not two rows."""
     if has_open_bracket(before) or (after[0] == "(" and not split_label(after)[0]):
         return True
     entries = read_entries(before) if has_money(after) else []
@@ -335,12 +350,24 @@ class _Reader:
         if heading:
             self.read_line(_Line(rest, blocks))
 
-    def suggest_heading(self, below: _Line) -> None:
+    def read_run(self, run: Sequence[_Line | Block], below: Sequence[_Line | Block]) -> None:
+        """Read consecutive rows and tables, or the text between them. `below` is the next such run."""
+        for line in below[:MAX_LINES_BETWEEN_ROWS]:
+            if isinstance(line, _Line) and not read_entries(line.text):
+                self._suggest_heading(line)
+        self._judge_rows([part for part in run if isinstance(part, _Line)])
+        for part in run:
+            if isinstance(part, Block):
+                self.read_table(part)
+            else:
+                self.read_line(part)
+
+    def _suggest_heading(self, below: _Line) -> None:
         """Use words from below a list as its heading, if it has none."""
         if self._subject is None and (words := reference_to_list_above(below.text)):
             self._set_subject(words, below.blocks)
 
-    def judge_rows(self, lines: Sequence[_Line]) -> None:
+    def _judge_rows(self, lines: Sequence[_Line]) -> None:
         """Start a list if no heading says what some lines are, and they have the form of payments."""
         if self._subject in (None, "balances") and lines and read_entries(lines[0].text):
             rows = takewhile(lambda line: not split_heading(line.text, in_list=True)[0], lines)
@@ -362,20 +389,26 @@ class _Reader:
             self._read_header(line._replace(text=header))
             heading, text = header, rest
         elif self._subject is None and has_money(text) and says_how_paid(text) and read_entries(text):
-            self._subject, self._heading, self._is_announced = "payments", "", False
+            self._subject = "payments"
+            self._heading = ""
+            self._is_announced = False
         entries = read_entries(text) if self._subject == "payments" else []
         entries = with_purposes_last(entries) if self._purpose_last else entries
         if entries and self._follows_total(entries[0]):
             self._set_subject("")
         elif entries and not (subject_of(text) and text.endswith(":")):
-            rows = _until_end_of_list(entries)
-            if rows:
-                self._add(rows, line.blocks)
-                self._row_style = _list_style(line.blocks[0]) if line.blocks else None
-            if len(rows) < len(entries) and self._has_rows:
-                self._set_subject("Balances")
+            self._read_rows(entries, line.blocks)
         elif not heading:
             self._read_text(line)
+
+    def _read_rows(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
+        """Add the entries of a line to the list. If the list ends among them, the rest are balances."""
+        rows = _until_end_of_list(entries)
+        if rows:
+            self._add(rows, blocks)
+            self._row_style = _list_style(blocks[0]) if blocks else None
+        if len(rows) < len(entries) and self._has_rows:
+            self._set_subject("Balances")
 
     def _follows_total(self, entry: Entry) -> bool:
         """Whether an entry that is no total comes straight after the total of the list, and so is not part of it."""
@@ -438,26 +471,40 @@ class _Reader:
         self._heading = sentence_on_money(heading).rstrip(" :;-–").replace("\t", " ")
         self._is_announced = introduces_list(heading) or _is_short(self._heading)
         self._in_title &= self._subject == "payments"
-        self._has_rows, self._gap, self._purpose_last = False, [], False
+        self._has_rows = False
+        self._gap = []
+        self._purpose_last = False
 
     def _add(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
         gap = [line for line in self._gap[-MAX_LINES_BETWEEN_ROWS:] if any(map(str.isalpha, line.text))]
         first, *others = entries
-        is_bare_total = is_sum_of_last(first.pounds, self._paid) and not (gap and is_total_label(gap[-1].text))
         self._payee_style = None
-        if not (first.before or first.after or is_bare_total):
-            payee = [line for line in gap if not has_finite_verb(line.text)]  # the amount is on a line of its own
-            first = first._replace(before=(" ".join(" ".join(line.text for line in payee).split()),) if payee else ())
-            blocks, gap = [*(block for line in payee for block in line.blocks), *blocks], []
-            self._payee_style = _list_style(blocks[0]) if payee and blocks[0].number else None
+        if self._lacks_payee(first, gap):
+            payee = [line for line in gap if not has_finite_verb(line.text)]
+            gap = []
+            if payee:
+                words = [word for line in payee for word in line.text.split()]
+                first = first._replace(before=(" ".join(words),))
+                blocks = [*(block for line in payee for block in line.blocks), *blocks]
+                self._payee_style = _list_style(blocks[0]) if blocks[0].number else None
+        self._extend_list([first, *others], blocks, gap)
+
+    def _lacks_payee(self, entry: Entry, gap: Sequence[_Line]) -> bool:
+        """Whether an amount is on a line of its own, and its words are in the lines above. A total needs none."""
+        if entry.before or entry.after:
+            return False
+        return not is_sum_of_last(entry.pounds, self._paid) or (bool(gap) and is_total_label(gap[-1].text))
+
+    def _extend_list(self, entries: Sequence[Entry], blocks: Sequence[Block], gap: Sequence[_Line]) -> None:
+        """Add rows. The lines above them are the header of a new list, or rows without an amount in an open one."""
         if self._list is None:
             is_announced = self._in_title or self._has_rows or self._is_announced
             self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else (), is_announced)
         else:
             self._list.rows += [Entry(tuple(line.text.split("\t"))) for line in gap]
-        self._list.rows += [first, *others]
+        self._list.rows += entries
         self._list.blocks += blocks
-        self._paid += [one.pounds for one in (first, *others) if _is_payment(one)]
+        self._paid += [entry.pounds for entry in entries if _is_payment(entry)]
         self._has_rows, self._gap = True, []
 
     def read_table(self, block: Block) -> None:
@@ -560,21 +607,27 @@ def _laid_out(found: _List) -> TableText | None:
     """Set lines in columns: the words before the amounts, the amounts aligned on the one paid, and the words after."""
     entries = [row for row in found.rows if isinstance(row, Entry)]
     payments = [entry for entry in entries if _is_payment(entry)]
-    if len(payments) < (1 if found.is_announced and any("£" in "".join(one.amounts) for one in entries) else 2):
+    is_certain = found.is_announced and any("£" in amount for entry in entries for amount in entry.amounts)
+    if len(payments) < (1 if is_certain else 2):
         return None
-    before = min((len(one.before) for one in payments if one.before), default=int(any(one.before for one in entries)))
-    after = min((len(one.after) for one in payments if one.after), default=int(any(one.after for one in entries)))
-    paid = max(one.paid for one in entries)
-    amounts = paid + max(len(one.amounts) - one.paid for one in entries)
+    before = _count_columns([entry.before for entry in payments], [entry.before for entry in entries])
+    after = _count_columns([entry.after for entry in payments], [entry.after for entry in entries])
+    paid = max(entry.paid for entry in entries)
+    amounts = paid + max(len(entry.amounts) - entry.paid for entry in entries)
     rows = tuple(
-        _spread(one.before, before)
-        + _spread(("",) * (paid - one.paid) + one.amounts, amounts)
-        + _spread(one.after, after)
-        for one in entries
+        _spread(entry.before, before)
+        + _spread(("",) * (paid - entry.paid) + entry.amounts, amounts)
+        + _spread(entry.after, after)
+        for entry in entries
     )
     has_header = len(found.header) == len(rows[0]) and not any(map(has_money, found.header))
     title = found.title or (None if has_header else "Payments")
     return TableText(title, (), tuple(found.header) if has_header else (), rows)
+
+
+def _count_columns(of_payments: Sequence[Sequence[str]], of_all: Sequence[Sequence[str]]) -> int:
+    """The columns for the words on one side of the amounts: the fewest that a payment has, or one for other rows."""
+    return min((len(cells) for cells in of_payments if cells), default=1 if any(of_all) else 0)
 
 
 def _fitted(found: _List, table: TableText) -> TableText:
@@ -583,25 +636,42 @@ def _fitted(found: _List, table: TableText) -> TableText:
     paid = next((column for row in money for column, cell in enumerate(row) if cell.payment), None)
     if paid is None:
         return table
-    columns = [[cell for cell in column if cell] for column in zip(*table.rows, strict=True)]
-    of_words = [
-        column
-        for column, cells in enumerate(columns)
-        if column != paid and cells and 2 * sum(read_amount(cell) is None for cell in cells) >= len(cells)
-    ]
+    width = len(table.rows[0])
+    of_words = [column for column in _columns_of_words(table) if column != paid]
     # Without headers, one amount in each row is one column, however far the words before it have pushed it.
     is_ragged = not table.columns and all(sum(map(_is_amount, row)) < 2 for row in table.rows)
     rows: list[tuple[str, ...]] = []
     for row in found.rows:
         if isinstance(row, Entry):
-            rows.append(_fitted_row(row, len(columns), paid, of_words))
-            continue
-        strayed = any(map(_is_amount, row if is_ragged else (row[column] for column in of_words)))
-        is_misread = not read_amount(row[paid]) and (strayed or has_money(row[paid]))
-        entries = read_entries("\t".join(filter(None, row))) if is_misread else []
-        rows += [_fitted_row(entry, len(columns), paid, of_words) for entry in entries] or [row]
-    colours, plain = dict(zip(table.rows, table.colours, strict=False)), (None,) * len(columns)
-    return table._replace(rows=tuple(rows), colours=tuple(colours.get(row, plain) for row in rows) if colours else ())
+            rows.append(_fitted_row(row, width, paid, of_words))
+        else:
+            entries = _misplaced_entries(row, paid, range(width) if is_ragged else of_words)
+            rows += [_fitted_row(entry, width, paid, of_words) for entry in entries] or [row]
+    return _with_rows(table, rows)
+
+
+def _columns_of_words(table: TableText) -> Iterator[int]:
+    """Yield the columns in which at least half the filled cells are not numbers."""
+    for column, cells in enumerate(zip(*table.rows, strict=True)):
+        filled = list(filter(None, cells))
+        if filled and 2 * sum(read_amount(cell) is None for cell in filled) >= len(filled):
+            yield column
+
+
+def _misplaced_entries(row: Sequence[str], paid: int, other_columns: Iterable[int]) -> Sequence[Entry]:
+    """Read a row as a line, if its amount shares its cell with words or is in one of some other columns."""
+    if read_amount(row[paid]):
+        return []
+    if has_money(row[paid]) or any(_is_amount(row[column]) for column in other_columns):
+        return read_entries("\t".join(filter(None, row)))
+    return []
+
+
+def _with_rows(table: TableText, rows: Sequence[tuple[str, ...]]) -> TableText:
+    """A table with other rows. Those that it already had keep their colours."""
+    known = dict(zip(table.rows, table.colours, strict=False))
+    colours = tuple(known.get(row, (None,) * len(row)) for row in rows) if known else ()
+    return table._replace(rows=tuple(rows), colours=colours)
 
 
 def _fitted_row(entry: Entry, width: int, paid: int, of_words: Sequence[int]) -> tuple[str, ...]:

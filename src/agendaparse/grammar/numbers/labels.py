@@ -297,7 +297,9 @@ def _whole_label(token: str) -> Label | None:
 
 def _fits_line(label: Label, token: regex.Match[str]) -> bool:
     """Whether the punctuation of a number and the text after it allow it to be a label."""
-    line, end, is_joined = token.string, token.end(), token["joined"] is not None
+    line = token.string
+    end = token.end()
+    is_joined = token["joined"] is not None
     if token["item"]:
         return label.kind == "number" and not is_joined and _TITLE_START.match(line, end) is not None
     if label.style == "(":

@@ -307,22 +307,52 @@ def are_payments(entries: Sequence[Entry], headings: Sequence[str]) -> bool:
     or VAT, odd pence and different purposes, or else the numbers of cheques or invoices and one of the first two.
     No row may be a receipt, or compare two amounts.
     """
-    rows = [one for one in entries if not any(is_total_label(cell) or is_balance_label(cell) for cell in one.before)]
-    texts = [text for one in rows if (text := "\t".join(one.before + one.after))]
-    if len(texts) < 2 or not any(map(is_about_finance, headings)):
-        return False
-    if any(rules_out_payments(one) or suggests_other_amounts(one) for one in headings):
+    rows = [entry for entry in entries if not _is_total_or_balance(entry)]
+    texts = [text for row in rows if (text := "\t".join(row.before + row.after))]
+    if len(texts) < 2 or not _allow_payments(headings):
         return False
     if any(is_receipt_label(text) or _INCOME.search(text) for text in texts) or not all(map(_is_one_sum, rows)):
         return False
-    purposes = {match[0].lower() for text in texts if (match := _PURPOSE.search(text))}
-    is_numbered = 2 * sum(_REFERENCE.search(text) is not None or says_how_paid(text) for text in texts) > len(texts)
-    has_vat = any(is_vat_on(*map(pounds_of, one.amounts[1::-1])) for one in rows if len(one.amounts) > 1)
-    is_named = has_vat or 2 * sum(_PAYEE.search(text) is not None for text in texts) >= len(texts)
-    is_exact = any(_ODD_PENCE.search(amount) for one in rows for amount in one.amounts)
-    if is_numbered:
+    is_named = any(map(_has_vat, rows)) or _have_payees(texts)
+    is_exact = any(_ODD_PENCE.search(amount) for row in rows for amount in row.amounts)
+    if _have_references(texts):
         return is_named or is_exact
-    return is_named and is_exact and len(purposes) > 1 and not any(map(_MAY_BE_INCOME.search, texts))
+    return is_named and is_exact and _are_varied_costs(texts)
+
+
+def _is_total_or_balance(entry: Entry) -> bool:
+    return any(is_total_label(cell) or is_balance_label(cell) for cell in entry.before)
+
+
+def _allow_payments(headings: Sequence[str]) -> bool:
+    """Whether one heading is about finance, and none is about other amounts: "Finance", but not with "Quotations"."""
+    if not any(map(is_about_finance, headings)):
+        return False
+    return not any(rules_out_payments(heading) or suggests_other_amounts(heading) for heading in headings)
+
+
+def _has_vat(entry: Entry) -> bool:
+    """Whether the second amount of a row is the VAT on its first: "50.00  10.00  60.00"."""
+    if len(entry.amounts) < 2:
+        return False
+    net, vat = map(pounds_of, entry.amounts[:2])
+    return is_vat_on(vat, net)
+
+
+def _have_payees(rows: Sequence[str]) -> bool:
+    """Whether at least half the rows name a payee: "J Ash", "Elm Ltd"."""
+    return 2 * sum(_PAYEE.search(row) is not None for row in rows) >= len(rows)
+
+
+def _have_references(rows: Sequence[str]) -> bool:
+    """Whether most rows have the number of a cheque or an invoice, or say how they were paid."""
+    return 2 * sum(_REFERENCE.search(row) is not None or says_how_paid(row) for row in rows) > len(rows)
+
+
+def _are_varied_costs(rows: Sequence[str]) -> bool:
+    """Whether rows have several purposes, such as wages and mowing, and none that may be income, such as a grant."""
+    purposes = {match[0].lower() for row in rows if (match := _PURPOSE.search(row))}
+    return len(purposes) > 1 and not any(map(_MAY_BE_INCOME.search, rows))
 
 
 def _is_one_sum(entry: Entry) -> bool:

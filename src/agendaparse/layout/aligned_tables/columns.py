@@ -84,7 +84,9 @@ class TableColumns:
         """The column where a chunk starts, or the next one if that is near and this one is already used."""
         column = max(self.at(min(chunk.start + 1, chunk.end - 1)), *assigned, 0)
         is_used = column in assigned and not is_list_marker(assigned[column][-1].text)
-        return column + (is_used and column + 1 < self.count and self.starts[column + 1] - chunk.start <= PUSHED_CHARS)
+        if is_used and column + 1 < self.count and self.starts[column + 1] - chunk.start <= PUSHED_CHARS:
+            return column + 1
+        return column
 
     def split(self, chunk: Chunk, column: int, tolerance: int) -> tuple[Chunk, Chunk] | None:
         """Split a chunk between a column and the next, if a word starts near enough to the next; else None."""

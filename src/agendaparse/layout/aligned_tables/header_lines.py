@@ -93,7 +93,8 @@ def _extends_header(row: ChunkRow, header: Sequence[ChunkRow], wording: Wording)
     """Whether a line starts or continues a header: most of it is known headers, or a header above spans all of it."""
     if not _could_be_headers(row, wording):
         return False
-    known = sum(wording.may_be_header(chunk.text) + is_period(chunk.text) for chunk in row.chunks)
+    known = sum(wording.may_be_header(chunk.text) for chunk in row.chunks)
+    known += sum(is_period(chunk.text) for chunk in row.chunks)
     mostly_known = 5 * known >= 3 * len(row.chunks)
     if not header:
         return mostly_known and 2 * sum(chunk.text[0].islower() for chunk in row.chunks) <= len(row.chunks)

@@ -78,8 +78,10 @@ class _RowCandidate:
     def add(self, line: TextLine, single_valued: frozenset[int]) -> None:
         for column, text in enumerate(line.cells):
             if text:
-                self.repeats += column in single_valued and column in self.spans
-                self.references += column == 0 and _is_reference(text)
+                if column in single_valued and column in self.spans:
+                    self.repeats += 1
+                if column == 0 and _is_reference(text):
+                    self.references += 1
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
                 (self.unfinished.add if breaks_off(text) else self.unfinished.discard)(column)
 
@@ -102,23 +104,29 @@ class _RowScorer:
         best = [0.0] + [-inf] * count  # the score of the lines before each index
         row_start = [0] * (count + 1)
         for start in range(count):
-            before = best[start] + _boundary_score(lines, start) + self._one_line_gain * self._full[start]
+            before = best[start] + _boundary_score(lines, start)
+            if self._full[start]:
+                before += self._one_line_gain
             row = _RowCandidate()
             for end in range(start + 1, min(start + MAX_ROW_LINES, count) + 1):
                 row.add(lines[end - 1], self._single_valued)
                 score = before + self._shape_score(row, lines[start].y, lines[end - 1].y, centred)
-                score -= CUT_COST * (self._numbered and not row.references)
+                if self._numbered and not row.references:
+                    score -= CUT_COST
                 missing = len(self._required - row.spans.keys())
-                score -= MISSING_COST * missing + CUT_COST * (bool(row.unfinished) and end < count)
+                cut_cost = CUT_COST if row.unfinished and end < count else 0.0
+                score -= MISSING_COST * missing + cut_cost
                 if score > best[end]:
                     best[end], row_start[end] = score, start
         return best[count], _trace_back(row_start)
 
     def _shape_score(self, row: _RowCandidate, top: float, bottom: float, centred: tuple[bool, bool]) -> float:
+        is_first_centred, are_others_centred = centred
         filled = misaligned = 0.0
         for column, (first, last) in row.spans.items():
             filled += self._weights[column]
-            offset = abs(first + last - top - bottom) / 2 if centred[column > 0] else first - top
+            is_centred = are_others_centred if column else is_first_centred
+            offset = abs(first + last - top - bottom) / 2 if is_centred else first - top
             misaligned += min(MISALIGNED_COST * offset, MAX_MISALIGNED_COST) * self._weights[column]
         repeats = row.repeats + max(row.references - 1, 0)
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
@@ -155,7 +163,7 @@ def _boundary_score(lines: Sequence[TextLine], index: int) -> float:
         above = next((line.cells[column] for line in before if line.cells[column]), "")
         if text and above and _continues(above, text):
             return -CUT_COST
-    return BLANK_LINE_GAIN * (lines[index].y - lines[index - 1].y > BLANK_LINE_LINES)
+    return BLANK_LINE_GAIN if lines[index].y - lines[index - 1].y > BLANK_LINE_LINES else 0.0
 
 
 def _continues(above: str, text: str) -> bool:

@@ -13,21 +13,12 @@ _CHANGE = regex.compile(r"Deleted:|Formatted(?::| Table)|Moved (?:up|down) \[\d+
 
 
 def remove_comments(page: Page) -> list[Notice]:
-    """Take the margin with the balloons off a page, and return a note that quotes them.
-
-    The margin starts at the shaded band that holds a balloon's label. Without a band, only the label of a comment
-    counts, because "Deleted:" may also start a cell of a table.
-    """
-    labels = [run for run in page.runs if run.text.startswith(_LABELS)]
-    labels = [run for run in labels if run.box.x0 > COMMENT_MARGIN_SHARE * page.width]
-    comments = [run.box for run in labels if _COMMENT.match(run.text)]
-    balloons = comments or [run.box for run in labels if _CHANGE.match(run.text)]
-    if not balloons:
+    """Take the margin with the balloons off a page, and return a note that quotes them."""
+    edge = _margin_edge(page)
+    if edge is None:
         return []
-    bands = [shape.box for shape in page.shapes if shape.kind == "area" and _is_band(shape.box, balloons[0], page)]
-    edge = min([*(box.x0 for box in bands), *(box.x0 - BALLOON_PADDING_PT for box in comments)], default=None)
     own = [run for run in page.runs if not (run.in_xobject or run.askew or run.rotation)]  # not stamps or watermarks
-    if edge is None or any(run.box.x0 < edge < run.box.x1 - BALLOON_PADDING_PT for run in own):
+    if any(run.box.x0 < edge < run.box.x1 - BALLOON_PADDING_PT for run in own):
         return []  # the text of the page reaches under them, so they are in no margin
     margin = [run for run in own if run.box.x0 >= edge]
     taken = set(map(id, margin))
@@ -36,6 +27,23 @@ def remove_comments(page: Page) -> list[Notice]:
     text = " ".join(line.text for line in lines_of(margin, page.number))
     message = f"The comments in the margin of PDF page {page.number} were left out of the text: “{text}”"
     return [Notice("margin-comments-removed", message, page.number, Box.around(run.box for run in margin))]
+
+
+def _margin_edge(page: Page) -> float | None:
+    """The left edge of the margin with the balloons; None if the page has none.
+
+    The margin starts at the shaded band that holds a balloon's label. Without a band, only the label of a comment
+    counts, because "Deleted:" may also start a cell of a table.
+    """
+    leftmost = COMMENT_MARGIN_SHARE * page.width
+    labels = [run for run in page.runs if run.text.startswith(_LABELS) and run.box.x0 > leftmost]
+    comments = [run.box for run in labels if _COMMENT.match(run.text)]
+    balloons = comments or [run.box for run in labels if _CHANGE.match(run.text)]
+    if not balloons:
+        return None
+    edges = [shape.box.x0 for shape in page.shapes if shape.kind == "area" and _is_band(shape.box, balloons[0], page)]
+    edges += [box.x0 - BALLOON_PADDING_PT for box in comments]
+    return min(edges, default=None)
 
 
 def _is_band(area: Box, label: Box, page: Page) -> bool:

@@ -50,7 +50,8 @@ def remove_line_numbers(pages: Sequence[Page]) -> list[Notice]:
     if not removed:
         return []
     first = removed[0]
-    message = f"Line numbers were left out of {len(removed)} PDF page{'s' * (len(removed) > 1)}."
+    noun = "pages" if len(removed) > 1 else "page"
+    message = f"Line numbers were left out of {len(removed)} PDF {noun}."
     return [Notice("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
 
 
@@ -61,18 +62,35 @@ def _numbering(page: Page) -> _Numbering | None:
     high, low = LINE_NUMBER_MARGIN_SHARE * page.height, (1 - LINE_NUMBER_MARGIN_SHARE) * page.height
     words = [run for run in page.runs if not run.text.strip().isdecimal() and not run.rotation]
     body = [run.box for run in words if high < run.baseline < low]
-    if not body:
-        return None
-    left, right = min(box.x0 for box in body), max(box.x1 for box in body)
-    for numbers in ([run for run in digits if run.box.x1 < left], [run for run in digits if run.box.x0 > right]):
-        numbers.sort(key=lambda run: run.baseline)
-        steps = {below - above for above, below in pairwise(parse_int(one.text.strip()) or 0 for one in numbers)}
-        if len(numbers) >= MIN_NUMBERS and len(steps) == 1 and (step := steps.pop()) in STEPS:
-            top, bottom = min(high, numbers[0].box.top), max(low, numbers[-1].box.bottom)
-            text = [run for run in words if top < run.baseline < bottom]
-            if _counts_every_line(numbers, rows_of(text), step):
-                return _Numbering(page, numbers, lines_of(text, page.number), step)
+    for numbers in _in_margins(digits, body):
+        step = _even_step(numbers)
+        if step is None:
+            continue
+        top = min(high, numbers[0].box.top)
+        bottom = max(low, numbers[-1].box.bottom)
+        text = [run for run in words if top < run.baseline < bottom]
+        if _counts_every_line(numbers, rows_of(text), step):
+            return _Numbering(page, numbers, lines_of(text, page.number), step)
     return None
+
+
+def _in_margins(digits: Sequence[Run], body: Sequence[Box]) -> list[list[Run]]:
+    """The numbers to the left of all the text and those to its right, each from top to bottom."""
+    if not body:
+        return []
+    left = min(box.x0 for box in body)
+    right = max(box.x1 for box in body)
+    numbers = sorted(digits, key=lambda run: run.baseline)
+    return [[run for run in numbers if run.box.x1 < left], [run for run in numbers if run.box.x0 > right]]
+
+
+def _even_step(numbers: Sequence[Run]) -> int | None:
+    """The step of a column that counts as line numbers do: 5 for "5, 10, 15". None for any other column."""
+    if len(numbers) < MIN_NUMBERS:
+        return None
+    values = [parse_int(run.text.strip()) or 0 for run in numbers]
+    step, *others = {below - above for above, below in pairwise(values)}
+    return step if step in STEPS and not others else None
 
 
 def _has_series(digits: Sequence[Run]) -> bool:

@@ -79,26 +79,53 @@ def running_heads(
     title_rows = _title_rows(upright)
     repeated: set[int] = set()
     for copies in _grouped(upright):
-        titles = _title_copies(copies, by_number, wording)
-        repeats_on = _pages_with_repeats([one for one in copies if one.page not in titles], papers, sizes)
-        if repeats_on and (
-            _is_coincidence(copies, prose)
-            or _are_template_text(copies, by_number, wording)
-            or all(_ends_text(one, by_number[one.page]) for one in copies)
-        ):
+        repeats_on = _pages_with_head(copies, by_number, papers, sizes, wording)
+        if repeats_on and _are_body_text(copies, by_number, prose, wording):
             repeats_on = set()
         for strip in copies:
-            repeats = bool(repeats_on) and (
-                strip.page in repeats_on or not (papers[strip.page] or strip.page in titles)
-            )
-            is_candidate = (repeats or strip.on_tagged_page) and id(strip) not in title_rows
+            is_candidate = (strip.page in repeats_on or strip.on_tagged_page) and id(strip) not in title_rows
             if not is_candidate or _is_part_of_text(strip, by_number[strip.page], grids):
                 continue
             if strip.on_tagged_page:
                 yield strip
             else:
                 repeated.add(id(strip))
-    for rows in _rows_from_edge([strip for strip in upright if not strip.on_tagged_page]):
+    yield from _outermost([strip for strip in upright if not strip.on_tagged_page], repeated)
+
+
+def _pages_with_head(
+    copies: Sequence[MarginStrip],
+    pages: Mapping[int, Page],
+    papers: Mapping[int, int],
+    sizes: Mapping[int, int],
+    wording: Wording,
+) -> set[int]:
+    """The pages on which a line repeats outside a title block. If there are any, pages of no known paper count too."""
+    titles = _title_copies(copies, pages, wording)
+    heads = [strip for strip in copies if strip.page not in titles]
+    repeats_on = _pages_with_repeats(heads, papers, sizes)
+    if not repeats_on:
+        return repeats_on
+    return repeats_on | {strip.page for strip in heads if not papers[strip.page]}
+
+
+def _are_body_text(
+    copies: Sequence[MarginStrip],
+    pages: Mapping[int, Page],
+    prose: Mapping[int, Sequence[MarginStrip]],
+    wording: Wording,
+) -> bool:
+    """Whether a line belongs to the text although it repeats, such as a usual heading that starts two pages."""
+    return (
+        _is_coincidence(copies, prose)
+        or _are_template_text(copies, pages, wording)
+        or all(_ends_text(strip, pages[strip.page]) for strip in copies)
+    )
+
+
+def _outermost(strips: Sequence[MarginStrip], repeated: set[int]) -> Iterator[MarginStrip]:
+    """Yield the strips of the rows that repeat as a whole, from each edge inwards. `repeated` has ids of strips."""
+    for rows in _rows_from_edge(strips):
         count = sum(1 for _ in takewhile(lambda row: repeated.issuperset(map(id, row)), rows))
         while 0 < count < len(rows) and _are_fields(rows[count - 1][0], rows[count][0]):
             count -= 1

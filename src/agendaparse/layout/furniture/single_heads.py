@@ -49,7 +49,9 @@ def single_heads(
     at_top = (strip for strip in strips if strip.at_top and not strip.rotation and not strip.on_tagged_page)
     for number, group in groupby(at_top, key=lambda strip: strip.page):
         kinds = {one.kind: one for one in found.get(number, ())}
-        page, previous, page_number = by_number[number], by_number.get(number - 1), kinds.get("page_number")
+        page = by_number[number]
+        previous = by_number.get(number - 1)
+        page_number = kinds.get("page_number")
         if previous is None or "running_head" in kinds or (page_number is not None and page_number.value == "1"):
             continue
         head = _top_lines(list(group))

@@ -31,7 +31,8 @@ def join_cut_rows(table: Table) -> Table:
     cells: dict[tuple[int, int], Cell] = {}
     joined_row = -1
     for number, row in enumerate(table.rows):
-        joined_row += number not in cut
+        if number not in cut:
+            joined_row += 1
         for cell in row:
             above = cells.get((joined_row, cell.column)) if number in cut else None
             cells[joined_row, cell.column] = join_cells(above, cell) if above else moved(cell, joined_row, cell.column)

@@ -131,7 +131,9 @@ def _join_collinear(strokes: list[_Stroke]) -> list[Edge]:
     for _, next_start, next_end, next_ruled in others:
         if next_start - end > SNAP:
             edges.append(Edge(at, start, end, ruled))
-            start, end, ruled = next_start, next_end, next_ruled
+            start = next_start
+            end = next_end
+            ruled = next_ruled
         else:
             end, ruled = next_end if next_end > end else end, ruled or next_ruled
     return [*edges, Edge(at, start, end, ruled)]

@@ -69,7 +69,9 @@ class RuledGrid:
 
     def region_at(self, x: float, y: float) -> int | None:
         """The index of the cell at a point, or None outside the grid."""
-        column, row, columns = bisect_right(self.xs, x) - 1, bisect_right(self.ys, y) - 1, len(self.xs) - 1
+        column = bisect_right(self.xs, x) - 1
+        row = bisect_right(self.ys, y) - 1
+        columns = len(self.xs) - 1
         if not (0 <= column < columns and 0 <= row < len(self.ys) - 1):
             return None
         return self.region_indices[row * columns + column]
@@ -77,7 +79,9 @@ class RuledGrid:
     @cached_property
     def fills(self) -> list[int | None]:
         """The background of each cell: the colour of the last area drawn over its centre, or None for none or white."""
-        columns, middle_xs, middle_ys = self.columns, midpoints(self.xs), midpoints(self.ys)
+        columns = self.columns
+        middle_xs = midpoints(self.xs)
+        middle_ys = midpoints(self.ys)
         spanning = {i: self.box_of(cell) for i, cell in enumerate(self.regions) if cell.rowspan > 1 or cell.colspan > 1}
         centres = [(index, box.mid_x, box.mid_y) for index, box in spanning.items()]
         fills: list[int | None] = [None] * len(self.regions)
@@ -196,7 +200,9 @@ def _extent(edges: list[Edge], crossing: list[float]) -> tuple[float, float]:
 
 def _with_borders(positions: list[float], low: float, high: float) -> list[float]:
     """Add a line at each end where the crossing edges extend beyond the outermost one."""
-    return [low] * (low < positions[0] - SNAP) + positions + [high] * (high > positions[-1] + SNAP)
+    before = [low] if low < positions[0] - SNAP else []
+    after = [high] if high > positions[-1] + SNAP else []
+    return before + positions + after
 
 
 def could_be_table(grid: RuledGrid) -> bool:

@@ -164,7 +164,9 @@ def _grid(
     shapes: Sequence[Shape], bands: Sequence[Band], runs: Sequence[Run], width: Interval, fill_edges: Sequence[Edge]
 ) -> RuledGrid | None:
     """The grid of some rows, with columns at the gaps and at the edges of fills; None if it is too small a table."""
-    (left, right), top, bottom = width, bands[0][0], bands[-1][1]
+    left, right = width
+    top = bands[0][0]
+    bottom = bands[-1][1]
     inside = [run for run in runs if top <= run.box.mid_y <= bottom]
     lines = runs_by_line(inside)
     extents = list(map(extent, inside))
@@ -172,7 +174,8 @@ def _grid(
     drawn = {e.at for e in fill_edges if left + SNAP < e.at < right - SNAP and e.start < bottom and e.end > top}
     columns = len(gaps) + 1
     rows = sum(any(above <= _mid_y(line) <= below for line in lines) for above, below in bands)
-    if columns < MIN_COLUMNS - bool(drawn) or (rows < 2 and columns < MIN_SINGLE_ROW_COLUMNS):
+    min_columns = MIN_COLUMNS - 1 if drawn else MIN_COLUMNS
+    if columns < min_columns or (rows < 2 and columns < MIN_SINGLE_ROW_COLUMNS):
         return None
     left, right = min(left, *(x0 for x0, _ in extents)), max(right, *(x1 for _, x1 in extents))
     xs = [left, *_column_edges(extents, gaps, drawn), right]

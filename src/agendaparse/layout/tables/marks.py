@@ -72,15 +72,19 @@ def _locate(shapes: Sequence[Shape], table: Table, page: Page) -> list[tuple[flo
         return []
     rows = extents_of((cell.row, box.top, box.bottom) for cell, box in boxes if cell.rowspan == 1)
     columns = extents_of((cell.column, box.x0, box.x1) for cell, box in boxes if cell.colspan == 1)
-    blank = {*range(table.width)} - {
-        cell.column for cell in table.cells if cell.text and cell.row and cell.colspan == 1
-    }
+    blank = _blank_columns(table)
     found: list[tuple[float, int, Shape]] = []
     for shape in shapes if columns else ():
         if (column := _column_of(shape.box, columns, blank)) is not None:
             found += [(column, row, shape) for row in _rows_of(shape, rows, table)]
     bands = {row: _fills_behind(table.rows[row], page) for row in {row for _, row, _ in found}}
     return [(column, row, shape) for column, row, shape in found if shape.fill not in bands[row]]
+
+
+def _blank_columns(table: Table) -> set[int]:
+    """The columns without a text of their own below the first row."""
+    filled = {cell.column for cell in table.cells if cell.text and cell.row and cell.colspan == 1}
+    return set(range(table.width)) - filled
 
 
 def _unplaced(shapes: Sequence[Shape], table: Table, cells: Sequence[Cell]) -> list[Shape]:
@@ -126,10 +130,11 @@ def _column_of(box: Box, columns: Mapping[int, Interval], blank: set[int]) -> fl
 
 
 def _with_column_inserted(table: Table, index: int) -> Table:
-    cells = [
-        replace(c, column=c.column + (c.column >= index), colspan=c.colspan + (c.column < index < c.column + c.colspan))
-        for c in table.cells
-    ]
+    cells = []
+    for cell in table.cells:
+        column = cell.column + 1 if cell.column >= index else cell.column
+        spans_index = cell.column < index < cell.column + cell.colspan
+        cells.append(replace(cell, column=column, colspan=cell.colspan + 1 if spans_index else cell.colspan))
     return replace(table, cells=cells)
 
 

@@ -214,8 +214,11 @@ def _read_tags(structure: pikepdf.Pdf | None, source: Source, pages: range | Non
 def _unmapped_text(pages: list[Page]) -> Iterator[Notice]:
     """One note for the pages whose fonts do not map their glyphs to characters, and which OCR did not read."""
     if pages:
-        listed = ", ".join(str(page.number) for page in pages[:MAX_LISTED]) + " …" * (len(pages) > MAX_LISTED)
-        message = f"The fonts on PDF page{'s' * (len(pages) > 1)} {listed} have no character map; the text needs OCR."
+        listed = ", ".join(str(page.number) for page in pages[:MAX_LISTED])
+        if len(pages) > MAX_LISTED:
+            listed += " …"
+        noun = "pages" if len(pages) > 1 else "page"
+        message = f"The fonts on PDF {noun} {listed} have no character map; the text needs OCR."
         yield Notice("no-text-layer", message, pages[0].number)
 
 

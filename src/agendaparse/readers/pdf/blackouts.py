@@ -102,10 +102,14 @@ def split_at_blackouts(part: Part, raster: Raster, characters: TextPage, to_page
     groups = [list(group) for _, group in groupby(boxes, key=black.__contains__)]
     ends = [*(offsets[0] for offsets in groups[1:]), len(raw)]
     result: Stretches = [], []
+    visible, covered = result
     for offsets, low, high in zip(groups, [0, *ends], ends, strict=False):
         box = _along(run, Box.around(boxes[offset] for offset in offsets))
         stretch = replace(run, text=clean(raw[low:high]), box=box), raw[low:high], start + low
-        result[offsets[0] in black].append(stretch)
+        if offsets[0] in black:
+            covered.append(stretch)
+        else:
+            visible.append(stretch)
     return result
 
 
@@ -135,7 +139,8 @@ def close_gaps(page: Page) -> None:
         if beside and all(run.box.overlap_x(gap.box) < min(slack, gap.box.width / 2) for run in beside):
             run = min(beside, key=lambda run: run.box.x0)
             run.box = _along(run, Box.around((run.box, gap.box)))
-            run.text += " " * (run.box.x0 < gap.box.x0 and not run.text.endswith(" "))
+            if run.box.x0 < gap.box.x0 and not run.text.endswith(" "):
+                run.text += " "
             page.shapes = [shape for shape in page.shapes if not _is_thick_line_over(shape, gap)]
 
 

@@ -32,7 +32,12 @@ FUNCTIONS = (
     *("FPDFText_GetTextObject", "FPDFText_GetLooseCharBox", "FPDFText_GetCharBox"),
     *("FPDFText_GetCharOrigin", "FPDFText_IsGenerated"),
 )
-BOLD, HIDDEN, MAY_SPLIT, IN_PYTHON, EVEN_GAPS, AFTER_SPACE = 1, 2, 4, 8, 16, 32
+BOLD = 1
+HIDDEN = 2
+MAY_SPLIT = 4
+IN_PYTHON = 8
+EVEN_GAPS = 16
+AFTER_SPACE = 32
 SHAPE_KINDS: dict[int, Literal["rule", "area", "frame", "drawing"]] = {
     101: "rule",
     102: "area",

@@ -84,7 +84,9 @@ def descriptive_name(name: str, address: int) -> str:
     program = (ctypes.c_uint8 * size.value)()
     c.FPDFFont_GetFontData(font, program, size.value, size)
     style = _mac_style(bytes(program))
-    return f"{family.value.decode('utf-8', 'replace') or name}{'-Bold' * (style & 1)}{'-Italic' * (style >> 1 & 1)}"
+    bold = "-Bold" if style & 1 else ""
+    italic = "-Italic" if style & 2 else ""
+    return f"{family.value.decode('utf-8', 'replace') or name}{bold}{italic}"
 
 
 @lru_cache(maxsize=256)

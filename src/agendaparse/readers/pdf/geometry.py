@@ -14,7 +14,10 @@ ASCENT, DESCENT = 0.76, 0.22  # from the baseline to the top and the bottom of a
 MIDDLE = 0.3  # from the baseline to the middle of the lower-case letters
 MAX_SLOPE = 0.1  # of a baseline or stem that counts as straight; scans are never exactly straight
 SAME_BASELINE_PT = 0.2
-MAX_OVERLAP, MAX_GAP, MAX_GAP_WITH_SPACE = 0.3, 0.5, 0.8  # between two runs that are one
+# Between two runs that are one:
+MAX_OVERLAP = 0.3
+MAX_GAP = 0.5
+MAX_GAP_WITH_SPACE = 0.8
 MIN_SPACE = 0.2
 EDGE_SLACK_PT = 1.0
 

@@ -13,7 +13,9 @@ from agendaparse.readers.pdf.matrix import Matrix, box_of
 
 def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> Iterator[Link]:
     """Yield the links of an open page; `matrix` transforms user space to the page as it is read."""
-    position, link, rect = ctypes.c_int(0), c.FPDF_LINK(), c.FS_RECTF()
+    position = ctypes.c_int(0)
+    link = c.FPDF_LINK()
+    rect = c.FS_RECTF()
     while c.FPDFLink_Enumerate(page, position, link):
         if not c.FPDFLink_GetAnnotRect(link, rect):
             continue

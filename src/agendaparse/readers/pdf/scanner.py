@@ -146,7 +146,9 @@ class PageScanner:
             c.FPDF_ClosePage(handle)
 
     def _read_content(self, page: OpenPage) -> None:
-        runs, characters, to_page = page.result.runs, page.characters, page.to_page
+        runs = page.result.runs
+        characters = page.characters
+        to_page = page.to_page
         join_accents(characters, to_page)
         mark_unknown_glyphs(characters)
         texts = _without_invisible(self._read_objects(page), page)

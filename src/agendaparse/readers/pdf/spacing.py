@@ -31,7 +31,9 @@ MAX_LETTERS_PER_SPACE = 3  # text with longer words is not letter-spaced
 MAX_BEARINGS = 0.7  # ink further apart than this is never one word
 COLUMN_GAP = 1.25  # text after a gap this wide starts a column
 COLUMN_REACH = 3.0  # vertical distance over which the start of a column carries to other lines
-SAME_BASELINE_PT, SAME_INK_EDGE_PT, SAME_ORIGIN_PT = 0.5, 2.0, 0.1
+SAME_BASELINE_PT = 0.5
+SAME_INK_EDGE_PT = 2.0
+SAME_ORIGIN_PT = 0.1
 
 
 class _Joint(NamedTuple):

@@ -90,7 +90,7 @@ def looks_like_text(picture: Image) -> bool:
     steps = ImageChops.difference(grey, ImageChops.offset(grey, 1, 0))
     if sum(steps.histogram()[:3]) < MIN_PLAIN * grey.width * grey.height:
         return False
-    edges = steps.point(lambda step: 255 * (step >= CONTRAST))
+    edges = steps.point(lambda step: 255 if step >= CONTRAST else 0)
     rows = edges.resize((1, grey.height), Image.Resampling.BOX).tobytes()
     rules = sorted(rows)[len(rows) // 5]  # vertical rules add the same to every row
     lines = list(_lines_of_text([max(row - rules, 0) for row in rows]))

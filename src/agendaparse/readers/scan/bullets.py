@@ -32,7 +32,9 @@ def find_bullets(words: Sequence[Word], components: Components, lines: Pixels) -
     firsts = [line[0] for line in by_line(words)]
     added: list[Word] = []
     for x0, top, wide, high, _ in components.boxes[round_ & sized].tolist():
-        x1, bottom, middle = x0 + wide, top + high, top + high / 2
+        x1 = x0 + wide
+        bottom = top + high
+        middle = top + high / 2
         line = [
             word
             for word in firsts
@@ -49,6 +51,10 @@ def find_bullets(words: Sequence[Word], components: Components, lines: Pixels) -
         if first.x0 > x1 and not any(0 <= x0 - word.x1 < 0.8 * first.size for word in same_height):  # not a full stop
             added.append(Word("•", x0, top, x1, bottom, first.baseline, first.size, 90.0, first.line))
         elif first.x0 <= x1 and first.x1 <= x1 + wide:
-            first.text, first.x0, first.top, first.x1, first.bottom = "•", x0, top, x1, bottom
+            first.text = "•"
+            first.x0 = x0
+            first.top = top
+            first.x1 = x1
+            first.bottom = bottom
             first.confidence = max(first.confidence, 90.0)
     return [*words, *added]

@@ -69,7 +69,9 @@ class Components:
         """Compute the boxes from the horizontal runs of ink. OpenCV visits every pixel, and is three times slower."""
         edges = np.diff(self.ink != 0, axis=1, prepend=False, append=False)
         rows, columns = np.divmod(np.flatnonzero(edges), edges.shape[1])
-        rows, starts, ends = rows[::2], columns[::2], columns[1::2]
+        rows = rows[::2]
+        starts = columns[::2]
+        ends = columns[1::2]
         components = self._labels[rows, starts] - 1
         left, right = _extents(starts, ends, components, count)
         top, bottom = _extents(rows, rows + 1, components, count)

@@ -59,7 +59,10 @@ def detect_skew(grey: Pixels, dpi: int) -> tuple[bool, float]:
     if len(letters) < MIN_LETTERS:
         return False, 0.0
     x0, top, width, height = letters.T.astype(np.float64)
-    mid_x, mid_y, right, bottom = x0 + width / 2, top + height / 2, x0 + width, top + height
+    mid_x = x0 + width / 2
+    mid_y = top + height / 2
+    right = x0 + width
+    bottom = top + height
     horizontal, horizontal_skew = _best_projection(mid_x, bottom)
     # The baseline of vertical text is on its left or its right.
     vertical, vertical_skew = max(_best_projection(mid_y, x0), _best_projection(mid_y, right))

@@ -44,10 +44,14 @@ class RotatedText:
         start, end = min(word.x0 for word in self.words), max(word.x1 for word in self.words)
         text = " ".join(word.text for word in self.words)
         if self.rotation == 90:
-            x, top, bottom = self.rect.x1 - base, self.rect.top + start, self.rect.top + end
+            x = self.rect.x1 - base
+            top = self.rect.top + start
+            bottom = self.rect.top + end
             left, right = x - DESCENT * size / unit, x + ASCENT * size / unit
         else:
-            x, top, bottom = self.rect.x0 + base, self.rect.bottom - end, self.rect.bottom - start
+            x = self.rect.x0 + base
+            top = self.rect.bottom - end
+            bottom = self.rect.bottom - start
             left, right = x - ASCENT * size / unit, x + DESCENT * size / unit
         box = Box(round(left * unit, 2), round(top * unit, 2), round(right * unit, 2), round(bottom * unit, 2))
         return Run(text, box, round(x * unit, 2), Style("", size, False, False, 0), self.rotation)

@@ -148,7 +148,9 @@ def _finish(
     stamped = page.stamps or [run for run in page.runs if run.in_xobject and not run.hidden]
     printed = [] if read.ocr_rotation else stamped
     page.runs = [run for run in read.runs if not any(_lies_on(run.box, other.box) for other in printed)] + printed
-    page.width, page.height, page.ocr_rotation = read.width, read.height, read.ocr_rotation
+    page.width = read.width
+    page.height = read.height
+    page.ocr_rotation = read.ocr_rotation
     page.shapes, page.confidence = read.shapes, read.confidence
     yield from stamps
     confidence = f"with a confidence of {page.confidence:.0f}%"

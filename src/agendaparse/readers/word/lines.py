@@ -157,7 +157,9 @@ def _append(line: _OpenLine, tag: Tag, span: FormattedText, edge: float) -> None
         box = Box(line.x, -height, line.x + width, 0.0)
         points = tuple((box.x0 + x * width, box.top + y * height) for x, y in outline or ((0, 0), (1, 1)))
         line.shapes.append(Shape("drawing", box, colour, points=points, alt=alt))
-        line.x, line.extends_run, line.blank = line.x + width, False, False
+        line.x = line.x + width
+        line.extends_run = False
+        line.blank = False
         return
     end = line.x + _length(span)
     last = line.runs[-1] if line.runs else None

@@ -185,7 +185,10 @@ class Numbering:
         counters = self._field_counters.setdefault(f"{kind} {arguments[:1]}" if kind == "SEQ" else kind[:4], [])
         counters[:] = [*counters, *[1] * (depth - 1 - len(counters)), 0][:depth]
         restart = parse_number(switches.get("\\r" if kind == "SEQ" else "\\s")) if named else None
-        counters[-1] = counters[-1] + ("\\c" not in switches) if restart is None else restart
+        if restart is not None:
+            counters[-1] = restart
+        elif "\\c" not in switches:  # which repeats the last number
+            counters[-1] += 1
         if kind == "AUTONUMLGL" or "LegalDefault" in switches:
             return ".".join(map(str, counters)) + ("" if "\\e" in switches else ".")
         usual = _OUTLINE_FORMATS[(depth - 1) % 4] if kind == "AUTONUMOUT" else "decimal"

@@ -20,7 +20,9 @@ from agendaparse.readers.word.symbols import decode_symbol, is_symbol_font
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
 
-TAB, LINE, PAGE = "\t", "\n", "\f"
+TAB = "\t"
+LINE = "\n"
+PAGE = "\f"
 ICON = "\ufffc"  # the placeholder for a drawing
 MAX_FIELD_DEPTH = 40
 

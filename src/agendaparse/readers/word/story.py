@@ -35,7 +35,9 @@ class Story:
     def __init__(self, runs: RunReader, read_chunk: ReadChunk) -> None:
         """Take the reader of the part's runs, and the function that reads embedded files."""
         self.runs, self._read_chunk = runs, read_chunk
-        self._styles, self._numbering, self._budget = runs.styles, runs.numbering, runs.package.budget
+        self._styles = runs.styles
+        self._numbering = runs.numbering
+        self._budget = runs.package.budget
         self._previous_spacing: tuple[float, str | None] = (0.0, None)
         self._depth = 0
         self._drop_cap = ""

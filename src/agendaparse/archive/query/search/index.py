@@ -177,7 +177,9 @@ def _titles(rows: Iterable[Row]) -> Iterator[tuple[str, str]]:
     """
     pages: dict[tuple[str, str], int | None] = {}
     for row in rows:
-        heading, context, owner = "", "", row["owner"]
+        heading = ""
+        context = ""
+        owner = row["owner"]
         for title in (row["title"] or "").split(TITLE_SEPARATOR):
             is_first = (owner, title) not in pages or row["kind"] in _ROW_KINDS
             is_on_page = pages.setdefault((owner, title), row["page"]) == row["page"]

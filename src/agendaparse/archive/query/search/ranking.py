@@ -75,7 +75,10 @@ class Searcher(SearchIndex):
 
 class _Search:
     def __init__(self, index: SearchIndex, scope: Scope, words: str, kind: str | None) -> None:
-        self._index, self._scope, self._words, self._kind = index, scope, words, kind
+        self._index = index
+        self._scope = scope
+        self._words = words
+        self._kind = kind
         self._vocabulary = Vocabulary(index.db)
         self._query = parse_query(words, self._vocabulary)
 

@@ -70,8 +70,9 @@ class Searched:
     def __str__(self) -> str:
         """Describe it in two sentences."""
         dates = f" dated {' to '.join(map(str, sorted({self.first, self.last})))}" if self.first and self.last else ""
+        noun = "paper" if self.papers == 1 else "papers"
         return (
-            f"Searched {self.papers:,} paper{'s' * (self.papers != 1)}{dates}. "
+            f"Searched {self.papers:,} {noun}{dates}. "
             f"Files that failed: {self.failed:,}; with pages that have no text: {self.without_text:,}."
         )
 

@@ -69,13 +69,20 @@ def _merit(window: Sequence[Occurrence]) -> tuple[int, int]:
 
 def _cut(row: Row, spans: Sequence[tuple[int, int]]) -> str:
     """Some spans of a text on one line, widened to whole words, with "…" for the rest and between table rows."""
-    text, shown, done = row["text"].replace("\n", " ") + " ", "", 0
+    text = row["text"].replace("\n", " ") + " "
+    shown = ""
+    done = 0
     for start, end in sorted(spans):
         start = max(done, text.rfind(" ", 0, max(0, start)) + 1)
         end = max(done, text.find(" ", min(end, len(text) - 1)) + 1)
-        shown, done = f"{shown}{'… ' * (start > done)}{row['text'][start:end]}", end
+        if start > done:
+            shown += "… "
+        shown += row["text"][start:end]
+        done = end
     shown = shown.replace("\n…", " …").rstrip().replace("\n", " … ") if row["kind"] == "table" else shown
-    return " ".join(f"{shown} {'…' * (done < len(text))}".split())
+    if done < len(text):
+        shown += " …"
+    return " ".join(shown.split())
 
 
 def _around(locations: Sequence[Row]) -> Row:

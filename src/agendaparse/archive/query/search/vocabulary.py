@@ -68,7 +68,9 @@ class Vocabulary:
         """
         from rapidfuzz import distance, process  # most searches have enough matches
 
-        edits = int(len(word) >= LONG_WORD_CHARS) if self.has_phrase([any_form(word)]) else MAX_EDITS
+        edits = MAX_EDITS
+        if self.has_phrase([any_form(word)]):
+            edits = 1 if len(word) >= LONG_WORD_CHARS else 0
         if not edits or len(word) < CHARS_PER_EDIT or not word.isalpha():
             return []
         sql = "select word from vocabulary where word >= 'a' and abs(length(word) - ?) <= ?"
