@@ -107,7 +107,7 @@ def describe_contents(pack: AgendaPack) -> str:
         (sum(len(table.rows) for table in pack.rag_tables), "RAG row", "RAG rows"),
         (len(pack.work_plans), "work plan", "work plans"),
     )
-    found = ", ".join(f"{count:,} {singular if count == 1 else plural}" for count, singular, plural in counts if count)
+    found = ", ".join(f"{count:,} {noun if count == 1 else nouns}" for count, noun, nouns in counts if count)
     if pack.parts is not None:
         return joined((found, f"only {', '.join(pack.parts)} requested"))
     return found or "No members, agenda items, minutes, reports or RAG rows were found"

@@ -43,19 +43,34 @@ def stray_answers(store: AnswerStore, keys: Sequence[str], used: Mapping[Questio
     The paper that it was given for has then been split, or joined to another. `used` has all papers of the file.
     """
     users = {key: question for question, answers in used.items() for key in answers}
-    answered = [question for question, answers in used.items() if answers]
     strays = {}
     for key in filter(Key.parse, keys):
-        answer = used[users[key]][key] if key in users else store.get(Request(key, ""))
-        left = list(answer.selectors.values()) if answer else []
-        for question in [users[key], *answered] if key in users else answered:
-            inside = [selector for selector in left if count_in_place([selector], question.text, question.pages)]
-            if answer and inside and key not in users and _is_about_other_part(answer, question, used[question]):
-                strays[question] = key
-            left = [selector for selector in left if selector not in inside]
-        unanswered = (question for question in used if not used[question] and not _is_window_of(key, question))
-        strays |= {paper: key for paper in unanswered if left and count_in_place(left, paper.text, paper.pages)}
+        user = users.get(key)
+        answer = store.get(Request(key, "")) if user is None else used[user][key]
+        if answer is not None:
+            strays |= dict.fromkeys(_papers_that_lost(answer, key, user, used), key)
     return strays
+
+
+def _papers_that_lost(
+    answer: StoredAnswer, key: str, user: Question | None, used: Mapping[Question, Answers]
+) -> Iterator[Question]:
+    """Yield the papers that have quotes of an answer, which is used for `user` or for none.
+
+    The papers that have an answer claim their quotes first, and only the rest are sought in the others.
+    """
+    unclaimed = list(answer.selectors.values())
+    answered = [paper for paper, answers in used.items() if answers]
+    for paper in answered if user is None else [user, *answered]:
+        inside = [selector for selector in unclaimed if count_in_place([selector], paper.text, paper.pages)]
+        if inside and user is None and _is_about_other_part(answer, paper, used[paper]):
+            yield paper
+        unclaimed = [selector for selector in unclaimed if selector not in inside]
+    if not unclaimed:
+        return
+    for paper, answers in used.items():
+        if not answers and not _is_window_of(key, paper) and count_in_place(unclaimed, paper.text, paper.pages):
+            yield paper
 
 
 def _is_window_of(key: str, question: Question) -> bool:

@@ -183,26 +183,40 @@ def _json_or_text(data: bytes) -> object:
 
 
 def _read_part(body: Any, headers: Mapping[str, str], *, is_event: bool) -> Reply | Failure:
+    if isinstance(body, str) and body.lstrip()[:1] in ("", "{"):  # JSON that stops halfway
+        return INTERRUPTED
     try:
-        if isinstance(body, str) and body.lstrip()[:1] in ("", "{"):  # JSON that stops halfway
-            return INTERRUPTED
-        first = body[0] if isinstance(body, list) else body
-        may_be_error = not is_event or "code" in first or "error" in first.values()  # other events report progress
-        if first.get("error") or (may_be_error and "choices" not in first and isinstance(first.get("message"), str)):
+        if _is_error(body, is_event=is_event):
             return Failure.of(200, body, headers)
-        choice = {} if is_event and not body.get("choices") else body["choices"][0]  # the usage comes without one
-        usage = body.get("usage") or {}
-        finish = choice.get("finish_reason") or ("" if is_event else _ENDED)
-        if choice.get("error") or finish in ("error", "abort"):
-            return Failure.of(200, choice.get("error") or INTERRUPTED.message, headers)
-        message = choice.get("message") or choice.get("delta") or {}
-        if finish == "content_filter" or message.get("refusal"):
-            return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
-        tokens = (int(usage.get(name) or 0) for name in ("prompt_tokens", "completion_tokens"))
-        reasoning = message.get("reasoning") or message.get("reasoning_content")
-        return Reply(_text_of(message.get("content")), next(tokens), next(tokens), finish, str(reasoning or ""))
+        return _read_completion(body, headers, is_event=is_event)
     except (ValueError, LookupError, AttributeError, TypeError, OverflowError, RecursionError) as error:
         raise NotACompletionError from error
+
+
+def _is_error(body: Any, *, is_event: bool) -> bool:
+    """Whether a body is `{"error": …}`, or has a `message` in place of `choices`."""
+    first = body[0] if isinstance(body, list) else body
+    if first.get("error"):
+        return True
+    if is_event and "code" not in first and "error" not in first.values():  # it reports progress
+        return False
+    return "choices" not in first and isinstance(first.get("message"), str)
+
+
+def _read_completion(body: Any, headers: Mapping[str, str], *, is_event: bool) -> Reply | Failure:
+    """Read the first choice of a completion, which may itself report an error or a refusal."""
+    choice = {} if is_event and not body.get("choices") else body["choices"][0]  # the usage comes without one
+    finish = choice.get("finish_reason") or ("" if is_event else _ENDED)
+    if choice.get("error") or finish in ("error", "abort"):
+        return Failure.of(200, choice.get("error") or INTERRUPTED.message, headers)
+    message = choice.get("message") or choice.get("delta") or {}
+    if finish == "content_filter" or message.get("refusal"):
+        return Failure(400, "content_filter", str(message.get("refusal") or "content filter"))
+    usage = body.get("usage") or {}
+    prompt_tokens = int(usage.get("prompt_tokens") or 0)
+    completion_tokens = int(usage.get("completion_tokens") or 0)
+    reasoning = message.get("reasoning") or message.get("reasoning_content") or ""
+    return Reply(_text_of(message.get("content")), prompt_tokens, completion_tokens, finish, str(reasoning))
 
 
 def _text_of(content: Any) -> str:

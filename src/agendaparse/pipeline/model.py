@@ -110,11 +110,12 @@ def _withheld_pages(rules: _Rules) -> set[int]:
 
 def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int]) -> _Starts:
     """Ask where the papers start. A stored answer is used even if this version would not have asked."""
-    layout, first = rules.split.layout, rules.pack.sections[0]
+    layout = rules.split.layout
+    first = rules.pack.sections[0]
     question = starts_question(rules.pack.source.sha256, layout.pages, withheld, paged=layout.paged)
     is_wanted = _needs_starts(rules) and _is_selected(reader, rules.pack)
     (outcome,) = reader.answers([question], [question] if is_wanted else [])
-    diagnostics = [one.model_copy(update={"where": first.where[:1]}) for one in outcome.diagnostics]
+    diagnostics = [diagnostic.model_copy(update={"where": first.where[:1]}) for diagnostic in outcome.diagnostics]
     if not outcome.answers:
         return _Starts(rules.kinds, {}, diagnostics)
     starts = ground_starts(outcome.answers, question)
@@ -127,17 +128,28 @@ def _ask_for_starts(reader: ModelReader, rules: _Rules, withheld: Collection[int
     if _are_outdated(starts.records, recut, own):
         message = f"The stored answer {outcome.keys[-1]} was given for another split, and some of it was not used."
         diagnostics.append(_diagnostic("model-outdated", message, first))
-    inside = {place: kind for place, kind in rules.kinds.items() if place[1]}  # the model sees only the top of a page
+    merged = _merged_starts(starts.records, rules, own, set(withheld).union(*recut), outcome.answers[0].model)
+    return merged._replace(diagnostics=[*diagnostics, *merged.diagnostics])
+
+
+def _merged_starts(
+    starts: Sequence[Start], rules: _Rules, own: Mapping[int, AgendaPack], unseen: Collection[int], model: str
+) -> _Starts:
+    """Combine the model's starts with the rules' papers, which `own` has by their first page.
+
+    The model sees only the top of a page, so the rules decide within a page, and on the pages that it has not seen.
+    """
+    inside = {(page, index): kind for (page, index), kind in rules.kinds.items() if index}
     shared = {page for page, _ in inside}
-    unseen = shared.union(withheld, *recut)
-    placed = {start.page: start for start in starts.records if start.page is not None}
-    proposed = {page: paper.sections[0].kind for page, paper in own.items() if page in unseen}
+    placed = {start.page: start for start in starts if start.page is not None}
+    proposed = {page: paper.sections[0].kind for page, paper in own.items() if page in shared or page in unseen}
     proposed |= {page: start.kind for page, start in placed.items() if start.is_first_block or page not in shared}
     merged = merge_starts(proposed, own)
+    diagnostics = []
     if pages := sorted({page for page, _ in proposed.items() ^ merged.items()}):
         message = f"The rules' reading of the start of a paper was kept on PDF page {', '.join(map(str, pages))}."
-        diagnostics.append(_diagnostic("model-rejected", message, first))
-    use = ModelUse(name=outcome.answers[0].model, parts=("start", "kind"))
+        diagnostics.append(_diagnostic("model-rejected", message, rules.pack.sections[0]))
+    use = ModelUse(name=model, parts=("start", "kind"))
     kinds = {(page, 0): kind for page, kind in merged.items()} | inside
     uses = {(page, 0): use for page, start in placed.items() if merged.get(page) == start.kind}
     return _Starts(kinds, uses, diagnostics)

@@ -132,18 +132,39 @@ def _nothing_decided(meetings: Sequence[_Meeting], archive: Archive) -> Iterator
 
 def _unlisted_members(council: Sequence[_Meeting], load: Callable[[str], AgendaPack]) -> Iterator[_Finding]:
     """The regular members whose surname is at the top of a set of minutes, and in none of its lists."""
-    entries = ((one.date, row["name"]) for one in council for row in one.attendance if row["status"] in MEMBER_STATUSES)
-    members = group_pairs((surname_of(name), (date, name)) for date, name in entries if is_plausible_name(name))
-    for meeting in (one for one in council if one.row["attendance_read"]):
+    members = _members_by_surname(council)
+    for meeting in council:
+        if not meeting.row["attendance_read"]:
+            continue
         listed = [name for row in meeting.attendance for name in (row["name"], row["substituting_for"]) if name]
-        top, missed = _top_of(meeting, load), []
-        for surname in (one for one in members if len(one) > 1 and one in top.replace("'", "")):
-            start, end = (bisect(members[surname], meeting.date + gap, key=itemgetter(0)) for gap in (-YEAR, YEAR))
-            near = [(date, name) for date, name in members[surname][start:end] if date != meeting.date]
-            if len({date for date, _ in near}) >= MIN_REGULAR_MEETINGS:
-                missed += _unlisted(surname, sorted({name for _, name in near}, key=_longest_first), listed, top)[:1]
+        top = _top_of(meeting, load)
+        searched = top.replace("'", "")
+        missed = []
+        for surname, entries in members.items():
+            if len(surname) > 1 and surname in searched and (spellings := _regular_spellings(entries, meeting.date)):
+                missed += _unlisted(surname, spellings, listed, top)[:1]
         if missed:
             yield _finding(meeting, "member-unlisted", f"Printed at the top, but in no list: {', '.join(missed)}.")
+
+
+def _members_by_surname(council: Sequence[_Meeting]) -> dict[str, list[tuple[dt.date, str]]]:
+    """The date and the name of each entry for a member in the attendance lists."""
+    return group_pairs(
+        (surname_of(row["name"]), (meeting.date, row["name"]))
+        for meeting in council
+        for row in meeting.attendance
+        if row["status"] in MEMBER_STATUSES and is_plausible_name(row["name"])
+    )
+
+
+def _regular_spellings(entries: Sequence[tuple[dt.date, str]], date: dt.date) -> list[str]:
+    """The names in a surname's entries within a year of a date, if it is listed regularly on other dates."""
+    start = bisect(entries, date - YEAR, key=itemgetter(0))
+    end = bisect(entries, date + YEAR, key=itemgetter(0))
+    near = [(other, name) for other, name in entries[start:end] if other != date]
+    if len({other for other, _ in near}) < MIN_REGULAR_MEETINGS:
+        return []
+    return sorted({name for _, name in near}, key=_longest_first)
 
 
 def _longest_first(name: str) -> tuple[int, str]:

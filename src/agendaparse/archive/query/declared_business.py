@@ -80,21 +80,46 @@ def declared_questions(
     questions = _questions(motions, decisions, split_amendments=on_amendment)
     _place(questions, parts)
     has_several = _has_several_subjects(minute, questions, parts)
-    if has_several and (named := [one for one in parts.applications if _names_application(interest, one)]):
-        return [one for one in questions if one.section and one.part.subject.application in named]
-    if (cited := _cited_parts(declaration, minute, parts)) and not on_amendment:
-        within = [one for one in questions if not set(cited).isdisjoint(one.part.path)]
-        if len({one.part for one in within}) <= len(cited):  # else the part has several subjects of its own
-            return within
-    if (part := _NUMBERED_PART.search(interest)) and any(_NUMBERED_PART.search(one.heading) for one in questions):
-        return [one for one in questions if not on_amendment and part[1] in _NUMBERED_PART.findall(one.heading)]
-    matching = [one for one in questions if _is_named(one, declaration, minute) or _is_declared_in(one, declaration)]
+    if has_several and (found := _by_application(questions, interest, parts)) is not None:
+        return found
+    if not on_amendment and (found := _by_cited_parts(questions, _cited_parts(declaration, minute, parts))) is not None:
+        return found
+    if (found := _by_numbered_heading(questions, interest)) is not None:
+        return [] if on_amendment else found
+    matching = [
+        question
+        for question in questions
+        if _is_named(question, declaration, minute) or _is_declared_in(question, declaration)
+    ]
     if len(matching) == 1:
         return matching
-    names_part = on_amendment or (part and part[1] not in _NUMBERED_PART.findall(minute["title"] or ""))
-    if names_part or has_several:
+    if has_several or on_amendment or _may_mean_other_business(declaration, minute, questions):
         return []
-    return [] if _may_mean_other_business(declaration, minute, questions) else questions
+    return questions
+
+
+def _by_application(questions: Sequence[Question], interest: str, parts: MinuteParts) -> list[Question] | None:
+    """The questions on the applications whose reference or site an interest names; None if it names none."""
+    named = [application for application in parts.applications if _names_application(interest, application)]
+    if not named:
+        return None
+    return [question for question in questions if question.section and question.part.subject.application in named]
+
+
+def _by_cited_parts(questions: Sequence[Question], cited: Sequence[Part]) -> list[Question] | None:
+    """The questions in the cited parts, such as "3b"; None if none is cited, or one has several subjects of its own."""
+    if not cited:
+        return None
+    within = [question for question in questions if not set(cited).isdisjoint(question.part.path)]
+    return within if len({question.part for question in within}) <= len(cited) else None
+
+
+def _by_numbered_heading(questions: Sequence[Question], interest: str) -> list[Question] | None:
+    """The questions under "Motion 2" for an interest in "motion 2"; None unless both have such numbers."""
+    part = _NUMBERED_PART.search(interest)
+    if not part or not any(_NUMBERED_PART.search(question.heading) for question in questions):
+        return None
+    return [question for question in questions if part[1] in _NUMBERED_PART.findall(question.heading)]
 
 
 def _questions(motions: Sequence[Row], decisions: Sequence[Row], *, split_amendments: bool) -> list[Question]:
@@ -187,6 +212,8 @@ def _is_collective(title: str) -> bool:
 def _may_mean_other_business(declaration: Row, minute: Row, questions: Sequence[Question]) -> bool:
     """Whether a declaration may be about a part of the item that was withdrawn, or whose decision was not read."""
     interest, title = declaration["interest"] or "", minute["title"] or ""
+    if (part := _NUMBERED_PART.search(interest)) and part[1] not in _NUMBERED_PART.findall(title):
+        return True
     wording = " ".join(f"{one.section} {one.lead} {one.text}" for one in questions).replace(interest, "")
     if references := references_in([interest]):
         return not any(has_reference(f"{title} {wording}", one) for one in references)
@@ -197,15 +224,33 @@ def _may_mean_other_business(declaration: Row, minute: Row, questions: Sequence[
 
 
 def _has_several_subjects(minute: Row, questions: Sequence[Question], parts: MinuteParts) -> bool:
-    title, applications = minute["title"] or "", len(parts.applications)
-    if applications > 1 or is_procedural(title):  # such as "Matters Arising"
+    title = minute["title"] or ""
+    if len(parts.applications) > 1 or is_procedural(title):  # such as "Matters Arising"
         return True
     has_subheadings = sum(bool(part.heading) for part in parts.parts) > 1
     if _is_collective(title):
         return len(questions) > 1 or has_subheadings
-    taken = [one for one in questions if one.motions or (minute["text"] and one.decisions[0]["kind"] != "noted")]
-    # Shared words do not make two questions one subject: grants to two clubs differ only in the name.
-    subjects = (terms_of(found[1] if (found := _SUBJECT.match(one.text)) else None) for one in taken)
-    differ = len(taken) > 1 and not all(one and one <= terms_of(title) for one in subjects)
-    headed = [one for one in questions if one.heading]
-    return not applications and (differ or len(headed) > 1 or any(has_subheadings and one.motions for one in headed))
+    if parts.applications:
+        return False
+    headed = [question for question in questions if question.heading]
+    if len(headed) > 1 or (headed and has_subheadings and headed[0].motions):
+        return True
+    return _decides_several_things(minute, questions)
+
+
+def _decides_several_things(minute: Row, questions: Sequence[Question]) -> bool:
+    """Whether several questions were taken, unless the title is the subject of each: "that the budget be …".
+
+    Shared words do not make two questions one subject: grants to two clubs differ only in the name.
+    """
+    taken = [
+        question
+        for question in questions
+        if question.motions or (minute["text"] and question.decisions[0]["kind"] != "noted")
+    ]
+    if len(taken) < 2:
+        return False
+    title = terms_of(minute["title"])
+    matches = (_SUBJECT.match(question.text) for question in taken)
+    subjects = (terms_of(match[1] if match else None) for match in matches)
+    return not all(subject and subject <= title for subject in subjects)

@@ -20,7 +20,8 @@ from agendaparse.archive.names import (
 )
 from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.results import NotebookDisplay
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.tables import TableReader, Tables
 from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
@@ -87,19 +88,14 @@ def find_meeting(
     exact = meeting_key(body, committee_name(committee, body), wanted_date)
     rows = candidates.where(meeting_key=f"{exact}{sign}{time}").rows() if exact else []
     if not rows:
-        whole_council = committee is not None and is_whole_council(committee)
-        candidates = candidates.named("council", council).named("committee", None if whole_council else committee)
-        rows = (candidates.where(meeting_date=wanted_date) if wanted_date else candidates).rows()
-        if whole_council:  # format 1 stored the body as printed ("County Council"), later formats the council's name
-            rows = [row for row in rows if committee_name(row["committee"], row["council"]) == row["council"]]
-        for column, name in (("council", council), ("committee", committee)):  # "Cabinet" is not "Cabinet Panel"
-            wanted = normalise_name(canonical_name(name) or "")
-            rows = [row for row in rows if normalise_name(row[column]) == wanted] or rows
+        rows = _by_partial_names(candidates, council, committee, wanted_date)
     keys = sorted({row["meeting_key"] for row in rows})
     if not keys:
         return None
     if len(keys) > 1:
-        shown = [", ".join(key.split("|")) for key in keys[:5]] + ["…"] * (len(keys) > 5)
+        shown = [", ".join(key.split("|")) for key in keys[:5]]
+        if len(keys) > len(shown):
+            shown.append("…")
         raise UsageError(
             f"{len(keys)} meetings match: {'; '.join(shown)}.", remedy="Give more of the names, or the date."
         )
@@ -132,6 +128,21 @@ def to_date(value: dt.date | str | None) -> dt.date | None:
 
 def _kind(row: dict[str, Any]) -> str:
     return "supplement" if row["supplement"] else str(row["source"])
+
+
+def _by_partial_names(
+    meetings: TableReader, council: str | None, committee: str | None, date: dt.date | None
+) -> list[Row]:
+    """The meetings whose names have the given words. An exact name wins: "Cabinet" is not "Cabinet Panel"."""
+    is_full_council = committee is not None and is_whole_council(committee)
+    meetings = meetings.named("council", council).named("committee", None if is_full_council else committee)
+    rows = (meetings.where(meeting_date=date) if date else meetings).rows()
+    if is_full_council:  # format 1 stored the body as printed ("County Council"), later formats the council's name
+        rows = [row for row in rows if committee_name(row["committee"], row["council"]) == row["council"]]
+    for column, name in (("council", council), ("committee", committee)):
+        wanted = normalise_name(canonical_name(name) or "")
+        rows = [row for row in rows if normalise_name(row[column]) == wanted] or rows
+    return rows
 
 
 def _order(row: dict[str, Any]) -> tuple[int, dt.date, str]:

@@ -131,18 +131,10 @@ def find_timeline(tables: Tables, key: str | None) -> Timeline | None:
 
 
 def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timeline | None:
-    """Build the timeline of all items that have a hit, and of the other items of their matters.
-
-    An item that only mentions the words is followed only if no title has them, and its matter is not a running one.
-    """
+    """Build the timeline of all items that have a hit, and of the other items of their matters."""
     by_item = group_pairs((item_id, hit) for hit in hits for item_id in (hit.item_id, *hit.other_items))
     matching = tables["items"].filter(is_in("id", filter(None, by_item))).rows()
-    named = [item for item in matching if _is_named(item, hits.query)]
-    matters = {item["matter_id"] for item in named or matching}
-    related = tables["items"].filter(is_in("matter_id", filter(None, matters))).rows()
-    running = {item["matter_id"] for item in related if item["matter_evidence"] == RECURRING}
-    related = [item for item in related if named or item["matter_id"] not in running]
-    items = {item["id"]: item for item in (*matching, *related)}
+    items = {item["id"]: item for item in (*matching, *_related_items(tables, matching, hits.query))}
     unlinked = {hit.citation.pack for hit in by_item[None]}
 
     def is_match(report: Row) -> bool:
@@ -157,6 +149,20 @@ def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timelin
     return replace(
         found, title=title, left_out=sum(hit.item_id not in items and hit.record not in items for hit in hits)
     )
+
+
+def _related_items(tables: Tables, matching: Sequence[Row], query: Query) -> list[Row]:
+    """All items of the matters of the items that have a hit.
+
+    An item that only mentions the words is followed only if no title has them, and its matter is not a running one.
+    """
+    named = [item for item in matching if _is_named(item, query)]
+    matters = {item["matter_id"] for item in named or matching}
+    related = tables["items"].filter(is_in("matter_id", filter(None, matters))).rows()
+    if named:
+        return related
+    running = {item["matter_id"] for item in related if item["matter_evidence"] == RECURRING}
+    return [item for item in related if item["matter_id"] not in running]
 
 
 def _with_records(tables: Tables, items: Sequence[Row], is_wanted: Callable[[Row], bool]) -> list[Row]:
@@ -186,14 +192,12 @@ def check_linked(tables: Tables) -> None:
 
 
 def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequence[Hit]], query: Query) -> Timeline:
-    keys = {item["meeting_key"] for item in items}
-    meetings = tables["all_meetings"].filter(is_in("meeting_key", filter(None, keys)))
-    times = {row["meeting_key"]: row["time"] for row in meetings.rows("meeting_key", "time") if row["time"]}
-    items.sort(key=lambda one: _item_order(one, times.get(one["meeting_key"], "")))
-    records = _records_of(tables, [one for item in items for one in (item["id"], item["taken_with"]) if one])
+    items = _in_order_taken(tables, items)
+    records = _records_of(tables, [key for item in items for key in (item["id"], item["taken_with"]) if key])
     subjects = {_subject(item) for item in items if _is_named(item, query)}
     titled = {_subject(item) for item in items if _is_titled(item, query)}
-    steps, deciding = [], set()
+    steps = []
+    deciding = set()
     for item in items:
         heading, *rest = _steps(item, records)
         if _subject(item) not in titled:
@@ -211,9 +215,21 @@ def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequen
         )
         for item, step in steps
     )  # fmt: skip
-    matters, councils = ({item[name] for item in items} for name in ("matter_id", "council"))
-    matter, council = (values.pop() if len(values) == 1 else None for values in (matters, councils))
-    return Timeline(matter, council, items[0]["title"], events)
+    return Timeline(_shared(items, "matter_id"), _shared(items, "council"), items[0]["title"], events)
+
+
+def _shared(items: Sequence[Row], column: str) -> str | None:
+    """The value of a column, if all items have the same."""
+    values: set[str | None] = {item[column] for item in items}
+    return values.pop() if len(values) == 1 else None
+
+
+def _in_order_taken(tables: Tables, items: Sequence[Row]) -> list[Row]:
+    """Sort items by the date and time of their meeting, and then by their position in it."""
+    keys = {item["meeting_key"] for item in items}
+    meetings = tables["all_meetings"].filter(is_in("meeting_key", filter(None, keys)))
+    times = {row["meeting_key"]: row["time"] for row in meetings.rows("meeting_key", "time") if row["time"]}
+    return sorted(items, key=lambda item: _item_order(item, times.get(item["meeting_key"], "")))
 
 
 def _item_order(item: Row, time: str) -> tuple[dt.date, str, str, int, str]:

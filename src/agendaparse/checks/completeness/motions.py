@@ -104,7 +104,10 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     surnames = {word for one in minutes.attendance for word in words_in(one.person.name.partition(",")[0].lower())[-1:]}
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
-        yield from _check_movers_and_outcomes(item, texts)
+        yield from _check_unread_motions(item, texts)
+        yield from _check_missing_movers(item, texts)
+        yield from _check_missing_outcomes(item, texts)
+        yield from _check_self_seconded(item)
         if finding := _check_counts(item, texts) or _check_voters(item, texts, surnames):
             yield finding
 
@@ -140,23 +143,38 @@ def _check_separated_votes(minutes: Minutes) -> Iterator[Diagnostic]:
             yield Diagnostic(code="vote-unclaimed", message=message, where=(*last.where, *first.where))
 
 
-def _check_movers_and_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+def _check_unread_motions(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report more named seconders than seconded motions, or "Carried" in a minute that has no motion or decision."""
     seconded = sum(motion.seconder is not None for motion in item.motions)
     if (cues := _count_secondings(texts)) > seconded:
         yield unclaimed("motion-unclaimed", item, "a seconded motion", cues, seconded)
-    elif (cues := sum(map(_is_declared, texts))) and not (item.motions or item.resolutions):
+    elif not (item.motions or item.resolutions) and (cues := sum(map(_is_declared, texts))):
         yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, 0)
-    if any(motion.seconder and not motion.proposer for motion in item.motions):
-        moved = sum(motion.proposer is not None for motion in item.motions)
-        if (cues := count_cues(_NAMED_MOVER, texts, ("proposed", "moved"))) > moved:
-            yield unclaimed("motion-unclaimed", item, "the mover of a motion", cues, moved)
-    if undecided := [motion for motion in item.motions if motion.outcome is None]:
-        decided = len(item.motions) - len(undecided)
-        cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
-        # A motion can be overtaken by an amendment, but a seconded amendment is put to the vote first.
-        open_amendment = any(motion.kind == "amendment" and motion.seconder for motion in undecided)
-        if cues > decided or (open_amendment and _sides(item)):
-            yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, decided)
+
+
+def _check_missing_movers(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report a motion that has only a seconder, although "proposed by Brook" is printed."""
+    if not any(motion.seconder and not motion.proposer for motion in item.motions):
+        return
+    moved = sum(motion.proposer is not None for motion in item.motions)
+    if (cues := count_cues(_NAMED_MOVER, texts, ("proposed", "moved"))) > moved:
+        yield unclaimed("motion-unclaimed", item, "the mover of a motion", cues, moved)
+
+
+def _check_missing_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
+    """Report a motion without an outcome, although "the motion was lost" is printed."""
+    undecided = [motion for motion in item.motions if motion.outcome is None]
+    if not undecided:
+        return
+    decided = len(item.motions) - len(undecided)
+    cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
+    # A motion can be overtaken by an amendment, but a seconded amendment is put to the vote first.
+    open_amendment = any(motion.kind == "amendment" and motion.seconder for motion in undecided)
+    if cues > decided or (open_amendment and _sides(item)):
+        yield unclaimed("motion-unclaimed", item, "the outcome of a motion", cues, decided)
+
+
+def _check_self_seconded(item: MinuteItem) -> Iterator[Diagnostic]:
     for motion in item.motions:
         if motion.proposer and motion.seconder and motion.proposer.name == motion.seconder.name:
             yield implausible("seconder", motion.seconder.name, "is also the proposer", motion.where)
@@ -201,18 +219,28 @@ def _check_voters(item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[
     """Report a named vote without names, names without the printed count, and listed members who are on no side."""
     sides = _sides(item)
     voters = {word for side in sides for person in side.people for word in words_in(person.name.lower())}
-    rows = ["\t".join(row) for table in item.tables for row in (table.columns, *table.rows)]
     announced = 0 if voters else count_cues(_NAMED_VOTE, texts, _VOTE_WORDS)
-    uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
-    missed = sum(not listed <= voters for listed in _voter_lists([*texts, *rows], surnames))
-    if voters and not missed and not any(side.count for side in sides):
-        printed = set(_surnames_under_sides(texts, has_table=bool(rows)))
-        missed = len(printed - {surname(one.name) for side in sides for one in side.people})
-    if voters and not missed:  # a last row that a page break cut off from its table
-        missed = sum(text in _TICKS for text in texts)
-    if announced or uncounted or missed:
-        return unclaimed("vote-unclaimed", item, "a named vote", announced or missed, 0)
+    cues = announced or _count_missed_voters(item, texts, surnames, voters)
+    is_uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
+    if cues or is_uncounted:
+        return unclaimed("vote-unclaimed", item, "a named vote", cues, 0)
     return None
+
+
+def _count_missed_voters(
+    item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[str], voters: AbstractSet[str]
+) -> int:
+    """Count the printed lists, or else the names, or else the ticks, that the words in `voters` do not account for."""
+    rows = ["\t".join(row) for table in item.tables for row in (table.columns, *table.rows)]
+    missed_lists = sum(not listed <= voters for listed in _voter_lists([*texts, *rows], surnames))
+    if missed_lists or not voters:
+        return missed_lists
+    sides = _sides(item)
+    if not any(side.count for side in sides):
+        printed = set(_surnames_under_sides(texts, has_table=bool(rows)))
+        if missed_names := printed - {surname(person.name) for side in sides for person in side.people}:
+            return len(missed_names)
+    return sum(text in _TICKS for text in texts)  # a last row that a page break cut off from its table
 
 
 def _surnames_under_sides(texts: Sequence[str], *, has_table: bool) -> Iterator[str]:

@@ -16,24 +16,39 @@ from agendaparse.model_reader.merge.records import same_items
 
 def with_omitted_minutes(drafts: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
     """Return the model's minutes with the rules' well-supported headings, decisions, motions and interests."""
-    headings = [one.heading for one in rules]
-    copies = [replace(one, records={name: list(found) for name, found in one.records.items()}) for one in drafts]
-    merged = sorted([*copies, *_omitted_headings(drafts, headings)], key=lambda one: one.start)
-    formal = [(name, one) for minute in rules for name, one in minute.records if merged and _is_formal(one)]
-    answered = {name: _records_in_role(drafts, name) for name in {name for name, _ in formal}}
-    whole = same_items([one.heading for one in merged], [one.record for one in headings])
-    for name, found in formal:
-        index = minute_at(merged, found.start)
-        records = merged[index].records
-        if name not in records and index in whole:  # the minute keeps all the rules' records of that kind
+    headings = [minute.heading for minute in rules]
+    merged = sorted([*map(_copy, drafts), *_omitted_headings(drafts, headings)], key=lambda draft: draft.start)
+    if not merged:
+        return []
+    formal = [(name, record) for minute in rules for name, record in minute.records if _is_formal(record)]
+    answered = {name: _records_in_role(drafts, name) for name in dict(formal)}
+    unchanged = same_items([draft.heading for draft in merged], [heading.record for heading in headings])
+    for name, record in formal:
+        index = minute_at(merged, record.start)
+        if name not in merged[index].records and index in unchanged:  # it keeps all the rules' records of that kind
             continue
-        own, given = records.get(name, []), answered[name]
-        if same := [one for one in given if _is_same(one, found)]:
-            if name == "motions" and len(same) == len(_matches(same[0], formal)) == 1:
-                own[:] = [_completed_motion(one, found.record) if one in same else one for one in own]
-        elif not any(_is_repeated(one, found, formal) for one in own if one in given):
-            records[name] = sorted([*own, found], key=lambda one: one.start)
+        _restore(merged[index], name, record, answered[name], formal)
     return merged
+
+
+def _copy(draft: ItemDraft) -> ItemDraft:
+    return replace(draft, records={name: list(records) for name, records in draft.records.items()})
+
+
+def _restore(
+    draft: ItemDraft,
+    name: ItemField,
+    found: Placed[Any],
+    answered: Sequence[Placed[Any]],
+    formal: Sequence[tuple[ItemField, Placed[Any]]],
+) -> None:
+    """Add a record that the rules found to a minute. If the model has it too, only a motion is completed from it."""
+    own = draft.records.get(name, [])
+    if same := [record for record in answered if _is_same(record, found)]:
+        if name == "motions" and len(same) == len(_matches(same[0], formal)) == 1:
+            own[:] = [_completed_motion(motion, found.record) if motion in same else motion for motion in own]
+    elif not any(_is_repeated(record, found, formal) for record in own if record in answered):
+        draft.records[name] = sorted([*own, found], key=lambda record: record.start)
 
 
 def _records_in_role(drafts: Sequence[ItemDraft], name: ItemField) -> list[Placed[Any]]:

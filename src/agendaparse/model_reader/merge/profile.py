@@ -82,26 +82,38 @@ def _stated_fields(one: models.Attendance | models.Member, *, has_chair: bool) -
 
 
 def _minutes(ours: Sequence[ItemDraft], rules: Sequence[PlacedMinute], text: NumberedText) -> list[ItemDraft]:
-    """Drop the ignored headings and decisions, add the listed headings, and file each record under the one above it."""
+    """Drop the ignored headings and decisions, add the listed headings, and put each record under the one above it."""
     if not (HEADINGS.added or IGNORED_HEADINGS.added or IGNORED_DECISIONS.added):
         return list(ours)
-    listed = [ItemDraft(*one) for one, _ in rules if one.record.title in HEADINGS and one.start < one.end]
-    taken = {at for one in listed for at in (one.start.entry, one.end.entry)}
-    kept = [
-        one
-        for one in ours
-        if one.start.entry not in taken
-        and not (one.heading and is_ignored_heading(one.heading.title, one.heading.number))
-    ]
-    drafts = sorted((replace(one, records={}) for one in (*kept, *listed)), key=lambda one: one.start)
-    if ours and any(ours[0].records.values()) and all(ours[0].end < one.start for one in drafts):
-        drafts.insert(0, ItemDraft(models.MinuteItem(), ours[0].start, ours[0].start))
-    texts = {entry.number: entry.text for entry in text.entries}
-    for draft in ours if drafts else ():
-        for name, found in draft.records.items():
-            drafts[minute_at(drafts, draft.end)].records.setdefault(name, [])
-            for one in found:
-                is_decision = isinstance(one.record, models.Resolution)
-                if not (is_decision and IGNORED_DECISIONS.starts(texts[one.start.entry])):
-                    drafts[minute_at(drafts, one.start)].records.setdefault(name, []).append(one)
+    drafts = _headings(ours, rules)
+    if ours and any(ours[0].records.values()) and all(ours[0].end < draft.start for draft in drafts):
+        drafts.insert(0, ItemDraft(models.MinuteItem(), ours[0].start, ours[0].start))  # the first lost its heading
+    if drafts:
+        _assign_records(ours, drafts, text)
     return drafts
+
+
+def _headings(ours: Sequence[ItemDraft], rules: Sequence[PlacedMinute]) -> list[ItemDraft]:
+    """Empty minutes, in order, for the listed headings and for those of the model that are not ignored."""
+    located = (heading for heading, _ in rules if heading.start < heading.end)
+    listed = [ItemDraft(*heading) for heading in located if heading.record.title in HEADINGS]
+    taken = {entry for draft in listed for entry in (draft.start.entry, draft.end.entry)}
+    kept = [
+        replace(draft, records={})
+        for draft in ours
+        if draft.start.entry not in taken
+        and not (draft.heading and is_ignored_heading(draft.heading.title, draft.heading.number))
+    ]
+    return sorted((*kept, *listed), key=lambda draft: draft.start)
+
+
+def _assign_records(ours: Sequence[ItemDraft], drafts: Sequence[ItemDraft], text: NumberedText) -> None:
+    """Add each record of the model's minutes, except an ignored decision, to the draft that it is printed under."""
+    texts = {entry.number: entry.text for entry in text.entries}
+    for minute in ours:
+        for name, records in minute.records.items():
+            drafts[minute_at(drafts, minute.end)].records.setdefault(name, [])
+            for placed in records:
+                is_decision = isinstance(placed.record, models.Resolution)
+                if not (is_decision and IGNORED_DECISIONS.starts(texts[placed.start.entry])):
+                    drafts[minute_at(drafts, placed.start)].records.setdefault(name, []).append(placed)
