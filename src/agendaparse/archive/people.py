@@ -254,8 +254,10 @@ class _Cluster:
                 continue
             meetings = len(own.meetings & spelling.meetings)
             reasons = [{"name": "the same name", "initials": "matching initials", "surname": "the surname"}[kind]]
-            reasons += [f"both at {', '.join(sorted(shared))}"] * bool(shared)
-            reasons += [f"{meetings} meeting{'s' * (meetings > 1)} in common"] * bool(meetings)
+            if shared:
+                reasons.append(f"both at {', '.join(sorted(shared))}")
+            if meetings:
+                reasons.append("1 meeting in common" if meetings == 1 else f"{meetings} meetings in common")
             reasons.append("nobody else of that name matches")
             text = f"{spelling.name!r} is {own.name!r}: {'; '.join(reasons)}."
             return MergeEvidence((own.name, spelling.name), kind, tuple(sorted(shared)), meetings, text)

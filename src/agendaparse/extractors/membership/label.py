@@ -321,7 +321,9 @@ def _add_row(
         if not section.rows and (len(section.people(cells[0])) == 1 or cells[0].text.endswith(";")):
             section.office = section.office or office_in(plural_office(cells[0].text) or "")
         section.rows.append(cells)
-        section.strays, section.trusted, found.page = 0, True, cells[0].page
+        section.strays = 0
+        section.trusted = True
+        found.page = cells[0].page
         if section.fallback is not None:
             found.active.remove(section)
             if not any(one.left == section.fallback.left for one in found.active):
@@ -352,10 +354,15 @@ def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[Text
         return False
     if is_certain_member(cell.text) or (section.rows and people[0].office and starts_with_person(cell.text)):
         return True
-    if any(is_proper_officer(one.text) and in_one_column(one.box, cell.box, SAME_EDGE) for one in below[:1]):
+    if any(is_proper_officer(post.text) and in_one_column(post.box, cell.box, SAME_EDGE) for post in below[:1]):
         return False
     if not section.rows:
         return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
+    return _continues_section(section, cell)
+
+
+def _continues_section(section: _MembershipSection, cell: TextCell) -> bool:
+    """Whether a name is close to the section's last one and set like it. Otherwise it needs a title."""
     previous = section.rows[-1][0]
     if has_bullet(cell) and not has_bullet(previous) and _is_titled(previous):  # the points of a portfolio
         return starts_with_person(cell.text)

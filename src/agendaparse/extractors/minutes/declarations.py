@@ -149,42 +149,68 @@ class _Reader:
             for at, statement in enumerate(find_statements(text, self._names)):
                 subject = statement.subject
                 if subject is None or (subject.kind != "pronoun" and not subject.people and statement.is_lead_in):
-                    self._read_setting(statement, block.sources, starts_block=at == 0)
+                    self._read_without_declarer(statement, block.sources, starts_block=at == 0)
                 else:
                     self._read_statement(statement, subject, block.sources)
 
-    def _read_setting(self, statement: Statement, sources: Sources, *, starts_block: bool) -> None:
-        """Read words without a declarer: a lead-in, a heading, "None", or the rest of an entry."""
-        text, details = statement.text, statement.details
+    def _read_without_declarer(self, statement: Statement, sources: Sources, *, starts_block: bool) -> None:
+        """Read words without a declarer: "None", a lead-in, an entry below a name, or a heading."""
+        text = statement.text
         is_business = _BUSINESS_HEADING.match(text) is not None and names_business(text)
-        is_about_interests = statement.mentions_interests
         if statement.force in (Force.NIL, Force.PROCEDURE) and not is_business:
             self._owner = None
-            self._expects_entries &= not (statement.denies_all or APOLOGIES_TITLE.match(text))
-        elif is_about_interests and (statement.is_lead_in or (details.items and not is_business and not self.declared)):
-            self._lead_in, self._owner, self._expects_entries = statement, None, True
-            self._heading = None if details.items else self._heading
-        elif (
-            self._owner is not None
-            and not (is_business and self._heading)
-            and (is_business or is_about_interests or not (statement.is_lead_in or is_finished(text)))
-        ):
+            if statement.denies_all or APOLOGIES_TITLE.match(text):
+                self._expects_entries = False
+        elif self._introduces_interests(statement, is_business=is_business):
+            self._start_list(statement)
+        elif self._owner is not None and self._is_entry_of_owner(statement, is_business=is_business):
             owner, named_in = self._owner
-            self._declare(
-                replace(owner, interest=statement.interest, details=details.completed_by(owner.details)),
-                [*named_in, *sources],
-            )
+            details = statement.details.completed_by(owner.details)
+            self._declare(replace(owner, interest=statement.interest, details=details), [*named_in, *sources])
         elif is_business and starts_block:
-            self._heading, self._owner, self._latest = statement, None, []
-            self._expects_entries |= not is_finished(text)
-        elif starts_block and is_about_interests and not is_finished(text):  # "Personal interests"
-            self._lead_in, self._expects_entries = statement, True
+            self._start_business(statement)
+        else:
+            self._read_other_words(statement, sources, starts_block=starts_block)
+
+    def _introduces_interests(self, statement: Statement, *, is_business: bool) -> bool:
+        """Whether declarers are to follow: "The following interests were declared in item 5"."""
+        if not statement.mentions_interests:
+            return False
+        return statement.is_lead_in or (bool(statement.details.items) and not is_business and not self.declared)
+
+    def _is_entry_of_owner(self, statement: Statement, *, is_business: bool) -> bool:
+        """Whether words below "Cllr Ash:" are an interest. If items head the names, an item is the next heading."""
+        if is_business:
+            return self._heading is None
+        return statement.mentions_interests or not (statement.is_lead_in or is_finished(statement.text))
+
+    def _start_list(self, lead_in: Statement) -> None:
+        self._lead_in = lead_in
+        self._owner = None
+        self._expects_entries = True
+        if lead_in.details.items:
+            self._heading = None
+
+    def _start_business(self, heading: Statement) -> None:
+        self._heading = heading
+        self._owner = None
+        self._latest = []
+        if not is_finished(heading.text):
+            self._expects_entries = True
+
+    def _read_other_words(self, statement: Statement, sources: Sources, *, starts_block: bool) -> None:
+        """Read a heading that names no item, the lead-in of another list, or more about the latest declarations."""
+        is_heading = starts_block and not is_finished(statement.text)
+        if is_heading and statement.mentions_interests:  # "Personal interests"
+            self._lead_in = statement
+            self._expects_entries = True
         elif statement.is_lead_in and self._lead_in is None:
-            self._owner, self._expects_entries = None, False
+            self._owner = None
+            self._expects_entries = False
         elif not starts_block:
-            for one in self._latest:
-                one.add(None, details._replace(items=()), sources)
-        elif self._latest and not is_finished(text):  # a heading without a number
+            for declared in self._latest:
+                declared.add(None, statement.details._replace(items=()), sources)
+        elif is_heading and self._latest:
             self._heading = None
 
     def _read_statement(self, statement: Statement, subject: Subject, sources: Sources) -> None:
@@ -281,28 +307,39 @@ class _Reader:
     def _read_table(self, table: Table) -> None:
         """Read a declaration from each row if the members have a column, and otherwise the table's text."""
         headers = {cell.column: cell.text.strip() for cell in table.rows[0]} if table.rows else {}
-        member = next((column for column, text in headers.items() if _MEMBER_HEADER.fullmatch(text)), None)
-        if member is None:
-            member = next((column for column in headers if _lists_members(table, column)), None)
+        member = _member_column(table, headers)
         if member is None:
             for block in blocks_of_table(table):
                 self.read_listed(block)
             return
         who = ""
-        for row in (row for row in table.rows[1:] if any(cell.text for cell in row)):
-            who = next((cell.text for cell in row if cell.column == member), "") or who
-            cells = [(headers.get(cell.column, ""), cell.text) for cell in row if cell.text and cell.column != member]
-            described = [text for header, text in cells if _INTEREST_HEADER.search(header)]
-            if declares_nothing(who) or (
-                cells and all(map(declares_nothing, described or [text for _, text in cells]))
-            ):
+        for row in table.rows[1:]:
+            if not any(cell.text for cell in row):
                 continue
-            details = read_row(cells)
-            for setting in filter(None, (self._heading, self._lead_in)):
-                details = details.completed_by(setting.details)
-            interest = " – ".join(described if described and details.items else (text for _, text in cells))
-            for person in parse_people(who) or read_as_members(who):
-                self._record(person, person.raw, interest, details.completed_by(self._titled), row)
+            who = next((cell.text for cell in row if cell.column == member), "") or who  # or the member above
+            cells = [(headers.get(cell.column, ""), cell.text) for cell in row if cell.text and cell.column != member]
+            self._read_row(who, cells, row)
+
+    def _read_row(self, who: str, cells: list[tuple[str, str]], sources: Sources) -> None:
+        """Record the interest in a row, given the header and the text of each cell beside the member's."""
+        texts = [text for _, text in cells]
+        described = [text for header, text in cells if _INTEREST_HEADER.search(header)] or texts
+        if declares_nothing(who) or (described and all(map(declares_nothing, described))):
+            return
+        details = read_row(cells)
+        for context in filter(None, (self._heading, self._lead_in)):
+            details = details.completed_by(context.details)
+        interest = " – ".join(described if details.items else texts)
+        for person in parse_people(who) or read_as_members(who):
+            self._record(person, person.raw, interest, details.completed_by(self._titled), sources)
+
+
+def _member_column(table: Table, headers: dict[int, str]) -> int | None:
+    """The column of the declarers, by its header ("Name of Member") or else by its cells."""
+    for column, header in headers.items():
+        if _MEMBER_HEADER.fullmatch(header):
+            return column
+    return next((column for column in headers if _lists_members(table, column)), None)
 
 
 def _lists_members(table: Table, column: int) -> bool:

@@ -264,7 +264,9 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     if kind is None or not _has_word(text[: words[last - 1][1]]):
         return None
     end = words[last - 1][1]
-    return kind, end + (_STRAY_MARK.match(text, end) is not None)
+    if _STRAY_MARK.match(text, end):
+        end += 1
+    return kind, end
 
 
 def join_scattered_label(text: str) -> str:
@@ -293,31 +295,51 @@ def _split_at_built_in_labels(text: str) -> list[str]:
     start = 0
     names = (attendance_label(text) or ("", 0))[1]  # where the names of the last label start
     for colon in _COLON.finditer(text, names):
-        begin = colon.start()
-        for word in reversed(list(_LETTERS.finditer(text, names, begin))):
-            if word.group().lower() not in _VOCABULARY or text[word.end() : begin].strip(
-                " &/-" + "," * (word[0] == "Also")
-            ):
-                break
-            begin = word.start()
-        if (post := _POST_BEFORE.match(text, begin)) is not None:  # "Ida Yew, Clerk Absent: Cllr Fir"
-            begin = post.end()
+        begin = _start_of_label(text, names, colon.start())
         label = attendance_label(text[begin:]) if start < begin < colon.start() else None
+        if label is None:
+            continue
         before = text[:begin].rstrip()[-1:]
-        if text[begin : begin + 1].islower() and before not in ",.;)":  # "Contact the Clerk:"
-            continue
         words = text[begin : colon.start()]
-        if before in ("-", "–") and words.lower() in _POSTS:  # "Ann Ash - Chairman: Bo Elm"
+        after = text[colon.end() :]
+        if _is_part_of_entry(before, words, after):
             continue
-        if before == "(" and parse_role(words) and names_other_body(text[colon.end() :].partition(")")[0].strip()):
-            continue  # "Ann Ash (Chair: Housing Panel)"
-        is_set_apart = before in (".", ";", ")") or (words.isupper() and before.islower())
-        is_set_apart = is_set_apart or (text[colon.end() :].strip(" .").isdecimal() and words.lower() not in _POSTS)
         follows_chair = parse_role(text[start:names]) is not None and name_shaped(text[names:begin])
-        if label is not None and (is_set_apart or follows_chair or _has_word(words, _UNMISTAKABLE)):
+        if _is_set_apart(before, words, after) or follows_chair or _has_word(words, _UNMISTAKABLE):
             parts.append(text[start:begin].rstrip(" ("))
-            start, names = begin, begin + label[1]
+            start = begin
+            names = begin + label[1]
     return [*parts, text[start:]]
+
+
+def _start_of_label(text: str, earliest: int, colon: int) -> int:
+    """Where the run of label words before a colon starts."""
+    start = colon
+    for word in reversed(list(_LETTERS.finditer(text, earliest, colon))):
+        joiners = " &/-," if word.group() == "Also" else " &/-"
+        if word.group().lower() not in _VOCABULARY or text[word.end() : start].strip(joiners):
+            break
+        start = word.start()
+    post = _POST_BEFORE.match(text, start)  # "Ida Yew, Clerk Absent: Cllr Fir"
+    return post.end() if post else start
+
+
+def _is_part_of_entry(before: str, words: str, after: str) -> bool:
+    """Whether words with a colon only look like a label, given the character before them and the text after it."""
+    if words[0].islower() and before not in ",.;)":  # "Contact the Clerk:"
+        return True
+    if before in ("-", "–"):  # "Ann Ash - Chairman: Bo Elm"
+        return words.lower() in _POSTS
+    if before == "(" and parse_role(words):  # "Ann Ash (Chair: Housing Panel)"
+        return names_other_body(after.partition(")")[0].strip())
+    return False
+
+
+def _is_set_apart(before: str, words: str, after: str) -> bool:
+    """Whether punctuation, capitals or a count ("Residents: 4") set a label apart from the names before it."""
+    if before in (".", ";", ")") or (words.isupper() and before.islower()):
+        return True
+    return after.strip(" .").isdecimal() and words.lower() not in _POSTS
 
 
 def _has_word(text: str, words: frozenset[str] = _STATUS_WORDS) -> bool:
@@ -343,14 +365,23 @@ def _leading_label_words(text: str) -> Sequence[tuple[str, int]]:
 def _kind(words: Sequence[str]) -> AttendanceKind | None:
     """What some words announce: absence if any word says so, and otherwise the kind of the most specific word."""
     absence = {_ABSENCE_WORDS[word] for word in words if word in _ABSENCE_WORDS}
-    if absence:  # "Absent with apologies", "Leave of absence", but "Absent without apologies"
-        is_denied = (
-            "without" in words or "no" in words or (words[0] in _ABSENCE_WORDS and {"not", "received"} <= {*words})
-        )
-        is_excused = ("apologies" in absence or "leave" in words) and not is_denied
-        return "apologies" if is_excused else "absent"
+    if absence:
+        is_excused = "apologies" in absence or "leave" in words  # "Absent with apologies", "Leave of absence"
+        return "apologies" if is_excused and not _denies_apology(words) else "absent"
     if "not" in words or ("non", "attendance") in pairwise(words):
         return "absent" if not _STATUS_WORDS.isdisjoint(words) else None
+    return _kind_of_presence(words)
+
+
+def _denies_apology(words: Sequence[str]) -> bool:
+    """Whether a label is like "Absent without apologies" or "Apologies not received"."""
+    if "without" in words or "no" in words:
+        return True
+    return words[0] in _ABSENCE_WORDS and "not" in words and "received" in words
+
+
+def _kind_of_presence(words: Sequence[str]) -> AttendanceKind | None:
+    """The kind of a label's most specific word: "officer" for "Officers present"."""
     if "attendance" in words and "in" not in words:
         words = [*words, "present"]  # "Attendance:" heads those who were there
     kinds = {_KINDS[word] for word in words if word in _KINDS}

@@ -122,7 +122,10 @@ def is_mostly_names(text: str, people: Sequence[PersonText]) -> bool:
         return False
     gaps = [text[before.end : one.start] for before, one in pairwise(people)]
     remarks = sum(_REMARK.search(gap) is not None for gap in gaps)
-    return 2 * remarks <= len(gaps) and len(text[people[-1].end :].split()) <= MAX_REMARK_AT_END * (not remarks)
+    words_at_end = text[people[-1].end :].split()
+    if remarks:
+        return 2 * remarks <= len(gaps) and not words_at_end
+    return len(words_at_end) <= MAX_REMARK_AT_END
 
 
 def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays: int) -> bool:

@@ -145,23 +145,34 @@ def tokenise(text: str) -> Tokens:
     tokens = list(_TOKEN.finditer(text))
     words = [token.group() for token in tokens]
     classes: list[str] = []
-    for at, token in enumerate(tokens):
-        kind, word = token.lastgroup, words[at]
-        if kind == "T" and word.lower() in SURNAMES_TOO and _lacks_surname(classes):  # "Cllr Dean Lord"
-            kind = "word"
-        elif kind == "T" and at > 1 and word == words[at - 2][0] + words[at - 1][0]:  # "Moira Sim MS"
-            kind = "K"
-        if kind == "number":  # "2) Bo Elm"
-            kind = "/"
-        elif kind == "word":
-            is_second = at > 0 and classes[-1] == "P" and starts_post(words[at - 1 : at + 1], after_full_name=False)
-            is_first = word[0].isupper() and starts_post(words[at : at + 2], after_full_name=False)
-            kind = "P" if is_first or is_second else _class_of(word, "".join(words[at + 1 : at + 2]))
-        elif word == "." and at and words[at - 1].lower() in SHORTENED_NAMES:
-            kind = "p"  # "St. John"
-        classes.append(kind or _PUNCTUATION.get(word, word if word in "()" else "w"))
+    for token in tokens:
+        classes.append(_next_class(token.lastgroup, words, classes))
     shape = "".join(_with_listed_words(text, tokens, classes) if POSTS.added or MEMBERS.added else classes)
-    return Tokens(shape, tuple(one.span() for one in tokens), tuple(one.span() for one in _NAME.finditer(shape)))
+    return Tokens(shape, tuple(token.span() for token in tokens), tuple(name.span() for name in _NAME.finditer(shape)))
+
+
+def _next_class(group: str | None, words: list[str], classes: list[str]) -> str:
+    """The class of the first word that has none yet, given the group of `_TOKEN` that it matched."""
+    at = len(classes)
+    word = words[at]
+    is_title_as_surname = group == "T" and word.lower() in SURNAMES_TOO and _lacks_surname(classes)  # "Cllr Dean Lord"
+    if group == "word" or is_title_as_surname:
+        return "P" if _is_in_post(words, classes) else _class_of(word, "".join(words[at + 1 : at + 2]))
+    if group == "T" and at > 1 and word == words[at - 2][0] + words[at - 1][0]:  # "Moira Sim MS"
+        return "K"
+    if group == "number":  # "2) Bo Elm"
+        return "/"
+    if word == "." and at and words[at - 1].lower() in SHORTENED_NAMES:  # "St. John"
+        return "p"
+    return group or _PUNCTUATION.get(word, word if word in "()" else "w")
+
+
+def _is_in_post(words: list[str], classes: list[str]) -> bool:
+    """Whether the first word without a class is either word of a post such as "Parish Clerk"."""
+    at = len(classes)
+    if at and classes[-1] == "P" and starts_post(words[at - 1 : at + 1], after_full_name=False):
+        return True
+    return words[at][0].isupper() and starts_post(words[at : at + 2], after_full_name=False)
 
 
 def _with_listed_words(text: str, tokens: list[regex.Match[str]], classes: list[str]) -> Iterator[str]:
@@ -267,7 +278,9 @@ def _separates(mark: str, tokens: Tokens, before: tuple[int, int], name: tuple[i
 def _entry_start(text: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int]) -> int | None:
     """The token at which a name starts a new entry; None if the name is part of a post or a remark."""
     classes = tokens.classes
-    gap, first, after = classes[before[1] : name[0]], classes[name[0]], classes[name[1] : name[1] + 1]
+    gap = classes[before[1] : name[0]]
+    first = classes[name[0]]
+    after = classes[name[1] : name[1] + 1]
     is_parallel = after == gap[:1] and after in set("-BKPQ")  # "Ann Ash - Solicitor Bo Elm - Director"
     if first != "T" and is_parallel and after == "-" and gap[-1] in "w-" and name[1] - name[0] > 2:
         return name[1] - 2  # "Ann Ash - Head of Parks Bo Elm - Director"
@@ -297,7 +310,9 @@ def _titled_entry_start(text: str, tokens: Tokens, before: tuple[int, int], name
         return name[0]
     # "A Ash Hazelmoor District Cllr Elm"
     has_place = len(classes[slice(*before)].lstrip("T")) > 2 and classes[name[0] - 2] != "I"
-    return name[0] - has_place if classes[before[0]] in "TI" or has_place else None
+    if has_place:
+        return name[0] - 1
+    return name[0] if classes[before[0]] in "TI" else None
 
 
 def _is_untitled_entry(classes: str, before: tuple[int, int], name: tuple[int, int], *, is_parallel: bool) -> bool:

@@ -105,6 +105,18 @@ class _Office:
     closed: bool = False
     last: str | None = None
 
+    def is_called(self, title: str) -> bool:
+        """Whether a title is this office, with or without its full stop."""
+        return title.rstrip(".") == (self.title or "").rstrip(".")
+
+    def record(self, person: PersonText) -> None:
+        """Count a person who has an office. Under a plural, the first one's office stays the one to resume."""
+        if person.office is None:
+            return
+        self.spread += 1
+        if not (self.plural and self.last):
+            self.last = person.office
+
 
 @dataclass(slots=True)
 class _ListParser:
@@ -265,34 +277,61 @@ class _ListParser:
         """Read words that are no name by themselves as one, if the list shows that a name is expected there."""
         if self.sentence and segment.kind != "other":
             return None
-        is_open = self.office.title is not None and not self.office.closed and not self.sentence
-        in_post = bool(self.found) and _continues_post(self.found[-1], segment) and len(self.found) > self.clause
-        is_member = (self.listed or is_open) and segment.value.partition("(")[0] in SURNAMES
-        if is_open or (not in_post and self._continues_surnames(index, segment)):
-            person = _surname(self.text, segment) if is_member or self._may_be_surname(index, segment) else None
-            if person is not None and not (in_post and self.office.spread < 2):
-                self.office.title = self.office.title if is_open else self.found[-1].office or self.office.last
-                prose_follows = self.text[person.end : segment.end].strip(" .:") != ""
-                return segment._replace(kind="person", person=person, evident=True, prose_follows=prose_follows)
+        in_post = len(self.found) > self.clause and _continues_post(self.found[-1], segment)
+        if name := self._name_under_office(index, segment, in_post=in_post):
+            return name
         if not self.listed or segment.kind == "office" or in_post:
             return None
-        if is_member and (person := _surname(self.text, segment)) is not None:
+        if _is_profile_surname(segment) and (person := _surname(self.text, segment)):
             return segment._replace(kind="person", person=person, evident=True)
-        neighbours = (*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3])
-        among_names = sum(one.person is not None or starts_with_name(one.value) for one in neighbours)
-        name, *notes = _NOTE_START.split(segment.value.strip(" .)"), maxsplit=1)
-        following = self.segments[index + 1] if self._has_next(index) else segment
-        is_pair = is_rare_name(name) and "and" in (segment.separator, following.separator)
-        among_people = sum(one.person is not None for one in neighbours) > (0 if is_pair else 1)
-        has_post = segment.position or any(map(is_job_title, notes))
-        is_expected = has_post or (among_people and not (self.found and self.found[-1].position))
-        is_ward = self.found and self.found[-1].office and any(map(_is_members_post, notes))  # "Ambry South (Leader)"
-        if is_expected and not is_ward and _is_everyday_name(name):
+        if self._accepts_everyday_name(index, segment):
             return _as_person(self.text, segment)
+        return self._name_among_words(index, segment)
+
+    def _name_under_office(self, index: int, segment: NameSegment, *, in_post: bool) -> NameSegment | None:
+        """Read a surname that an earlier office applies to, and resume that office if it lapsed: "Cllr Ash, Elm"."""
+        is_open = self.office.title is not None and not self.office.closed and not self.sentence
+        if not is_open and (in_post or not self._continues_surnames(index, segment)):
+            return None
+        if in_post and self.office.spread < 2:
+            return None
+        is_member = (self.listed or is_open) and _is_profile_surname(segment)
+        if not is_member and not self._may_be_surname(index, segment):
+            return None
+        person = _surname(self.text, segment)
+        if person is None:
+            return None
+        if not is_open:
+            self.office.title = self.found[-1].office or self.office.last
+        prose_follows = self.text[person.end : segment.end].strip(" .:") != ""
+        return segment._replace(kind="person", person=person, evident=True, prose_follows=prose_follows)
+
+    def _accepts_everyday_name(self, index: int, segment: NameSegment) -> bool:
+        """Whether words such as "Dean Lord" are a person, because they have a post or are among other people."""
+        name, *notes = _NOTE_START.split(segment.value.strip(" .)"), maxsplit=1)
+        last = self.found[-1] if self.found else None
+        if last and last.office and any(map(_is_members_post, notes)):  # a ward: "Cllr Ash, Ambry South (Leader)"
+            return False
+        if segment.position or any(map(is_job_title, notes)):
+            return _is_everyday_name(name)
+        if last and last.position:
+            return False
+        following = self.segments[index + 1] if self._has_next(index) else segment
+        is_pair = "and" in (segment.separator, following.separator) and is_rare_name(name)
+        people = sum(neighbour.person is not None for neighbour in self._neighbours(index))
+        return people >= (1 if is_pair else 2) and _is_everyday_name(name)
+
+    def _name_among_words(self, index: int, segment: NameSegment) -> NameSegment | None:
+        """Find a name with other words around it: "local resident Ann Ash"."""
         found = read_among_words(self.text, segment)
         if found is None or found.person is None or not found.untitled or _INITIAL_FIRST.match(found.person.name):
             return found
-        return found if self._is_expected(segment, found.person, among_names) else None
+        names = sum(other.person is not None or starts_with_name(other.value) for other in self._neighbours(index))
+        return found if self._is_expected(segment, found.person, names) else None
+
+    def _neighbours(self, index: int) -> list[NameSegment]:
+        """The two segments before a segment, and the two after it."""
+        return [*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3]]
 
     def _name_by_place(self, index: int, segment: NameSegment) -> NameSegment | None:
         """Read an entry that has the form of the members around it: "Cllrs Ann Ash, Bo Senior and Cy Oak"."""
@@ -302,7 +341,7 @@ class _ListParser:
         given = entry["given"]
         if given and not has_name_words(given.split(), is_expected=True):
             return None
-        neighbours = [*self.segments[max(0, index - 2) : index], *self.segments[index + 1 : index + 3]]
+        neighbours = self._neighbours(index)
         if not neighbours or not all(_is_plain_name(other, is_full=bool(given)) for other in neighbours):
             return None
         if not given and (self.office.title is None or not self._takes_surnames()):
@@ -338,14 +377,16 @@ class _ListParser:
             return post_kind(rest.split()[0].removesuffix("s")) is None  # "Hazel Moor residents"
         if not starts_with_post(rest.split()) or (names_organisation(segment.value) and " " not in rest):
             return False  # "Hazel Moor School"
-        if len(self.found) == self.clause:
-            return True
+        return len(self.found) == self.clause or self._is_post_of_new_person(rest, among_names)
+
+    def _is_post_of_new_person(self, post: str, among_names: int) -> bool:
+        """Whether the words before a post are a name, unlike those in "Ann Ash, Grant Funding Project Officer"."""
         last = self.found[-1]
-        is_complete = is_clerk(rest) or HONORARY_POST.fullmatch(rest) or rest.lower() in SURNAMES_TOO or rest.isupper()
+        is_complete = is_clerk(post) or HONORARY_POST.fullmatch(post) or post.lower() in SURNAMES_TOO or post.isupper()
         if is_complete:
             return bool(among_names > 1 or last.role or last.position)
-        follows_names = len(self.found) > self.clause + 1 and not any(one.position for one in self.found[-2:])
-        return " " in rest and follows_names  # not "Ann Ash, Grant Funding Project Officer"
+        follows_names = len(self.found) > self.clause + 1 and not any(person.position for person in self.found[-2:])
+        return " " in post and follows_names
 
     def _may_be_surname(self, index: int, segment: NameSegment) -> bool:
         """Whether words under an office can be a name. Some posts can: "Councillors Ash, Mayor and Tom Warden"."""
@@ -420,30 +461,29 @@ class _ListParser:
 
     def _with_office(self, person: PersonText, evident: bool, segment: NameSegment) -> tuple[PersonText, bool]:
         """Give a person the list's office, or end that office."""
-        title = (person.honorific or "").lower().split(" ")[0].rstrip(".")
         office = self.office
+        is_civil = (person.honorific or "").lower().split(" ")[0].rstrip(".") in CIVIL_HONORIFICS
+        post = person.position or segment.position or self.position
         if person.office is not None:
-            is_repeated = segment.plural is not None or person.office.rstrip(".") == (office.title or "").rstrip(".")
-            office.title = office.title if is_repeated else None
-            office.civil = title in CIVIL_HONORIFICS
-        elif office.closed and " " in person.name and self.found and " " not in self.found[-1].name:
-            office.title = None  # "Cllrs Ash and Elm, Bo Fir MP"
-        elif office.title is not None:
-            spreads = self._office_reaches(person, segment, is_civil=title in CIVIL_HONORIFICS)
-            post = person.position or segment.position or self.position
-            if spreads and segment.position is None and (post is None or _is_members_post(post)):
-                person = replace(person, office=office.title or None)
-                office.civil = office.civil or title in CIVIL_HONORIFICS
-                evident = True
-            elif not spreads or post_kind(post or "") is not None:
+            office.civil = is_civil
+            if segment.plural is None and not office.is_called(person.office):
                 office.title = None
-        office.spread += person.office is not None
-        office.last = office.last if office.plural and office.last else person.office or office.last
+        elif office.title is None or not self._office_reaches(person, segment, is_civil=is_civil):
+            office.title = None
+        elif segment.position is None and (post is None or _is_members_post(post)):
+            person = replace(person, office=office.title or None)
+            office.civil = office.civil or is_civil
+            evident = True
+        elif post and post_kind(post) is not None:
+            office.title = None
+        office.record(person)
         return person, evident
 
     def _office_reaches(self, person: PersonText, segment: NameSegment, *, is_civil: bool) -> bool:
         """Whether the list's office extends to a name. An honorific such as "Mr" ends it unless the others have one."""
         office = self.office
+        if office.closed and " " in person.name and self.found and " " not in self.found[-1].name:
+            return False  # "Cllrs Ash and Elm, Bo Fir MP"
         if office.closed and person.start > segment.start:  # "local resident Ann Ash"
             return False
         is_near_title = segment.plural is not None or (office.plural and office.spread == 1)
@@ -514,6 +554,10 @@ def _surname(text: str, segment: NameSegment) -> PersonText | None:
     if prose_follows and not confirmed and not _LOWER_CASE_NEXT.match(text, end, segment.end):
         return None
     return replace(person, raw=text[segment.start : end], end=end)
+
+
+def _is_profile_surname(segment: NameSegment) -> bool:
+    return segment.value.partition("(")[0] in SURNAMES
 
 
 def _is_plain_name(segment: NameSegment, *, is_full: bool) -> bool:

@@ -271,8 +271,9 @@ def has_name_words(words: Sequence[str], *, is_expected: bool = False) -> bool:
         return False
     if not is_expected and (len(words) < 2 or (own[0] in _STARTS_PLACE and own[-1] in SURNAMES_TOO)):
         return False
-    tested = own[own[0] in RARE_GIVEN_NAMES : len(own) - (own[-1] in RARE_SURNAMES)] if is_expected else own
-    return NON_NAME_WORDS.isdisjoint(word for word in tested if len(word) > 1)
+    start = 1 if is_expected and own[0] in RARE_GIVEN_NAMES else 0
+    end = -1 if is_expected and own[-1] in RARE_SURNAMES else None
+    return NON_NAME_WORDS.isdisjoint(word for word in own[start:end] if len(word) > 1)
 
 
 def name_shaped(text: str, *, is_expected: bool = False) -> bool:
@@ -357,27 +358,42 @@ def _length_to_listed_surname(words: Sequence[str], *, titled: bool) -> int:
 
 def _name_length(words: Sequence[str], *, titled: bool) -> int:
     """How many capitalised words belong to a name, before post-nominal letters, a common word or a full stop."""
-    is_formal = titled or _INITIALS_CLOSED.fullmatch(words[0]) is not None
     for index, word in enumerate(words):
+        if _follows_name(words, index, titled=titled):
+            return index
         lower = word.lower().rstrip(".")
-        is_full = index > 1 and len(words[index - 1].replace(".", "")) > 2 and words[index - 1] not in PARTICLES
-        if (index or not titled) and starts_post(words[index : index + 2], after_full_name=is_full):
-            return index
-        if index and is_post_nominal(word) and (titled or index > 1):
-            return index
-        if index and lower in ("cllr", "cllrs", "cr", "crs"):  # "As Cllr Ash was leaving"
-            return index
-        if is_full and _ABBREVIATION.fullmatch(word) and not words[index - 1].isupper():  # "Ann Ash NHS"
-            return index
-        is_surname = lower in SURNAMES_TOO or (lower in RARE_SURNAMES and is_formal and index == len(words) - 1 < 2)
-        is_given = titled and index == 0 and lower in RARE_GIVEN_NAMES
-        if lower in NEVER_NAMES and not (is_surname or is_given) and len(lower) > 1:
-            return index - 1 if _follows_council_name(words, index) else index
-        if lower in JOB_WORDS and not is_surname:
-            return index
+        is_given_name = titled and index == 0 and lower in RARE_GIVEN_NAMES
+        is_common = lower in NEVER_NAMES and len(lower) > 1 and not is_given_name
+        if (is_common or lower in JOB_WORDS) and not _is_surname_too(words, index, titled=titled):
+            return index - 1 if is_common and _follows_council_name(words, index) else index
         if _ends_name(word):
             return index + 1
     return len(words)
+
+
+def _follows_name(words: Sequence[str], index: int, *, titled: bool) -> bool:
+    """Whether a word starts what is printed after a name: a post, honours, an abbreviation or the next councillor."""
+    if index == 0:
+        return not titled and starts_post(words[:2], after_full_name=False)
+    before, word = words[index - 1 : index + 1]
+    after_full_name = index > 1 and len(before.replace(".", "")) > 2 and before not in PARTICLES
+    if starts_post(words[index : index + 2], after_full_name=after_full_name):
+        return True
+    if (titled or index > 1) and is_post_nominal(word):
+        return True
+    if word.lower().rstrip(".") in ("cllr", "cllrs", "cr", "crs"):  # "As Cllr Ash was leaving"
+        return True
+    return after_full_name and _ABBREVIATION.fullmatch(word) is not None and not before.isupper()  # "Ann Ash NHS"
+
+
+def _is_surname_too(words: Sequence[str], index: int, *, titled: bool) -> bool:
+    """Whether a common word is a surname here. A rare one must end a short, formal name: "J. England"."""
+    lower = words[index].lower().rstrip(".")
+    if lower in SURNAMES_TOO:
+        return True
+    if lower not in RARE_SURNAMES or len(words) > 2 or index != len(words) - 1:
+        return False
+    return titled or _INITIALS_CLOSED.fullmatch(words[0]) is not None
 
 
 def starts_post(words: Sequence[str], *, after_full_name: bool) -> bool:

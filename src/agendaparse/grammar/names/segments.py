@@ -170,22 +170,35 @@ def _read_labelled(text: str, unclassified: NameSegment) -> NameSegment | None:
     if not is_searched or (label := LABEL.match(words)) is None:
         return None
     name = label["label"].strip()
-    office, role, is_label = OFFICE_ALONE.fullmatch(name), parse_role(name), _is_certain_label(label)
-    is_post = is_job_title(name)
-    if not (office or role or is_label or is_post) or (not office and build_person(TITLED_NAME.fullmatch(name))):
-        return None
-    inner = unclassified
-    if words[label.end() :].strip():
-        inner = _read_span(text, unclassified.start + label.end(), unclassified.end)
-    if office and inner is unclassified:
-        return unclassified._replace(kind="office", value=office["office"])
-    if office:
+    if office := OFFICE_ALONE.fullmatch(name):
+        inner = _after_label(text, unclassified, label)
+        if inner is None:
+            return unclassified._replace(kind="office", value=office["office"])
         return inner._replace(plural=inner.plural or office["office"])
+    return _read_under_role_or_post(text, unclassified, label)
+
+
+def _after_label(text: str, segment: NameSegment, label: regex.Match[str]) -> NameSegment | None:
+    """Read the words after a segment's label; None if there are none."""
+    if not segment.value[label.end() :].strip():
+        return None
+    return _read_span(text, segment.start + label.end(), segment.end)
+
+
+def _read_under_role_or_post(text: str, unclassified: NameSegment, label: regex.Match[str]) -> NameSegment | None:
+    """Read a segment whose label is no office: "Chair - Ann Ash", "Clerk: Bo Elm", "Hazelmoor: Mr Fir"."""
+    name = label["label"].strip()
+    role = parse_role(name)
+    is_label = _is_certain_label(label)
+    is_post = is_job_title(name)
+    if not (role or is_label or is_post) or build_person(TITLED_NAME.fullmatch(name)):
+        return None
+    inner = _after_label(text, unclassified, label) or unclassified
     if is_post and inner.kind == "other" and (is_label or inner.value[:1].isupper()):  # "Manager - Parks"
-        return unclassified._replace(kind="job", value=words.strip(" ."))
+        return unclassified._replace(kind="job", value=unclassified.value.strip(" ."))
     if inner.person is None and not is_label:
         return unclassified
-    if role is not None or not is_job_title(name):
+    if role is not None or not is_post:
         return inner._replace(role=role or inner.role)
     return _with_post(text, inner, clean_title(name), unclassified.start, is_label=is_label)
 

@@ -124,6 +124,12 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     restore_commas(blocks, roster)
     resolve_surnames(blocks, roster)
     roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
+    _settle_chair(outline, elections, roster)
+    return roster
+
+
+def _settle_chair(outline: Outline, elections: Sequence[Election], roster: Roster) -> None:
+    """Decide who presided, from the strongest evidence to the weakest."""
     body = name_of(outline.meeting.committee)
     apply_body(name_of(outline.meeting.council), body, roster)
     apply_elections(elections, roster)
@@ -135,7 +141,6 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     if not _is_committee_meeting(outline):
         apply_civic_office(roster)
     remove_absent_chair(body, roster)
-    return roster
 
 
 def _is_committee_meeting(outline: Outline) -> bool:
@@ -249,8 +254,12 @@ def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *,
         if APOLOGIES_TITLE.search(title) or _ABSENCE.search(title) or any(map(_starts_list, heading.sources)):
             _read_attendance_item(heading, tables, roster)
             return
-    if not is_opening:
-        return
+    if is_opening:
+        _read_opening_item(heading, tables, roster)
+
+
+def _read_opening_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:
+    """Read the labelled lists in an item such as "Welcome", or else its sentences on absence."""
     parts = (part for block in _with_run_in(heading) for part in _split_before_lists(block))
     body = [replace(part, text=part.text.lstrip("*")) for part in parts]
     # Once those present are known, "Finance Chairman - Ann Ash" starts the members of a committee.

@@ -140,12 +140,16 @@ class _ListReader:
             return "present"
         if kind == "also_present" and _OUTSIDERS.search(label) and "officer" not in label.lower():
             kind = "parties"  # a director among them is not the council's
-        present = self._members_present()
         is_sub_label = kind == "present" and not _STATES_PRESENCE.search(label)
         overrides = _CO_OPTED.search(label) and self._heading in ("officer", "also_present", "public")
         if is_sub_label and self._heading is not None and not overrides:
             return self._heading  # "Apologies" / "Councillors: Ash and Elm"
         self._heading = None
+        return self._kind_after_people(kind, label)
+
+    def _kind_after_people(self, kind: AttendanceKind, label: str) -> AttendanceKind:
+        """Correct a label by who is listed so far: "District Councillors" are the members if nobody else is."""
+        present = self._members_present()
         if self._only_chairs_so_far() and _OTHER_MEMBERS.match(label):
             return "present"
         if kind == "officer" and not self._roster.entries and label.lower().startswith("directors"):  # of a board

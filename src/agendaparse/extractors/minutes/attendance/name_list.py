@@ -73,8 +73,11 @@ class NameList:
 
     def add(self, line: ListLine) -> None:
         """Append a line of names."""
+        if self.lines:
+            self.strays += self.skipped
         self.lines.append(line)
-        self.is_empty, self.strays, self.skipped = False, self.strays + self.skipped * bool(self.lines[1:]), 0
+        self.skipped = 0
+        self.is_empty = False
 
     @property
     def expects_entry(self) -> bool:
@@ -96,39 +99,77 @@ def add_list(names: NameList, roster: Roster, *, has_present_label: bool) -> Non
         roster: Receives the people.
         has_present_label: Whether another label of the block says "Present", so that "In attendance" means others.
     """
-    found = without_descriptions(_people_in(names, roster), (line.text for line in names.lines))
-    found = with_whole_names(found, [line.text for line in names.lines])
-    found = _without_stray_words(_with_run_ons_split(found))
-    people = [person for person, _ in found]
-    unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
-    if not is_plausible_list(people, (line.text for line in names.lines), names.strays + len(unused)):
-        roster.rejected += [person.name for person in people]
+    found = _accepted_people(names, roster)
+    if not found:
         return
-    kind = _resolve_attending(people, roster, has_present_label) if names.kind == "attending" else names.kind
-    is_mixed = _starts_with_members(names, people, roster)
-    kind = "present" if is_mixed else kind
-    clerk = _CLERK_LABEL.match(names.label) if len(people) == 1 and kind == "officer" else None
-    list_start, all_members = len(roster.entries), names.all_members and not is_mixed
-    entries = [Listed(one, _marked_kind(lines[0], kind, roster), _has_staff_label(one, lines)) for one, lines in found]
+    people = [person for person, _ in found]
+    kind = names.kind
+    all_members = names.all_members
+    if kind == "attending":
+        kind = _resolve_attending(people, roster, has_present_label)
+    elif _starts_with_members(names, people, roster):
+        kind = "present"
+        all_members = False
+    labelled_post = _post_in_label(names.label) if len(people) == 1 and kind == "officer" else None
+    list_start = len(roster.entries)
+    entries = [
+        Listed(person, _marked_kind(lines[0], kind, roster), _has_staff_label(person, lines)) for person, lines in found
+    ]
     for (person, lines), status in zip(found, statuses_of(entries, all_members=all_members), strict=True):
         if status is None:
             continue
-        own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
-        sources = [source for line in own or lines for source in line.block.sources]
+        attendee = _attendee(person, lines, status, kind)
+        attendee.position = attendee.position or labelled_post
         if status in ("apologies", "absent"):
-            read_substitute_note(person, roster, sources)
-        position = post_of(person) or (" ".join(clerk["title"].split()) if clerk else None)
-        is_visiting_chair = status == "also_present" and person.role == "chair" and roster.has_presider
-        role = names.role if is_visiting_chair else _role_at_meeting(person, status, kind) or names.role
-        named = replace(person, has_role_label=True) if role and role == names.role else person
-        attendee = Attendee(named, status, role, position, person.substituting_for, sources, listed_as=kind)
-        attendee.starred = any(line.text.endswith("*") for line in own)
+            read_substitute_note(person, roster, attendee.sources)
+        _settle_role(attendee, names.role, roster)
         roster.add(attendee, list_start=list_start)
         names.role = None
 
 
 ListedPerson = tuple[PersonText, Sequence[ListLine]]
 """A person and the lines they were read from."""
+
+
+def _accepted_people(names: NameList, roster: Roster) -> list[ListedPerson]:
+    """The people of a list. If it is implausible there are none, and the roster records them as rejected."""
+    texts = [line.text for line in names.lines]
+    found = without_descriptions(_people_in(names, roster), texts)
+    found = with_whole_names(found, texts)
+    found = _without_stray_words(_with_run_ons_split(found))
+    people = [person for person, _ in found]
+    unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
+    if is_plausible_list(people, texts, names.strays + len(unused)):
+        return found
+    roster.rejected += [person.name for person in people]
+    return []
+
+
+def _post_in_label(label: str) -> str | None:
+    """The post in a label such as "The Parish Clerk:"."""
+    clerk = _CLERK_LABEL.match(label)
+    return " ".join(clerk["title"].split()) if clerk else None
+
+
+def _attendee(
+    person: PersonText, lines: Sequence[ListLine], status: AttendanceStatus, kind: AttendanceKind
+) -> Attendee:
+    """The entry for a person, which cites only the lines that name them."""
+    own = [line for line in lines if len(lines) == 1 or person.raw in line.text]
+    sources = [source for line in own or lines for source in line.block.sources]
+    role = _role_at_meeting(person, status, kind)
+    attendee = Attendee(person, status, role, post_of(person), person.substituting_for, sources, listed_as=kind)
+    attendee.starred = any(line.text.endswith("*") for line in own)
+    return attendee
+
+
+def _settle_role(attendee: Attendee, labelled_role: str | None, roster: Roster) -> None:
+    """Give an attendee the role in their label ("Chair:"), unless they have their own at this meeting."""
+    is_visiting_chair = attendee.status == "also_present" and attendee.person.role == "chair" and roster.has_presider
+    if is_visiting_chair or attendee.role is None:
+        attendee.role = labelled_role
+    if labelled_role and attendee.role == labelled_role:
+        attendee.person = replace(attendee.person, has_role_label=True)
 
 
 def _marked_kind(line: ListLine, kind: AttendanceKind, roster: Roster) -> AttendanceKind:

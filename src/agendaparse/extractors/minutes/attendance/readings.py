@@ -101,7 +101,7 @@ def choose_attendance(
     others = OtherWords.of(non_names, readings[0].roster)
     choice = choose(
         (Reading(one.name, one, score_reading(one.lines, one.roster, others)) for one in readings),
-        lead=lambda reading: REGROUPING_LEAD * (reading.name in _REGROUPINGS),
+        lead=lambda reading: REGROUPING_LEAD if reading.name in _REGROUPINGS else 0.0,
         key=lambda reading: statuses_in(reading.roster),
     )
     best = choice.best.value

@@ -78,7 +78,7 @@ def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
     nobody_present = bool(labels and statuses) and not any("present" in own for own in statuses.values())
     broken = sum(line.label is None and not line.is_names and has_only_label_words(line.text) for line in lines)
     return (
-        NOBODY_PRESENT * nobody_present
+        (NOBODY_PRESENT if nobody_present else 0.0)
         + BROKEN_LABEL * broken
         + EMPTY_LABEL * sum(_is_status_alone(above) and _is_status_alone(line) for above, line in pairwise(lines))
         + REPEATED_LABEL * stating[1:].count("present")
@@ -109,26 +109,37 @@ def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float
     person = attendee.person
     if any(text.startswith(person.name) for text in others.certain) and not is_titled(person.raw):
         return NON_NAME
-    if person.name in others.posts and person.raw == person.name:
+    if _is_part_of_post(person, others):
         return PART_OF_POST
-    first_word = person.name.partition(" ")[0]
-    if first_word in others.initials or (first_word in others.in_posts and not is_confirmed(person)):
-        return PART_OF_POST
-    words = [
-        word
-        for word in person.name.removeprefix(person.honorific or "").replace("-", " ").split()
-        if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS
-    ]
     if full_names and " " not in person.name and not person.position and not is_titled(person.raw):
         return PERSON if is_listed_member(person.name) else FRAGMENT
-    runs_into_post = len(words) > 2 and words[-1] in others.posts
-    return (
-        PERSON
-        + RUN_TOGETHER * (runs_into_post or sum(word[0].isupper() for word in words) > 3)
-        + ROLE * (attendee.role is not None)
-        + MISPLACED_MEMBER * (person.office is not None and attendee.listed_as in ("officer", "public"))
-        + NAME_AS_POST * bool(attendee.position and is_titled(attendee.position))
-    )
+    score = PERSON
+    if _is_run_together(person, others):
+        score += RUN_TOGETHER
+    if attendee.role is not None:
+        score += ROLE
+    if person.office is not None and attendee.listed_as in ("officer", "public"):
+        score += MISPLACED_MEMBER
+    if attendee.position and is_titled(attendee.position):
+        score += NAME_AS_POST
+    return score
+
+
+def _is_part_of_post(person: PersonText, others: OtherWords) -> bool:
+    """Whether the default reading has a name, or its first word, as somebody's post, ward or initials."""
+    if person.name in others.posts and person.raw == person.name:
+        return True
+    first_word = person.name.partition(" ")[0]
+    return first_word in others.initials or (first_word in others.in_posts and not is_confirmed(person))
+
+
+def _is_run_together(person: PersonText, others: OtherWords) -> bool:
+    """Whether a name includes the next cell: "Ann Ash Bo Elm", or "Ann Ash Hazelmoor" if that is a ward."""
+    printed = person.name.removeprefix(person.honorific or "").replace("-", " ").split()
+    words = [word for word in printed if len(word.strip(".")) > 1 and word.lower() not in HONORIFICS]
+    if len(words) > 2 and words[-1] in others.posts:
+        return True
+    return sum(word[0].isupper() for word in words) > 3
 
 
 def unaccounted_names(

@@ -139,7 +139,9 @@ def read_sentences(
     Returns:
         Whether any sentence named somebody.
     """
-    text, start, found = block.text, 0, False
+    text = block.text
+    start = 0
+    found = False
     absent: list[PersonText] = []  # who sent apologies in this block
     sources = list(block.sources)
     while start < len(text):

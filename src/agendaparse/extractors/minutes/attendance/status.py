@@ -46,23 +46,32 @@ def statuses_of(entries: Sequence[Listed], *, all_members: bool) -> Iterator[Att
     Where the members have an office, a paid post without one makes an officer and an external post a visitor. Otherwise
     the label holds, because the members of a board have posts of every kind.
     """
-    people = [one.person for one in entries]
-    by_office = MEMBERS_PER_OFFICE * sum(one.office is not None for one in people) >= len(people) > 0
-    delegates = [one for one in people if _is_from_other_council(one)]
-    has_visitors = 2 * len(delegates) < len(people) and any(one.office for one in people if one not in delegates)
-    only_councillors, after_members = True, False
+    people = [entry.person for entry in entries]
+    by_office = MEMBERS_PER_OFFICE * sum(person.office is not None for person in people) >= len(people)
+    visitors = [] if all_members else _visiting_councillors(people)
+    only_councillors = by_office  # so far
+    after_clerk = False  # whether the councillors and then an officer have been named
     for person, kind, has_staff_label in entries:
         status = status_of(person, kind, among_councillors=by_office and not all_members)
-        if status == "present" and by_office and has_staff_label:
-            status = "officer"
-        elif status == "present" and has_visitors and person in delegates and not (all_members or person.role):
-            status = "also_present"
-        if by_office and status == "officer" and only_councillors:
-            after_members = True
-        elif after_members and status == "present" and not (person.office or person.position or person.role):
-            status = "also_present"  # named after the members and their clerk
-        only_councillors = only_councillors and person.office is not None
+        if status == "present":
+            is_name_alone = not (person.office or person.position or person.role)
+            if by_office and has_staff_label:
+                status = "officer"
+            elif person in visitors or (after_clerk and is_name_alone):
+                status = "also_present"
+        if status == "officer" and only_councillors:
+            after_clerk = True
+        if person.office is None:
+            only_councillors = False
         yield status_by_note(person, status)
+
+
+def _visiting_councillors(people: Sequence[PersonText]) -> list[PersonText]:
+    """The few people from other councils in a list of councillors. If they are many, the body is a joint one."""
+    delegates = [person for person in people if _is_from_other_council(person)]
+    if 2 * len(delegates) >= len(people) or not any(person.office for person in people if person not in delegates):
+        return []
+    return [person for person in delegates if not person.role]
 
 
 def _is_from_other_council(person: PersonText) -> bool:
