@@ -104,7 +104,7 @@ class _Rounds:
     def _best_item(self, paper: Paper, clues: Mapping[Dossier, Clues], score: float, margin: float) -> Dossier | None:
         """The item that clearly leads. A report to another meeting needs more than a similar text or a free label."""
         if paper not in self._reprints:
-            return _clear(clues, max(score, MIN_BOUND_SCORE * paper.is_bound), margin)
+            return _clear(clues, max(score, MIN_BOUND_SCORE) if paper.is_bound else score, margin)
         best = _clear(clues, max(score, MIN_REPRINT_SCORE), max(margin, MIN_REPRINT_MARGIN))
         return best if best and not NAMING_EVIDENCE.isdisjoint(clues[best]) else None
 

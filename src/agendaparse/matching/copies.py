@@ -271,27 +271,55 @@ def _are_distinct(a: _Content, b: _Content) -> bool:
         return True  # a supplement's list adds to that of the agenda
     if isinstance(first, Report) and a.edition.is_addendum != b.edition.is_addendum:
         return True
-    fields = ["period", "as_at", "reference"] + ["date"] * (a.edition.file.for_old_date == b.edition.file.for_old_date)
-    values = ((getattr(first, name, None), getattr(second, name, None)) for name in fields)
-    if any(x and y and _letters(str(x)) != _letters(str(y)) for x, y in values):
+    if _differ_in_identifying_field(a.edition, b.edition):
         return True
     if isinstance(first, Minutes) and isinstance(second, Minutes):
-        x, y = Outline.of_minutes(first), Outline.of_minutes(second)
-        if a.translates(b):
-            return are_two_meetings(x, y)
-        shared = (_letters(title) in other.letters for own, other in ((x, b), (y, a)) for title in own.business)
-        is_other_business = bool(x.business and y.business) and x.business != y.business and not any(shared)
-        return is_other_business or not same_body(first.committee, second.committee) or are_two_meetings(x, y)
-    own, others = (
-        {one.reference for one in getattr(record, "applications", ())} - {None} for record in (first, second)
-    )
-    contents = {(bool(one.decision), bool(one.recommendations)) for one in (first, second) if isinstance(one, Report)}
+        return _are_other_minutes(a, b, first, second)
+    if isinstance(first, Report) and isinstance(second, Report) and _are_other_reports(first, second):
+        return True
+    return _are_filed_apart(a.edition, b.edition) and bool(_particulars(a, b))
+
+
+def _differ_in_identifying_field(a: Edition, b: Edition) -> bool:
+    """Whether two records give different periods, references or dates. A moved meeting's paper may have either date."""
+    fields = ["period", "as_at", "reference"]
+    if a.file.for_old_date == b.file.for_old_date:
+        fields.append("date")
+    values = ((getattr(a.record, name, None), getattr(b.record, name, None)) for name in fields)
+    return any(own and other and _letters(str(own)) != _letters(str(other)) for own, other in values)
+
+
+def _are_other_minutes(a: _Content, b: _Content, first: Minutes, second: Minutes) -> bool:
+    """Whether two sets of minutes of one date are those of different meetings."""
+    own = Outline.of_minutes(first)
+    other = Outline.of_minutes(second)
+    if a.translates(b):
+        return are_two_meetings(own, other)
+    has_other_titles = own.business and other.business and own.business != other.business
+    if has_other_titles and not _mentions_business(b, own) and not _mentions_business(a, other):
+        return True
+    return not same_body(first.committee, second.committee) or are_two_meetings(own, other)
+
+
+def _mentions_business(content: _Content, outline: Outline) -> bool:
+    return any(_letters(title) in content.letters for title in outline.business)
+
+
+def _are_other_reports(first: Report, second: Report) -> bool:
+    """Whether two reports are on different applications, or one records the decision that the other recommends."""
+    contents = {(bool(report.decision), bool(report.recommendations)) for report in (first, second)}
     if contents == {(True, False), (False, True)}:
-        return True  # the record of a decision quotes the report that recommended it
-    labels = {label_in(one.edition.file.name) for one in (a, b)}
-    items = {a.edition.item, b.edition.item}
-    is_elsewhere = any(len(places - {None}) > 1 for places in (items, labels))
-    return bool(own and others and not own & others) or (is_elsewhere and bool(_particulars(a, b)))
+        return True
+    own = {application.reference for application in first.applications} - {None}
+    others = {application.reference for application in second.applications} - {None}
+    return bool(own and others) and own.isdisjoint(others)
+
+
+def _are_filed_apart(a: Edition, b: Edition) -> bool:
+    """Whether two records are under different items, or in files such as "Appendix A" and "Appendix B"."""
+    items = {a.item, b.item} - {None}
+    labels = {label_in(a.file.name), label_in(b.file.name)} - {None}
+    return len(items) > 1 or len(labels) > 1
 
 
 def _overlap(a: _Content, b: _Content) -> float:
@@ -458,4 +486,6 @@ def _pounds(amount: float) -> str:
 
 def _quote(text: str) -> str:
     words = " ".join(text.split())
-    return f'"{words[:MAX_QUOTE_CHARS]}{"…" * (len(words) > MAX_QUOTE_CHARS)}"'
+    if len(words) > MAX_QUOTE_CHARS:
+        words = f"{words[:MAX_QUOTE_CHARS]}…"
+    return f'"{words}"'

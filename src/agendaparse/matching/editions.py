@@ -220,19 +220,39 @@ def _lines(section: Section | None, blocks: int) -> list[str]:
 def notice_in(pack: AgendaPack, name: str | None) -> str | None:
     """Return the top of a file, after its name, if that says that a meeting was cancelled or moved."""
     heading = pack.meeting or next(iter(pack.minutes), None)
-    if heading is None and (
-        pack.reports or pack.work_plans or sum(len(one.blocks) for one in pack.sections) > MAX_NOTICE_BLOCKS
-    ):
+    if heading is None and not _may_be_notice(pack):
         return None
-    parts = spaced_stem(name or "").split() if pack.meeting else ()
-    named = [word.strip("()-") for word in parts if word.strip("()-").casefold() in ("cancelled", "postponed")]
-    own = terms_of(f"{heading.council or ''} {heading.committee or ''}") if heading and heading.committee else None
-    lines = (line for line in opening_lines(pack) if own is None or not _is_about_other_body(line, own))
-    text = "\n".join((*named, *lines))
-    date = heading.date if heading else None
-    change = date_change(text, date)
-    was_held = isinstance(heading, Minutes) and (heading.items or heading.attendance)
-    return text if change and (not was_held or (date and change.moved_to == date)) else None
+    lines = opening_lines(pack)
+    if heading and heading.committee:
+        own = terms_of(f"{heading.council or ''} {heading.committee}")
+        lines = [line for line in lines if not _is_about_other_body(line, own)]
+    if pack.meeting and name:
+        lines = _changes_in_name(name) + lines
+    text = "\n".join(lines)
+    change = date_change(text, heading.date if heading else None)
+    if not change or (isinstance(heading, Minutes) and _contradicts(heading, change)):
+        return None
+    return text
+
+
+def _may_be_notice(pack: AgendaPack) -> bool:
+    """Whether a file that names no meeting is short, and is no other kind of paper."""
+    if pack.reports or pack.work_plans:
+        return False
+    return sum(len(section.blocks) for section in pack.sections) <= MAX_NOTICE_BLOCKS
+
+
+def _changes_in_name(name: str) -> list[str]:
+    """The words of a file name that call a meeting off: "Cancelled" in "Agenda (Cancelled).pdf"."""
+    words = (word.strip("()-") for word in spaced_stem(name).split())
+    return [word for word in words if word.casefold() in ("cancelled", "postponed")]
+
+
+def _contradicts(minutes: Minutes, change: DateChange) -> bool:
+    """Whether minutes show that their meeting was held, and the change is not its move to that date."""
+    if minutes.date and change.moved_to == minutes.date:
+        return False
+    return bool(minutes.items or minutes.attendance)
 
 
 def _is_about_other_body(line: str, own: Terms) -> bool:

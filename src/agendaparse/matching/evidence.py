@@ -60,6 +60,15 @@ EXACT_LISTING_FACTOR = 1.5
 MIN_SHARED_WORDS = 8  # with fewer, the similarity of two texts is scaled down
 MIN_PREFIX_WORDS = 2
 MIN_HEADING_SHARE = 0.7  # of the words of an item on minutes, which the heading of those minutes has
+
+# The evidence that an item presents some minutes.
+ITEM_ON_MINUTES = 0.2
+NAMES_DATE = 0.9
+NAMES_BODY = 0.6
+PREVIOUS_MEETING = 0.4
+NO_OTHER_SUBJECT = 0.2
+ONLY_NAMES_BODY = 0.4  # in an item that does not mention minutes
+
 ABOUT_MINUTES = regex.compile(r"\b(?:minutes?|cofnodion|notes)\b", regex.IGNORECASE)
 _NOTE = regex.compile(r" [-–] | ?[:(]")
 _GENERAL_WORDS = terms_of("annual briefing note presentation programme project proposal scheme service tbc verbal")
@@ -129,7 +138,9 @@ class Scorer:
 
     def __init__(self, meeting: MeetingName, dossiers: Sequence[Dossier], papers: Sequence[Paper] = ()) -> None:
         """Prepare to score. The names of the council and committee are in many titles, so they count for nothing."""
-        self._meeting, self._dossiers, self._papers = meeting, dossiers, papers
+        self._meeting = meeting
+        self._dossiers = dossiers
+        self._papers = papers
         self._common = terms_of(meeting.council) | terms_of(meeting.committee)
         self._has_ranges = sum(dossier.page_count is not None for dossier in dossiers) > 1
         self._content: _Content | None = None
@@ -143,16 +154,28 @@ class Scorer:
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
         item = dossier.item
+        clues: Clues = {"link": self._is_linked(paper, item), "item number": self._has_number(paper, item)}
+        if paper.minutes is not None and paper.heading is None:
+            clues["minutes"] = self._presents(item, paper.minutes, paper.subjects if paper.is_bound else ())
+        else:
+            clues |= self._subject_clues(paper, dossier)
+        return _weighted(clues)
+
+    def _is_linked(self, paper: Paper, item: Item) -> bool:
+        """Whether an item links to a paper. The minutes of a later meeting only have the name of the linked file."""
+        date = paper.minutes.date if paper.minutes is not None and paper.heading is None else None
+        if date and self._meeting.date and date > self._meeting.date:
+            return False
+        return any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)
+
+    def _has_number(self, paper: Paper, item: Item) -> bool:
+        """Whether an item's number is in a paper's file name, or else is printed on it for this meeting."""
         printed = paper.printed_number
         number = paper.named_number or (printed if printed and not self.is_reprint(paper) else None)
-        clues = {
-            "link": float(any(is_link_to(link, paper) for entry in item.entries for link in entry.documents)),
-            "item number": float(number is not None and number_key(number) in item.numbers),
-        }
-        if paper.minutes is not None and paper.heading is None:
-            if paper.minutes.date and self._meeting.date and paper.minutes.date > self._meeting.date:
-                del clues["link"]  # they only have the name of the file that it leads to
-            return _weighted(clues | {"minutes": self._presents(item, paper.minutes, paper.subjects * paper.is_bound)})
+        return number is not None and number_key(number) in item.numbers
+
+    def _subject_clues(self, paper: Paper, dossier: Dossier) -> Clues:
+        """The unweighted evidence that a paper and an item are about the same thing."""
         factor = APPENDIX_TITLE_FACTOR if paper.heading else 1.0
         title = self._best(paper.subjects, dossier.titles)
         if title and not self._share_two_words(paper.subjects, dossier.titles):
@@ -162,14 +185,13 @@ class Scorer:
                 factor = APPENDIX_TITLE_FACTOR  # its first lines may be an address or a greeting
         description = dossier.description
         described = max((self._share(terms, description) for terms in paper.subjects if description), default=0.0)
-        clues |= {
-            "reference": 1.0 if paper.numbers & dossier.paper_numbers else _has_reference(paper, dossier.references),
+        return {
+            "reference": bool(paper.numbers & dossier.paper_numbers) or _has_reference(paper, dossier.references),
             "title": factor * title,
-            "kind": float(any(usual <= terms for usual in paper.usual_items for terms in dossier.titles)),
-            "description": factor * described * (described >= MIN_TITLE_SIMILARITY),
-            "file name": float(not title and has_acronym(paper.name, item.title or "")),
+            "kind": any(usual <= terms for usual in paper.usual_items for terms in dossier.titles),
+            "description": factor * described if described >= MIN_TITLE_SIMILARITY else 0.0,
+            "file name": not title and has_acronym(paper.name, dossier.item.title or ""),
         }
-        return _weighted(clues)
 
     def shared_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the other papers of the item."""
@@ -181,7 +203,7 @@ class Scorer:
         clues = {
             "listed": listed,
             "reference": _has_reference(paper, references - dossier.references),
-            "file name": float(any(_same_prefix(paper.name, one.name, self._common) for one in dossier.papers)),
+            "file name": any(_same_prefix(paper.name, other.name, self._common) for other in dossier.papers),
             "pages": self._room(paper, dossier),
         }
         # A report to the meeting says what it is about, and minutes are about everything.
@@ -234,20 +256,30 @@ class Scorer:
 
     def _label(self, paper: Paper, dossier: Dossier) -> float:
         """About 1 if the item lacks an appendix with the paper's label, and up to 2 if a mention describes it."""
-        main, labels = dossier.main_papers, {one.label for one in dossier.papers if one.label}
-        if paper.heading is None or not main or paper.label in labels:
+        if paper.heading is None:
             return 0.0
-        listed = [entry for one in main for entry in one.listed]
-        if same := [entry.terms for entry in listed if entry.label == paper.label]:
-            is_described = any(not words_only(terms) or share_in(terms, frozenset(paper.words)) > 0.5 for terms in same)
-            return 1.0 if is_described or paper.has_bare_label else 0.5
+        reports = dossier.main_papers
+        labels = {other.label for other in dossier.papers if other.label}
+        if not reports or paper.label in labels:
+            return 0.0
+        listed = [entry for report in reports for entry in report.listed]
+        if score := _label_in_list(paper, listed):
+            return score
         if self._room(paper, dossier) < 0 and dossier.page_count:
             return 0.0  # its report refers to the appendices of another item
-        if mentions := [entry for one in main for entry in one.mentioned if entry.label == paper.label]:
-            described = (self._share(terms, entry.terms) for entry in mentions for terms in paper.subjects)
-            return 1 + max(described, default=0.0)
-        is_only_report = not listed and sum(bool(other.main_papers) for other in self._dossiers) == 1
-        return float(is_only_report or any(_comes_before(paper.label or "", label) for label in labels))
+        if score := self._label_in_text(paper, reports):
+            return score
+        if not listed and sum(bool(other.main_papers) for other in self._dossiers) == 1:
+            return 1.0  # no other item has a report
+        return 1.0 if any(_comes_before(paper.label or "", label) for label in labels) else 0.0
+
+    def _label_in_text(self, paper: Paper, reports: Sequence[Paper]) -> float:
+        """From 1 to 2 if a report mentions an appendix's label ("the map at Appendix B"), or else 0."""
+        mentions = [entry for report in reports for entry in report.mentioned if entry.label == paper.label]
+        if not mentions:
+            return 0.0
+        described = (self._share(terms, entry.terms) for entry in mentions for terms in paper.subjects)
+        return 1 + max(described, default=0.0)
 
     def _room(self, paper: Paper, dossier: Dossier) -> float:
         """-1 if the item's page range cannot hold the paper, 1 if no other item's can, else 0."""
@@ -256,7 +288,9 @@ class Scorer:
         if not self._free_pages:
             self._free_pages = {one: one.free_pages() for one in self._dossiers}
         fitting = [one for one, free in self._free_pages.items() if free >= max(paper.pages, 1)]
-        return float(len(fitting) == 1) if dossier in fitting else -1.0
+        if dossier not in fitting:
+            return -1.0
+        return 1.0 if len(fitting) == 1 else 0.0
 
     def _presents(self, item: Item, minutes: Minutes, headings: Sequence[Terms]) -> float:
         """How well an item fits some earlier minutes: it is about minutes, and names their body or their date."""
@@ -265,15 +299,22 @@ class Scorer:
         is_own = same_body(minutes.committee, self._meeting.committee)
         names_body = not is_own and bool(body) and body <= terms
         if not (ABOUT_MINUTES.search(item.title or "") or (names_body and ABOUT_MINUTES.search(text))):
-            return 0.4 * names_body
+            return ONLY_NAMES_BODY if names_body else 0.0
         dates = {found.date for found in find_dates(text, default_year=minutes.date.year if minutes.date else None)}
         is_dated = minutes.date in dates
         other_words = words_only(terms_of(item.title)) - _PREVIOUS_WORDS - self._common
         shares = (share_in(other_words, frozenset().union(*headings)), self._best(headings, [other_words]))
-        names_body = names_body or max(shares) >= MIN_HEADING_SHARE
         is_usual = is_own and (is_procedural(item.title) or not other_words)
-        is_previous = is_usual and (is_dated or not dates)
-        return 0.2 + 0.9 * is_dated + 0.6 * names_body + 0.4 * is_previous + 0.2 * (is_own and not other_words)
+        score = ITEM_ON_MINUTES
+        if is_dated:
+            score += NAMES_DATE
+        if names_body or max(shares) >= MIN_HEADING_SHARE:
+            score += NAMES_BODY
+        if is_usual and (is_dated or not dates):
+            score += PREVIOUS_MEETING
+        if is_own and not other_words:
+            score += NO_OTHER_SUBJECT
+        return score
 
 
 @lru_cache(maxsize=65_536)
@@ -285,7 +326,7 @@ def planned_title_score(planned: str, titles: tuple[str | None, ...], common: Te
     """
     own, others = references_in([planned]), references_in(titles)
     if own and others:
-        return float(bool(own & others))
+        return 1.0 if own & others else 0.0
     whole, head = terms_of(planned) - common, terms_of(_NOTE.split(planned)[0]) - common
     scores = [0.0]
     for title in (terms_of(one) - common for one in titles):
@@ -313,8 +354,10 @@ def url_of(name: str, links: Iterable[ItemDocument]) -> str | None:
 def link_keys(title: str, url: str) -> set[str]:
     """Return the values of `address_key` that a link leads to: a download is named after the URL or the link's text."""
     name = PurePosixPath(unquote(urlsplit(url).path)).name
-    is_document = not name.casefold().endswith((".aspx", ".ashx", ".asp", ".php"))
-    return {url, " ".join(folded_words(title)), *[address_key(name)] * is_document} - {""}
+    keys = {url, " ".join(folded_words(title))}
+    if not name.casefold().endswith((".aspx", ".ashx", ".asp", ".php")):
+        keys.add(address_key(name))
+    return keys - {""}
 
 
 def address_key(address: str) -> str:
@@ -323,11 +366,12 @@ def address_key(address: str) -> str:
 
 
 def _weighted(clues: Mapping[str, float]) -> Clues:
-    return {kind: WEIGHTS[kind] * value for kind, value in clues.items() if value}
+    """Weigh the evidence. A test that is passed has the full weight of its kind, and a score has a multiple of it."""
+    return {kind: WEIGHTS[kind] if value is True else WEIGHTS[kind] * value for kind, value in clues.items() if value}
 
 
-def _has_reference(paper: Paper, references: frozenset[str]) -> float:
-    return float(any(one in paper.references or has_reference(paper.name, one) for one in references))
+def _has_reference(paper: Paper, references: frozenset[str]) -> bool:
+    return any(reference in paper.references or has_reference(paper.name, reference) for reference in references)
 
 
 def _same_prefix(name: str, other: str, common: Terms) -> bool:
@@ -340,6 +384,15 @@ def _same_prefix(name: str, other: str, common: Terms) -> bool:
 def _prefix(name: str, common: Terms) -> list[str]:
     is_labelled = fold(name).startswith(("app", "annex"))
     return [] if is_labelled else [term for term in term_list(name) if term not in common][:MIN_PREFIX_WORDS]
+
+
+def _label_in_list(paper: Paper, listed: Sequence[Listed]) -> float:
+    """1 if a list of appendices has a paper's label, 0.5 if it gives that label another subject, or else 0."""
+    subjects = [entry.terms for entry in listed if entry.label == paper.label]
+    if not subjects:
+        return 0.0
+    is_described = any(not words_only(terms) or share_in(terms, frozenset(paper.words)) > 0.5 for terms in subjects)
+    return 1.0 if is_described or paper.has_bare_label else 0.5
 
 
 def _comes_before(label: str, other: str) -> bool:

@@ -244,10 +244,10 @@ def _clues(entry: _Entry, item: Item) -> dict[str, float]:
     )
     is_printed = bool(entry.printed) and number_key(entry.printed[0]) in _item_numbers(item)
     clues = {
-        "reference": float(bool(own & others)),
-        "item number": STATED_NUMBER_SCORE * is_stated,
+        "reference": 1.0 if own & others else 0.0,
+        "item number": STATED_NUMBER_SCORE if is_stated else 0.0,
         "title": max((similarity(terms, terms_of(title)) for title in titles), default=0.0),
-        "minute number": SAME_NUMBER_SCORE * (is_printed and not entry.stated),
+        "minute number": SAME_NUMBER_SCORE if is_printed and not entry.stated else 0.0,
     }
     return {kind: score for kind, score in clues.items() if score}
 

@@ -29,46 +29,65 @@ class FileMatches:
     records: dict[str, Match] = field(default_factory=dict)
 
 
+_MatchesByFile = dict[MeetingFile, FileMatches]
+
+
 def match_meeting(files: Sequence[MeetingFile], meeting: MeetingName) -> tuple[list[Item], list[FileMatches]]:
     """Find the items of a meeting, and the item of each file and record.
 
     Returns:
         The items in the order of the agenda, and the matches of each file in the order given.
     """
-    items, found = ItemList(), {file: FileMatches() for file in files}
+    items = ItemList()
+    found = {file: FileMatches() for file in files}
     agendas = agendas_in_order(file for file in files if file.published)
-    for file, matches in _match_agendas(agendas, items):
-        found[file].records |= {f"agenda/{i}": one for i, one in enumerate(matches)}
-    sets = in_order([Edition(file, "minutes", index) for file in files for index in file.minutes])
-    for minutes in sets:
-        matches = items.add_minutes(minutes.file.pack.minutes[minutes.index])
-        found[minutes.file].records |= {f"{minutes.path}/items/{i}": one for i, one in enumerate(matches)}
-
-    others = (file for file in files if file.published and not file.pack.agenda)
-    published = [*(one.file for one in agendas), *sorted(others, key=lambda one: (one.name, one.pack.source.sha256))]
-    papers = {file: dict(_papers_in(file, found[file])) for file in published}
-    for file in (file for file in published if file.for_old_date):
-        papers[file] = {path: replace(paper, for_old_date=True) for path, paper in papers[file].items()}
-    known = {
-        paper: found[file].records[path].item
-        for file in published
-        for path, paper in papers[file].items()
-        if path in found[file].records
-    }
-    unknown = [paper for file in published for paper in papers[file].values() if paper not in known]
-    complete = bool(sets) or any(not agenda.file.is_supplement for agenda in agendas)
-    assigned = assign_papers(unknown, items, meeting, known, complete=complete)
-    for file in published:
-        matched = {path: assigned[paper] for path, paper in papers[file].items() if paper in assigned}
-        _complete(file, found[file], matched)
+    minutes = in_order([Edition(file, "minutes", index) for file in files for index in file.minutes])
+    _match_agendas(agendas, items, found)
+    _match_minutes(minutes, items, found)
+    has_all_items = bool(minutes) or any(not agenda.file.is_supplement for agenda in agendas)
+    _match_papers(_published_in_order(files, agendas), items, found, meeting, complete=has_all_items)
     return items.items, [found[file] for file in files]
 
 
-def _match_agendas(agendas: Sequence[Edition], items: ItemList) -> Iterator[tuple[MeetingFile, list[Match]]]:
-    """Add the entries of agendas to some items, and yield the matches of each. The first gives the numbers."""
+def _match_agendas(agendas: Sequence[Edition], items: ItemList, found: _MatchesByFile) -> None:
+    """Add the entries of agendas to the items, and record their matches. The first agenda gives the numbers."""
     for agenda in agendas:
         by_number = agenda is not agendas[0] and (agenda.file.is_supplement or agenda.is_welsh != agendas[0].is_welsh)
-        yield agenda.file, items.add_agenda(agenda.file.pack.agenda, by_number=by_number)
+        for index, match in enumerate(items.add_agenda(agenda.file.pack.agenda, by_number=by_number)):
+            found[agenda.file].records[f"agenda/{index}"] = match
+
+
+def _match_minutes(editions: Sequence[Edition], items: ItemList, found: _MatchesByFile) -> None:
+    """Add the meeting's own minutes to the items, and record their matches."""
+    for edition in editions:
+        for index, match in enumerate(items.add_minutes(edition.file.pack.minutes[edition.index])):
+            found[edition.file].records[f"{edition.path}/items/{index}"] = match
+
+
+def _published_in_order(files: Sequence[MeetingFile], agendas: Sequence[Edition]) -> list[MeetingFile]:
+    """The files that were published for the meeting: the agendas, then the others by name."""
+    others = [file for file in files if file.published and not file.pack.agenda]
+    others.sort(key=lambda file: (file.name, file.pack.source.sha256))
+    return [agenda.file for agenda in agendas] + others
+
+
+def _match_papers(
+    files: Sequence[MeetingFile], items: ItemList, found: _MatchesByFile, meeting: MeetingName, *, complete: bool
+) -> None:
+    """Find the item of each paper that its own file's agenda does not place, and record the matches."""
+    known: dict[Paper, Item] = {}
+    papers: dict[MeetingFile, dict[str, Paper]] = {file: {} for file in files}
+    for file in files:
+        for path, printed in _papers_in(file, found[file]):
+            paper = replace(printed, for_old_date=True) if file.for_old_date else printed
+            papers[file][path] = paper
+            if path in found[file].records:
+                known[paper] = found[file].records[path].item
+    unknown = [paper for file in files for paper in papers[file].values() if paper not in known]
+    assigned = assign_papers(unknown, items, meeting, known, complete=complete)
+    for file in files:
+        matched = {path: assigned[paper] for path, paper in papers[file].items() if paper in assigned}
+        _complete(file, found[file], matched)
 
 
 def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Paper]]:

@@ -128,7 +128,9 @@ def similarity(a: Terms, b: Terms) -> float:
     shared = a & b
     if not shared or not words_only(shared):
         return 0.0
-    both, first, second = _weight(shared), _weight(a), _weight(b)
+    both = _weight(shared)
+    first = _weight(a)
+    second = _weight(b)
     return (both / min(first, second) + 2 * both / (first + second)) / 2
 
 

@@ -157,15 +157,22 @@ class Comparison:
         rows = [row for row in rows if _EDITIONS not in row["id"] or row["meeting_key"] not in keys]
         rows += [row for row in self.warnings if row["pack"] in packs]
         warned = {row["pack"] for row in rows if row["code"] == CONFLICT}
-        for row in (row for row in files if row["json"]):
-            reasons = [code for code in row["review_reasons"] or () if code != CONFLICT]
-            if row["pack"] in warned or CONFLICT in (row["review_reasons"] or ()):
-                row["review_reasons"] = [CONFLICT] * (row["pack"] in warned) + reasons
-                row["needs_review"] = bool(row["review_reasons"])
+        for row in files:
+            if row["json"]:
+                _set_conflict(row, has_conflict=row["pack"] in warned)
         changed, table = to_arrow("files", files), tables["files"]
         for column in ("review_reasons", "needs_review"):
             table = with_column(table, column, changed[column])
         return {**tables, "files": table, "diagnostics": to_arrow("diagnostics", rows)}
+
+
+def _set_conflict(file: Row, *, has_conflict: bool) -> None:
+    """Add conflicting editions to the reasons to review a file, or remove that reason."""
+    reasons = file["review_reasons"] or ()
+    if has_conflict or CONFLICT in reasons:
+        others = [code for code in reasons if code != CONFLICT]
+        file["review_reasons"] = [CONFLICT, *others] if has_conflict else others
+        file["needs_review"] = bool(file["review_reasons"])
 
 
 def _in_several_packs(rows: Iterable[Row]) -> bool:

@@ -217,8 +217,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
     name, minute = meeting.name, next(iter(item.minutes), None)
     first = (*item.entries, *item.minutes, *item.reports)[0]
     where = first.where[0] if first.where else None
-    is_own = [same_body(report.committee, name.committee) for report in item.reports]
-    own = [report for report, same in zip(item.reports, is_own, strict=True) if same and report.recommendations]
+    own = [report for report in item.reports if report.recommendations and same_body(report.committee, name.committee)]
     return {
         "id": f"{meeting.id}|{item.key}",
         "pack": ids[id(first)][1],
@@ -233,7 +232,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "minute": minute and ids[id(minute)][0],
         "taken_with": item.taken_with and f"{meeting.id}|{item.taken_with.key}",
         "reports": len({report.title for report in item.reports}),
-        "decided": any(one.resolutions or any(m.outcome == "carried" for m in one.motions) for one in item.minutes),
+        "decided": any(map(_has_decision, item.minutes)),
         "deferred": _is_deferred(item),
         "other_bodies": _other_bodies(item, name.committee),
         "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
@@ -274,6 +273,10 @@ def _is_cut_short(item: Item, shortened: Sequence[Diagnostic]) -> bool | None:
         if one.basis != "narrative" or one.kind != "noted"
     )
     return is_listed and not is_whole
+
+
+def _has_decision(minute: MinuteItem) -> bool:
+    return bool(minute.resolutions) or any(motion.outcome == "carried" for motion in minute.motions)
 
 
 def _has_cue(minute: MinuteItem) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import gc
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from functools import partial
@@ -65,69 +65,103 @@ def update_links(
     Returns:
         The number of links between documents in the archive.
     """
-    catalogue, state = load_catalogue(store), LinkState.load(store)
+    catalogue = load_catalogue(store)
+    state = LinkState.load(store)
     chunks = set(catalogue.chunks_with("files"))
     aliases = {council: names for council, names in {**state.aliases, **(aliases or {})}.items() if names}
     councils = sorted(filter(None, {*state.councils, canonical_name(council)}))
     if chunks == set(state.chunks) and aliases == state.aliases and councils == list(state.councils):
         return catalogue.rows("links")
-    # If stored rows were replaced, it is not known which meetings and names they had.
-    only_added = bool(state.chunks) and chunks.issuperset(state.chunks) and aliases == state.aliases
 
     files = read_files(catalogue, councils)
-    groups, schedule = place_files(files, catalogue)
-    spellings = CommitteeSpellings(files)
-    groups = {spellings.rename(meeting): members for meeting, members in groups.items()}
-    digests = {
-        meeting.id: digest(meeting, members, schedule.not_held.get(meeting.id)) for meeting, members in groups.items()
-    }
-    new_chunks = chunks.difference(state.chunks)
-    changed = {
-        meeting: members
-        for meeting, members in groups.items()
-        if state.meetings.get(meeting.id) != digests[meeting.id] or any(one.file.chunk in new_chunks for one in members)
-    }
-    items = LinkedItems()
-    for meeting, members in changed.items():
-        items.add_meeting(store, meeting, members, schedule.not_held.get(meeting.id))
-    _rebuild_files(store, changed, items.moves.rebuilt, run)
+    meetings = _Meetings(files, catalogue, state)
+    items = meetings.match_changed(store)
+    _rebuild_files(store, meetings.changed, items.moves.rebuilt, run)
     if any(items.moves.rebuilt.get(file.row["id"], file.row)["notice"] != file.row["notice"] for file in files):
         return update_links(store, run, aliases=aliases, council=council)  # an earlier release stored no notices
 
     catalogue = load_catalogue(store)
-    unchanged = digests.keys() - {meeting.id for meeting in changed}
     stored_items = list(rows_in(catalogue, "items"))
-    item_rows = _with_matters(items.items, [row for row in stored_items if _meeting_of(row) in unchanged], stored_items)
-    packs = {member.file.row["pack"] for members in changed.values() for member in members}
-    added = packs if only_added and not _moves_linked_files(changed, items.moves, new_chunks) else None
-
-    def renamed(table: pa.Table) -> pa.Table:
-        return spellings.relabel(schedule.relabel(table))
-
-    persons = _update_persons(catalogue, lambda table: renamed(items.moves.relabel(table)), added, aliases, run)
-
+    item_rows = _with_matters(items.items, meetings.unchanged_items(stored_items), stored_items)
+    added = meetings.packs if aliases == state.aliases and meetings.only_adds_files(items.moves) else None
+    persons = _update_persons(
+        catalogue, lambda table: meetings.relabel(items.moves.relabel(table)), added, aliases, run
+    )
     ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
-    rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
-    relinked = (members for meeting, members in groups.items() if meeting in changed or meeting.id in rejoined)
-    current = chunks - persons.chunks - {member.file.chunk for members in relinked for member in members}
-    outdated = set(catalogue.chunks_with("files")) - current
 
     def relabelled(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
-        return {name: renamed(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
+        return {name: meetings.relabel(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
 
-    rewrite_chunks(catalogue, outdated, relabelled, run)
-    _update_documents(load_catalogue(store), files, schedule, packs, run)
+    current = chunks - persons.chunks - meetings.relinked_chunks(stored_items, ids)
+    rewrite_chunks(catalogue, set(catalogue.chunks_with("files")) - current, relabelled, run)
+    _update_documents(load_catalogue(store), files, meetings.schedule, meetings.packs, run)
     _update_table(catalogue, "items", stored_items, item_rows, run)
+
     check_token(store, run)
     catalogue = load_catalogue(store)
-    LinkState(chunks=catalogue.chunks_with("files"), meetings=digests, aliases=aliases, councils=councils).save(store)
+    linked = catalogue.chunks_with("files")
+    LinkState(chunks=linked, meetings=meetings.digests, aliases=aliases, councils=councils).save(store)
     return catalogue.rows("links")
 
 
-def _moves_linked_files(groups: Groups, moved: Moves, new_chunks: Collection[str]) -> bool:
-    """Whether a file that an earlier run linked leaves its council or meeting, whose links then change too."""
-    files = (member.file for members in groups.values() for member in members)
-    return any(file.row["id"] in moved and file.chunk not in new_chunks for file in files)
+class _Meetings:
+    """The files of an archive by meeting, compared with the state in which it was last linked.
+
+    Attributes:
+        schedule: Which meetings took place.
+        digests: A hash of each meeting and its files, by id.
+        changed: The meetings that must be linked again, with their files.
+        packs: The packs of those files.
+    """
+
+    def __init__(self, files: Sequence[StoredFile], catalogue: Catalogue, state: LinkState) -> None:
+        groups, self.schedule = place_files(files, catalogue)
+        self._spellings = CommitteeSpellings(files)
+        self._groups = {self._spellings.rename(meeting): members for meeting, members in groups.items()}
+        chunks = set(catalogue.chunks_with("files"))
+        self._new_chunks = chunks.difference(state.chunks)
+        self._keeps_linked_chunks = bool(state.chunks) and chunks.issuperset(state.chunks)
+        self.digests = {
+            meeting.id: digest(meeting, members, self.schedule.not_held.get(meeting.id))
+            for meeting, members in self._groups.items()
+        }
+        self.changed = {
+            meeting: members
+            for meeting, members in self._groups.items()
+            if state.meetings.get(meeting.id) != self.digests[meeting.id] or any(map(self._is_new, members))
+        }
+        self.packs = {member.file.row["pack"] for members in self.changed.values() for member in members}
+
+    def _is_new(self, member: Member) -> bool:
+        return member.file.chunk in self._new_chunks
+
+    def match_changed(self, store: Store) -> LinkedItems:
+        """Match the files of each changed meeting to its items."""
+        items = LinkedItems()
+        for meeting, members in self.changed.items():
+            items.add_meeting(store, meeting, members, self.schedule.not_held.get(meeting.id))
+        return items
+
+    def unchanged_items(self, stored_items: Sequence[Row]) -> list[Row]:
+        """Return the rows of `items` whose meetings still exist and have not changed."""
+        unchanged = self.digests.keys() - {meeting.id for meeting in self.changed}
+        return [row for row in stored_items if _meeting_of(row) in unchanged]
+
+    def only_adds_files(self, moves: Moves) -> bool:
+        """Whether no linked file was replaced or moved. If one was, the meetings and names that it had are unknown."""
+        members = (member for members in self.changed.values() for member in members)
+        linked = (member.file for member in members if not self._is_new(member))
+        return self._keeps_linked_chunks and not any(file.row["id"] in moves for file in linked)
+
+    def relinked_chunks(self, stored_items: Sequence[Row], ids: Ids) -> set[str]:
+        """Return the chunks of the meetings that have changed, or have an item that joins another matter."""
+        rejoined = {_meeting_of(row) for row in stored_items if ids.matters.get(row["id"]) != row["matter_id"]}
+        relinked = (meeting for meeting in self._groups if meeting in self.changed or meeting.id in rejoined)
+        return {member.file.chunk for meeting in relinked for member in self._groups[meeting]}
+
+    def relabel(self, table: pa.Table) -> pa.Table:
+        """Give the rows of a table the keys of their meetings, and one spelling of each committee."""
+        return self._spellings.relabel(self.schedule.relabel(table))
 
 
 def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: str | None) -> None:
@@ -184,11 +218,8 @@ def _update_documents(
     parts = read_parts(catalogue, "meetings", ("pack", "meeting_key"))
     documents = dict(zip(catalogue.chunks_with("meetings"), parts, strict=True))
     stored = {table: list(rows_in(catalogue, table)) for table in ("links", "copies")}
-    in_packs, successors = is_in("pack", packs), {old: new.id for old, new in schedule.successors.items()}
-    keys = {key for part in documents.values() for key in part.filter(in_packs)["meeting_key"].to_pylist()}
-    keys.update(row["meeting_key"] for rows in stored.values() for row in rows if {row["pack"], row["to_pack"]} & packs)
-    keys.update([successors[key] for key in keys if key in successors])
-    keys.update([old for old, new in successors.items() if new in keys])
+    successors = {old: new.id for old, new in schedule.successors.items()}
+    keys = _meetings_of_packs(packs, documents.values(), stored["links"] + stored["copies"], successors)
     in_meetings = is_in("meeting_key", keys)
     holding = {chunk: catalogue.chunks[chunk] for chunk, part in documents.items() if len(part.filter(in_meetings))}
     parsed = {file.row["pack"]: file for file in files if not file.is_duplicate}
@@ -202,6 +233,18 @@ def _update_documents(
     if warned:
         chunks = select_files(catalogue, is_in("pack", warned) & pc.field("json").is_valid())
         rewrite_chunks(catalogue, chunks, partial(found.with_warnings, keys=keys), run)
+
+
+def _meetings_of_packs(
+    packs: set[str], documents: Iterable[pa.Table], links: Iterable[Row], successors: Mapping[str, str]
+) -> set[str | None]:
+    """The keys of the meetings that some packs have or were linked in, with every date of those that were moved."""
+    in_packs = is_in("pack", packs)
+    keys = {key for part in documents for key in part.filter(in_packs)["meeting_key"].to_pylist()}
+    keys.update(row["meeting_key"] for row in links if row["pack"] in packs or row["to_pack"] in packs)
+    keys.update([successors[key] for key in keys if key in successors])
+    keys.update([old for old, new in successors.items() if new in keys])
+    return keys
 
 
 def _update_table(catalogue: Catalogue, table: str, stored: list[Row], rows: list[Row], run: str | None) -> None:

@@ -33,7 +33,9 @@ class Listings:
 
     def __init__(self, catalogue: Catalogue, meetings: Mapping[str, Meeting], files: Sequence[StoredFile]) -> None:
         """Index the meetings that have an agenda or minutes, given by their rows in `all_meetings`."""
-        self._catalogue, self._meetings, self._files = catalogue, meetings, files
+        self._catalogue = catalogue
+        self._meetings = meetings
+        self._files = files
         self._on_date: dict[tuple[str | None, dt.date | None], dict[Meeting, None]] = defaultdict(dict)
         for meeting in meetings.values():
             self._on_date[meeting.name.council, meeting.name.date][meeting] = None

@@ -253,5 +253,7 @@ def _say_the_same(a: _Title, b: _Title) -> bool:
 
 def _contains(a: _Title, b: _Title) -> bool:
     """Whether one title has the whole subject of the other."""
-    shared = a.words & b.words
-    return _say_the_same(a, b) or (not _differ(a.words, b.words) and len(shared) + bool(a.period & b.period) > 1)
+    if _say_the_same(a, b):
+        return True
+    min_shared_words = 1 if a.period & b.period else 2
+    return not _differ(a.words, b.words) and len(a.words & b.words) >= min_shared_words

@@ -127,28 +127,52 @@ class Schedule:
         if not notices:
             return
         known = {meeting.id: meeting for meeting in (*places.values(), *self.meetings.values()) if meeting.key}
+        subjects = {file: self._subject_of(file, change, places[file], known) for file, change in notices.items()}
+        for meeting, change in self._changes_in_force(notices, subjects, places).items():
+            self._record_change(meeting, change, known)
+        self.successors = {old: new for old in self.successors if (new := self._last_successor(old))}
+
+    def _subject_of(
+        self, notice: StoredFile, change: DateChange, place: Meeting, known: Mapping[str, Meeting]
+    ) -> Meeting | None:
+        """The meeting that a notice cancels or moves."""
+        if notice.named:
+            return _on_date(self.meetings[notice.named[0].row], change.date)
+        return _named_in(notice, change, place, known.values())
+
+    def _changes_in_force(
+        self,
+        notices: Mapping[StoredFile, DateChange],
+        subjects: Mapping[StoredFile, Meeting | None],
+        places: Mapping[StoredFile, Meeting],
+    ) -> dict[Meeting, DateChange]:
+        """The change to each meeting, unless it has minutes or a later file has replaced the notice."""
         held = {self.meetings[row] for row, (_, named) in self._documents.items() if named.is_minutes and named.items}
-        about: dict[StoredFile, Meeting | None] = dict(places)
-        for file, change in notices.items():
-            own = self.meetings[file.named[0].row] if file.named else None
-            about[file] = _on_date(own, change.date) if own else _named_in(file, change, places[file], known.values())
         # A file for another meeting withdraws nothing: a council may publish every agenda at one address.
-        withdrawn = {(pack, one) for file in places for pack in file.replaces for one in (about[file], places[file])}
-        changed: dict[Meeting, DateChange] = {}
+        withdrawn_for: dict[str, set[Meeting | None]] = defaultdict(set)
+        for file, place in places.items():
+            for pack in file.replaces:
+                withdrawn_for[pack].update((subjects.get(file, place), place))
+        changes = {}
         # A notice that gives a new date says more than one that does not.
         for file, change in sorted(notices.items(), key=lambda pair: (pair[1].moved_to or dt.date.min, pair[1].kind)):
-            meeting = about[file]
-            is_withdrawn = not withdrawn.isdisjoint((file.row["pack"], one) for one in (meeting, places[file]))
+            meeting = subjects[file]
+            is_withdrawn = not withdrawn_for[file.row["pack"]].isdisjoint((meeting, places[file]))
             if meeting and meeting.key and meeting not in held and not is_withdrawn:
-                changed[meeting] = change
-        for meeting, change in changed.items():
-            new = _on_date(meeting, change.moved_to) if change.moved_to else None
-            new = new or (self._with_business_of(meeting, known.values()) if change.kind == "moved" else None)
-            self.not_held[meeting.id] = NotHeld(change.kind, new.name.date if new else None)
-            self._unusual.add(key_of_day(meeting.id))
-            if new and new.id in known:
-                self.successors[meeting.id] = known[new.id]
-        self.successors = {old: new for old in self.successors if (new := self._last_successor(old))}
+                changes[meeting] = change
+        return changes
+
+    def _record_change(self, meeting: Meeting, change: DateChange, known: Mapping[str, Meeting]) -> None:
+        """Record that a meeting was not held, and which took its place."""
+        new = None
+        if change.moved_to:
+            new = _on_date(meeting, change.moved_to)
+        elif change.kind == "moved":
+            new = self._with_business_of(meeting, known.values())
+        self.not_held[meeting.id] = NotHeld(change.kind, new.name.date if new else None)
+        self._unusual.add(key_of_day(meeting.id))
+        if new and new.id in known:
+            self.successors[meeting.id] = known[new.id]
 
     def is_old_date(self, meeting: Meeting, date: dt.date | None) -> bool:
         """Whether a meeting was moved from a date."""

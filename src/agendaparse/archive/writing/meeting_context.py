@@ -109,10 +109,15 @@ def context_of(
         heading = pack.meeting or (pack.minutes[0] if len(pack.minutes) == 1 else None)
         own = base.for_meeting(heading.council, heading.committee, heading.date) if heading else base
         return replace(own, meeting_from="front")
+    return _with_meeting_of_papers(base, pack, source or "")
+
+
+def _with_meeting_of_papers(base: MeetingContext, pack: AgendaPack, source: str) -> MeetingContext:
+    """Add the meeting that all reports of a file name. A work plan or the path may supply a missing date."""
     written_for = {(report.committee, report.date) for report in pack.reports}
     committee, date = written_for.pop() if len(written_for) == 1 else (None, None)
     date = date or next((plan.as_at for plan in pack.work_plans if plan.as_at), None)
-    if date is None and (hinted := date_from_path(source or "")):
+    if date is None and (hinted := date_from_path(source)):
         return replace(base.for_meeting(None, committee, hinted), meeting_from="folder")
     return replace(base.for_meeting(None, committee, date), meeting_from="text" if date else None)
 

@@ -168,10 +168,15 @@ def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) ->
 
 def _ranked(candidates: Sequence[_CommitteeCandidate]) -> Iterator[NamedBody]:
     """The candidates, the likeliest first."""
-    mentions = Counter(_name_key(one.body.name) for one in candidates)
-    bodies = [one.body for one in candidates if is_plausible_body(one.body.name)]
-    for one in sorted(candidates, key=lambda one: -one.weight - REPEATED * (mentions[_name_key(one.body.name)] > 1)):
-        yield _full_name(one.body, bodies)
+    mentions = Counter(_name_key(candidate.body.name) for candidate in candidates)
+    bodies = [candidate.body for candidate in candidates if is_plausible_body(candidate.body.name)]
+
+    def total_weight(candidate: _CommitteeCandidate) -> float:
+        is_repeated = mentions[_name_key(candidate.body.name)] > 1
+        return candidate.weight + REPEATED if is_repeated else candidate.weight
+
+    for candidate in sorted(candidates, key=total_weight, reverse=True):
+        yield _full_name(candidate.body, bodies)
 
 
 def _full_name(best: NamedBody, bodies: Sequence[NamedBody]) -> NamedBody:
@@ -210,7 +215,10 @@ def _candidates(front: FrontMatter, council: NamedBody | None) -> Iterator[_Comm
             if meets:
                 yield _CommitteeCandidate(COUNCIL_SUMMONED, replace(body, name=full_council_name(council.name)), True)
         elif is_committee(name) and not is_council_name(name):
-            weight += GENERIC_NAME * is_generic_body(name) + OTHER_LANGUAGE * (_is_english(council) and is_welsh(name))
+            if is_generic_body(name):
+                weight += GENERIC_NAME
+            if _is_english(council) and is_welsh(name):
+                weight += OTHER_LANGUAGE
             yield _CommitteeCandidate(weight, replace(body, name=name), meets)
 
 
@@ -230,10 +238,18 @@ def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_Com
             yield _CommitteeCandidate(LABELLED, labelled)
         if (body := _heading_at(lines[position : position + MAX_HEADING_LINES], english=english)) is not None:
             weight = HEADING + PER_LINE * len(body.lines) + PER_POSITION * position
-            weight += LARGEST_TYPE * (0 < largest <= _size(line) + SAME_SIZE_PT) + HEADING_STYLE * (
-                line.kind == "heading"
-            )
-            yield _CommitteeCandidate(weight + LATER_PAGE * (line.first_page != lines[0].first_page), body)
+            weight += _prominence(line, largest)
+            if line.first_page != lines[0].first_page:
+                weight += LATER_PAGE
+            yield _CommitteeCandidate(weight, body)
+
+
+def _prominence(line: Block, largest_size: float) -> float:
+    """The evidence from a line's size and style."""
+    weight = HEADING_STYLE if line.kind == "heading" else 0.0
+    if 0 < largest_size <= _size(line) + SAME_SIZE_PT:
+        weight += LARGEST_TYPE
+    return weight
 
 
 def _after_label(front: FrontMatter, line: Block, *, english: bool) -> NamedBody | None:
@@ -275,7 +291,7 @@ def _is_address(text: str) -> bool:
 def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
     statements = (one for one in statements_of(front) if one.before_items and len(one.text) <= MAX_STATEMENT_CHARS)
     for position, statement in enumerate(statements):
-        later = LATER_PAGE * (statement.lines[0].first_page != front.lines[0].first_page)
+        later = LATER_PAGE if statement.lines[0].first_page != front.lines[0].first_page else 0.0
         if (addressed := addressed_body(statement.text)) is not None:
             yield _CommitteeCandidate(ADDRESSED + later, NamedBody(addressed, "printed", statement.lines))
         for name in bodies_that_meet(statement.text):

@@ -185,21 +185,25 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
         before_dash = _DASH.split(_MINUTES_DASH.sub("", text), maxsplit=1)[0]  # "Ashby Council - Planning Committee"
         if is_link(line) or _represents(front, line):
             continue
-        if is_council_kind(text):  # "ASHBY" / "PARISH COUNCIL", with an address beside them
-            above = [
-                *front.before_items[:number][-1:],
-                *(one for one in front.before_items if front.below(one) is line),
-            ]
-            above = [one for one in above if " " in text or one.emphasis == line.emphasis]  # "Council" may be the body
-            first = next((one for one in above if is_council_name(f"{one.text} {text}")), None)
-            if first is not None:
-                yield NamedBody(f"{first.text} {text}", "printed", [first, line])
+        if is_council_kind(text):
+            if place := _place_above(front, number, text):
+                yield NamedBody(f"{place.text} {text}", "printed", [place, line])
         elif len(languages := text.split(" / ")) == 2 and all(map(is_council_name, languages)):
             yield from (NamedBody(name, "printed", [line]) for name in languages)
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
         elif number == 0 and council_in_position(before_dash):
             yield NamedBody(before_dash, "printed", [line])
+
+
+def _place_above(front: FrontMatter, index: int, kind: str) -> Block | None:
+    """The line "ASHBY" above the line "PARISH COUNCIL". An address beside them may come between in reading order."""
+    line = front.before_items[index]
+    candidates = front.before_items[:index][-1:]
+    candidates += [above for above in front.before_items if front.below(above) is line]
+    if " " not in kind:  # "Council" may be the body that meets
+        candidates = [above for above in candidates if above.emphasis == line.emphasis]
+    return next((above for above in candidates if is_council_name(f"{above.text} {kind}")), None)
 
 
 def _represents(front: FrontMatter, line: Block) -> bool:

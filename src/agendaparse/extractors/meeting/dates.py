@@ -100,7 +100,11 @@ IN_HEADING = 3.0
 ON_SHORT_LINE = 2.5
 IN_RUNNING_HEAD = 1.0
 IN_MERGED_TEXT = 0.5  # with a time and about a meeting, at the start of a very long paragraph
-WITH_TIME, IN_TITLE, IN_PROSE = 2.0, 0.5, -3.0  # added to those
+
+# These are added to the weights above.
+WITH_TIME = 2.0
+IN_TITLE = 0.5
+IN_PROSE = -3.0
 
 NEAR_CHARS = 40  # from a date to a word that it belongs with
 TIME_AFTER_CHARS = 60
@@ -185,7 +189,7 @@ def _weighted_dates(front: FrontMatter, default_year: int | None = None) -> list
             is_heading = _is_meeting_heading(date, statements, index)
             weight = OF_MEETING + WITH_TIME if is_heading else _weight(date, text, line)
             if is_merged and not (_TITLED.match(text) and weight > OF_MEETING and not find_dates(text[: date.start])):
-                weight = IN_MERGED_TEXT * (weight >= OF_MEETING + WITH_TIME)
+                weight = IN_MERGED_TEXT if weight >= OF_MEETING + WITH_TIME else 0.0
             if index == 0 and _TITLE_IN_PACK.fullmatch(text[: date.start]):
                 weight = weight or IN_HEADING
             if weight > 0:
@@ -242,12 +246,17 @@ def _weight(date: DateText, text: str, line: Block) -> float:
         return 0.0
     if not (of_meeting or titled) and _OTHER_DATE.search(sentence):
         return 0.0
-    if titled or of_meeting or MEETING_WORDS.search(after[:NEAR_CHARS]):
-        weight = OF_MEETING + IN_TITLE * titled
+    if titled:
+        weight = OF_MEETING + IN_TITLE
+    elif of_meeting or MEETING_WORDS.search(after[:NEAR_CHARS]):
+        weight = OF_MEETING
     else:
         weight = _weight_by_position(date, text, line)
-    weight += WITH_TIME * bool(weight and find_meeting_times(after[:TIME_AFTER_CHARS]))
-    return weight + IN_PROSE * (not of_meeting and len(text.split()) > MAX_HEADING_WORDS)
+    if weight and find_meeting_times(after[:TIME_AFTER_CHARS]):
+        weight += WITH_TIME
+    if not of_meeting and len(text.split()) > MAX_HEADING_WORDS:
+        weight += IN_PROSE
+    return weight
 
 
 def _weight_by_position(date: DateText, text: str, line: Block) -> float:

@@ -265,7 +265,10 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     for text, lines in parts:
         if text:
             copy = block.copy(position)
-            copy.text, copy.label, copy.lines, copy.role = text, None, lines, role
+            copy.text = text
+            copy.label = None
+            copy.lines = lines
+            copy.role = role
             copy.pages = (lines[0].page,) if lines else block.pages
             yield copy
 

@@ -198,8 +198,7 @@ def _excluded_items(business: Sequence[Business], index: int, minuted: bool) -> 
         return []
     following = [at for at in _until_reopened(business, index) if business[at].level is not None]
     if named := set(_named_numbers(exclusion)):
-        found = [at for at in range(index, len(business)) if named & {str(n).lower() for n in business[at].numbers}]
-        return found or (following if len(following) <= len(named) else [])  # minutes may have numbers of their own
+        return _items_numbered(named, business, index, following)
     if _NO_CERTAIN_ITEM.search(exclusion):
         return []
     if counted := _NEXT_ITEMS.search(exclusion):
@@ -211,6 +210,14 @@ def _excluded_items(business: Sequence[Business], index: int, minuted: bool) -> 
         return [index] if find_ground(exclusion) else []  # a note under an ordinary item of an agenda
     is_formality = "possible exclusion" in exclusion.lower() or _is_before_open_business(business, following)
     return [] if is_formality and not _REMAINING.search(exclusion) else following
+
+
+def _items_numbered(numbers: set[str], business: Sequence[Business], start: int, following: list[int]) -> list[int]:
+    """The items in "for items 9 and 10". If minutes have numbers of their own, the remaining items may be those."""
+    found = [at for at in range(start, len(business)) if numbers & {str(n).lower() for n in business[at].numbers}]
+    if not found and len(following) <= len(numbers):
+        return following
+    return found
 
 
 def _is_before_open_business(business: Sequence[Business], following: Sequence[int]) -> bool:
