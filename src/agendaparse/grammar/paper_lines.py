@@ -102,16 +102,10 @@ END_LABELS: Features = frozenset(
     }
 )
 """The labels that are at the end of a report at least as often as in its title block."""
+END_FEATURES: Features = END_LABELS | {Feature.CONTACT}
+"""Those labels, and an e-mail address or a telephone number without one."""
 
-_STEMS = (
-    "presen",
-    "attend",
-    "sederunt",
-    Feature.CHAIR,
-    "conven",
-    "report ",
-    "subject",
-)  # of titles that end in a full stop
+_STEMS = ("presen", "attend", "sederunt", "chair", "conven", "report ", "subject")  # of titles with a full stop
 _KIND_CUES = frozenset({"minutes title", "decisions title", "report title", "agenda title", "held"})
 _MEETING_SENTENCE = regex.compile(
     r"""
@@ -157,22 +151,25 @@ def line_features(text: str) -> Features:
     is_prose = words > MAX_TITLE_WORDS or (words >= MIN_SENTENCE_WORDS and line.endswith(".") and not line.isupper())
     if is_prose and ":" not in line and not (_MEETING_SENTENCE.match(line) or contains_any(line.lower(), _STEMS)):
         return frozenset({Feature.PROSE})  # most of a paper
-    found = set(_labels(line))
+    found = {*_labels(line), *_opening_features(line, is_prose=is_prose)}
+    is_sentence = is_prose and found <= {Feature.FIRST_SECTION, Labelled.PURPOSE}
+    if not is_sentence or _MEETING_SENTENCE.match(line):
+        found.update(_title_features(line))
+    if is_sentence and Feature.KIND_OF_PAPER not in found:
+        found.add(Feature.PROSE)
+    return frozenset(found)
+
+
+def _opening_features(line: str, *, is_prose: bool) -> Iterator[Feature]:
+    """What shows that the text of a paper starts: "Purpose of report", "Present:" or "Ann Ash (Chair)"."""
     heading = line.partition(":")[0].strip()
     if len(heading) <= MAX_HEADING_CHARS and _starts_report_text(heading):
-        found.add(Feature.FIRST_SECTION)
+        yield Feature.FIRST_SECTION
     is_remark = is_prose and line.startswith("Attend") and ":" not in line  # "Attendance was poor."
     if line[:1].isupper() and not is_remark and (starts_present_list(line) or _PRESENT_INSIDE.search(line)):
-        found.add(Feature.ATTENDANCE)
+        yield Feature.ATTENDANCE
     elif _CHAIR_LISTED.search(line):
-        found.add(Feature.CHAIR)
-    is_kept = not found <= {Feature.FIRST_SECTION, Labelled.PURPOSE}
-    if is_prose and not is_kept and not _MEETING_SENTENCE.match(line):
-        return frozenset({*found, Feature.PROSE})
-    found.update(_title_features(line))
-    return frozenset(
-        found | {Feature.PROSE} if is_prose and not is_kept and Feature.KIND_OF_PAPER not in found else found
-    )
+        yield Feature.CHAIR
 
 
 def dates_in(features: Set[AnyFeature]) -> set[dt.date]:

@@ -43,9 +43,13 @@ CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's 
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
 MAX_CAPTION_WORDS = 40  # of the heading, the key and the notes of a table
 MIN_LIST_LENGTH = 2  # people or items
+MAIN_LIST_POINTS = 2  # for such a list, where a detail such as the date has one
 ENCLOSURE_KINDS = frozenset({"report", "appendix", "other"})  # a briefing or a strategy is rightly any of these
 
-BY_CLASSIFIER, BY_STRUCTURE, BY_DEFAULT = "classifier", "structure", "default"  # what proposes a kind
+# What proposes a kind
+BY_CLASSIFIER = "classifier"
+BY_STRUCTURE = "structure"
+BY_DEFAULT = "default"
 
 
 class KindEvidence:
@@ -106,6 +110,10 @@ class KindEvidence:
         marks = (marks_in(text) for item in self.paper.items for text in texts_of(item))
         if any(found & {Mark.AUTHOR, Mark.RECOMMENDATION} for found in marks):
             return False
+        return self._has_rag_table
+
+    @cached_property
+    def _has_rag_table(self) -> bool:
         return bool(self._ctx.guarded(has_rag_table, self.paper))
 
     def is_plausible(self, kind: SectionKind) -> bool:
@@ -139,7 +147,7 @@ class KindEvidence:
         """Whether the paper is mostly tables that only a report would hold. RAG tables and plans have records."""
         if not _is_mostly_tables(self.paper) or self._is_titled_plan:
             return False
-        return not self._ctx.guarded(has_rag_table, self.paper) and bool(self._report and self._report.tables)
+        return not self._has_rag_table and bool(self._report and self._report.tables)
 
     def _support(self, kind: SectionKind) -> float:
         """How much of the structure of a kind the paper has, from 0 to 1."""
@@ -181,15 +189,23 @@ class KindEvidence:
         if outline is None:
             return 0.0
         dated = any(find_dates(block.text) for block in outline.preamble)
-        present = sum(one.status in ("present", "virtual") for one in outline.attendance.entries)
-        decided = any(one.basis == "cue" for item in outline.items for one in item.decisions)
-        return (dated + 2 * (present >= MIN_LIST_LENGTH) + decided + (len(outline.items) >= MIN_LIST_LENGTH)) / 5
+        present = sum(entry.status in ("present", "virtual") for entry in outline.attendance.entries)
+        decided = any(decision.basis == "cue" for item in outline.items for decision in item.decisions)
+        return _share_found(present >= MIN_LIST_LENGTH, (dated, decided, len(outline.items) >= MIN_LIST_LENGTH))
 
     def _front_sheet_support(self) -> float:
         meeting = self._front_sheet.announcement
-        details = (meeting.date, meeting.time, meeting.venue) if meeting else ()
+        details = (meeting.date, meeting.time, meeting.venue) if meeting else (None, None, None)
         items = sum(entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM) for entry in self._front_sheet.agenda.entries)
-        return (sum(map(bool, details)) + 2 * (items > MIN_LIST_LENGTH)) / 5
+        return _share_found(items > MIN_LIST_LENGTH, details)
+
+
+def _share_found(has_main_list: bool, details: Sequence[object]) -> float:
+    """The weighted share of a kind's structure that a paper has: its list of people or items, and some details."""
+    points = len([detail for detail in details if detail])
+    if has_main_list:
+        points += MAIN_LIST_POINTS
+    return points / (MAIN_LIST_POINTS + len(details))
 
 
 def resolve_kinds(

@@ -34,6 +34,8 @@ _WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
 def match_papers(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> dict[Place, str]:
     """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
+    if not any(map(_needs_match, papers)):
+        return {}
     quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
     front = label_front_sheet(papers, ctx.properties, with_supplements(agenda, papers))
     items = ItemList()
@@ -47,7 +49,7 @@ def match_items(
     papers: Sequence[Paper], items: ItemList, name: described.MeetingName, ctx: Context
 ) -> dict[Place, str]:
     """Match papers by their title blocks, and then the rest by their first lines, to the items that are still free."""
-    unmatched = [paper for paper in papers[1:] if paper.agenda_item is None and paper.kind not in _WITHOUT_SUBJECT]
+    unmatched = list(filter(_needs_match, papers[1:]))
     found: dict[Place, str] = {}
     free = items
     for describe in (_by_title_block, _by_first_lines):
@@ -60,11 +62,20 @@ def match_items(
         found |= {places[paper]: match.item.number for paper, match in matches.items() if match.item.number}
         found |= _by_exact_title(places, free)
         free = _without(free, {*found.values(), *(paper.agenda_item for paper in papers)})
-    on_minutes = [item.number for item in free.items if item.number and ABOUT_MINUTES.search(item.title or "")]
+    return found | _by_only_minutes_item(papers, found, free)
+
+
+def _needs_match(paper: Paper) -> bool:
+    return paper.agenda_item is None and paper.kind not in _WITHOUT_SUBJECT
+
+
+def _by_only_minutes_item(papers: Sequence[Paper], found: Mapping[Place, str], free: ItemList) -> dict[Place, str]:
+    """If no minutes have an item, match them to the only one about minutes. They may name their body differently."""
+    numbers = [item.number for item in free.items if item.number and ABOUT_MINUTES.search(item.title or "")]
     minutes = [paper for paper in papers if paper.kind == "minutes"]
-    if len(on_minutes) == 1 and not any(paper.agenda_item or paper.place in found for paper in minutes):
-        found |= {paper.place: on_minutes[0] for paper in minutes}  # they name their body otherwise than the agenda
-    return found
+    if len(numbers) != 1 or any(paper.agenda_item or paper.place in found for paper in minutes):
+        return {}
+    return {paper.place: numbers[0] for paper in minutes}
 
 
 def _by_exact_title(places: Mapping[described.Paper, Place], items: ItemList) -> dict[Place, str]:

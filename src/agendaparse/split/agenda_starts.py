@@ -33,20 +33,39 @@ def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Ma
     at_top = {start.page: start for start in scored if not start.index}
     runs_on = papers_run_on(scored)
     yield from (start for start in scored if start.index)
-    current, is_appended, listed = None, False, set[str]()  # the open paper, and the titles of appendices so far
+    open_item: str | None = None
+    is_appended = False  # whether the open paper is an appendix, or follows a list of them
+    appendix_titles: set[str] = set()
     minutes_end = cache(lambda: last_minutes_page(pages))
-    for before, page in ((before, page) for before, page in pairwise(pages) if page.items):
-        item = heads_item(page, items) if case_of(page) is None or _names_agenda(page) else None
+    for before, page in pairwise(pages):
+        if not page.items:
+            continue
         start = at_top.get(page.number)
-        is_break = bool(page.width or page.furniture or before.furniture) and not runs_on
-        if start is None and is_break:
-            is_new = item not in (None, current) or (titles and _follows_end(page, before, listed, is_appended))
+        item = _item_heading(page, items)
+        if start is None and not runs_on and _is_printed_break(page, before):
+            is_new_item = item not in (None, open_item)
+            is_new = is_new_item or (titles and _follows_end(page, before, appendix_titles, is_appended))
             if is_new and not _continues(page, before) and page.number > minutes_end():
                 start = Start(page.number, "context")
         if start is not None:
-            current, is_appended = item or current, bool(listed) or is_appendix([page], None)
+            open_item = item or open_item
+            is_appended = bool(appendix_titles) or is_appendix([page], None)
             yield replace(start, item=item)
-        listed |= listed_appendices(page) if titles else set()
+        if titles:
+            appendix_titles |= listed_appendices(page)
+
+
+def _item_heading(page: PageLayout, items: Mapping[str, str]) -> str | None:
+    """The agenda item that heads a page. Above an application, "Item 1" alone is the first entry of a schedule."""
+    item = heads_item(page, items)
+    if item is None or case_of(page) is None:
+        return item
+    return item if any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_BLOCKS]) else None
+
+
+def _is_printed_break(page: PageLayout, before: PageLayout) -> bool:
+    """Whether the break between two pages was printed. Artificial pages have no size and no furniture."""
+    return bool(page.width or page.furniture or before.furniture)
 
 
 def _continues(page: PageLayout, before: PageLayout) -> bool:
@@ -62,8 +81,3 @@ def _follows_end(page: PageLayout, before: PageLayout, listed: set[str], is_appe
     if listed and any(fold(text) in listed for text in opening_texts(page)[:2]):
         return True
     return not is_appended and is_table_page(before) and is_table_page(page)
-
-
-def _names_agenda(page: PageLayout) -> bool:
-    """Whether the head of a page mentions the agenda. "Item 1" alone is the first entry of a schedule."""
-    return any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_BLOCKS])

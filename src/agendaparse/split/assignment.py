@@ -36,12 +36,8 @@ class Listing:
 def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> None:
     """Give each paper without a marked item that of its page range, its match, its heading or else its position."""
     printed = [paper for paper in papers if paper.kind != "blank"]
-    later = [(before, one) for before, one in pairwise(printed) if not is_distribution_list(one.pages[0], one.title)]
-    for _, paper in later:
-        paper.agenda_item = paper.agenda_item or _item_by_range(paper, paging, agenda.ranges)
-    matches = agenda.match(printed) if any(paper.agenda_item is None for _, paper in later) else {}
-    for _, paper in later:
-        paper.agenda_item = paper.agenda_item or matches.get(paper.place) or paper.named_item
+    later = [pair for pair in pairwise(printed) if not _lists_recipients(pair[1])]
+    _assign_by_evidence([paper for _, paper in later], printed, paging, agenda)
     _fill_gaps(printed, agenda)
     is_stamped = any(page.stamped_item for paper in papers for page in paper.pages) and paging.shift is not None
     for before, paper in later:
@@ -51,6 +47,20 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> No
         printed[0].agenda_item = printed[0].agenda_item or printed[1].agenda_item  # only the enclosure is stamped
 
 
+def _lists_recipients(paper: Paper) -> bool:
+    return is_distribution_list(paper.pages[0], paper.title)
+
+
+def _assign_by_evidence(papers: Sequence[Paper], pack: Sequence[Paper], paging: Paging, agenda: Listing) -> None:
+    """Assign some papers of a pack by their page ranges, else by the matcher, else by the item that heads them."""
+    for paper in papers:
+        paper.agenda_item = paper.agenda_item or _item_by_range(paper, paging, agenda.ranges)
+    unassigned = [paper for paper in papers if paper.agenda_item is None]
+    matches = agenda.match(pack) if unassigned else {}
+    for paper in unassigned:
+        paper.agenda_item = matches.get(paper.place) or paper.named_item
+
+
 def _fill_gaps(papers: Sequence[Paper], agenda: Listing) -> None:
     """Assign a report if it is the only one between two items, and only one item between those promises a paper."""
     order = {number: index for index, number in enumerate(agenda.titles)}
@@ -58,13 +68,20 @@ def _fill_gaps(papers: Sequence[Paper], agenda: Listing) -> None:
     free = [number for number in agenda.promised if number in order and number not in taken]
     known = [(at, order[paper.agenda_item]) for at, paper in enumerate(papers) if paper.agenda_item in order]
     for (first, low), (end, high) in pairwise([*known, (len(papers), len(order))]):
-        between = [paper for paper in papers[first + 1 : end] if paper.kind in ("report", "minutes")]
         items = [number for number in free if low < order[number] < high]
-        if len(between) == len(items) == 1 and between[0].kind == "report":
-            text = set(folded_words(" ".join(item.text for one in papers[first + 1 : end] for item in one.items)))
-            title = {word for word in folded_words(agenda.titles[items[0]].partition("(")[0]) if len(word) > len("and")}
-            if 2 * len(title & text) >= len(title):  # else it may be a late report, and the item's own is missing
-                between[0].agenda_item = between[0].agenda_item or items[0]
+        if len(items) == 1:
+            _fill_gap(papers[first + 1 : end], items[0], agenda.titles[items[0]])
+
+
+def _fill_gap(papers: Sequence[Paper], item: str, title: str) -> None:
+    """Assign the only report among some papers. Without half of the title's words, it may be another, late report."""
+    main = [paper for paper in papers if paper.kind in ("report", "minutes")]
+    if len(main) != 1 or main[0].kind != "report":
+        return
+    printed = set(folded_words(" ".join(block.text for paper in papers for block in paper.items)))
+    wanted = {word for word in folded_words(title.partition("(")[0]) if len(word) > len("and")}
+    if 2 * len(wanted & printed) >= len(wanted):
+        main[0].agenda_item = main[0].agenda_item or item
 
 
 def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:

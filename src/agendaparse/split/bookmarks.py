@@ -29,15 +29,22 @@ def corrected_bookmarks(bookmarks: Sequence[Start], pages: Sequence[PageLayout],
         marks: The starts from item stamps and from the agenda's page ranges.
     """
     evidence = _Evidence(pages, marks)
-    shifts = {one: evidence.shift_of(one) for one in bookmarks if not (one.child or is_agenda_heading(one.title or ""))}
+    shifts = {
+        bookmark: evidence.shift_of(bookmark)
+        for bookmark in bookmarks
+        if not (bookmark.child or is_agenda_heading(bookmark.title or ""))
+    }
     counts = Counter(shifts.values())
-    shift, moved = 0, []
-    for one in bookmarks:
-        if (own := shifts.get(one)) is not None:  # a single unconfirmed bookmark may be on its paper's cover
-            shift = own if counts[own] > 1 or evidence.marks(one, one.page + own) else 0
-        elif one in shifts and evidence.votes(one, one.page) > evidence.votes(one, one.page + shift):
+    shift = 0
+    moved = []
+    for bookmark in bookmarks:
+        if (own := shifts.get(bookmark)) is not None:  # a single unconfirmed bookmark may be on its paper's cover
+            shift = own if counts[own] > 1 or evidence.marks(bookmark, bookmark.page + own) else 0
+        elif bookmark in shifts and evidence.votes(bookmark, bookmark.page) > evidence.votes(
+            bookmark, bookmark.page + shift
+        ):
             shift = 0
-        moved.append(replace(one, page=one.page + shift))
+        moved.append(replace(bookmark, page=bookmark.page + shift))
     return moved
 
 
@@ -54,13 +61,18 @@ class _Evidence:
 
     def votes(self, bookmark: Start, number: int) -> int:
         """One for each mark, one if the page has the bookmark's title, and with either, one for a title block."""
-        page, before = self._pages.get(number), self._pages.get(number - 1)
+        page = self._pages.get(number)
+        before = self._pages.get(number - 1)
         if page is None or before is None:
             return 0
         title = fold(bookmark.title or "")
         is_titled = any(title in (fold(text), fold(text.partition(":")[2])) for text in opening_texts(page))
-        named = self.marks(bookmark, number) + bool(title and is_titled)
-        return named + bool(named and page.items and score(page_signals([], page, before)) >= THRESHOLD)
+        votes = self.marks(bookmark, number)
+        if title and is_titled:
+            votes += 1
+        if votes and page.items and score(page_signals([], page, before)) >= THRESHOLD:
+            votes += 1
+        return votes
 
     def shift_of(self, bookmark: Start) -> int | None:
         """The number of pages from a bookmark to its paper; None if the evidence does not show it."""

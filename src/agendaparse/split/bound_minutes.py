@@ -35,7 +35,8 @@ def resume_minutes(papers: Sequence[Paper], *, paged: bool) -> list[Paper]:
         holder = found[at := index + 1 + offset]
         before = [one for one in holder.pages if one.number < page.number]
         after = holder.pages[len(before) + 1 :]
-        position *= not paged or position > MAX_ITEMS_ABOVE or _closes(page.items[:position])
+        if paged and position <= MAX_ITEMS_ABOVE and not _closes(page.items[:position]):
+            position = 0  # the lines above it are a repeated title
         above = position + (0 if before else holder.index)
         before += [page.part(0, position)] if position else []
         pages = [page.part(position, len(page.items)), *after]

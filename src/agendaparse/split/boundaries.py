@@ -175,7 +175,7 @@ def _at_page_break(here: Boundary) -> list[Signal]:
         return [Signal.NEW_APPLICATION] if _is_new_case(here, last) or own_number(page) == 1 else []
     if is_distribution_list(page):
         return [Signal.DISTRIBUTION_LIST]
-    if Feature.EMPHASIS in here.features and _lacks_furniture(scan.pages, index):
+    if _lacks_furniture(scan.pages, index) and Feature.EMPHASIS in here.features:
         return [Signal.PAGE_NUMBERS_AND_RUNNING_HEAD_END]
     before = scan.pages[index - 1]
     is_reached = before is last or any(before.number in item.pages for item in last.items)

@@ -14,7 +14,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name, may_name_body
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.paper_lines import (
-    END_LABELS,
+    END_FEATURES,
     MAIN_LABELS,
     AnyFeature,
     Feature,
@@ -41,6 +41,8 @@ MAX_NOTES = 2  # sentences inside a title block
 PAGE_LINES = 40  # about a page, in a source without pages
 
 _TEXT = frozenset({Feature.PROSE, Feature.NUMBER, Feature.TABLE})
+_NOTE = frozenset({Feature.PROSE, Feature.CLOSING})
+_NUMBER_OR_TABLE = frozenset({Feature.NUMBER, Feature.TABLE})
 # The lines that only a title block has, and those from which one is read
 _OWN_LINES = MAIN_LABELS | {
     Feature.ISSUER,
@@ -187,7 +189,7 @@ def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     first = TITLE_LINES if quick else 0  # after the title of the document
     for at, item in islice(enumerate(lines.items), first, None):
         texts = [item.text] if isinstance(item, Block) else [cell.text for cell in item.cells[:TITLE_LINES]]
-        if any(REPORT_OPENING.match(text) or starts_present_list(text) for text in texts):
+        if any(map(_follows_title, texts)):
             found.add(at)
             for above in range(at - 1, max(at - MAX_LINES, -1), -1):
                 if above in found or lines.starts_page(above + 1) or lines.features(above) & _TEXT:
@@ -198,6 +200,10 @@ def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
     return sorted(found)
 
 
+def _follows_title(text: str) -> bool:
+    return REPORT_OPENING.match(text) is not None or starts_present_list(text)
+
+
 def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidate:
     """Read a title block down to the list of those present, or to the text. It may have notes between its lines."""
     found: set[AnyFeature] = set()
@@ -205,16 +211,16 @@ def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidat
     notes = 0
     for at in range(first, min(first + limit, len(lines.items))):
         line = lines.features(at)
-        is_cut = at > first and (lines.starts_page(at) or _follows_table(lines, at))
-        if is_cut or _shows_other_paper(line, found, notes):
+        if (at > first and _follows_break(lines, at)) or _shows_other_paper(line, found, notes):
             break
-        is_value = at > first and Feature.AWAITS_VALUE in lines.features(at - 1) and Feature.FIRST_SECTION not in found
-        is_note = not line.isdisjoint({Feature.PROSE, Feature.CLOSING}) and not is_value
-        if line & {Feature.NUMBER, Feature.TABLE} or (is_note and (at == first or notes == MAX_NOTES)):
-            found |= line & {Feature.FIRST_SECTION, Feature.ATTENDANCE} if notes < MAX_NOTES else set()
+        is_value = at > first and _is_value(lines, at, found)
+        is_note = not is_value and not line.isdisjoint(_NOTE)
+        if line & _NUMBER_OR_TABLE or (is_note and (at == first or notes == MAX_NOTES)):
+            if notes < MAX_NOTES:
+                found |= line & {Feature.FIRST_SECTION, Feature.ATTENDANCE}
             break
         if not notes and (at - first < TITLE_LINES or is_value or line & MAIN_LABELS):
-            kept = _as_title_line(lines, at, found) - ({Feature.EMPHASIS} if at > first else set())
+            kept = _as_title_line(lines, at, found, is_first=at == first)
         else:
             kept = _as_later_line(line, found, notes)
         found |= kept
@@ -222,19 +228,33 @@ def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidat
             notes += 1
         elif kept:
             end = at + 1
-        if Feature.ATTENDANCE in line or (
-            notes and Feature.FIRST_SECTION in found and not lines.features(at + 1) & MAIN_LABELS
-        ):
+        if _is_last_line(lines, at, found, notes):
             break
-    found.update(_numbering(lines, first, end))
-    if {
-        Feature.MINUTES,
-        Feature.DATE,
-        Feature.NUMBERING_RESTARTS,
-    } <= found:  # those present may be listed under the first item
-        found.update(
-            Feature.ATTENDANCE for item in lines.items[end : end + NUMBER_LINES] if starts_present_list(item.text)
-        )
+    return _with_text_below(lines, first, end, found)
+
+
+def _follows_break(lines: Lines, at: int) -> bool:
+    return lines.starts_page(at) or _follows_table(lines, at)
+
+
+def _is_value(lines: Lines, at: int, above: Set[AnyFeature]) -> bool:
+    """Whether a line is under a bare label such as "Subject:". Under "Purpose:", the text has begun."""
+    return Feature.AWAITS_VALUE in lines.features(at - 1) and Feature.FIRST_SECTION not in above
+
+
+def _is_last_line(lines: Lines, at: int, found: Set[AnyFeature], notes: int) -> bool:
+    """Whether a title block ends with a line: it lists those present, or is a summary that no label follows."""
+    if Feature.ATTENDANCE in lines.features(at):
+        return True
+    return notes > 0 and Feature.FIRST_SECTION in found and lines.features(at + 1).isdisjoint(MAIN_LABELS)
+
+
+def _with_text_below(lines: Lines, first: int, end: int, own: Set[AnyFeature]) -> Candidate:
+    """A title block with what its text adds: the numbering, and those present if the first minute lists them."""
+    found = {*own, *_numbering(lines, first, end)}
+    has_first_minute = {Feature.MINUTES, Feature.DATE, Feature.NUMBERING_RESTARTS} <= found
+    if has_first_minute and any(starts_present_list(item.text) for item in lines.items[end : end + NUMBER_LINES]):
+        found.add(Feature.ATTENDANCE)
     return Candidate(first, end, frozenset(found))
 
 
@@ -248,7 +268,7 @@ def _shows_other_paper(line: Set[AnyFeature], above: Set[AnyFeature], notes: int
     return Feature.CONTACT in line and above.isdisjoint(_TITLE)
 
 
-def _as_title_line(lines: Lines, at: int, above: Set[AnyFeature]) -> set[AnyFeature]:
+def _as_title_line(lines: Lines, at: int, above: Set[AnyFeature], *, is_first: bool) -> set[AnyFeature]:
     """What one of the first lines adds to a title block. The date may be in a sentence under the body's name."""
     line = set(lines.features(at))
     if (
@@ -258,7 +278,7 @@ def _as_title_line(lines: Lines, at: int, above: Set[AnyFeature]) -> set[AnyFeat
         and find_dates(lines.items[at].text)
     ):
         line.add(Feature.DATE)
-    if Feature.FIRST_SECTION in line:
+    if not is_first or Feature.FIRST_SECTION in line:
         line.discard(Feature.EMPHASIS)
     return line - {Feature.END_MATTER} if len(above & MAIN_LABELS) > 1 else line
 
@@ -267,10 +287,11 @@ def _as_later_line(line: Set[AnyFeature], above: Set[AnyFeature], notes: int) ->
     """What a line further down adds. Any text has dates and names of bodies, so these do not count."""
     if notes and above.isdisjoint(_TITLE):
         return set()
-    wanted = {Feature.ATTENDANCE, Feature.AGENDA, Feature.SUMMONS, Feature.SUPPLEMENT} | (
-        set() if notes else {Feature.FIRST_SECTION}
-    )
-    wanted |= {Feature.CHAIR} if not notes or Feature.MINUTES in above else set()
+    wanted = {Feature.ATTENDANCE, Feature.AGENDA, Feature.SUMMONS, Feature.SUPPLEMENT}
+    if not notes:
+        wanted.add(Feature.FIRST_SECTION)
+    if not notes or Feature.MINUTES in above:
+        wanted.add(Feature.CHAIR)
     return labels_in(line).union(line & wanted)
 
 
@@ -287,33 +308,54 @@ def _numbering(lines: Lines, first: int, end: int) -> Iterator[AnyFeature]:
 
 def _top_of(lines: Lines, candidate: Candidate) -> int:
     """The first of the lines above a title block that belong to it: its letterhead, its title and further labels."""
+    if (page_top := _nearby_page_top(lines, candidate.first)) is not None:
+        return page_top
+    extended = _extended_upwards(lines, candidate)
+    top = extended.first
+    may_be_title = _is_under_page_heading(lines, top) or _lacks_title(lines, extended)
+    return top - 1 if may_be_title and _is_title(lines, top - 1, extended.features) else top
+
+
+def _nearby_page_top(lines: Lines, first: int) -> int | None:
+    """The top of the page, if it is a few lines above a line and no text or signature is between them."""
+    top = next(filter(lines.starts_page, range(first, first - MAX_LINES // 2, -1)), None)
+    if top is None or any(lines.features(at) & (_TEXT | _NOTE) for at in range(top, first)):
+        return None
+    return top
+
+
+def _extended_upwards(lines: Lines, candidate: Candidate) -> Candidate:
+    """A title block with the labels and the letterhead above it, as far as the end of the paper before."""
     top = candidate.first
     known = candidate.features
-    page_top = next(filter(lines.starts_page, range(top, top - MAX_LINES // 2, -1)), None)
-    if page_top is not None and not any(
-        lines.features(at) & (_TEXT | {Feature.CLOSING}) for at in range(page_top, top)
-    ):
-        return page_top
     for at in range(top - 1, top - MAX_LINES, -1):
-        line = lines.features(at)
+        if lines.starts_page(at + 1) or top - at > TITLE_LINES:
+            break
         above = lines.features(at - 1)
         is_value = Feature.AWAITS_VALUE in above and above & (MAIN_LABELS - known)
-        if lines.starts_page(at + 1) or top - at > TITLE_LINES or (_ends_paper(line, known) and not is_value):
+        if not is_value and _ends_paper(lines.features(at), known):
             break
-        names_meeting = {Feature.BODY, Feature.DATE} <= line and known.isdisjoint({Labelled.DATE, Feature.ATTENDANCE})
-        is_label = (
-            lines.items[at].text.count(" ") == 1 and above & _TEXT and Feature.END_MATTER not in above
-        )  # "Appendix 1"
-        if names_meeting or (
-            line & _OWN_LINES and (Feature.APPENDIX not in line or is_label or _heads_enclosure(lines, at))
-        ):
+        if _adds_to_title_block(lines, at, known):
             top = at
-            known |= line
-    heads_page = (
-        not lines.starts_page(top) and lines.places[top - 1][1] == 0 and Feature.EMPHASIS in lines.features(top - 1)
-    )
-    may_be_title = heads_page or _lacks_title(lines, Candidate(top, candidate.end, known))
-    return top - 1 if may_be_title and _is_title(lines, top - 1, known) else top
+            known |= lines.features(at)
+    return Candidate(top, candidate.end, known)
+
+
+def _adds_to_title_block(lines: Lines, at: int, below: Set[AnyFeature]) -> bool:
+    """Whether a line is one such as "Cabinet, 4 May 2031" or "To: Cabinet", or is "Appendix 1" outside a list."""
+    line = lines.features(at)
+    if {Feature.BODY, Feature.DATE} <= line and below.isdisjoint({Labelled.DATE, Feature.ATTENDANCE}):
+        return True
+    if Feature.APPENDIX not in line:
+        return not line.isdisjoint(_OWN_LINES)
+    above = lines.features(at - 1)
+    follows_text = not above.isdisjoint(_TEXT) and Feature.END_MATTER not in above
+    return (follows_text and lines.items[at].text.count(" ") == 1) or _heads_enclosure(lines, at)
+
+
+def _is_under_page_heading(lines: Lines, at: int) -> bool:
+    """Whether a line is the second on its page, under an emphasised one."""
+    return not lines.starts_page(at) and lines.places[at - 1][1] == 0 and Feature.EMPHASIS in lines.features(at - 1)
 
 
 def _ends_paper(line: Set[AnyFeature], below: Set[AnyFeature]) -> bool:
@@ -328,7 +370,7 @@ def _ends_paper(line: Set[AnyFeature], below: Set[AnyFeature]) -> bool:
     has_other_date = Feature.DATE in below and dates_in(line - below)
     if has_other_date and Feature.EMPHASIS not in line and (Labelled.DATE in below or Feature.BODY not in line):
         return True
-    return not is_minutes and not line.isdisjoint(END_LABELS | {Feature.CONTACT})
+    return not is_minutes and not line.isdisjoint(END_FEATURES)
 
 
 def _lacks_title(lines: Lines, candidate: Candidate) -> bool:

@@ -147,18 +147,15 @@ def _paper(
     pages: list[PageLayout], starts: Sequence[Start], *, first: bool, paged: bool, has_agenda: bool, heads_items: bool
 ) -> Paper:
     """Classify and name a run of pages."""
-    bookmark = next((start.title for start in starts if start.source == "outline"), None)
+    bookmark = _bookmark_title(starts)
     sample = _pages_to_classify(pages, paged and not any(start.index for start in starts))
     if not first and is_distribution_list(pages[0], bookmark):
         return Paper("other", bookmark or main_heading(sample, "other"), None, pages, bookmarked=bookmark is not None)
-    stated = _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
-    stated = next((start.kind for start in starts if start.kind), stated)
+    stated = _stated_kind(pages, starts, bookmark, paged=paged)
     kinds: dict[SectionKind, float] = {stated: 1.0} if stated else likely_kinds(sample, first=first, title=bookmark)
-    kinds = _as_front_sheet(kinds) if has_agenda or (heads_items and "front_sheet" not in kinds) else kinds
-    follows_first_paper = any(start.child for start in starts)
-    kind = _kind_in_context(next(iter(kinds)), sample, bookmark, first=first, follows_first_paper=follows_first_paper)
-    if any(start.kind == "report" and start.is_listed for start in starts) and not follows_first_paper:
-        kind = "report"  # an agenda may call its papers "Appendix A" and "Appendix B"
+    if has_agenda or (heads_items and "front_sheet" not in kinds):
+        kinds = _as_front_sheet(kinds)
+    kind = _kind_in_context(next(iter(kinds)), sample, starts, first=first)
     is_certain_report = kind == "report" and ("work_plan" in kinds or kind != next(iter(kinds)))
     return Paper(
         kind,
@@ -168,6 +165,24 @@ def _paper(
         bookmarked=bookmark is not None,
         kind_probabilities={kind: 1.0} if is_certain_report else kinds,
     )
+
+
+def _bookmark_title(starts: Sequence[Start]) -> str | None:
+    return next((start.title for start in starts if start.source == "outline"), None)
+
+
+def _stated_kind(
+    pages: Sequence[PageLayout], starts: Sequence[Start], bookmark: str | None, *, paged: bool
+) -> SectionKind | None:
+    """The kind that a paper's marks, bookmark or markup state. The classifier is then not needed."""
+    for start in starts:
+        if start.kind:
+            return start.kind
+    return _kind_in_bookmark(pages, bookmark) if paged else _kind_of_web_part(pages)
+
+
+def _is_listed_report(starts: Sequence[Start]) -> bool:
+    return any(start.kind == "report" and start.is_listed for start in starts)
 
 
 def _kind_in_bookmark(pages: Sequence[PageLayout], bookmark: str | None) -> SectionKind | None:
@@ -214,9 +229,13 @@ def _marked_item(pages: Sequence[PageLayout], starts: Sequence[Start]) -> str | 
 
 
 def _kind_in_context(
-    kind: SectionKind, pages: Sequence[PageLayout], title: str | None, *, first: bool, follows_first_paper: bool
+    kind: SectionKind, pages: Sequence[PageLayout], starts: Sequence[Start], *, first: bool
 ) -> SectionKind:
     """Adjust the classifier's kind for what the paper calls itself and for its position in the pack."""
+    title = _bookmark_title(starts)
+    follows_first_paper = any(start.child for start in starts)
+    if _is_listed_report(starts) and not follows_first_paper:
+        return "report"  # an agenda may call its papers "Appendix A" and "Appendix B"
     if kind == "report" and not first and is_standing_notice(pages, title):
         return "other"
     if kind == "work_plan" and _is_cover_report(pages):

@@ -94,16 +94,24 @@ def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: 
     bookmarks, unmarked = _by_source(unmarked)
     cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
     stamps = list(stamp_starts(pages)) if layout.paged else []
-    ends = [start.page for start in (*bookmarks, *stamps) if start.page > cover and start.item]
-    ends = ends or [start.page for start in bookmarks if start.page > cover][:1]  # bookmarks without item numbers
+    ends = _marked_pages(bookmarks, stamps, cover)
     if not _are_complete(bookmarks, pages):
-        ends = ends or [
-            p.number for p in pages if ((stamps and p.stamped_item) or is_blank_verso(p)) and p.number > agenda_end
-        ]
+        ends = ends or _stamped_or_blank_pages(layout, agenda_end)
         last = min((*ends, *(start.page for start in unmarked if start.page > cover)), default=len(pages))
         unmarked = [*unmarked, *with_agenda(unmarked, pages[:last], {})]
     places = [(page, 0) for page in ends] + [start.place for start in unmarked if start.place > (cover, 0)]
     return min(places, default=None)
+
+
+def _marked_pages(bookmarks: Sequence[Start], stamps: Sequence[Start], after: int) -> list[int]:
+    """The later pages on which an item starts. If no mark has an item number, that of the next bookmark."""
+    numbered = [start.page for start in (*bookmarks, *stamps) if start.page > after and start.item]
+    return numbered or [start.page for start in bookmarks if start.page > after][:1]
+
+
+def _stamped_or_blank_pages(layout: DocumentLayout, after: int) -> list[int]:
+    later = (page for page in layout.pages if page.number > after)
+    return [page.number for page in later if (layout.paged and page.stamped_item) or is_blank_verso(page)]
 
 
 def cut_pages(pages: Sequence[PageLayout], places: Iterable[Place]) -> dict[Place, list[PageLayout]]:

@@ -109,7 +109,13 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     known = {fold(title): item for item, title in (titles or {}).items()}
     if not top or not _is_pack_outline(top, layout, known):
         return
-    keys = {number_key(item) for item in titles or ()}
+    yield from _bookmark_starts(entries, known, {number_key(item) for item in titles or ()})
+
+
+def _bookmark_starts(
+    entries: Sequence[OutlineEntry], known: Mapping[str, str], keys: Collection[str]
+) -> Iterator[Start]:
+    """A start for each bookmark of the top two levels. `known` has the items by title, and `keys` their numbers."""
     item: str | None = None
     for entry in entries:
         if entry.level > 1 or entry.page is None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import lru_cache
 
 from agendaparse.grammar.paper_lines import (
     END_LABELS,
@@ -20,7 +21,13 @@ FULL_LABEL_POINTS = 5
 
 def title_signals(found: Features) -> list[Signal]:
     """The signals in the features of a candidate."""
-    return [signal for signal, rule in _RULES.items() if (rule in found if isinstance(rule, Feature) else rule(found))]
+    return list(_signals_in(found))
+
+
+@lru_cache(maxsize=1024)  # most pages start with the same few features
+def _signals_in(found: Features) -> tuple[Signal, ...]:
+    rules = _RULES.items()
+    return tuple(signal for signal, rule in rules if (rule in found if isinstance(rule, Feature) else rule(found)))
 
 
 def _label_points(found: Features) -> int:

@@ -37,6 +37,7 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
 )
 from agendaparse.split.pages.minutes_pages import is_narrative
+from agendaparse.split.pages.page_cache import cached_on_page
 
 MAX_PAGES_BEFORE_LIST = 8
 MIN_STANDING_TITLES = 2  # that show a list without page ranges
@@ -61,9 +62,7 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
     for page in islice(printed, MAX_PAGES_BEFORE_LIST):
         if page.stamped_item or looks_like_minutes(page) or (page is not cover and _lists_those_present(page)):
             return None
-        announced = announced or any(
-            is_agenda_heading(text) or has_cue(text, "summons") for text in opening_texts(page)
-        )
+        announced = announced or _announces_agenda(page)
         if _starts_list(page, announced=announced, supplement=_is_supplement(cover)):
             return _end_of_list(page, printed)
         if page is not cover and has_report_title_block(page):
@@ -81,9 +80,13 @@ def is_agenda(pages: Sequence[PageLayout]) -> bool:
     heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
     if heading is not None and _follows_summons(blocks, heading):
         return True
-    if _has_headed_list(blocks):
-        return True
-    title = next((i for i, one in enumerate(blocks[:COVER_HEAD]) if _AGENDA_TITLE.fullmatch(one.full_text)), heading)
+    return _has_headed_list(blocks) or _has_standing_items(blocks, heading)
+
+
+def _has_standing_items(blocks: Sequence[Block], heading: int | None) -> bool:
+    """Whether items such as "1. Apologies" follow the heading or "Cabinet Agenda", and record nothing."""
+    titles = (at for at, block in enumerate(blocks[:COVER_HEAD]) if _AGENDA_TITLE.fullmatch(block.full_text))
+    title = next(titles, heading)
     if title is None or any(has_cue(block.text, "report title") for block in blocks[:title]):
         return False
     standing = [index for index in range(title, len(blocks)) if _is_standing_item(blocks[index])]
@@ -100,12 +103,20 @@ def _has_headed_list(blocks: Sequence[Block]) -> bool:
         return False
     if any(map(_is_of_other_paper, blocks[:heading])) or _is_beside_other_headers(blocks, heading):
         return False
-    for block in blocks[heading : heading + MAX_BLOCKS_ABOVE]:  # the notes of a meeting may start with its agenda
-        if block.label is None and heads_minutes(block.text):
-            break
-        if block.label is None and ":" in block.text and starts_present_list(block.text):
-            return False
-    below = blocks[heading + 1 : heading + 1 + LIST_BLOCKS]
+    if _attendance_follows(blocks[heading : heading + MAX_BLOCKS_ABOVE]):
+        return False  # the notes of a meeting may start with its agenda
+    return _starts_with_items(blocks[heading + 1 : heading + 1 + LIST_BLOCKS])
+
+
+def _attendance_follows(blocks: Sequence[Block]) -> bool:
+    """Whether "Present:" comes before any heading of minutes."""
+    unnumbered = (block.text for block in blocks if block.label is None)
+    above_minutes = takewhile(lambda text: not heads_minutes(text), unnumbered)
+    return any(":" in text and starts_present_list(text) for text in above_minutes)
+
+
+def _starts_with_items(below: Sequence[Block]) -> bool:
+    """Whether the blocks below a heading are a list, or start with "Apologies", and do not tell what happened."""
     listed = [at for at, block in enumerate(below) if block.bullet or block.label or parse_number(block.text)]
     if len(listed) > 1:
         return not any(is_narrative(block.text) for block in below[: listed[1] + 2])
@@ -141,6 +152,12 @@ def _is_standing_item(block: Block) -> bool:
     return block.numeral is not None and block.word_count <= SHORT_WORDS and is_standing_title(block.text)
 
 
+@cached_on_page
+def _announces_agenda(page: PageLayout) -> bool:
+    return any(is_agenda_heading(text) or has_cue(text, "summons") for text in opening_texts(page))
+
+
+@cached_on_page
 def _is_cover(page: PageLayout) -> bool:
     """Whether a first page can be that of a front sheet: it has a date and does not call itself minutes."""
     texts = opening_texts(page)
@@ -150,25 +167,34 @@ def _is_cover(page: PageLayout) -> bool:
     return any(map(find_dates, texts))
 
 
+@cached_on_page
 def _lists_those_present(page: PageLayout) -> bool:
     """Whether a dated page lists attendance before any numbered item. An agenda may have an item on attendance."""
     unnumbered = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), opening_texts(page))
     return any(map(find_dates, opening_texts(page)[:TITLE_BLOCKS])) and any(map(starts_present_list, unnumbered))
 
 
+@cached_on_page
 def _is_supplement(cover: PageLayout) -> bool:
     return any(map(is_supplement_heading, opening_texts(cover)[:COVER_HEAD]))
 
 
 def _starts_list(page: PageLayout, *, announced: bool, supplement: bool) -> bool:
+    if not (announced or supplement or _gives_pages(page)):
+        return False
     titles = list(_numbered_titles(page))
     if not titles or ((supplement or _has_page_range(page)) and not has_report_title_block(page)):
         return bool(titles)
     standing = sum(map(is_standing_title, titles))
     if not standing:
         return False
-    paged = _has_page_range(page) or any(is_column_heading(text) == "pages" for text in opening_texts(page))
-    return paged or (announced and standing >= MIN_STANDING_TITLES)
+    return _gives_pages(page) or (announced and standing >= MIN_STANDING_TITLES)
+
+
+@cached_on_page
+def _gives_pages(page: PageLayout) -> bool:
+    """Whether a page has "(Pages 5 - 8)", or a column for page numbers."""
+    return _has_page_range(page) or any(is_column_heading(text) == "pages" for text in opening_texts(page))
 
 
 def _end_of_list(page: PageLayout, following: Iterator[PageLayout]) -> int:
@@ -190,6 +216,7 @@ def _numbered_titles(page: PageLayout) -> Iterator[str]:
             yield title
 
 
+@cached_on_page
 def _has_page_range(page: PageLayout) -> bool:
     ranges = (find_page_range(block.text) for block in blocks_in(page.items) if "(" in block.text)
     return any(found is not None and found.first is not None and found.raw.startswith("(") for found in ranges)

@@ -42,7 +42,7 @@ def features(pages: Sequence[PageLayout], *, first: bool, title: str | None = No
     top_features, cues = _first_page(printed[0])
     cues = cues + Counter(cue for page in later for cue in _page_cues(page))
     words = max(MIN_WORDS, sum(text.count(" ") + 1 for text in texts))
-    found = {"always": 1.0, "first": float(first)} | top_features
+    found = {"always": 1.0, "first": 1.0 if first else 0.0} | top_features
     for cue, count in cues.items():
         found[f"{cue} rate"] = _saturate(100 * count / words, 1)
         found[f"{cue} count"] = _saturate(count, 1)
@@ -58,8 +58,8 @@ def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
     short = [text for text in texts[:TOP_BLOCKS] if len(text) < MAX_TITLE_CHARS]
     found = {
         "labels": _saturate(label_count(texts), 3),
-        "date at top": float(any(find_dates(text, default_year=LEAP_YEAR) for text in short)),
-        "time at top": float(any(map(_has_time_in_digits, short))),
+        "date at top": 1.0 if any(find_dates(text, default_year=LEAP_YEAR) for text in short) else 0.0,
+        "time at top": 1.0 if any(map(_has_time_in_digits, short)) else 0.0,
         "numbered": sum(map(_is_list_entry, texts)) / len(texts),
     }
     found |= {"case at top": 1.0} if case_of(page) is not None else {}

@@ -82,8 +82,9 @@ def heads_further_minutes(page: PageLayout) -> bool:
 def looks_like_minutes(page: PageLayout) -> bool:
     """Whether the page is headed as minutes, or with a body and a date, and lists those present."""
     texts = opening_texts(page)
-    headed = any(has_cue(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
-    return headed and any(map(starts_present_list, texts[:ATTENDANCE_BLOCKS]))
+    if not any(map(starts_present_list, texts[:ATTENDANCE_BLOCKS])):
+        return False
+    return any(has_cue(text, "minutes title") for text in texts[: TITLE_BLOCKS + 1]) or _names_meeting(texts)
 
 
 @cached_on_page
@@ -112,7 +113,8 @@ def ends_report(page: PageLayout) -> bool:
     for text in opening_texts(page)[:LABEL_BLOCKS]:
         if END_HEADING.fullmatch(text):
             return True
-        labels += ANY_REPORT_LABEL.match(text) is not None
+        if ANY_REPORT_LABEL.match(text):
+            labels += 1
         if labels >= FEW_LABELS:
             break
     return False
@@ -123,10 +125,11 @@ def is_appendix(pages: Sequence[PageLayout], title: str | None) -> bool:
     if title and names_appendix(title):
         return True
     texts = [text for page in pages[:1] for text in opening_texts(page)]
-    if sum(map(bool, map(read_appendix, texts))) > 1 or any(map(lists_appendices, texts[:2])):
-        return False  # a list of appendices
     heads = [*texts[:3], *running_heads(pages[:1])]
-    return any(heads_appendix(text) and len(text) < APPENDIX_HEADING_CHARACTERS for text in heads)
+    if not any(len(text) < APPENDIX_HEADING_CHARACTERS and heads_appendix(text) for text in heads):
+        return False
+    is_list = len(list(filter(read_appendix, texts))) > 1 or any(map(lists_appendices, texts[:2]))
+    return not is_list
 
 
 def is_distribution_list(page: PageLayout, title: str | None = None) -> bool:
@@ -230,15 +233,24 @@ def has_prose(page: PageLayout) -> bool:
 
 def heads_item(page: PageLayout, known: Mapping[str, str]) -> str | None:
     """The agenda item whose number or title heads a page. `known` has the item numbers by folded title."""
-    texts = opening_texts(page)[:HEAD_BLOCKS]
-    for text, following in zip_longest(texts, texts[1:], fillvalue=""):
-        if (item := named_item(text, following)) is not None:
-            return item
+    if (item := _numbered_item(page)) is not None or not known:
+        return item
+    texts = opening_texts(page)
     for text in map(fold, texts[:3]):
         if text in known:
             return known[text]
     headings = (fold(block.text) for block in islice(blocks_in(page.items), 2) if block.kind == "heading")
     return next((known[title] for text in headings for title in known if text.startswith(f"{title} ")), None)
+
+
+@cached_on_page
+def _numbered_item(page: PageLayout) -> str | None:
+    """The number in a line such as "Agenda Item 5" at the top of a page."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    for text, following in zip_longest(texts, texts[1:], fillvalue=""):
+        if (item := named_item(text, following)) is not None:
+            return item
+    return None
 
 
 def is_enclosed_letter(page: PageLayout) -> bool:

@@ -74,7 +74,8 @@ def last_minutes_page(pages: Sequence[PageLayout]) -> int:
     for page in pages:
         if record_start and looks_like_minutes(page):
             break
-        record_start = record_start or page.number * _records_meeting(page)
+        if not record_start and _records_meeting(page):
+            record_start = page.number
         if any(end_time(block.text) for block in blocks_in(page.items)):
             return page.number
     return record_start

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table
-from agendaparse.grammar.paper_lines import END_LABELS, Feature, Labelled, labels_in
+from agendaparse.grammar.paper_lines import END_FEATURES, Feature, Labelled, labels_in
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_features import REPORT_OF
@@ -45,6 +45,13 @@ class Heading:
     def is_named(self) -> bool:
         """Whether it says that it is a report: "Report: Fees", "Item 3", "Subject: Fees"."""
         return not self.marks.isdisjoint(NAMES_REPORT)
+
+    def add_line(self, at: int, marks: set[Mark], entry: Entry | None) -> None:
+        """Extend it to a line, if that has a mark or repeats an agenda title."""
+        if marks or entry:
+            self.end = at + 1
+            self.marks |= marks
+            self.entry = self.entry or entry
 
 
 def find_headings(marks: Marks, titles: Titles) -> list[Heading]:
@@ -140,27 +147,32 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
             break
         if is_signature and _follows_end_matter(marks, at):
             return None
-        is_value = Feature.AWAITS_VALUE in marks.lines.features(at - 1)
-        entry = titles.repeated_by(at)
         found = marks.of[at]
         if Mark.MINUTES_HEADING in found and marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
             return None
-        is_title = bool(entry or found & NAMES_REPORT) and not (is_value or _is_label(marks, at))
-        if is_signature and is_title and not _heads_title(marks, first, at):
-            return None
-        is_numbered = number_of(marks.items[at]) is not None
-        if (is_numbered and not is_title) or (is_title and Mark.AUTHOR in heading.marks and not is_signature):
+        entry = titles.repeated_by(at)
+        if _is_title(marks, at, entry):
+            if is_signature and not _heads_title(marks, first, at):
+                return None
+            is_complete = Mark.AUTHOR in heading.marks and not is_signature
+            if is_complete or _is_other_title(marks, heading, at, entry):
+                break
+        elif number_of(marks.items[at]) is not None:
             break
-        if is_title and _is_other_title(marks, heading, at, entry):
-            break
-        if entry or found:
-            heading = replace(heading, end=at + 1, marks=heading.marks | found, entry=heading.entry or entry)
+        heading.add_line(at, found, entry)
     return heading
+
+
+def _is_title(marks: Marks, at: int, entry: Entry | None) -> bool:
+    """Whether a line repeats an agenda title or names a report, and is neither a field nor the value of one."""
+    if entry is None and marks.of[at].isdisjoint(NAMES_REPORT):
+        return False
+    return Feature.AWAITS_VALUE not in marks.lines.features(at - 1) and not _is_label(marks, at)
 
 
 def _follows_end_matter(marks: Marks, at: int) -> bool:
     """Whether a line starts a page, and the page before ends with a line such as "Contact: Ann Ash"."""
-    return marks.lines.starts_page(at) and not marks.lines.features(at - 1).isdisjoint({Feature.CONTACT, *END_LABELS})
+    return marks.lines.starts_page(at) and not marks.lines.features(at - 1).isdisjoint(END_FEATURES)
 
 
 def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None) -> bool:
@@ -188,7 +200,7 @@ def _is_label(marks: Marks, at: int) -> bool:
 def _may_be_title(marks: Marks, at: int) -> bool:
     """Whether a line without a mark may be a report's title. "Further information" heads a section."""
     text = marks.items[at].text
-    is_contact = not marks.lines.features(at).isdisjoint({Feature.CONTACT, *END_LABELS})
+    is_contact = not marks.lines.features(at).isdisjoint(END_FEATURES)
     return is_title_line(marks, at) and not is_contact and text[:1].isalnum() and heading_kind(text) in (None, "topic")
 
 
@@ -206,7 +218,7 @@ def _letterhead(marks: Marks, top: int, floor: int) -> int:
     """The first of the lines above a line that name the council, the meeting or the item, or are labels."""
     for at in range(top - 1, max(floor, top - MAX_BLOCK_LINES) - 1, -1):
         found = marks.lines.features(at)
-        is_end = Mark.AUTHOR in marks.of[at] or found & {Feature.CONTACT, Feature.NUMBER, *END_LABELS}
+        is_end = Mark.AUTHOR in marks.of[at] or Feature.NUMBER in found or found & END_FEATURES
         if is_end or not is_title_line(marks, at) or Feature.NUMBER in marks.lines.features(top):
             break
         is_field = _is_label(marks, top) or Mark.AUTHOR in marks.of[top]
