@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal, cast
 
-from agendaparse.corrections import Corrections, with_corrections
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.grammar.part_marks import MarkedPart
@@ -39,6 +38,7 @@ from agendaparse.readers import (
 from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
+    from agendaparse.corrections import Corrections
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.model_reader.settings import ModelFunction
     from agendaparse.profiles import ProfileLike
@@ -204,7 +204,11 @@ class FileParser:
                 pack = parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
             if pack is None:
                 pack = self._parse_layout(lay_out_pages(self.pages), reader)
-        return pack if self.corrections is None else with_corrections(pack, self.corrections)
+        if self.corrections is None:
+            return pack
+        from agendaparse.corrections import with_corrections
+
+        return with_corrections(pack, self.corrections)
 
     def _lay_out(self, opened: Source, table_reader: TableReader | None, pages: range | None) -> DocumentLayout:
         document = read(

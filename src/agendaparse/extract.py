@@ -8,7 +8,6 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, Unpack, cast
 
 from agendaparse.api import FileParser, Progress, parse
-from agendaparse.corrections import Corrections
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
@@ -19,6 +18,7 @@ from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
 from agendaparse.utils.arguments import check_keywords, checks_types
 
 if TYPE_CHECKING:
+    from agendaparse.corrections import Corrections
     from agendaparse.model_reader.reader import ModelReader
     from agendaparse.model_reader.settings import ModelFunction
 

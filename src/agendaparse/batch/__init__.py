@@ -100,12 +100,12 @@ def run_batch(
         from agendaparse.batch.jobs import PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
-        from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+        from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
     _check_helpers(engine, progress)
     names = _as_names(sources)
     loaded, settings = _load_profile(profile), settings_of(model_options)
     if ocr and engine == "local" and (missing := ocr_missing()):
-        raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=INSTALL)
+        raise UsageError(f"OCR needs {missing}, which is not installed.", remedy=how_to_install_ocr())
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
     uses_ocr = ocr or (ocr is None and ocr_missing() is None)

@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import look_up, lower_case, make_date, make_time, parse_int
 
 MONTHS: dict[str, int] = {
@@ -182,6 +183,7 @@ _TIME = regex.compile(
     )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_TIME_WORDS = ("noon", "mid", "hanner")  # one is in every time that has no digit
 _TO = r"\s*(?:-|–|—|\bto\b|\buntil\b|\btill\b|\btan\b)\s*"
 _RANGE_LINK = regex.compile(_TO, regex.IGNORECASE)
 _RANGE_START = regex.compile(
@@ -271,6 +273,8 @@ def starts_with_date(text: str) -> bool:
 
 def find_times(text: str) -> list[TimeText]:
     """Find the times of day in a text, in printed order; "2.00 pm to 4.10 pm" is one entry."""
+    if not _DIGIT.search(text) and not contains_any(text.casefold(), _TIME_WORDS):
+        return []
     singles: list[TimeText] = []
     for match in _TIME.finditer(text):
         if match["word"] is None and _is_numbering(match):

@@ -25,6 +25,7 @@ PatternKey = tuple[str, int]
 """The text of a pattern and its flags."""
 
 _CHECKSUM_BYTES = 4
+_FILE_FORMAT = 2
 
 
 def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
@@ -32,7 +33,7 @@ def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
     program = _stored_programs().get(key)
     if program is None:
         return regex.compile(*key)
-    return _constructor()(*program)
+    return _constructor()(*marshal.loads(program))
 
 
 def is_in_use() -> bool:
@@ -42,25 +43,26 @@ def is_in_use() -> bool:
 
 def write(keys: Iterable[PatternKey], path: Path) -> None:
     """Store the programs of these patterns. Only those that are not stored yet are compiled."""
-    programs = {key: _reduce(compile_pattern(key))[1] for key in sorted(keys)}
+    programs = {key: marshal.dumps(_reduce(compile_pattern(key))[1]) for key in sorted(keys)}
     data = marshal.dumps(programs)
     path.write_bytes(_checksum(data) + data)
 
 
 @cache
-def _stored_programs() -> dict[PatternKey, tuple[Any, ...]]:
+def _stored_programs() -> dict[PatternKey, bytes]:
+    """The programs, each still marshalled, because a paper needs less than half of them."""
     try:
         stored = PATH.read_bytes()
     except OSError:
         return {}
     checksum, data = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
-    programs: dict[PatternKey, tuple[Any, ...]] = marshal.loads(data) if checksum == _checksum(data) else {}
+    programs: dict[PatternKey, bytes] = marshal.loads(data) if checksum == _checksum(data) else {}
     return programs
 
 
 def _checksum(data: bytes) -> bytes:
     """Cover the data and the versions it depends on: a program is only valid for the engine that made it."""
-    versions = f"{_regex_version()} {marshal.version} {sys.byteorder}".encode()
+    versions = f"{_FILE_FORMAT} {_regex_version()} {marshal.version} {sys.byteorder}".encode()
     return zlib.crc32(data, zlib.crc32(versions)).to_bytes(_CHECKSUM_BYTES)
 
 

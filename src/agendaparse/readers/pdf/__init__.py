@@ -34,7 +34,7 @@ from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, r
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
-from agendaparse.readers.scan.availability import INSTALL, ocr_missing
+from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
 from agendaparse.readers.scan.selection import (
     copier_faults,
     copier_notices,
@@ -120,7 +120,7 @@ def _check_options(engine: str, ocr: Literal["auto"] | bool) -> None:
     if engine not in ("auto", "pdfium", "pdfplumber"):
         raise UsageError(f"Unknown engine {engine!r}.", remedy="Choose one of: auto, pdfium, pdfplumber.")
     if ocr is True and (missing := ocr_missing()):
-        raise UsageError(f"OCR is not available: {missing} is not installed.", remedy=INSTALL)
+        raise UsageError(f"OCR is not available: {missing} is not installed.", remedy=how_to_install_ocr())
 
 
 def _page_numbers(pages: range | None, count: int, name: str) -> range:

@@ -7,7 +7,10 @@ from importlib.util import find_spec
 from agendaparse.utils.extras import install_command
 from agendaparse.utils.programs import TESSERACT
 
-INSTALL = f"Run {install_command('ocr')} and install Tesseract ({TESSERACT.advice()})."
+
+def how_to_install_ocr() -> str:
+    """The remedy for missing OCR. It is a function because it reads the package's metadata, which is slow."""
+    return f"Run {install_command('ocr')} and install Tesseract ({TESSERACT.advice()})."
 
 
 def ocr_missing() -> str | None:
