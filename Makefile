@@ -94,7 +94,7 @@ lowest:
 
 # Whole runs of real minutes, checked against themselves and their printed text. It takes a few minutes.
 archives: $(VENV)/installed-test
-	$(BIN)/python "$(AGENDAPARSE_PAPERS)/score/archives.py" "$(AGENDAPARSE_PAPERS)/archives" --cache build/archives $(ARGS)
+	$(BIN)/python -m tools.scoring.archives "$(AGENDAPARSE_PAPERS)/archives" --cache build/archives $(ARGS)
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-test

@@ -18,11 +18,11 @@ from pathlib import Path
 from tests.conftest import ROOT
 from tests.corpus import has_text
 from tests.folders import REAL_PAPERS
-from tests.gate import facts, fields
-from tests.gate.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 from tests.gate.papers import Paper, missing_suites, papers
 from tests.gate.review_flag import print_flag_rates
 from tests.gate.scoring import Evaluation, evaluate
+from tools.scoring import facts, fields
+from tools.scoring.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 
 LAST_RUN = ROOT / "build" / "accuracy.json"
 SCORE_TOLERANCE = 0.0005

@@ -4,16 +4,17 @@ from __future__ import annotations
 
 import csv
 import json
-import subprocess
-import sys
+import tarfile
+import tempfile
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
-from tests.conftest import FIXTURES, ROOT
+from tests.conftest import FIXTURES
 from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
+from tools.scoring.common import cases_in
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
 FAULT_SUITES = (
@@ -100,22 +101,25 @@ def opened_rounds() -> list[int]:
 
 def unpacked(number: int) -> Path:
     """The folder of an opened round, unpacked once for all processes."""
-    tool = REAL_PAPERS / "unseen" / "next"
     folder = UNPACKED_ROUNDS / str(number)
-    if not folder.is_dir():  # the tool creates the folder atomically
-        command = [sys.executable, str(tool), "--unpack", str(number), "--to", str(UNPACKED_ROUNDS)]
-        subprocess.run(command, cwd=ROOT, capture_output=True, check=True)
+    if folder.is_dir():
+        return folder
+    UNPACKED_ROUNDS.mkdir(parents=True, exist_ok=True)
+    with tempfile.TemporaryDirectory(dir=UNPACKED_ROUNDS) as scratch:
+        with tarfile.open(REAL_PAPERS / "unseen" / f"round-{number}.tar.xz") as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)  # new in Python 3.11.4
+            archive.extractall(scratch)
+        try:
+            Path(scratch, folder.name).rename(folder)
+        except OSError:
+            if not folder.is_dir():  # otherwise another process was quicker
+                raise
     return folder
 
 
 def papers_in(folder: Path, suite: str) -> Iterator[Paper]:
     """The papers that the `cases.json` files of a folder list."""
-    for listing in sorted(folder.glob("*/cases.json")):
-        for name, golds in json.loads(listing.read_text("utf8")).items():
-            gold: dict[str, object] = {}
-            for file in [golds] if isinstance(golds, str) else golds:
-                gold |= json.loads((listing.parent / file).read_text("utf8"))
-            yield Paper(f"{listing.parent.name}/{name}", suite, listing.parent / name, gold)
+    return (Paper(name, suite, path, gold) for name, path, gold in cases_in(folder))
 
 
 def _wide(folder: Path, suite: str) -> Iterator[Paper]:

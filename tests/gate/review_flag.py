@@ -20,9 +20,9 @@ from agendaparse.api import assemble
 from agendaparse.document import Document
 from agendaparse.readers import open_source, read
 from tests.corpus import has_text
-from tests.gate import facts
 from tests.gate.papers import Paper, papers
-from tests.gate.scoring import Evaluation, cued_only
+from tests.gate.scoring import Evaluation
+from tools.scoring import facts
 
 BADLY_PARSED = 0.1  # share of a paper's facts that are false or missed
 Grade = Literal["bad", "exact"]
@@ -68,7 +68,7 @@ def without_formatting(document: Document) -> Document:
 def evaluate_degraded(paper: Paper) -> Evaluation:
     """Parse a paper without its formatting and compare the result with its gold facts."""
     found = json.loads(assemble(without_formatting(read(open_source(paper.path), ocr=False))).to_json())
-    return Evaluation({}, facts.count(paper.gold, cued_only(paper.gold, found)), found)
+    return Evaluation({}, facts.count(paper.gold, facts.cued_only(paper.gold, found)), found)
 
 
 def main(words: list[str]) -> None:

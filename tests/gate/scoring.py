@@ -8,10 +8,10 @@ from dataclasses import dataclass
 from typing import Any
 
 from agendaparse import AgendaParseError, parse
-from tests.gate import facts, fields
-from tests.gate.figures import Fact, paper_f1
 from tests.gate.papers import Paper
 from tests.run_cache import shared
+from tools.scoring import facts, fields
+from tools.scoring.figures import Fact, paper_f1
 
 
 @dataclass(frozen=True)
@@ -41,24 +41,9 @@ def evaluate(paper: Paper) -> Evaluation:
         found = {}
     if paper.wide:
         return _kind_and_date(paper, found)
-    scored = cued_only(paper.gold, found)
+    scored = facts.cued_only(paper.gold, found)
     counted = facts.count(paper.gold, scored)
     return Evaluation(fields.score(paper.gold, scored) | {"facts": paper_f1(counted)}, counted, found)
-
-
-def cued_only(gold: dict[str, Any], found: dict[str, Any]) -> dict[str, Any]:
-    """The result without the decisions that have no cue, unless the gold lists them. Most gold facts list only cues."""
-    items = [item for minutes in gold.get("minutes") or [] for item in minutes.get("items") or []]
-    listed = [fields.fold(one.get("text") or "") for item in items for one in item.get("resolutions") or []]
-
-    def counts(one):
-        text = fields.fold(one["text"])
-        return one["basis"] == "cue" or any(fields.value_score("text", other, text) >= 0.9 for other in listed)
-
-    def kept(item):
-        return item | {"resolutions": list(filter(counts, item["resolutions"]))}
-
-    return found | {"minutes": [one | {"items": list(map(kept, one["items"]))} for one in found.get("minutes", [])]}
 
 
 def scores_of(paper: Paper) -> dict[str, float]:

@@ -1,11 +1,9 @@
-"""The labelled timelines and payments of real archives, scored by the script that is kept with their labels."""
-
-import subprocess
-import sys
+"""The labelled timelines and payments of real archives."""
 
 import pytest
 
 from tests.folders import REAL_PAPERS
+from tools.scoring import answers
 
 TARGETS = {
     "timelines": "--min-precision 0.85 --min-recall 0.8",
@@ -14,9 +12,7 @@ TARGETS = {
 
 
 @pytest.mark.real_papers
-@pytest.mark.parametrize("answers", TARGETS)
-def test_answers_reach_their_targets(answers):
-    script, labels = REAL_PAPERS / "score/answers.py", REAL_PAPERS / f"answers/{answers}.jsonl"
-    command = [sys.executable, script, labels, "--root", REAL_PAPERS / "archives", "--show", *TARGETS[answers].split()]
-    done = subprocess.run(command, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+@pytest.mark.parametrize("subject", TARGETS)
+def test_answers_reach_their_targets(subject):
+    files = [f"{REAL_PAPERS}/answers/{subject}.jsonl", f"--root={REAL_PAPERS}/archives"]
+    assert answers.main([*files, "--show", *TARGETS[subject].split()]) == 0

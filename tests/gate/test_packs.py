@@ -1,11 +1,10 @@
-"""Real papers joined into packs in five formats, scored by the scripts that are kept with them."""
-
-import subprocess
-import sys
+"""Real papers joined into packs in five formats."""
 
 import pytest
 
+import agendaparse
 from tests.folders import REAL_PAPERS
+from tools.scoring import packs
 
 pytestmark = pytest.mark.real_papers
 FOLDER = REAL_PAPERS / "whole-packs"
@@ -16,20 +15,37 @@ TARGETS = {  # the shares of papers found, of facts kept and of papers under the
     "text": (0.80, 0.70, 0.65, 3),
     "flowed": (0.80, 0.70, 0.65, 3),
 }
-
-
-def score(script, *arguments):
-    return subprocess.run([sys.executable, REAL_PAPERS / "score" / script, *arguments], capture_output=True, text=True)
+RAG_ROWS = pytest.approx(57, abs=2)  # of the reference pack, whose text is damaged
 
 
 @pytest.mark.parametrize("form", TARGETS)
 def test_a_real_paper_in_a_pack_gives_what_it_gives_alone(form):
     limits = "--min-found {} --min-kept {} --min-attached {} --max-false {}".format(*TARGETS[form]).split()
-    files = FOLDER / "real/packs.json", "--root", REAL_PAPERS, "--texts", FOLDER / "real/texts"
-    done = score("packs.py", *files, "--forms", form, "--show", *limits)
-    assert done.returncode == 0, done.stdout + done.stderr
+    files = [f"{FOLDER}/real/packs.json", f"--root={REAL_PAPERS}", f"--texts={FOLDER}/real/texts"]
+    assert packs.main([*files, "--forms", form, "--show", *limits]) == 0
 
 
-def test_a_pack_gives_its_parts_after_an_editor_or_a_printer():
-    done = score("sample.py", FOLDER / "sample")
-    assert done.returncode == 0, done.stdout + done.stderr
+def parts(pack):
+    """Titles are left out, because some formats have lost their bold type."""
+    attendance = [entry for minutes in pack.minutes for entry in minutes.attendance]
+    return {
+        "meeting": pack.meeting and (pack.meeting.committee, pack.meeting.date),
+        "members": [(member.person.name, member.role) for member in pack.membership],
+        "agenda": [item.number for item in pack.agenda],
+        "attendance": sorted((entry.person.name, entry.status) for entry in attendance),
+        "minute items": [item.number for minutes in pack.minutes for item in minutes.items if not item.level],
+        "reports": [(report.agenda_item, len(report.recommendations)) for report in pack.reports],
+    }
+
+
+def test_a_pack_gives_its_parts_after_an_editor_or_a_printer(shared_packs):
+    expected = parts(agendaparse.parse(shared_packs / "sevenoaks-2019-12-10/pack.md"))
+    assert [len(part) for part in expected.values()] == [2, 12, 10, 13, 10, 3]
+    for file in sorted((FOLDER / "sample").iterdir()):
+        pack = agendaparse.parse(file, ocr=False)
+        assert parts(pack) == expected, file.name
+        rows = sum(len(table.rows) for table in pack.rag_tables)
+        if "no-cells" in file.name and not rows:  # its tables have lost their cells
+            assert pack.quality.needs_review, file.name
+        else:
+            assert rows == RAG_ROWS, file.name

@@ -1,11 +1,9 @@
 """A profile that is made from a real paper's gold facts does not add to its errors."""
 
-import subprocess
-import sys
-
 import pytest
 
 from tests.folders import REAL_PAPERS
+from tools.scoring import profiles
 
 # The gold facts of these agendas give some items no title, so the scorer would tell the profile to ignore real items.
 WITHOUT_TITLES = "agenda-(?:2013-03-11|2018-11-12|2020-05-04)"
@@ -15,7 +13,4 @@ WITHOUT_TITLES = "agenda-(?:2013-03-11|2018-11-12|2020-05-04)"
 def test_a_true_profile_does_no_harm():
     suites = [REAL_PAPERS / name for name in ("bodies", "wider", "councils", "survey")]
     options = ["--cases", f"^(?!.*(?:pack|{WITHOUT_TITLES}))", "--max-harmed", "0.02", "--show"]
-    done = subprocess.run(
-        [sys.executable, REAL_PAPERS / "score/taught.py", *suites, *options], capture_output=True, text=True
-    )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert profiles.main([*map(str, suites), *options]) == 0

@@ -1,16 +1,14 @@
-"""The labelled searches of real archives, scored by the script that is kept with their labels."""
-
-import subprocess
-import sys
+"""The labelled searches of real archives."""
 
 import pytest
 
 from tests.folders import REAL_PAPERS
+from tools.scoring import search
 
 
 @pytest.mark.real_papers
-def test_searches_find_their_passage_and_cite_its_page():
-    script, queries = REAL_PAPERS / "score/search.py", REAL_PAPERS / "search/queries.jsonl"
-    done = subprocess.run([sys.executable, script, queries, "--show", "--min", "0.82"], capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
-    assert ", 0 cite another page" in done.stdout
+def test_searches_find_their_passage_and_cite_its_page(capsys):
+    exit_code = search.main([f"{REAL_PAPERS}/search/queries.jsonl", f"--root={REAL_PAPERS}", "--show", "--min=0.82"])
+    output = capsys.readouterr().out
+    assert exit_code == 0, output
+    assert ", 0 cite another page" in output

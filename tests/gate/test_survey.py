@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.gate import facts, fields
 from tests.gate.papers import folder_of, papers_in
-from tests.gate.scoring import cued_only, evaluate
+from tests.gate.scoring import evaluate
+from tools.scoring import facts, fields
 
 MIN_CLEAN, MAX_SILENTLY_WRONG = 0.80, 0.04  # shares of the papers
 MAX_FLAGGED = 0.15  # share of the clean papers
@@ -48,7 +48,7 @@ def with_one_table(pack):
 def test_most_papers_are_clean_and_few_are_silently_wrong(initials):
     verdicts, flagged = {}, set()
     for paper in (one for one in papers_in(folder_of("survey"), "survey") if one.name[0] in initials):
-        found = cued_only(paper.gold, evaluate(paper).found)
+        found = facts.cued_only(paper.gold, evaluate(paper).found)
         verdicts[paper.name] = set(errors(with_one_table(paper.gold), with_one_table(found)))
         if found["quality"]["needs_review"]:
             flagged.add(paper.name)

@@ -7,8 +7,8 @@ import pytest
 import agendaparse
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
-from tests.gate import facts
 from tests.gate.papers import fixture_papers
+from tools.scoring import facts
 
 PARTS = {
     "wickmere-parish/agenda.pdf": {"agenda"},

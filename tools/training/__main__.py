@@ -22,9 +22,9 @@ from agendaparse.split.pages.features import features
 from agendaparse.split.pages.kinds import ranked
 from tests.conftest import GC_THRESHOLD, ROOT
 from tests.folders import REAL_PAPERS
-from tests.gate import facts
-from tests.gate.figures import figures_from, verdicts_by_kind
 from tests.gate.papers import Paper, fixture_papers, missing_suites, papers
+from tools.scoring import facts
+from tools.scoring.figures import figures_from, verdicts_by_kind
 from tools.training import headings, regression
 from tools.training.bodies import PRINCIPAL_COUNCILS, body_of, is_real
 from tools.training.heading_examples import Example, examples_of, sketches

@@ -46,6 +46,11 @@ KEYS = {
     "paragraphs": ("label", "number", "text"),
     "tables": ("rows", "columns", "title"),
 }
+MIN_KEY_SCORE = 0.5  # for two items to be aligned
+EXACT_FIELDS = set(
+    """status kind role date time number agenda_item direction commenced concluded published as_at outcome label
+    ref""".split()
+)
 FIGURE = re.compile(r"[-+(]?\s*£?\s*[\d,. ]*\d[\d,. ]*\s*(?:%|[kmb]n?)?\)?", re.I)
 PREFIX = re.compile(r"^(?:(?:cllrs?|councillors?|alderman|mr|mrs|ms|miss|mx|dr|sir|lady|lord|rev|prof)\b\.?\s*)+", re.I)
 TAIL = re.compile(r"(?:,?\s*\b(?:OBE|MBE|CBE|DL|JP|KC|QC|TD)\b)+$")
@@ -140,23 +145,7 @@ def value_score(name: str, gold, pred) -> float:
         return 0.0
     if name == "telephone":
         return float(digits(gold) == digits(pred))
-    if not isinstance(gold, str) or name in (
-        "status",
-        "kind",
-        "role",
-        "date",
-        "time",
-        "number",
-        "agenda_item",
-        "direction",
-        "commenced",
-        "concluded",
-        "published",
-        "as_at",
-        "outcome",
-        "label",
-        "ref",
-    ):
+    if not isinstance(gold, str) or name in EXACT_FIELDS:
         return float(fold(str(gold)) == fold(str(pred)))
     if name == "name":
         return float(same_person(gold, pred))
@@ -197,8 +186,30 @@ def weight(gold) -> float:
     return 1.0
 
 
+def aligned(keyed: list[list[float]]) -> list[tuple[int, int]]:
+    """The pairs of row and column, in order, with the highest total key score. It uses dynamic programming."""
+    n, m = len(keyed), len(keyed[0])
+    best = [[0.0] * (m + 1) for _ in range(n + 1)]
+    for i in reversed(range(n)):
+        for j in reversed(range(m)):
+            take = keyed[i][j] + best[i + 1][j + 1] if keyed[i][j] >= MIN_KEY_SCORE else -1.0
+            best[i][j] = max(take, best[i + 1][j], best[i][j + 1])
+    pairs = []
+    i = j = 0
+    while i < n and j < m:
+        if keyed[i][j] >= MIN_KEY_SCORE and abs(best[i][j] - (keyed[i][j] + best[i + 1][j + 1])) < 1e-9:
+            pairs.append((i, j))
+            i += 1
+            j += 1
+        elif best[i][j] == best[i + 1][j]:
+            i += 1
+        else:
+            j += 1
+    return pairs
+
+
 def list_score(name: str, gold: list, pred: list) -> dict:
-    """Align two lists in order (dynamic programming over key scores) and score them."""
+    """Align two lists in order and score them."""
     if not gold and not pred:
         return {"score": 1.0, "pairs": [], "gold": 0, "pred": 0}
     if not gold or not pred:
@@ -207,20 +218,7 @@ def list_score(name: str, gold: list, pred: list) -> dict:
     n, m = len(gold), len(pred)
     if name in ("minutes", "reports") and n == m == 1 and isinstance(gold[0], dict) and isinstance(pred[0], dict):
         keyed = [[1.0]]
-    best = [[0.0] * (m + 1) for _ in range(n + 1)]
-    for i in range(n - 1, -1, -1):
-        for j in range(m - 1, -1, -1):
-            take = keyed[i][j] + best[i + 1][j + 1] if keyed[i][j] >= 0.5 else -1.0
-            best[i][j] = max(take, best[i + 1][j], best[i][j + 1])
-    pairs, i, j = [], 0, 0
-    while i < n and j < m:
-        if keyed[i][j] >= 0.5 and abs(best[i][j] - (keyed[i][j] + best[i + 1][j + 1])) < 1e-9:
-            pairs.append((i, j))
-            i, j = i + 1, j + 1
-        elif best[i][j] == best[i + 1][j]:
-            i += 1
-        else:
-            j += 1
+    pairs = aligned(keyed)
     if not pairs:
         return {"score": 0.0, "pairs": [], "gold": n, "pred": m}
     f1 = 2 * len(pairs) / (n + m)

@@ -11,7 +11,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
-from tests.gate import fields as field_scores
+from tools.scoring import fields as field_scores
 
 SAME_TEXT = 0.9
 SAME_SITE = 0.6  # an address can be shortened in several ways
@@ -57,7 +57,7 @@ CHILDREN = {
     "ayes": ["people"],
     "noes": ["people"],
     "abstentions": ["people"],
-    "reports": ["recommendations", "contact_officers"],
+    "reports": ["recommendations", "contact_officers", "applications"],
     "rag_tables": ["rows"],
     "work_plans": ["entries", "register"],
 }
@@ -91,37 +91,48 @@ def is_initials_of(gold, found) -> bool:
 
 def records(value) -> list[dict]:
     values = value if isinstance(value, list) else [value]
-    return [one for one in values if isinstance(one, dict)]
+    return [record for record in values if isinstance(record, dict)]
 
 
 def movers(motions: list[dict]) -> list[str]:
     return [field_scores.person(motion.get("proposer"))[0] for motion in motions]
 
 
+def first_of_each_person(declarations: list[dict]) -> list[dict]:
+    by_name = {(entry["person"] or {}).get("name") or entry["who"]: entry for entry in reversed(declarations)}
+    return list(reversed(by_name.values()))
+
+
+def paired_people(golds: list[dict], founds: list[dict]) -> list[tuple[int, int]]:
+    """The indexes of the same people in two lists, in any order. Among namesakes, the status decides."""
+    pairs = []
+    free = {index: entry.get("person", entry) for index, entry in enumerate(founds)}
+    for gold_index, gold in enumerate(golds):
+        namesakes = [index for index in free if field_scores.same_person(gold.get("person", gold), free[index])]
+        if namesakes:
+            best = max(namesakes, key=lambda index: founds[index].get("status") == gold.get("status"))
+            del free[best]
+            pairs.append((gold_index, best))
+    return pairs
+
+
 def paired(name: str, gold, found) -> Iterator[tuple[dict | None, dict | None]]:
     """Gold and found records side by side; None where one has no partner."""
     golds, founds = records(gold), records(found)
     if name == "declarations" and len(founds) > len(golds):  # these gold facts have one for each person
-        founds = list({(one["person"] or {}).get("name") or one["who"]: one for one in reversed(founds)}.values())[::-1]
+        founds = first_of_each_person(founds)
     if not isinstance(gold, list):
         pairs = [(0, 0)] if golds and founds else []
-    elif name in ("attendance", "membership", "people"):  # the order of people does not matter
-        pairs, free = [], list(range(len(founds)))
-        for i, g in enumerate(golds):
-            alike = [
-                j for j in free if field_scores.same_person(g.get("person", g), founds[j].get("person", founds[j]))
-            ]
-            if alike:
-                j = max(alike, key=lambda j: founds[j].get("status") == g.get("status"))
-                free.remove(j)
-                pairs.append((i, j))
+    elif name in ("attendance", "membership", "people"):
+        pairs = paired_people(golds, founds)
     elif name == "motions" and movers(golds) == movers(founds):  # the same people moved in the same order
-        pairs = [(i, i) for i in range(len(golds))]
+        pairs = [(index, index) for index in range(len(golds))]
     else:
         pairs = field_scores.list_score(name, golds, founds)["pairs"]
-    yield from ((golds[i], founds[j]) for i, j in pairs)
-    yield from ((g, None) for i, g in enumerate(golds) if i not in {i for i, _ in pairs})
-    yield from ((None, f) for j, f in enumerate(founds) if j not in {j for _, j in pairs})
+    partners = dict(pairs)
+    yield from ((golds[index], founds[partner]) for index, partner in pairs)
+    yield from ((record, None) for index, record in enumerate(golds) if index not in partners)
+    yield from ((None, record) for index, record in enumerate(founds) if index not in partners.values())
 
 
 def compare(name: str, gold: dict | None, found: dict | None, scope: set[str] | None) -> Iterator[tuple[str, str, str]]:
@@ -155,17 +166,35 @@ def count(gold: dict, found: dict) -> list[tuple[str, str, str]]:
     """The facts of one document. A RAG row or a work plan entry is right whichever table holds it."""
     if gold.get("_sub_items") == "optional":
         listed = [item for minutes in records(gold.get("minutes")) for item in records(minutes.get("items"))]
-        found = found | {
-            "minutes": [one | {"items": rolled_up(one["items"], listed)} for one in records(found.get("minutes"))]
-        }
+        sets = records(found.get("minutes"))
+        found = found | {"minutes": [minutes | {"items": rolled_up(minutes["items"], listed)} for minutes in sets]}
     return list(compare("pack", tables_joined(gold), tables_joined(found), set(gold)))
+
+
+def cued_only(gold: dict, found: dict) -> dict:
+    """The result without the decisions that have no cue, unless the gold lists them. Most gold facts list only cues."""
+    items = [item for minutes in records(gold.get("minutes")) for item in records(minutes.get("items"))]
+    labels = [label for item in items for label in records(item.get("resolutions"))]
+    listed = [field_scores.fold(label.get("text") or "") for label in labels]
+
+    def is_scored(resolution):
+        text = field_scores.fold(resolution["text"])
+        return resolution["basis"] == "cue" or any(
+            field_scores.similarity(label, text) >= SAME_TEXT for label in listed
+        )
+
+    def kept(item):
+        return item | {"resolutions": list(filter(is_scored, item["resolutions"]))}
+
+    sets = [minutes | {"items": list(map(kept, minutes["items"]))} for minutes in found.get("minutes", [])]
+    return found | {"minutes": sets}
 
 
 def rolled_up(items: list[dict], listed: list[dict]) -> list[dict]:
     """The items without the sub-items that the gold does not list, whose records go to the item above."""
     kept: list[dict] = []
     for item in items:
-        is_listed = any(same("title", one["title"], item.get("title")) for one in listed if one.get("title"))
+        is_listed = any(same("title", gold["title"], item.get("title")) for gold in listed if gold.get("title"))
         if kept and item.get("level") and not is_listed:
             kept[-1] = kept[-1] | {key: kept[-1].get(key, []) + item.get(key, []) for key in CHILDREN["items"]}
         else:

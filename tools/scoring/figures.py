@@ -42,9 +42,9 @@ def mean_over_kinds(facts: Iterable[Fact]) -> Figures:
     counted = [verdicts for verdicts in kinds if verdicts.total() >= MIN_FACTS] or kinds
     return Figures(
         gold=sum(figures_from(verdicts).gold for verdicts in kinds),
-        precision=_mean([figures_from(one).precision for one in counted if one["right"] + one["false"]]),
-        recall=_mean([figures_from(one).recall for one in counted if one["right"] + one["missed"]]),
-        f1=_mean([figures_from(one).f1 for one in counted]),
+        precision=_mean([figures_from(kind).precision for kind in counted if kind["right"] + kind["false"]]),
+        recall=_mean([figures_from(kind).recall for kind in counted if kind["right"] + kind["missed"]]),
+        f1=_mean([figures_from(kind).f1 for kind in counted]),
     )
 
 
