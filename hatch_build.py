@@ -61,8 +61,7 @@ class CustomBuildHook(BuildHookInterface):
             return
         self._editable = version == "editable"
         self._scratch = tempfile.TemporaryDirectory()
-        compile_patterns(Path(self.root) / "src", self._output(PATTERNS))
-        self._include(PATTERNS, build_data)
+        self._add_patterns(build_data)
         # The C reader needs GCC or Clang, so on Windows it is built only if `CC` names one.
         if sys.maxsize > 1 << 32 and (os.name != "nt" or os.environ.get("CC")):
             self._add_library(build_data)
@@ -70,6 +69,14 @@ class CustomBuildHook(BuildHookInterface):
     def finalize(self, version: str, build_data: dict[str, Any], artifact_path: str) -> None:
         if hasattr(self, "_scratch"):
             self._scratch.cleanup()
+
+    def _add_patterns(self, build_data: dict[str, Any]) -> None:
+        try:
+            compile_patterns(Path(self.root) / "src", self._output(PATTERNS))
+        except Exception as error:  # storing them relies on internals of `regex`, which any version may change
+            self.app.display_warning(f"The patterns were not precompiled, so start-up will be slower: {error!r}")
+        else:
+            self._include(PATTERNS, build_data)
 
     def _add_library(self, build_data: dict[str, Any]) -> None:
         folder = Path(self.root) / C_SOURCES
