@@ -112,13 +112,12 @@ def source_of(version: str) -> Path:
 
 
 def measure_parsing(tree: Tree, workloads: Sequence[Workload], *, pdfplumber: bool) -> None:
-    groups = {
-        one.name: {
-            "files": list(map(str, one.files)),
-            "tasks": ["pdfium", *["agenda"] * (one.name == ASSEMBLED), "parse", *["pdfplumber"] * pdfplumber],
-        }
-        for one in workloads
-    }
+    groups = {}
+    for workload in workloads:
+        tasks = ["pdfium", "agenda", "parse"] if workload.name == ASSEMBLED else ["pdfium", "parse"]
+        if pdfplumber:
+            tasks.append("pdfplumber")
+        groups[workload.name] = {"files": list(map(str, workload.files)), "tasks": tasks}
     results = tree.measure(warm_up=list(map(str, WARM_UP)), groups=groups)
     for name, costs in results.items():
         tree.runs[name].append(costs)

@@ -55,7 +55,7 @@ def minutes(number: int) -> m.Minutes:
     items = [
         m.MinuteItem(
             number=str(100 + index), title=title.upper(), paragraphs=(m.MinuteParagraph(text=f"{title} was heard."),),
-            motions=(m.Motion(kind="original", proposer=mover, outcome="carried"),) * (index >= len(STANDING)),
+            motions=(m.Motion(kind="original", proposer=mover, outcome="carried"),) if index >= len(STANDING) else (),
         )
         for index, title in enumerate([*STANDING, *titles(number)])
     ]  # fmt: skip
@@ -120,7 +120,7 @@ def main() -> int:
             f"{files:,} files: {seconds:.1f} s, {chunks} chunks rewritten; "
             f"one more meeting: {more_seconds:.1f} s, {more_chunks} chunks; {unlinked} files without their item"
         )
-    return int(bool(wrong) or per_file[-1] > min(MAX_SECONDS_PER_FILE, MAX_GROWTH * per_file[0]))
+    return 1 if wrong or per_file[-1] > min(MAX_SECONDS_PER_FILE, MAX_GROWTH * per_file[0]) else 0
 
 
 if __name__ == "__main__":

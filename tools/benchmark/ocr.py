@@ -184,7 +184,7 @@ def distance(one: str, other: str) -> int:
     for i, a in enumerate(one, 1):
         here = [i]
         for j, b in enumerate(other, 1):
-            here.append(min(last[j] + 1, here[-1] + 1, last[j - 1] + (a != b)))
+            here.append(min(last[j] + 1, here[-1] + 1, last[j - 1] + (0 if a == b else 1)))
         last = here
     return last[-1]
 

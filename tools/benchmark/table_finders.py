@@ -123,7 +123,8 @@ def _from_pdfplumber(table: object) -> Grid:
     for row, row_texts in zip(rows, texts, strict=True):
         for box, text in zip(row.cells, row_texts, strict=True):
             if box:
-                left, top, right, bottom = _at(xs, box[0]), _at(ys, box[1]), _at(xs, box[2]), _at(ys, box[3])
+                left, right = _at(xs, box[0]), _at(xs, box[2])
+                top, bottom = _at(ys, box[1]), _at(ys, box[3])
                 cells.append(GridCell(top, left, text or "", max(1, bottom - top), max(1, right - left)))
     width = max(len(row.cells) for row in rows)
     return Grid(Box(*table.bbox), cells, len(rows), width)  # type: ignore[attr-defined]

@@ -131,12 +131,12 @@ def _add_page(
     right = [finder for finder, finding in findings.items() if is_right(finding, tables)]
     for finder, finding in findings.items():
         result.seconds[finder] += finding.seconds
-        result.failed[finder] += bool(finding.problem)
+        result.failed[finder] += 1 if finding.problem else 0
     if judged is None:
         result.plain += 1
         for finder, finding in findings.items():
             seen = sum(grid.trimmed != (0, 0) for grid in finding.grids)
-            result.invented[finder][0] += seen > 0
+            result.invented[finder][0] += 1 if seen else 0
             result.invented[finder][1] += seen
         return
     kind = result.kinds[judged["kind"]]

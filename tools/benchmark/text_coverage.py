@@ -163,7 +163,7 @@ def main() -> int:
     failed = sum(not one.passes for one in results)
     share = 1 - sum(one.missing.total() for one in results) / max(1, sum(one.expected for one in results))
     print(f"{len(results)} PDFs, {share:.2%} of their words; {failed} below {MIN_COVERAGE:.0%} or with a passage twice")
-    return int(failed > 0)
+    return 1 if failed else 0
 
 
 if __name__ == "__main__":

@@ -82,7 +82,9 @@ EXCLUDED = (
 def generate(seed: int) -> str:
     """One set of minutes."""
     rng = Random(seed)
-    pattern, mark, case = rng.choice(NUMBERS), rng.choice(MARKS), rng.choice([str, str, str.upper])
+    pattern = rng.choice(NUMBERS)
+    mark = rng.choice(MARKS)
+    case = rng.choice([str, str, str.upper])
     ending, is_run_in = rng.choice(["", "", "", ":"]), rng.random() < 0.2 and mark in ("{}", "**{}**")
     ending = rng.choice([":", ".", " -"]) if is_run_in else ending
     size = rng.choice([1, 1, 1, 2, 2, 3, 4, 6] if pattern else [3, 4, 6])
@@ -175,7 +177,7 @@ def _some(rng: Random, titles: tuple[str, ...], share: float) -> list[str]:
 
 def _body(rng: Random, cue: str, labels: list[str], is_long: bool) -> Iterator[str]:
     is_decided = is_long and rng.random() < 0.6
-    yield from rng.sample(NARRATIVE, rng.randint(not is_decided, 1 + is_long))
+    yield from rng.sample(NARRATIVE, rng.randint(0 if is_decided else 1, 2 if is_long else 1))
     yield from _decision(rng, cue, labels) if is_decided else ()
     yield from rng.choice(INSIDE) if is_long and rng.random() < 0.35 else ()
 

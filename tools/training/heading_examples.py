@@ -99,7 +99,9 @@ def align(items: Sequence[Mapping[str, Any]], blocks: Sequence[Block]) -> dict[i
         for index, text in enumerate(texts):
             found = max(best[index], before[index + 1], key=lambda one: one[0])
             if score := _match(number, title, text):
-                total = before[index][0] + score + 0.1 * bool(blocks[index].emphasised or blocks[index].lead)
+                total = before[index][0] + score
+                if blocks[index].emphasised or blocks[index].lead:
+                    total += 0.1
                 found = (total, before[index][1] | {position: index}) if total > found[0] else found
             best.append(found)
     return best[-1][1]
@@ -112,7 +114,8 @@ def _match(number: list[str], title: list[str], text: list[str]) -> float:
     head = title[:TITLE_WORDS]
     for start in range(MAX_NUMBER_WORDS + 1) if head else ():
         if text[start : start + len(head)] == head:
-            return 1 + has_number + min(len(title), len(text) - start) / max(len(title), len(text) - start) / 2
+            shorter, longer = sorted([len(title), len(text) - start])
+            return (2 if has_number else 1) + shorter / longer / 2
         if start < len(text) and text[start].isalpha() and len(text[start]) > len("minute"):
             break
     prefix = text[: -len(title)] if title and text[-len(title) :] == title else []
@@ -121,7 +124,7 @@ def _match(number: list[str], title: list[str], text: list[str]) -> float:
     if has_number and title:  # a title that is cut short, or has a misprint
         shared = len(set(title) & set(text[: len(title) + MAX_NUMBER_WORDS])) / len(set(title))
         return 0.3 + shared
-    return float(has_number)
+    return 1.0 if has_number else 0.0
 
 
 def sketches() -> Iterator[Example]:

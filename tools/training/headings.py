@@ -124,8 +124,15 @@ def _shares(examples: Sequence[Example]) -> Any:
     return np.repeat(weights, [len(one.labels) for one in examples])
 
 
+def _direction(feature: str) -> int:
+    """LightGBM's monotone constraint: whether a higher value may only raise the score (1), lower it (-1), or either."""
+    if feature.endswith(RISING) == feature.endswith(FALLING):
+        return 0
+    return 1 if feature.endswith(RISING) else -1
+
+
 def _boost(rows: Any, labels: Any, shares: Any, names: Sequence[str], trees: int) -> lightgbm.Booster:
-    directions = [name.endswith(RISING) - name.endswith(FALLING) for name in names]
+    directions = [_direction(name) for name in names]
     return lightgbm.train(
         SETTINGS | {"monotone_constraints": directions}, lightgbm.Dataset(rows, labels, weight=shares), trees
     )
