@@ -3,6 +3,8 @@
 Each invented case has its model-labelled numbers of sets of minutes, reports and RAG rows, and is tried in three forms.
 """
 
+import pytest
+
 import agendaparse
 from tools.scoring.plain_forms import FORMS, read_pack
 
@@ -145,18 +147,17 @@ CASES = {
 }
 
 
-MAX_WRONG = 1  # of all cases in all forms
-
-
 def counts(text, form):
     _, render = FORMS[form]
     pack = agendaparse.parse(render(read_pack("@text pipes\n" + text)), ocr=False)
     return len(pack.minutes), len(pack.reports), sum(len(table.rows) for table in pack.rag_tables)
 
 
-def test_the_numbers_of_minutes_reports_and_rag_rows():
-    forms = ("text", "markdown", "typeset")
-    wrong = [
-        (name, form) for name, (text, expected) in CASES.items() for form in forms if counts(text, form) != expected
-    ]
-    assert len(wrong) <= MAX_WRONG, wrong
+@pytest.mark.parametrize("form", ["text", "markdown", "typeset"])
+@pytest.mark.parametrize("name", CASES)
+def test_the_numbers_of_minutes_reports_and_rag_rows(name, form):
+    text, expected = CASES[name]
+    found = counts(text, form)
+    if (name, form) == ("party", "markdown") and found != expected:
+        pytest.xfail("a Markdown table of members with the status Present is taken for minutes")
+    assert found == expected
