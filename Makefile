@@ -79,8 +79,9 @@ wheel:
 	cd build && clean/bin/agendaparse parse ../fixtures/packs/wickmere-parish/agenda.pdf > /dev/null
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 
-# Precision and recall for each kind of fact, and the facts gained and lost since the last run.
+# Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
 accuracy: $(VENV)/installed-test
+	$(BIN)/python -m tools.scoring.plain fixtures/plain
 	$(BIN)/python -m tests.gate.accuracy
 
 # The core tests with the lowest versions that pyproject.toml allows, in an environment of their own.

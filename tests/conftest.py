@@ -92,16 +92,16 @@ def pytest_sessionfinish(session: pytest.Session) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Report the number of pages recognised, and why tests were skipped. `-rs` lists those tests."""
-    from tests.gate.papers import missing_suites
+    """Report the pages recognised, why tests were skipped (`-rs` lists them), and any absence of real papers."""
+    from tests.gate.papers import missing_papers_notice
 
     if pages := _ocr_pages():
         terminalreporter.write_line(f"OCR: {pages} pages recognised, fewer than {MAX_OCR_PAGES} are allowed")
     reasons = {report.longrepr[2].removeprefix("Skipped: ") for report in terminalreporter.stats.get("skipped", ())}
-    if REAL_PAPERS.is_dir() and (missing := missing_suites()):
-        reasons.add(f"{REAL_PAPERS} lacks {', '.join(missing)}")
     if reasons:
         terminalreporter.write_line(f"Skipped: {'; '.join(sorted(reasons))}")
+    if notice := missing_papers_notice():
+        terminalreporter.write_line(notice)
 
 
 def _ocr_counter() -> Path:

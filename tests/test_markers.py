@@ -33,3 +33,4 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     output = subprocess.check_output([*command, "-m", "real_papers or browser"], cwd=ROOT, env=environment, text=True)
     assert "1 passed, 4 skipped, 1 deselected" in output
     assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
+    assert "\nOnly invented papers were used" in output

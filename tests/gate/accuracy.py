@@ -3,7 +3,7 @@
     python -m tests.gate.accuracy [WORD ...] [--kind KIND ...] [--show] [--against FILE] [--save FILE]
 
 WORDs choose papers by name or suite ("round 2", "councils"). A run is saved in build/accuracy.json, and the next run is
-compared with it, or with the file given by --against.
+compared with it, or with the file given by --against. Without the real papers, it scores the fixtures.
 """
 
 from __future__ import annotations
@@ -18,7 +18,7 @@ from pathlib import Path
 from tests.conftest import ROOT
 from tests.corpus import has_text
 from tests.folders import REAL_PAPERS
-from tests.gate.papers import Paper, missing_suites, papers
+from tests.gate.papers import Paper, fixture_papers, missing_papers_notice, papers
 from tests.gate.review_flag import print_flag_rates
 from tests.gate.scoring import Evaluation, evaluate
 from tools.scoring import facts, fields
@@ -31,9 +31,8 @@ SCORE_TOLERANCE = 0.0005
 def main() -> None:
     """Parse the chosen papers and print the figures."""
     args = _arguments()
-    if missing := missing_suites():
-        print(f"Suites not found in {REAL_PAPERS}: {', '.join(missing)}")
-    chosen = [paper for paper in papers() if _is_chosen(paper, args)]
+    available = papers() if REAL_PAPERS.is_dir() else [*fixture_papers(), *papers()]
+    chosen = [paper for paper in available if _is_chosen(paper, args)]
     with ProcessPoolExecutor(args.jobs) as pool:
         results = dict(zip(chosen, pool.map(evaluate, chosen), strict=True))
     counted = {
@@ -56,6 +55,8 @@ def main() -> None:
     _print_changes(_load(args.against), run)
     args.save.parent.mkdir(parents=True, exist_ok=True)
     args.save.write_text(json.dumps(_load(args.save) | run, indent=1, sort_keys=True), "utf8")
+    if notice := missing_papers_notice():
+        print(notice)
 
 
 def _arguments() -> argparse.Namespace:

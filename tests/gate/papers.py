@@ -92,6 +92,15 @@ def missing_suites() -> list[str]:
     return [suite for suite in (*SUITES, "unseen") if not folder_of(suite).is_dir()]
 
 
+def missing_papers_notice() -> str | None:
+    """What a run says at its end if real papers were absent."""
+    if not REAL_PAPERS.is_dir():
+        return f"Only invented papers were used: there are no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)."
+    if missing := missing_suites():
+        return f"Some real papers were absent: {REAL_PAPERS} lacks {', '.join(missing)}."
+    return None
+
+
 def opened_rounds() -> list[int]:
     """Rounds whose first score is recorded; none where the shared folder is absent."""
     if not (REAL_PAPERS / "unseen").is_dir():
