@@ -88,7 +88,7 @@ def committee_name(committee: str | None, council: str | None) -> str | None:
     if not own or is_variant(own, council) or normalise_name(own) == "meeting":
         return council
     if normalise_name(own) == "committee":  # an authority has only one, but a council has many
-        return own if is_full_council(council) else council
+        return None if is_full_council(council) else council
     is_lower_tier = is_local_council(own) and is_full_council(council) and not is_local_council(council)
     return council if is_whole_council(own) and not is_lower_tier else own
 

@@ -23,6 +23,7 @@ from agendaparse.grammar.meetings.editions import (
 from agendaparse.grammar.text import welsh_words
 from agendaparse.matching.titles import KINDS_OF_BODY, Terms, spaced_stem, terms_of
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
 
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
@@ -55,6 +56,11 @@ class MeetingFile:
     minutes: tuple[int, ...] = ()
     replaces: frozenset[str] = frozenset()
     for_old_date: bool = False
+
+    @cached_property
+    def sections(self) -> SectionIndex:
+        """The index that finds the section of each record."""
+        return SectionIndex(self.pack)
 
     @property
     def is_supplement(self) -> bool:
@@ -102,7 +108,7 @@ class Edition:
     def section(self) -> Section | None:
         """The section that the record was read from."""
         record = None if self.kind == "agenda" else self.record
-        return record if record is None or isinstance(record, Section) else self.file.pack.section_of(record)
+        return record if record is None or isinstance(record, Section) else self.file.sections.section_of(record)
 
     @cached_property
     def text(self) -> str:

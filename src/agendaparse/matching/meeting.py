@@ -120,8 +120,9 @@ def _filed_records(pack: AgendaPack) -> Iterator[tuple[str, str | None]]:
     for name in ("reports", "minutes", "sections", "rag_tables"):
         for index, record in enumerate(getattr(pack, name)):
             yield f"{name}/{index}", record.agenda_item
+    sections = SectionIndex(pack)
     for index, plan in enumerate(pack.work_plans):
-        section = pack.section_of(plan)
+        section = sections.section_of(plan)
         yield f"work_plans/{index}", section.agenda_item if section else None
 
 

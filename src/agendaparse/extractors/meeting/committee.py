@@ -14,7 +14,7 @@ from agendaparse.document.rows import follows_below
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.meeting.council import NamedBody, bilingual_name_lines, is_link
 from agendaparse.extractors.meeting.lines import FrontMatter
-from agendaparse.extractors.meeting.positions import names_in_position
+from agendaparse.extractors.meeting.positions import lines_under_council, names_in_position
 from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
@@ -44,7 +44,7 @@ from agendaparse.grammar.meetings.names import (
     without_owner,
 )
 from agendaparse.grammar.meetings.publishers import corporation_in_heading
-from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import contains_any, fold, folded_words
@@ -73,6 +73,9 @@ SAME_SIZE_PT = 0.5
 
 _NAME = attrgetter("name")
 _SESSION = regex.compile(r"(?:ordinary|regular|extraordinary|special)\s+meeting\b(?!\s+of\b)", regex.IGNORECASE)
+_OWN_SESSION = regex.compile(
+    r"(?i)(?:minutes\sof\s(?:the|an?)\s)?(?:annual|budget|(?:extra)?ordinary|special)\smeeting(?:$|\s(?:held|on)\s)"
+)
 
 
 class _CommitteeCandidate(NamedTuple):
@@ -135,7 +138,8 @@ def _is_start_of(part: str, name: str) -> bool:
     rest = fold(name).removeprefix(fold(part))
     if rest in ("", fold(name)):
         return False
-    return len(main_part(name)) <= len(part) or is_generic_body(rest.strip())
+    is_qualifier = not main_part(rest) or main_part(part) != part
+    return (is_qualifier and not names_building(rest)) or is_generic_body(rest.strip())
 
 
 def _meets_under_own_name(council: str, body: NamedBody | None) -> bool:
@@ -151,10 +155,16 @@ def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | No
         return None
     if not is_full_council(council.name):
         return council
-    is_session = council.source == "printed" and any(
-        _SESSION.match(line.text) or council_before_paper_name(line.text) for line in front.before_items
-    )
+    is_session = council.source == "printed" and _announces_session(front, council)
     return replace(council, name=full_council_name(council.name)) if is_session else None
+
+
+def _announces_session(front: FrontMatter, council: NamedBody) -> bool:
+    """Whether a heading is that of the council's own meeting: "Ambry Council" directly above "Annual Meeting"."""
+    below = lines_under_council(front, council)
+    if below and _OWN_SESSION.match(below[0].text):
+        return True
+    return any(_SESSION.match(line.text) or council_before_paper_name(line.text) for line in front.before_items)
 
 
 def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) -> list[_CommitteeCandidate]:

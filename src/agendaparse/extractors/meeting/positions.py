@@ -16,20 +16,25 @@ from agendaparse.grammar.meetings.names import (
     BODY_LABEL,
     body_before_held,
     has_only_meeting_words,
+    is_local_council,
     main_part,
     may_be_name,
     names_function,
     starts_with_time_or_place,
     without_document_suffix,
 )
-from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.reports.title_lines import line_kind
 
 MAX_NAME_LINES = 3
 
-_BUILDING = regex.compile(r"(?:hall|room|chamber|office|house|civic centre)s?$", regex.IGNORECASE)
+_LETTERHEAD = regex.compile(
+    r"""(?ix) ^ \w+ing \s (?:the|our|your|together) \b      # a motto: "Serving the Village"
+    | ^ (?: local \s government \s .* act | version ) \b | ^ subject \s to \b"""
+)
 
 
 def names_in_position(front: FrontMatter, council: NamedBody | None) -> Iterator[NamedBody]:
@@ -59,10 +64,7 @@ def _after_labels(front: FrontMatter) -> Iterator[NamedBody]:
 def _heading_above_date(front: FrontMatter, council: NamedBody | None) -> NamedBody | None:
     """The only heading between the council and the date: "Ambry Council" / "Appeals" / "4 June 2031"."""
     top = council.lines[-1] if council and council.lines else None
-    lines = front.before_items
-    if top is not None:
-        lines = list(dropwhile(lambda line: line is not top, lines))[1:]
-    lines = _lines_above_date(lines)
+    lines = _lines_above_date(lines_under_council(front, council))
     if not lines or len(lines) > MAX_NAME_LINES or is_link(lines[0]) or front.lists_member(lines[0]):
         return None
     if not all(_continues_name(above, line) for above, line in pairwise(lines)):
@@ -72,7 +74,26 @@ def _heading_above_date(front: FrontMatter, council: NamedBody | None) -> NamedB
     if top is not None and top.emphasised and not lines[0].emphasised:  # a motto or an address in the letterhead
         return None
     name = without_document_suffix(join_line_texts(lines))
-    return NamedBody(name, "printed", lines) if _may_be_heading(name) and not _is_address(name, lines[0]) else None
+    if not _may_be_heading(name) or _is_address(name, lines[0]) or _is_letterhead(name, council):
+        return None
+    return NamedBody(name, "printed", lines)
+
+
+def lines_under_council(front: FrontMatter, council: NamedBody | None) -> list[Block]:
+    """The lines of the heading after the council's name; all of them if that is not one of its lines."""
+    if council is None or not council.lines:
+        return front.before_items
+    return list(dropwhile(lambda line: line is not council.lines[-1], front.before_items))[1:]
+
+
+def _is_letterhead(text: str, council: NamedBody | None) -> bool:
+    """Whether a line is a motto, a marking, a year or a department. A town's "Leisure Services" is a committee."""
+    if is_committee(main_part(text)):
+        return False
+    kind = line_kind(text)
+    if kind == "department":
+        return council is None or not is_local_council(council.name)
+    return kind in ("council", "release", "status", "year") or _LETTERHEAD.search(text) is not None
 
 
 def _lines_above_date(lines: list[Block]) -> list[Block]:
@@ -98,4 +119,4 @@ def _is_address(text: str, line: Block) -> bool:
     """Whether a text is "Town Hall, Ambry". A heading such as "Castle Hill Together" only has the words of one."""
     if not is_place(text):
         return False
-    return "," in text or text[0].isdecimal() or not line.emphasised or _BUILDING.search(text) is not None
+    return "," in text or text[0].isdecimal() or not line.emphasised or names_building(text)

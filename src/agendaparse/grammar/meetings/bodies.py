@@ -250,17 +250,21 @@ def _from_place(words: list[str], *, ends_text: bool) -> list[str]:
     start = next((index for index, key in enumerate(keys) if key not in NOT_A_PLACE), len(keys))
     if start == 0 or is_council_kind(" ".join(words[start:])):
         return words[start:]
-    is_in_place = keys[start - 1] == "new" or (keys[start - 1] == "all" and ends_text)
+    before = keys[start - 1]
+    is_other_kind = before in ("borough", "town") and keys[-2] in ("parish", "community")  # "Town Elm Parish Council"
+    is_in_place = before == "new" or (before == "all" and ends_text) or is_other_kind
     return words[start - 1 :] if is_in_place else words[start:]
 
 
 def council_in_position(text: str) -> str | None:
     """The council in a text that is printed where its name belongs, with any small words or brackets in its place.
 
-    Elsewhere "Ambry by the Sea Town Council" cannot be told from "Talk by the Ambry Town Council".
+    Elsewhere "Ambry by the Sea Town Council" has the same form as "Talk by the Ambry Town Council".
     """
     match = _ANY_PLACE.fullmatch(text)
     if match is None or is_place(text.rpartition(",")[0]):  # "Mill Hall, Ambry Town Council"
+        return None
+    if text.lower().count("council") > 1:  # a joint meeting
         return None
     if _NO_START.match(text) or _BEFORE_NAME.match(text) or text.split()[0].lower() in NOT_A_PLACE:
         return None
@@ -281,7 +285,7 @@ def _whole_text_name(text: str) -> str | None:
 _BEFORE_NAME = regex.compile(
     rf"""
     .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons|chambers?|offices    # Inaugural Meeting of Ambry Council
-           |rooms?|\p{{L}}+ed\sby
+           |rooms?|\p{{L}}+ed\sby|agm|working\s(?:group|party)
            |{COMMITTEE_OR_CABINET}|body|clerk|members?|chair\p{{L}}*)\b              # Health Panel of Ambry Council
     (?!(?<=forum)\s(?:town|parish)\scouncil)                                        # not Ambry Forum Town Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
@@ -289,7 +293,7 @@ _BEFORE_NAME = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _SENTENCE_END = regex.compile(r"(?<=\p{L}{3})\.\s+")  # not after "St." or "Gt."
-_PAPER_NAME = regex.compile(r" (?:meeting )?(?:agenda|minutes|summons)$", regex.IGNORECASE)
+_PAPER_NAME = regex.compile(r" (?:meeting )?(?:agenda|minutes|summons|meeting)$", regex.IGNORECASE)
 _BODY_OF = regex.compile(rf"^.*\b{COMMITTEE_OR_EXECUTIVE}\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
-from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, find_dates, find_times
+from agendaparse.grammar.dates import DAY_WORDS, LEAP_YEAR, MONTHS, WEEKDAYS, find_dates, find_times
 from agendaparse.grammar.meetings.bodies import (
     OFFICER,
     council_in_position,
@@ -60,17 +60,19 @@ _MEETING_OF = regex.compile(
 )
 _BEFORE_HELD = regex.compile(  # "meeting of the Area Committee - North to be held"
     r"""(?ix) \b (?:meeting|minutes) \s of \s (?:the\s)? (?P<body> (?: (?!meeting\sof\s) [^;:] ){3,160}? )
-    ,? \s (?: (?:which\s)? (?:(?:will|is\sto|to)\sbe\s|was\s)? held | (?:will|to)\stake\splace
+    ,? \s (?: (?-i: (?:which|duly|has|is|was|will) \s (?:\p{Ll}+\s){0,4}? ) )?      # has been arranged
+          (?: (?:which\s)? (?:(?:will|is\sto|to)\sbe\s|was\s)? held | (?:will|to)\stake\splace
             | on \s (?:\p{L}{3,6}day|\d{1,2}\w{0,2}) ) \b"""
 )
 _MEETING_WORDS = frozenset(
     """a an and the of for to be agenda minute minutes notes notice summons pack papers document supplement
-    supplementary draft approved confirmed unconfirmed revised public private open meeting session annual general agm
-    ordinary extraordinary extra special emergency budget regular monthly statutory inaugural adjourned virtual remote
-    hybrid online previous last above members membership councillors parishioners electors parish town community
-    details information order business cofnodion rhaglen cyfarfod""".split()
-)
-"""Words for the kind of paper or meeting, which name no body."""
+    supplementary draft proceedings public private open meeting session annual general agm egm full main additional
+    ordinary extraordinary extra special emergency budget precept setting mayor making regular monthly quarterly
+    statutory inaugural virtual remote hybrid online zoom person previous last above all welcome dear members
+    membership councillor councillors parishioners electors parish town community details information order business
+    cofnodion rhaglen cyfarfod""".split()
+).union(MONTHS, WEEKDAYS, DAY_WORDS)
+"""Words for the kind of paper or meeting, its date and its readers, which name no body."""
 _TIME_OR_PLACE_LABEL = regex.compile(r"(?i)\bheld\b|\b(?:date|time|venue|place|location)(?:\sof\smeeting)?\s*(?::|$)")
 _OTHER_THAN_NAME = regex.compile(
     r"""(?x) [:;!?@£|"“] | www\. | [.,]$ | \p{Ll}{3}\.\s | \d{5}   # a field, a sentence, a contact
@@ -200,9 +202,12 @@ def may_be_name(text: str) -> bool:
 
 
 def has_only_meeting_words(text: str) -> bool:
-    """Whether a text says no more than which paper or meeting it is: "Draft Minutes of the 12th Annual Meeting"."""
+    """Whether a text says no more than which paper or meeting it is: "Draft Minutes of the 12th Annual Meeting".
+
+    A past participle says what happened to either: "Amended Agenda", "Reconvened Meeting".
+    """
     words = (word for word in folded_words(text) if word.isalpha() and len(word) > 2)
-    return all(word in _MEETING_WORDS or word in MONTHS for word in words)
+    return all(word in _MEETING_WORDS or word.endswith("ed") for word in words)
 
 
 def starts_with_time_or_place(text: str) -> bool:

@@ -20,7 +20,13 @@ PLACE_WORDS: tuple[str, ...] = (
 """Words of a place where a council meets."""
 
 _PLACE = regex.compile(rf"\b(?:{'|'.join(PLACE_WORDS)})\b", regex.IGNORECASE)
+_BUILDING = regex.compile(r"(?:hall|room|chamber|office|house|civic centre)s?$", regex.IGNORECASE)
 _MAX_PLACE_WORDS = 22
+
+
+def names_building(text: str) -> bool:
+    """Whether a text ends with a room or a building, unlike an area such as "Castle Hill" or "Elmhall"."""
+    return _BUILDING.search(text) is not None and is_place(text)
 
 
 def is_place(text: str) -> bool:
