@@ -35,9 +35,10 @@ def test_only_a_principal_council_has_a_short_form(tmp_path, given, stored):
 
 def test_an_unread_committee_is_unknown(tmp_path):
     assert values(archive_of(tmp_path, {"a.md": minutes(body="quayside folk")}), "committee") == {None}
+    assert committee_name("Committee", ELMBURY) is None
 
 
-@pytest.mark.parametrize("name", ["O&S Committee", "Parish Council", "Committee"])
+@pytest.mark.parametrize("name", ["O&S Committee", "Parish Council"])
 def test_names_that_stay_as_printed(name):
     assert committee_name(name, ELMBURY) == name
 

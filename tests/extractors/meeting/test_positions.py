@@ -43,7 +43,9 @@ def test_a_committee_is_read_whole(council, name):
         "# Clerk: Ann Ash", "# Mrs Ann Ash", "# Notice of Meeting", "# May Meeting", "# Meeting at Ambry Barn",
         "# Ambry Annual Parish Meeting", "A meeting of APC will be held as follows.", "Meeting: Ordinary", "# 2031/32",
         "# Ann Ash, Parish Clerk", "# Meeting Details", "# Order of Business", "# Ambry Barn on",
-        "# Cyngor Cymuned Ambri",
+        "# Cyngor Cymuned Ambri", "# Serving the Village", "# Amended Agenda", "# Precept Meeting", "# Tuesday",
+        "# Municipal Year 2031/32", "# Local Government Act 1972", "# To All Councillors", "# Chairman Ann Ash",
+        "# OFFICIAL", "# County of Elm", "Meeting: In Person",
     ],
 )  # fmt: skip
 def test_other_lines_of_a_heading_are_no_committee(line):
@@ -58,6 +60,12 @@ def test_other_lines_of_a_heading_are_no_committee(line):
         ("A meeting of the Pier Committee of the Council will be held.", "Pier Committee"),
         ("A meeting of the Pier Committee is due to be held.", "Pier Committee"),
         ("A meeting of the Pier Committee has been arranged to take place.", "Pier Committee"),
+        ("A meeting of the Pier (North) Committee has been arranged to take place.", "Pier (North) Committee"),
+        ("A meeting of the Pier Committee - North is due to be held.", "Pier Committee - North"),
+        ("A meeting of the Pier Committee - Mill Hall on Tuesday.", "Pier Committee"),
+        ("# Democratic Services", None),
+        ("# Annual Meeting", "Council"),
+        ("# quayside folk / # Annual Meeting", None),
         ("# Grievances / # Pier Matters", None),
     ],
 )
@@ -73,6 +81,27 @@ def test_a_place_is_read_whole(place):
     meeting = parse(f"# {council} / {AGENDA}").meeting
     (minutes,) = parse(f"Minutes of a meeting of {council} held on 6 May 2031 / {RECORD}").minutes
     assert {meeting.council, meeting.committee, minutes.council, minutes.committee} == {council}
+
+
+@pytest.mark.parametrize(
+    ("heading", "council", "committee"),
+    [
+        (f"# {PARISH} / Minutes of the Reconvened Meeting", PARISH, PARISH),
+        (f"# {PARISH} / Minutes of the Third Meeting", PARISH, PARISH),
+        (f"# {PARISH} / Minutes of the Allotments Meeting", PARISH, "Allotments"),
+        (f"# {PARISH} / # Leisure Services / Minutes of the meeting", PARISH, "Leisure Services"),
+        (f"# {DISTRICT} / Minutes of the Budget Meeting", DISTRICT, "Council"),
+        (f"# {DISTRICT} Meeting / Minutes of the meeting", DISTRICT, "Council"),
+        (f"Minutes of the AGM of {PARISH}", PARISH, PARISH),
+        (f"Minutes of a meeting of the Full {PARISH}", PARISH, PARISH),
+        (f"Minutes of a meeting of {PARISH} and Elm Parish Council", PARISH, PARISH),
+        (f"Minutes of a meeting of the Pier Working Group of {PARISH}", PARISH, "Pier Working Group"),
+        (f"# Borough {PARISH} / Minutes of the Pier Committee", f"Borough {PARISH}", "Pier Committee"),
+    ],
+)
+def test_whose_minutes_they_are(heading, council, committee):
+    (minutes,) = parse(f"{heading} held on 6 May 2031 / {RECORD}").minutes
+    assert (minutes.council, minutes.committee) == (council, committee)
 
 
 def test_a_council_that_is_only_mentioned_is_not_the_publisher():

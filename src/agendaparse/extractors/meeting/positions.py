@@ -26,14 +26,15 @@ from agendaparse.grammar.meetings.names import (
 from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import is_job_title
-from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.names.titles import CHAIR
+from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import line_kind
 
 MAX_NAME_LINES = 3
 
 _LETTERHEAD = regex.compile(
-    r"""(?ix) ^ \w+ing \s (?:the|our|your|together) \b      # a motto: "Serving the Village"
-    | ^ (?: local \s government \s .* act | version ) \b | ^ subject \s to \b"""
+    rf"""(?ix) ^ (?: \w+ing \s (?: the | our | your | together ) \b   # a motto: "Serving the Village"
+    | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
 
 
@@ -90,10 +91,12 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     """Whether a line is a motto, a marking, a year or a department. A town's "Leisure Services" is a committee."""
     if is_committee(main_part(text)):
         return False
+    if _LETTERHEAD.match(text) or is_protective_marking(text):
+        return True
     kind = line_kind(text)
     if kind == "department":
         return council is None or not is_local_council(council.name)
-    return kind in ("council", "release", "status", "year") or _LETTERHEAD.search(text) is not None
+    return kind in ("council", "release", "status", "year")
 
 
 def _lines_above_date(lines: list[Block]) -> list[Block]:

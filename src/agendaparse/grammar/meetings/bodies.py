@@ -87,6 +87,10 @@ _COUNCIL = regex.compile(
     """,
     regex.VERSION0 | regex.VERBOSE,
 )
+_COUNCIL_PHRASES = (  # every match of `_COUNCIL` has one, but most texts have only "the Council"
+    *(f"{kind.lower()} council" for kind in COUNCIL_KINDS if " " not in kind), "council of", "borough of",
+    "borough for", "county of", "county for", "city of", "corporation", "comhairle", "cyngor",
+)  # fmt: skip
 _ANY_PLACE = regex.compile(
     rf"(?!C(?:yngor|YNGOR)){_PROPER}(?:,?\s(?:(?!for|from|to)[\p{{Ll}}&]{{1,7}}\s){{0,2}}\(?{_PROPER}\)?){{1,5}}"
     rf"\s(?i:(?:{_KINDS})\sCouncil)"
@@ -221,8 +225,11 @@ def find_council_name(text: str) -> str | None:
     Returns:
         The first name, or None. "County Council" without a place is no name.
     """
-    if "council" not in text.lower() and not contains_any(text, _OTHER_CUES):
+    lower = text.lower()
+    if "council" not in lower and not contains_any(text, _OTHER_CUES):
         return None
+    if not contains_any(" ".join(lower.split()), _COUNCIL_PHRASES):
+        return _whole_text_name(text)
     names = (_name_in(match) for match in _COUNCIL.finditer(text))
     return next(filter(None, names), None) or _whole_text_name(text)
 
@@ -273,6 +280,8 @@ def council_in_position(text: str) -> str | None:
 
 def _whole_text_name(text: str) -> str | None:
     """The name of an authority, or of a council without a kind ("Ambry Council"), if it is the whole text."""
+    if not text.rstrip().lower().endswith(("council", "authority")) and "cyngor" not in text.lower():
+        return None
     authority = _AUTHORITY.fullmatch(_BEFORE_NAME.sub("", text).strip()) if "uthority" in text.lower() else None
     if authority is not None:
         return " ".join(authority.group().split())
