@@ -161,6 +161,8 @@ def _whole_body(front: FrontMatter, council: NamedBody | None) -> NamedBody | No
 
 def _announces_session(front: FrontMatter, council: NamedBody) -> bool:
     """Whether a heading is that of the council's own meeting: "Ambry Council" directly above "Annual Meeting"."""
+    if any(fold(line.text) == fold(f"{council.name} meeting") for line in council.lines):
+        return True
     below = lines_under_council(front, council)
     if below and _OWN_SESSION.match(below[0].text):
         return True

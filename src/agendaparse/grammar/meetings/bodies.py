@@ -302,7 +302,7 @@ _BEFORE_NAME = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _SENTENCE_END = regex.compile(r"(?<=\p{L}{3})\.\s+")  # not after "St." or "Gt."
-_PAPER_NAME = regex.compile(r" (?:meeting )?(?:agenda|minutes|summons|meeting)$", regex.IGNORECASE)
+_PAPER_NAME = regex.compile(r" (?:meeting )?(?:agenda|minutes|summons)$", regex.IGNORECASE)
 _BODY_OF = regex.compile(rf"^.*\b{COMMITTEE_OR_EXECUTIVE}\s+of\s+(?:the\s+)?", regex.IGNORECASE)
 _OTHER_CUES = (
     "Borough of", "BOROUGH OF", "County of", "COUNTY OF", "Cyngor", "CYNGOR", "orporation", "Comhairle", "uthority",
