@@ -91,8 +91,12 @@ def test_a_damaged_page_gets_no_ocr() -> None:
 MISREAD = "RES0LVED RESOLVEO Counci1 Counci11or COUNClL Mernbers £48,5OO £4B,500 £48,50O f48,500 f500".split()
 MISREAD += "JuIy Ju1y Apri1 wi11 0fficer lO I5 l2th 2O 2O31 7,2S0 E2O,OOO L4,000 (f1.5m) 8120,000 tbe payrnent".split()
 MISREAD += ["a loan of 24,100", "24,100 be spent", "1S May 2031", "203l", "Councll", "wi|l", "£12.500"]
+MISREAD += "Couneil Marcb 8udget vvas clecision CIIr 3Oth 7.3Opm £3,G00 £4,50 ?8,000 J3,200".split()
+MISREAD += ["the harbour and the harbonr"]
 PRINTED = "HW11AB S106 30/0412/FUL E1.12 Phase1 resolves government Thornmere £2B KPIs".split()
 PRINTED += [*"McIver 240l 10th 12B B1234 II 3.1a 7o'clock adjournment".split(), "a loan of £4,100", "24,100 homes"]
+PRINTED += [*"TBC £1.250m (£4,100.50) £5-£10 £9/hour £000s -1,200 €9,400 1,200sqm".split(), "hold a bold line"]
+PRINTED += ["Ms Connell", "Mr Barbour saw the harbour", "£1.250 million"]
 
 
 @pytest.mark.parametrize("hidden", [True, False])
