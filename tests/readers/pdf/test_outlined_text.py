@@ -9,11 +9,10 @@ from tests.layout.build import page, run
 LETTERS = [4, 5.5, 3, 6, 5] * 8
 
 
-def drawn(widths, top=300.0):
+def drawn(widths, top=300.0, left=72.0, fill=0):
     shapes = []
-    left = 72.0
     for width in widths:
-        shapes.append(Shape("drawing", Box(left, top, left + width, top + 8), fill=0))
+        shapes.append(Shape("drawing", Box(left, top, left + width, top + 8), fill=fill))
         left += width + 1
     return shapes
 
@@ -24,8 +23,11 @@ def drawn(widths, top=300.0):
         pytest.param(drawn(LETTERS), ["picture-not-read"], id="a path for each letter"),
         pytest.param(drawn([30, 52, 18, 41, 25]), ["picture-not-read"], id="a path for each word"),
         pytest.param(drawn([300]), ["picture-not-read"], id="a path for the line"),
+        pytest.param(drawn([300], fill=0x2A2A2A), ["picture-not-read"], id="a dark grey line"),
+        pytest.param(drawn(LETTERS[:16]), ["picture-not-read"], id="a few words under the text"),
+        pytest.param(drawn([300], fill=0x3080C0), [], id="a coloured bar"),
         pytest.param(drawn([8] * 40), [], id="icons"),
-        pytest.param(drawn(LETTERS[:12]), [], id="a logo"),
+        pytest.param(drawn(LETTERS[:12], left=400), [], id="a logo"),
         pytest.param(drawn(LETTERS, top=30), [], id="a letterhead"),
         pytest.param(drawn(LETTERS, top=192), [], id="an effect over real text"),
     ],

@@ -15,10 +15,12 @@ MIN_HEIGHT_PT = 4.0  # of a line
 MAX_HEIGHT_PT = 20.0
 MAX_GAP_PT = 12.0  # between two shapes; a letter such as "l" is a rectangle, and leaves a gap among the drawings
 MIN_WIDTHS = 4  # different widths of the shapes in a line; icons and the points of a chart are all alike
-MIN_PATH_LENGTH = 8.0  # in heights, of a line that is drawn as one black path
+MIN_PATH_LENGTH = 8.0  # in heights, of a line that is drawn as one dark path
 MIN_TOTAL_LENGTH = 15.0  # in heights, of all lines: about 30 letters, which is more than most logos have
+MIN_ALIGNED_LENGTH = 8.0  # in heights, of one line that starts where real text does
+MAX_INDENT_PT = 2.0  # of such a line
 MARGIN_SHARE = 0.12  # of the page height, at the top and the bottom, where letterheads are
-BLACK = 0x000000
+MAX_INK_LEVEL = 0x50  # of red, green and blue in black or dark grey text
 
 
 def outlined_text_notices(pages: Sequence[Page]) -> Iterator[Notice]:
@@ -37,7 +39,19 @@ def find_outlined_text(page: Page) -> Box | None:
     rows = group_consecutive([shape for shape in drawings if shape.box.height <= MAX_HEIGHT_PT], _follows)
     lines = [box for box in map(_as_line, rows) if box is not None and _is_unread(box, page)]
     length = sum(line.width / line.height for line in lines)
-    return Box.around(lines) if length >= MIN_TOTAL_LENGTH else None
+    is_text = length >= MIN_TOTAL_LENGTH or any(_continues_text(line, page) for line in lines)
+    return Box.around(lines) if is_text else None
+
+
+def _continues_text(line: Box, page: Page) -> bool:
+    """Whether a line of a few words is aligned with real text above it, as a decision in another font is."""
+    if line.width < MIN_ALIGNED_LENGTH * line.height:
+        return False
+    return any(run.box.bottom < line.top and abs(run.box.x0 - line.x0) <= MAX_INDENT_PT for run in page.runs)
+
+
+def _is_dark(shape: Shape) -> bool:
+    return shape.fill is not None and max(shape.fill.to_bytes(3)) <= MAX_INK_LEVEL
 
 
 def _follows(row: Sequence[Shape], shape: Shape) -> bool:
@@ -52,7 +66,7 @@ def _as_line(row: Sequence[Shape]) -> Box | None:
     if not MIN_HEIGHT_PT <= box.height <= MAX_HEIGHT_PT:
         return None
     has_letters = len({round(shape.box.width, 1) for shape in row}) >= MIN_WIDTHS
-    is_one_path = len(row) == 1 and row[0].fill == BLACK and box.width >= MIN_PATH_LENGTH * box.height
+    is_one_path = len(row) == 1 and _is_dark(row[0]) and box.width >= MIN_PATH_LENGTH * box.height
     return box if has_letters or is_one_path else None
 
 
