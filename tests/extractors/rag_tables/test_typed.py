@@ -170,3 +170,18 @@ def test_the_numbers_of_a_table_in_a_cell_do_not_make_the_rows_above_a_header():
     pack = agendaparse.parse_text(html)
     assert rated(pack) == [("Cut weeds", "green"), ("Raise tolls", "red")]
     assert pack.rag_tables[0].rows[1].commentary.endswith("£700 £600")
+
+
+@pytest.mark.parametrize(
+    ("header", "first", "rest"),
+    [
+        ("Update", "<td>Top<td>£900", "<tr><td>Mill<td>£700<tr><td colspan=2>Income is low this year."),
+        ("Latest position", "<td colspan=2>Income is low this year.", "<tr><td>Top<td>£900<tr><td>Mill<td>£700"),
+    ],
+)
+def test_a_table_in_a_cell_is_read_row_by_row(header, first, rest):
+    html = f"""<html><table><tr><th>Action<th colspan=2>{header}<th>RAG
+        <tr><td>Cut weeds<td colspan=2>This was finished before the boats came back in the spring.<td>Green
+        <tr><td rowspan=3>Raise tolls{first}<td rowspan=3>Red{rest}</table>"""
+    _, tolls = agendaparse.parse_text(html).rag_tables[0].rows
+    assert "Top £900 Mill £700" in tolls.commentary

@@ -163,21 +163,38 @@ class _BodyReader:
             self._add_comment(comment, own)
         elif self.rows and (self._in_details or self._after_comment_label):
             self.rows[-1].own = [*self.rows[-1].own, *own]
-        elif self.rows and len(own) < len(cells) and (inner := self._commentary_around(own)) is not None:
-            row = self.rows[-1]
-            row.cells[inner], row.own = reduce(join_cells, own, row.cells[inner]), [*row.own, *own]
+        elif self.rows and len(own) < len(cells) and (columns := self._columns_around(own)):
+            self._add_inner_row(own, columns)
         elif len(own) == len(cells) and _is_group_heading(own):
             self._group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
         else:
             self.rows.append(BodyRow(dict(cells), own, self._group))
             self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
 
-    def _commentary_around(self, own: Sequence[Cell]) -> int | None:
-        """The column of the last row's commentary, if these cells are a row of a small table inside it."""
-        above, last = self.rows[-1].cells.get(own[0].column), own[-1].column
-        if above is None or not above.column < last < min(above.column + above.colspan, len(self.header.columns)):
+    def _columns_around(self, own: Sequence[Cell]) -> range | None:
+        """The columns of one cell of the last row, if these cells are a row of a small table inside it.
+
+        The small table's rules divide the cell into several columns, which all have the same header.
+        """
+        names = self.header.columns
+        first = own[0].column
+        last = own[-1].column
+        if not first < last < len(names) or len(set(names[first : last + 1])) > 1:
             return None
-        return above.column if column_role(self.header.columns[above.column]) == "commentary" else None
+        while first and names[first - 1] == names[first]:
+            first -= 1
+        above = self.rows[-1].cells.get(first)
+        if above is None:
+            return None
+        is_under_text = bool(names[first]) and last < first + above.colspan and not any(map(fill_status, own))
+        return range(first, last + 1) if is_under_text or column_role(names[first]) == "commentary" else None
+
+    def _add_inner_row(self, own: Sequence[Cell], columns: range) -> None:
+        """Join a row of a small table to its cell. At the top of the cell, its first row was read as more columns."""
+        row = self.rows[-1]
+        beside = [row.cells.pop(column) for column in columns[1:] if column in row.cells]
+        row.cells[columns[0]] = reduce(join_cells, [*beside, *own], row.cells[columns[0]])
+        row.own = [*row.own, *own]
 
     def _starts_details(self, row: Sequence[Cell]) -> bool:
         """Whether a row heads a small table under the only row since the header, such as the actions on one risk."""
