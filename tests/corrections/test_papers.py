@@ -34,6 +34,9 @@ def edit(index, read=NOTED, **saved):
         ([edit(0, within=[{"title": "Lido"}])], [NOTED, "Right", SOLD], []),
         ([edit(0, within=[{"title": "Gone"}])], [NOTED, NOTED, SOLD], ["unplaced"]),
         ([edit(1), edit(2, SOLD)], [NOTED, "Right", "Right"], []),
+        ([edit(0), edit(1)], ["Right", "Right", SOLD], []),
+        ([edit(1), edit(2)], [NOTED, NOTED, SOLD], ["unplaced", "unplaced"]),
+        ([edit(1, within=[])], [NOTED, "Right", SOLD], []),
         ([edit(0), edit(1, SOLD)], [NOTED, NOTED, "Right"], ["unplaced"]),
     ],
 )
@@ -147,3 +150,9 @@ def test_a_text_that_is_now_longer_or_punctuated(path, before, now, field, warni
 
 def test_corrections_without_within_keep_their_mark():
     assert Corrections(sha256="0" * 64, changes=[Change(action="strike", path="agenda[0]")]).mark == "93c2ebac"
+
+
+@pytest.mark.parametrize(("page", "expected"), [(3, ["Right", NOTED]), (5, [NOTED, "Right"]), (4, [NOTED, NOTED])])
+def test_a_page_without_a_box_identifies_the_report(page, expected):
+    reports = [{"recommendations": [{"text": NOTED, "where": [{"page": number}]}]} for number in (3, 5)]
+    assert texts(corrected(reports, edit(0, where=[{"page": page}]))) == [[text] for text in expected]

@@ -168,7 +168,7 @@ def _diagnostic(verdict: Verdict) -> Diagnostic:
         finding = f"was deleted, although it is now parsed differently: {as_text(verdict.found.record)}"
     elif verdict.state == "lost":
         code = "correction-unplaced"
-        finding = "was corrected, but its record was not found, or cannot be told from another"
+        finding = "was corrected, but its record was not found, or several records match"
     else:
         code = "correction-outdated"
         read, right = as_text(change.read), as_text(change.value)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
@@ -116,14 +116,25 @@ def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> 
     same = find_same(known, sought) or find_same(known, Found(sought.steps, with_field(sought.record, field, value)))
     if same is not None:
         return same
-    resized = [other for other in known if _may_overlap(other, sought) and is_resized(sought.record, other.record)]
+    nearby = [found for found in known if _may_overlap(found, sought)]
     rest = {name: content for name, content in sought.record.items() if name != field[0]}
-    similar = [one for one in known if similarity(rest, one.record) == 1.0 and _may_overlap(one, sought)]
-    overlapping = [one for one in known if overlap(one.where, sought.where) >= MIN_OVERLAP]
-    overlapping = [
-        one for one in overlapping if not any(words_of(rest)) or similarity(rest, one.record) >= MIN_SIMILARITY
-    ]
-    return next((found[0] for found in (resized, similar, overlapping) if len(found) == 1), None)
+    return (
+        _only(found for found in nearby if is_resized(sought.record, found.record))
+        or _only(found for found in nearby if similarity(rest, found.record) == 1.0)
+        or _only(found for found in nearby if _is_in_same_box(found, sought, rest))
+    )
+
+
+def _only(matches: Iterable[Found]) -> Found | None:
+    found = list(matches)
+    return found[0] if len(found) == 1 else None
+
+
+def _is_in_same_box(found: Found, sought: Found, rest: Json) -> bool:
+    """Whether a record has the saved one's box, and most words of its uncorrected fields."""
+    if overlap(found.where, sought.where) < MIN_OVERLAP:
+        return False
+    return not any(words_of(rest)) or similarity(rest, found.record) >= MIN_SIMILARITY
 
 
 def similarity(record: Json, other: Mapping[str, Any]) -> float:

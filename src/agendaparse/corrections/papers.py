@@ -1,12 +1,12 @@
 """Keep a correction on its own paper when a pack is split differently.
 
 A path counts papers, so it leads elsewhere once an earlier one is found. Boxes identify a record in a PDF. Without
-them, the titles that a correction saves in `within` do; files from before version 0.8 have only the record's words.
+them, the titles that a correction saves in `within` do; files from before 0.8 have only the record's words and page.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
 from agendaparse.corrections.find import (
@@ -14,6 +14,7 @@ from agendaparse.corrections.find import (
     Found,
     Json,
     Steps,
+    find_same,
     is_empty,
     is_provenance,
     is_resized,
@@ -21,11 +22,13 @@ from agendaparse.corrections.find import (
     path_of,
     records_like,
     similarity,
+    split_path,
     steps_of,
     value_at,
     words_of,
 )
 from agendaparse.corrections.saved import Change
+from agendaparse.utils.grouping import group_by
 
 MIN_SHARED_CONTENT: Final = 0.5  # of the words of the shorter of two readings of one paper
 
@@ -73,6 +76,30 @@ def with_confirmed_path(change: Change, unmoved: Iterable[Steps]) -> Change:
     ):
         return change.model_copy(update={"within": ()})
     return change
+
+
+def on_saved_page(known: list[Found], sought: Found) -> list[Found]:
+    """In a text with pages but no boxes, keep the records on a saved one's page, if one of them has its words."""
+    pages = set(_pages_in(sought.where))
+    if sought.is_positioned or not pages:
+        return known
+    on_page = [found for found in known if not pages.isdisjoint(_pages_in(found.where))]
+    return on_page if find_same(on_page, sought) else known
+
+
+def papers_corrected_alike(result: Json, changes: Iterable[Change]) -> Iterator[Steps]:
+    """Yield the papers that share a record's words, if the record was corrected in each of them and in no other.
+
+    None of them can then be a newly found paper that has moved the others.
+    """
+    saved = (Found(split_path(change.path)[0], change.record) for change in changes if change.within is None)
+    for alike in group_by(saved, lambda found: (found.steps[:1], found.steps[2:], *words_of(found.record))).values():
+        papers = {paper_of(found.steps) for found in alike}
+        if len(papers) < 2:
+            continue
+        known = records_like(result, alike[0].steps)
+        if papers == {paper_of(found.steps) for found in known if similarity(alike[0].record, found.record) == 1.0}:
+            yield from papers
 
 
 def may_be_another(found: Found, sought: Found, known: Sequence[Found], change: Change) -> bool:

@@ -26,7 +26,9 @@ from agendaparse.corrections.papers import (
     find_added_paper,
     for_found_paper,
     may_be_another,
+    on_saved_page,
     paper_of,
+    papers_corrected_alike,
     was_joined,
     was_split_off,
     with_confirmed_path,
@@ -98,6 +100,7 @@ def _with_lost_judged_again(result: Json, verdicts: list[Verdict]) -> list[Verdi
         and verdict.change.within is None
         and paper_of(verdict.found.steps) == paper_of(steps_of(verdict.change.path))
     }
+    unmoved.update(papers_corrected_alike(result, [verdict.change for verdict in verdicts if verdict.state == "lost"]))
     return [
         judge(result, with_confirmed_path(verdict.change, unmoved)) if verdict.state == "lost" else verdict
         for verdict in verdicts
@@ -191,7 +194,8 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
 
 def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], Found]:
     """The records that a saved one may be, and the saved one."""
-    known, sought = records_like(result, steps), Found(steps, record)
+    sought = Found(steps, record)
+    known = on_saved_page(records_like(result, steps), sought)
     return narrow_to_basis(known, sought) if is_resolution(steps) else (known, sought)
 
 
@@ -209,8 +213,8 @@ def _is_same_interest(one: Found, added: Found) -> bool:
 def _missing(result: Json, change: Change) -> Verdict:
     """The verdict on an added record that the result lacks, with the record that it belongs in."""
     steps = steps_of(change.path)
-    known = records_like(result, steps[:-1])
     sought = Found(steps[:-1], _saved_record(change))
+    known = on_saved_page(records_like(result, sought.steps), sought)
     found = find_record(known, sought, steps[-1:], None)
     if found is None or may_be_another(found, sought, known, change):
         return Verdict(change, "lost")
