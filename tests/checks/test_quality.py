@@ -51,7 +51,15 @@ def test_a_gap_in_the_minutes_is_a_reason(old, new, reason):
     assert reasons(MINUTES.replace(old, new)) == (reason,)
 
 
-@pytest.mark.parametrize(("start", "severity"), [("As the committee heard:", "warning"), ("Dear Ida,", "info")])
+@pytest.mark.parametrize(
+    ("start", "severity"),
+    [
+        ("As the committee heard:", "warning"),
+        ("Dear Ida,", "info"),
+        ("Appendix C: Rules\n\nAs the committee heard:", "info"),
+        ("Appendix C: Risk register\n\n", "warning"),
+    ],
+)
 def test_text_without_records_is_a_warning_if_it_may_be_a_meetings_paper(start, severity):
     text = start + " The swifts came back early this year, and nested under the eaves of the mill." * 4
     found = {one.code: one.severity for one in agendaparse.parse(text.encode()).diagnostics}

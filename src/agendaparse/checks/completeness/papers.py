@@ -8,6 +8,7 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
+from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.models import AgendaPack, Diagnostic, Section
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
@@ -15,12 +16,14 @@ OPENING_WORDS = 50  # about a letterhead and a title
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
 _PAPER_WORD = regex.compile(
-    rf"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
-            | meeting | {COMMITTEE_OR_CABINET} | cyfarfod | pwyllgor                             # who met
+    r"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
             | present | apologies | resolved                                                     # a part of minutes
             | performance | risk\ register | (?:work|forward)\ (?:plan|programme)                # a table
     )\b""",
     regex.IGNORECASE | regex.VERBOSE,
+)
+_MEETING_WORD = regex.compile(
+    rf"\b(?: meeting | {COMMITTEE_OR_CABINET} | cyfarfod | pwyllgor )\b", regex.IGNORECASE | regex.VERBOSE
 )
 _PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
 _PROCEEDINGS = regex.compile(
@@ -57,10 +60,17 @@ def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
     if len(words) >= MIN_WORDS:
         yield Diagnostic(
             code="nothing-recognised",
-            severity="warning" if _PAPER_WORD.search(" ".join(words[:OPENING_WORDS])) else "info",
+            severity="warning" if _promises_records(" ".join(words[:OPENING_WORDS])) else "info",
             message=f"No meeting, minutes, report, RAG table or work plan was found in {len(words)} words of text.",
             counts={"words": len(words)},
         )
+
+
+def _promises_records(opening: str) -> bool:
+    """Whether a file starts like a meeting's paper. An appendix, such as terms of reference, may just mention one."""
+    if _PAPER_WORD.search(opening):
+        return True
+    return _MEETING_WORD.search(opening) is not None and not heads_appendix(opening)
 
 
 def _is_confirmed(section: Section) -> bool:
