@@ -2,6 +2,7 @@
 
 import shutil
 import zipfile
+from email.message import EmailMessage
 from itertools import count
 
 import pyarrow.parquet as pq
@@ -251,3 +252,28 @@ def test_batch_names_the_papers_that_have_gone_and_keeps_them(batch, archive, pa
     assert not batch().gone
     shutil.rmtree(papers)
     assert not batch().gone  # a folder that cannot be read may only be unmounted
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("has_markers", [True, False])
+def test_the_requests_about_an_email_go_with_it(batch, archive, has_markers):
+    mail = EmailMessage()
+    mail["From"] = "clerk@example.org"
+    mail["To"] = "members@example.org"
+    mail["Subject"] = "Minutes"
+    mail.set_content(f"Please do not forward these to {SECRET}." if has_markers else "See attached.")
+    for name, text in {"june.md": WITHDRAWN, "other.md": OTHER}.items():
+        mail.add_attachment(text.encode(), maintype="text", subtype="markdown", filename=name)
+    batch({"june.eml": mail.as_string()}, model="manual")
+    assert "answers" in folders_with_secret(archive)
+    if not has_markers:
+        shutil.rmtree(archive / "enclosed")
+    remove_papers(archive, "june.eml")
+    assert not folders_with_secret(archive)
+
+
+@pytest.mark.extended
+def test_a_paper_has_gone_although_its_copy_was_saved_over(batch, papers):
+    batch({"june.md": WITHDRAWN, "latest.md": WITHDRAWN})
+    (papers / "june.md").unlink()
+    assert batch({"latest.md": OTHER}).gone == (str(papers / "june.md"),)

@@ -17,6 +17,8 @@ from agendaparse.batch import run_batch
 from agendaparse.batch.engines import Local
 from agendaparse.batch.progress import Progress
 from tests.archive import small
+from tests.archive.linking.test_editions import add
+from tests.batch.test_removal import DRAFT, SECRET, WITHDRAWN, folders_with_secret, hits
 
 QUICK = "tests.batch.parsers:quick"
 KEPT_WITHOUT_CREDENTIALS = ("AWS_ENDPOINT_URL", "AWS_DEFAULT_REGION", "AWS_EC2_METADATA_DISABLED")
@@ -122,3 +124,14 @@ def test_missing_credentials_are_an_error_with_a_remedy(bucket: str, monkeypatch
         monkeypatch.setenv(name, os.devnull)
     with pytest.raises(agendaparse.SourceError, match="credentials"):
         agendaparse.open_archive(f"{bucket}/archive", skip_instance_cache=True)
+
+
+def test_a_paper_is_removed_from_a_bucket(bucket: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "local" / "cache"))
+    url = f"{bucket}/{tmp_path.name}"
+    add(url, {"/june.md": WITHDRAWN, "/draft.md": DRAFT})
+    assert hits(url, SECRET)
+    agendaparse.remove_papers(url, "june.md")
+    open_store(url).filesystem.get(url, str(tmp_path / "local" / "archive"), recursive=True)
+    assert not folders_with_secret(tmp_path / "local")
+    assert hits(tmp_path / "local" / "archive", "frozen")

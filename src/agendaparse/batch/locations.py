@@ -83,7 +83,7 @@ class MissingPapers:
         parsed = {file.pack for file in files if file.status == "parsed"}
         missing = {file for file in latest if file.pack in parsed and self._is_missing(file.source)}
         gone = {file.pack: file.source for file in sorted(missing, key=lambda file: file.status == "parsed")}
-        for file in files:
+        for file in latest:
             if file.pack in gone and file not in missing and not is_gone(file.source):
                 del gone[file.pack]
         return tuple(sorted(gone.values()))

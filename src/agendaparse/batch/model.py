@@ -14,11 +14,11 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
-from agendaparse.archive.storage.folder import Store
+from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
 from agendaparse.batch.jobs import ANSWERS_FOLDER, AnswersNeeded, Waiting
 from agendaparse.model_reader.asking import Asker, Unanswered, Usage
 from agendaparse.model_reader.reader import ModelReader
-from agendaparse.model_reader.requests import Request
+from agendaparse.model_reader.requests import HASH_CHARS, Request
 from agendaparse.model_reader.settings import ModelSettings, Selection
 from agendaparse.model_reader.store import AnswerStore, Files, LocalFiles
 
@@ -100,8 +100,9 @@ class ModelSetup:
 class WaitingFiles(Generic[T]):
     """The jobs that wait for answers, each with a value that the run keeps for it."""
 
-    def __init__(self, asker: Asker) -> None:
+    def __init__(self, asker: Asker, store: Store) -> None:
         """Start with none."""
+        self._store = store
         self._asker = asker
         self._files: dict[str, tuple[Waiting, T, dict[str, Future[Unanswered | None]]]] = {}
 
@@ -120,7 +121,14 @@ class WaitingFiles(Generic[T]):
 
     def add(self, waiting: Waiting, value: T) -> None:
         """Send the requests of a job."""
+        self._note_enclosed_files(waiting)
         self._files[waiting.job.id] = waiting, value, {one.key: self._asker.submit(one) for one in waiting.requests}
+
+    def _note_enclosed_files(self, waiting: Waiting) -> None:
+        """Record which files inside an e-mail were asked about, so that their requests are removed with it."""
+        pack = waiting.job.pack or waiting.job.id
+        for enclosed in {request.key[:HASH_CHARS] for request in waiting.requests} - {pack[:HASH_CHARS]}:
+            self._store.write(f"{ENCLOSED_FOLDER}/{pack}-{enclosed}", b"asked", flush=True)
 
     def take_ready(self) -> Iterator[tuple[Waiting, T]]:
         """Remove and yield each job whose requests are finished, with the setup for its next parse.
@@ -148,7 +156,7 @@ def model_of_run(
         yield setup, None, None
         return
     with Asker(settings, setup.answers) as asker:
-        yield setup, WaitingFiles(asker), asker.usage
+        yield setup, WaitingFiles(asker, store), asker.usage
 
 
 def _given_answers(folder: Path, settings: ModelSettings) -> list[tuple[str, int]]:

@@ -15,9 +15,10 @@ from typing import Final
 
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
-from agendaparse.archive.storage.folder import Store, staged_name
+from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
@@ -81,7 +82,7 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         copies=tuple(file for file in files if file.content in named and file not in papers),
         earlier_versions=tuple(file for file in files if file.content in earlier and file.content not in named),
         corrections=_corrections_of(store, named | earlier),
-        answers=_named_after(store, ANSWERS_FOLDER, named | earlier),
+        answers=_answers_about(store, named | earlier, files),
         kept=tuple(kept),
     )
 
@@ -97,14 +98,17 @@ def carry_out(store: Store, removal: Removal) -> None:
 
     contents = _contents(removal.files)
     with locked(store) as run:
-        files = [file for file in _known_files(store) if file.content in contents]  # a run may have added a copy
+        known = _known_files(store)
+        files = [file for file in known if file.content in contents]  # a run may have added a copy
         unfinished = [file for file in unfinished_removals(store) if file.content not in contents]
         _write_journal(store, unfinished + files)
         try:
             for file in files:
                 store.remove(staged_name(file.id))
             remove_rows(store, contents, [file.id for file in files], run)
-            for name in _stored_for(store, contents):
+            answers = _answers_about(store, contents, known)  # deleted first, because the markers and results list them
+            markers = _named_after(store, ENCLOSED_FOLDER, contents)
+            for name in (*answers, *markers, *_results_of(store, contents), *_corrections_of(store, contents)):
                 store.remove(name)
             remove_indexes(store)
         except OSError as error:
@@ -207,11 +211,30 @@ def _was_moved(file: ArchivedFile) -> bool:
     return file.status == "duplicate" and is_gone(file.source)
 
 
-def _stored_for(store: Store, packs: Collection[str]) -> list[str]:
-    """The files that each belong to one of some papers: JSON from any parser version, corrections and answers."""
-    folders = {ANSWERS_FOLDER, *(f"packs/{pack[:2]}" for pack in packs)}
-    named = [name for folder in sorted(folders) for name in _named_after(store, folder, packs)]
-    return [*named, *_corrections_of(store, packs)]
+def _results_of(store: Store, packs: Collection[str]) -> list[str]:
+    """The stored JSON of some papers, from any parser version."""
+    folders = sorted({f"packs/{pack[:2]}" for pack in packs})
+    return [name for folder in folders for name in _named_after(store, folder, packs)]
+
+
+def _answers_about(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> tuple[str, ...]:
+    """The model's requests and answers. Those for an e-mail are named after its message and attachments.
+
+    An attachment that is also one of the archive's `files` keeps them.
+    """
+    enclosed = {marker.rpartition("-")[2] for marker in _named_after(store, ENCLOSED_FOLDER, packs)}
+    for result in _results_of(store, packs):  # answers that were copied in, or stored before 0.8, have no marker
+        enclosed.update(_attachments_in(store, result))
+    unshared = {prefix for prefix in enclosed if not any(file.content.startswith(prefix) for file in files)}
+    return _named_after(store, ANSWERS_FOLDER, {*packs, *unshared})
+
+
+def _attachments_in(store: Store, result: str) -> list[str]:
+    """The hashes of the files that a stored result was merged from. A damaged result must not stop its own removal."""
+    try:
+        return [file.sha256 for file in read_pack(store, result).source.files]
+    except (OSError, ValueError):
+        return []
 
 
 def _corrections_of(store: Store, packs: Collection[str]) -> tuple[str, ...]:

@@ -6,6 +6,7 @@ manifests/CHUNK.json                  the contents of a chunk; a chunk without o
 tables/TABLE/CHUNK.parquet            its rows
 packs/AB/HASH-VERSION.json.zst        the full JSON of each pack
 corrections/HASH.json                 the corrections that every run applies to a paper
+enclosed/HASH-HASH                    marks that a model was asked about a file inside an e-mail
 linked/TIME.json                      what had been linked when a run ended
 runs/BEGAN, runs/BEGAN.ended          markers for the start and end of each run
 staging/FILE.json                     outcomes of finished files whose chunk is not yet committed
@@ -32,6 +33,7 @@ from agendaparse.utils.atomic import TEMPORARY_PREFIX, temporary_name, write_byt
 from agendaparse.utils.extras import install_command
 
 FORMAT: Final = "agendaparse-archive"
+ENCLOSED_FOLDER: Final = "enclosed"
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
 
