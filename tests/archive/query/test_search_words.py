@@ -32,6 +32,7 @@ TEXTS = {
     "p": "ZZ124QT gets £1½ million, then £500K from S106.",
     "q": "Section 106 gives £1.5-million.",
     "r": "A 1.5m wall takes £500 thousand from s.106.",
+    "s": "Grants of 2.5m meet a 3m deficit.",
 }
 
 
@@ -142,7 +143,7 @@ def test_the_words_are_marked_and_the_text_stays_text(archive, monkeypatch, caps
         ("weir OR (the layby cameras)", "bn"),
         ("(sold bus) OR (walk (free OR zebra)) OR ()", "df"),
         ("weir OR (layby -cameras)", "cn"),
-        (" OR ".join(f"(zebra{n} yak{n})" for n in range(20)) + " OR (cameras deter)", "b"),
+        (" OR ".join(f"(zebra{n} yak{n})" for n in range(5)) + " OR (cameras deter)", "b"),
         ("(" * 400 + "weir" + ")" * 400 + " OR paint", "ln"),
         ("wei* OR " + " OR ".join(f"z{letter}*" for letter in "abcdefghijk"), "n"),
     ],
@@ -157,6 +158,7 @@ def test_brackets_and_long_lists_of_alternatives(archive, words, found):
     [
         ("opq", ["£1,500,000", "£1.5m", "£1500k", "£1.5 million", "£1½ million", "£1.5-million", "1,500,000"]),
         ("opr", ["£500,000", "£500k", "£0.5m", "£500 thousand", "500k"]),
+        ("s", ["£2.5m", "£2,500,000", "£3m"]),
         ("op", ["ZZ12 4QT", "zz124qt"]),
         ("pqr", ["section 106", "S106", "s.106", '"section 106"']),
         ("", ["£1,500,001", "£50k", "section 10"]),
@@ -177,3 +179,8 @@ def test_a_search_that_would_take_too_long_is_refused(archive, monkeypatch):
     for words in (f'"{"the " * 50}"', "a* b* c* d* e* f* g* h* i* l* p* s* t* w*"):
         with pytest.raises(agendaparse.UsageError, match="common words"):
             archive.search(words)
+
+
+def test_too_many_alternatives_in_brackets_are_refused(archive):
+    with pytest.raises(agendaparse.UsageError, match="too many alternatives"):
+        archive.search(" OR ".join(f"(zebra{n} yak{n})" for n in range(7)))

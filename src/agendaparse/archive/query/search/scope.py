@@ -17,6 +17,7 @@ from agendaparse.archive.query.search.index import SearchIndex, item_key
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
 from agendaparse.archive.query.tables import Tables
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.utils.plurals import plural
 
 _REPRINT_COLUMNS = ("pack", "name", "url", "meeting", "item_id")
 _MEETING_COLUMNS = ("council", "committee", "meeting_date")
@@ -70,9 +71,8 @@ class Searched:
     def __str__(self) -> str:
         """Describe it in two sentences."""
         dates = f" dated {' to '.join(map(str, sorted({self.first, self.last})))}" if self.first and self.last else ""
-        noun = "paper" if self.papers == 1 else "papers"
         return (
-            f"Searched {self.papers:,} {noun}{dates}. "
+            f"Searched {self.papers:,} {plural('paper', self.papers)}{dates}. "
             f"Files that failed: {self.failed:,}; with pages that have no text: {self.without_text:,}."
         )
 

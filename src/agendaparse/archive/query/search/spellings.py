@@ -10,6 +10,7 @@ from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS
 
 MAX_DECIMALS = 6  # of a sum in thousands or millions
 
+_MONEY_WORDS = "budget cost deficit funding grant investment loan overspend pound saving spend underspend worth".split()
 _SUM = regex.compile(rf"(?i)(?!\d+$)£? ?(?P<sum>\d[\d,.]*[¼½¾]?(?:[- ]?(?:{SCALE_WORD}))?)")
 _YEARS = regex.compile(r"(?:20)?(\d\d)[-–/](?:20)?(\d\d)")
 _SECTION = regex.compile(r"(?i)s(?:ection)?[. ]?(\d{1,3}[a-z]{0,2})")
@@ -22,10 +23,27 @@ def other_spellings(typed: str) -> Iterator[tuple[str, ...]]:
     elif section := _SECTION.fullmatch(typed):
         number = section[1].lower()
         yield from (("section", number), ("s", number), (f"s{number}",))
-    elif amount := _SUM.fullmatch(typed):
-        for pounds in sums_in(f"£{amount['sum']}"):
-            if pounds >= SCALE["£000"] and pounds.is_integer():
-                yield from _spellings_of_sum(int(pounds))
+    else:
+        for pounds in _large_sums(typed):
+            yield from _spellings_of_sum(pounds)
+
+
+def unsigned_millions(typed: str) -> list[str]:
+    """A typed sum in millions without its pound sign: "1.5m" for "£1,500,000"."""
+    return [f"{pounds / SCALE['£m']:.{MAX_DECIMALS}f}".rstrip("0").rstrip(".") + "m" for pounds in _large_sums(typed)]
+
+
+def as_money(figure: str) -> Iterator[tuple[str, ...]]:
+    """Yield the phrases in which such a figure is money, as in "a budget of 1.5m". Elsewhere it is mostly metres."""
+    for word in _MONEY_WORDS:
+        yield from ((figure, word), (word, figure))
+        yield from ((word, link, figure) for link in ("of", "is", "was"))
+
+
+def _large_sums(typed: str) -> list[int]:
+    amount = _SUM.fullmatch(typed)
+    sums = sums_in(f"£{amount['sum']}") if amount else []
+    return [int(pounds) for pounds in sums if pounds >= SCALE["£000"] and pounds.is_integer()]
 
 
 def _spellings_of_sum(pounds: int) -> Iterator[tuple[str, ...]]:

@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from itertools import accumulate, chain, pairwise
 from typing import Final, Literal, NamedTuple
 
-from agendaparse.archive.query.search.spellings import other_spellings
+from agendaparse.archive.query.search.spellings import as_money, other_spellings, unsigned_millions
 from agendaparse.archive.query.search.tokens import any_form, find_words, same_form, token_of
 from agendaparse.archive.query.search.vocabulary import Vocabulary
 from agendaparse.errors import UsageError
@@ -21,7 +21,7 @@ MAX_COMPOUND_CHARS: Final = 30
 MAX_COMPOUND_PHRASE: Final = 12  # words; a longer phrase was copied from a paper, and is matched as it is
 MAX_SHORT_TOKENS: Final = 40  # of a query that is run whatever its words
 MAX_POSTINGS: Final = 1_000_000  # that a longer one may read, which takes about two seconds
-MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets; further alternatives are taken as phrases
+MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets
 MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
 
@@ -145,7 +145,10 @@ def _terms(text: str, vocabulary: Vocabulary, *, is_excluded: bool = False) -> t
         part = _terms_at(wanted, at, vocabulary)
         if parts and part and any(typed.text == "OR" for typed in wanted[before:at]):
             if len(part) > 1 and len(parts[-1]) * len(part) > MAX_COMBINATIONS:
-                part = [_term(wanted[at], vocabulary)]
+                raise UsageError(
+                    "The search has too many alternatives of several words.",
+                    remedy='Use fewer, or put them in quotes: "bus shelter" OR "park bench".',
+                )
             parts[-1] = [_either(first, second) for first in parts[-1] for second in part]
         elif part:
             parts.append(part)
@@ -226,7 +229,8 @@ def _term(typed: _Typed, vocabulary: Vocabulary) -> Term:
 def _respellings(text: str, vocabulary: Vocabulary) -> Iterator[Phrase]:
     """The other spellings of a sum or a reference that occur in the archive."""
     known = (words for words in other_spellings(text) if words[0].lstrip("£") in vocabulary)
-    return filter(vocabulary.has_phrase, (tuple(map(same_form, words)) for words in known))
+    unsigned = (words for figure in unsigned_millions(text) if figure in vocabulary for words in as_money(figure))
+    return filter(vocabulary.has_phrase, (tuple(map(same_form, words)) for words in chain(known, unsigned)))
 
 
 def _compounds(words: tuple[str, ...], form: Callable[[str], str], vocabulary: Vocabulary) -> Iterator[Phrase]:
