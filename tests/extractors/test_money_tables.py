@@ -56,6 +56,7 @@ def test_an_unknown_scale_gives_a_warning_and_no_pounds(paper):
     ("layout", "titles"),
     [
         ("{0}<p>Table 1: Old</p>{0}<p>Table 2: New", ["Table 1: Old", "Table 2: New"]),
+        ("<p>Table 1: Old<p>Both are open.</p>{0}<p>Table 2: New", [None]),
         ("{0}<p>Table 1: New</p>{0}<p>Table 1 shows a rise.", [None, "Table 1: New"]),
     ],
 )
@@ -87,6 +88,8 @@ def test_a_first_row_without_figures_is_no_header(first):
         ("The fete made a loss of £90 because the bill for the band was high.", False),
         ("The bowls club would be asked to pay £45 for water.", False),
         ("The county makes payments of £60 to each warden.", False),
+        ("The choir will soon request payment of the £80 promised to it.", False),
+        ("It was proposed that an estimate of £900 might be paid from the hall fund.", False),
         ("It was agreed to pay Ash Ltd £45 for water.", True),
         ("The Clerk was asked to pay Ash Ltd £45 for water.", True),
         ("The Clerk had paid Ash Ltd £45 for water.", True),
@@ -103,3 +106,39 @@ def test_a_workbook_has_numbers_for_amounts_and_text_for_references(tmp_path):
     sheet = openpyxl.load_workbook(path)["printed 1"]
     assert [row[:4] for row in sheet.values][1:] == [("2.10", "Quay", 4.5, 1_200_000), ("2.11", "Slip", 3, 500_000)]
     assert sheet["C2"].number_format == '"£"#,##0.00'
+
+
+def test_a_workbook_has_pounds_if_the_rows_have_different_scales(tmp_path):
+    openpyxl = pytest.importorskip("openpyxl")
+    (path,) = write_excel(PackRows(parse(REPORT, table("Site|£000", "Quay|4", "Slip (£m)|2"))), tmp_path / "pack.xlsx")
+    assert [row[1] for row in openpyxl.load_workbook(path)["printed 1"].values][1:] == [4_000, 2_000_000]
+
+
+@pytest.mark.parametrize(("between", "is_flagged"), [("<p>Continued.</p>", True), ("<p>Table 2: Boats</p>", False)])
+def test_figures_apart_from_their_header_give_a_warning(between, is_flagged):
+    rest = "<table border=1><tr><td>Buoy<td>1,200<td>30<tr><td>Crane<td>2,400<td>60</table>"
+    pack = parse(REPORT, table("Site|Old £000|New £000", "Quay|45|50", "Slip|20|25"), between, rest)
+    assert ("table-scale-unclear" in [found.code for found in pack.diagnostics]) == is_flagged
+
+
+def test_a_merged_figure_is_in_the_row_of_its_label():
+    (found,) = parse(REPORT, table("Site|Berths", "Quay|45", "|^20", "Slip")).reports[0].tables
+    assert found.rows == (("Quay", "45"), ("Slip", "20"))
+
+
+def test_a_header_may_go_on_in_plain_lines():
+    rows = "| |Old|New|\n|---|---|---|\n|Harbour|budget|forecast|\n|Site|£000|£000|\n|Quay|4|5|\n|Slip|2|3|"
+    (found,) = agendaparse.parse_text(f"# Appendix C\n\n{rows}").sections[0].tables
+    assert found.columns[1:] == ("Old budget £000", "New forecast £000")
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        "<p>Receipts<p>Hall hire<p>£30.00<p>Bowls club<p>£45.00",
+        "<p>3. <b>Paths</b> – Work goes on.<p>North stile £310<p>4. <b>Pond</b> – It is full.",
+    ],
+)
+def test_amounts_after_a_list_of_payments_are_not_unclaimed(after):
+    pack = parse(MINUTES, "<p>Payments</p>", table("Payee|Amount", "Ash Ltd|£12.50", "Oak Ltd|£9.10"), after)
+    assert "payments-unclaimed" not in pack.quality.reasons

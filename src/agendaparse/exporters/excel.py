@@ -5,7 +5,7 @@ from __future__ import annotations
 import errno
 import tempfile
 import traceback
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from io import BytesIO
 from pathlib import Path
@@ -21,7 +21,7 @@ from agendaparse.exporters.printed import printed_tables
 from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_scale
-from agendaparse.grammar.tables.money_columns import is_identifier_header, read_money
+from agendaparse.grammar.tables.money_columns import MoneyCell, is_identifier_header, read_money
 from agendaparse.models import Table
 from agendaparse.utils.atomic import atomic_write
 from agendaparse.utils.extras import install_command
@@ -152,14 +152,12 @@ def _write_printed_tables(book: Any, rowset: Rowset) -> Iterator[_Summary]:
 
 def _printed_rows(sheet: Any, table: Table, title: str | None) -> Iterator[list[Any]]:
     """The cells of a printed table, with amounts and counts as numbers."""
-    money = read_money(table.columns, table.rows, (table.title, table.notes), (title,))
-    rows = [list(enumerate(zip(row, cells, strict=True))) for row, cells in zip(table.rows, money, strict=True)]
-    # "£1.2m" and "£500k" add up only in pounds.
-    in_pounds = {column for row in rows for column, (text, cell) in row if cell.amount and has_own_scale(text)}
+    money = list(read_money(table.columns, table.rows, (table.title, table.notes), (title,)))
+    in_pounds = _columns_of_mixed_scales(table.rows, money)
     references = {0, *(column for column, header in enumerate(table.columns) if is_identifier_header(header))}
-    for row in rows:
+    for row, cells in zip(table.rows, money, strict=True):
         values = []
-        for column, (text, (amount, _, _)) in row:
+        for column, (text, (amount, _, _)) in enumerate(zip(row, cells, strict=True)):
             if amount is None or _stays_text(text, amount, may_be_reference=column in references):
                 values.append(_cell("", text))
             elif column in in_pounds and amount.pounds is not None:
@@ -167,6 +165,19 @@ def _printed_rows(sheet: Any, table: Table, title: str | None) -> Iterator[list[
             else:
                 values.append(_number_cell(sheet, amount, decimal_places(text)))
         yield values
+
+
+def _columns_of_mixed_scales(rows: Sequence[Sequence[str]], money: Sequence[Sequence[MoneyCell]]) -> set[int]:
+    """The columns that add up only in pounds, because their cells or rows give the scale: "£1.2m" and "£500k"."""
+    first_units: dict[int, str | None] = {}
+    mixed = set()
+    for row, cells in zip(rows, money, strict=True):
+        for column, (amount, _, _) in enumerate(cells):
+            if amount is None or amount.pounds is None:
+                continue
+            if has_own_scale(row[column]) or first_units.setdefault(column, amount.unit) != amount.unit:
+                mixed.add(column)
+    return mixed
 
 
 def _stays_text(text: str, amount: Amount, *, may_be_reference: bool) -> bool:

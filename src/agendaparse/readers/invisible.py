@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.document import Box, Notice
+from agendaparse.utils.plurals import plural
 
 WHITE = 0xFFFFFF
 MAX_BLACK_CHANNEL = 0x40  # of 255. Web pages print in #333333, and the black ink of CMYK is #231F20
@@ -21,6 +22,5 @@ def count_words(text: str) -> int:
 def invisible_words(count: int, page: int | None = None, box: Box | None = None) -> Notice:
     """The notice for words that were left out. It does not quote them: they may have been redacted."""
     holder = "The file" if page is None else f"PDF page {page}"
-    noun = "words" if count > 1 else "word"
-    message = f"{holder} has {count} invisible or covered {noun}, left out."
+    message = f"{holder} has {count} invisible or covered {plural('word', count)}, left out."
     return Notice("invisible-text-removed", message, page, box)

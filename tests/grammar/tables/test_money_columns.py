@@ -84,6 +84,21 @@ def test_a_frame_knows_the_unit_of_an_amount_column():
         (None, "Site|Old £000|New £000|Total|Price", "Quay|1|2|3|4", [1e3, 2e3, 3e3]),
         (None, "Site|Old", "Revenue|£000;Quay|1;Capital|£m;Slip|2", [1e3, 2e6]),
         ("Revenue in £000 and capital in £m", "Site|Cost", "Quay|1", []),
+        ("Million Trees project", "Item|Cost", "Stakes|£250", [250]),
+        ("Floods have cost thousands of pounds", "Item|Cost", "Pump|£250", [250]),
+        ("The fair brings in thousands", "Item|Cost", "Tent|250", [250]),
+        ("Works, thousands of pounds", "Item|Cost", "Quay|2", [2e3]),
+        ("Works in millions unless stated", "Item|Cost", "Quay|2", [2e6]),
+        ("Works (£m)", "Site|Cost", "Quay|£1,200,000;Slip|£25,000", []),
+        ("Works (£000)", "Line|Site|Visitor Centre", "2.9|Quay|1;2.10|Slip|2", [1e3, 2e3]),
+        ("Charges (£)", "Room|Hourly rate|Interest rate", "Hall|12.50|4.5", [12.5]),
+        (None, "Site|All figures in £m Old|New", "Quay|1|2", [1e6, 2e6]),
+        (None, "Site|Old £.000|New £,000|Gap £000 / %", "Quay|−297,562|(2)|3", [-297_562e3, -2e3, 3e3]),
+        (None, "Site|2031/32", "Quay|£2m;Slip|500k", [2e6, 5e5]),
+        (None, "Site|Cost", "Quay|$ 1,200;Slip|300", []),
+        ("Payments", "Payee|Amount", "Ash Inc|$12.00;Oak Ltd|30.00", [30]),
+        ("Cheques signed", "", "Ash Ltd £20.00|412;Oak Ltd £9.50|420", []),
+        ("Cheques signed", "", "Ash Ltd|20|412;Oak Ltd|95|414;Elm Ltd|7|417", [20, 95, 7]),
         ("Works ($000)", "Site|Cost", "Quay|1", []),
         ("Cheques signed", "", "412|Ash Ltd;413|Oak Ltd;414|Elm Ltd", []),
         ("Cheques signed", "", "412|Ash Ltd £20.00;420|Oak Ltd £9.50", []),
@@ -100,6 +115,10 @@ def test_the_nearest_unit_wins(title, header, rows, pounds):
         ("Quay|4.1;Slip|2.3;Total works|6.5", [2]),
         ("Quay|412.13;Slip|230.45;Harbours|642.59;Dues|-40.00;Net cost|602.59", [2, 4]),
         ("Dues|90;Upkeep|70;Surplus|20", [2]),
+        ("Quay|1;Slip|2;Net zero plan|3;Buoy|5", []),
+        ("Quay|1;Slip|2;Cricket net|3;Buoy|5", []),
+        ("Quay|0.1;Slip|0.2;Pension deficit|0.2;Buoy|5", []),
+        ("Quay|10;Total Mobility scheme|50;Slip|20;Total|80", [3]),
         ("Quay|100;Slip|200;Buoy|300", []),
         ("One day|112.25;Two days|224.50;Three days|336.75", []),
         ("Quay|90;Total Mobility scheme|5;Slip|20", []),
@@ -113,3 +132,13 @@ def test_a_payment_may_mention_income():
     rows = grid("Ash Ltd|Income survey|50.00|50.00;Hall income||9.00|59.00;Oak Ltd|Audit of income|7.00|66.00")
     money = read_money(["Payee", "Details", "Amount", "Running total"], rows)
     assert [cell.amount.pounds for row in money for cell in row if cell.payment] == [50, 7]
+
+
+def test_income_that_was_banked_is_no_payment():
+    money = read_money(["Payee", "Amount"], grid("Ash Ltd|50.00;Income banked|9.00"))
+    assert [row[1].payment for row in money] == [True, False]
+
+
+def test_the_last_firm_is_no_total():
+    money = read_money(["Contractor", "Price"], grid("Ash Ltd|£900;Oak Ltd|£950;Total Fencing|£1,200"))
+    assert not any(row[0].total for row in money)

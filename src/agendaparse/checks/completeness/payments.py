@@ -21,6 +21,7 @@ from agendaparse.grammar.tables.money_columns import (
     MoneyCell,
     are_payment_headers,
     heading_subject,
+    may_list_payments,
     read_money,
     split_before_header,
     split_header,
@@ -60,7 +61,8 @@ MAX_WORDS_WITHOUT_AMOUNT = 30  # after which a heading about payments no longer 
 
 _PAYING = regex.compile(r"(?i)\b(?:pay|paid|payments?|cheques?|invoices?|bills?)\b")
 _ORDERS_PAYMENT = regex.compile(
-    r"(?i)\b(?:(?:agreed|resolved) to pay|(?<!will )(?:be|was|were) paid(?! in)|payment of £\S+ to)\b"
+    r"""(?ix) \b(?: (?: agreed | resolved ) \ to\ pay | payment\ of\ £\S+\ to
+                 | (?<! will\  | (?: might | could ) \ (?: \w+\  )? ) (?: be | was | were ) \ paid (?! \ in ) )\b"""
 )
 _SETTLES = regex.compile(  # a sentence that approves, requests or records a payment, unlike a remark on money
     r"""(?ix) \b(?: resolv | agree | approv | authori[sz] | ratif | propos | sign(?:ed|ing)?\b | invoice | cheque
@@ -83,10 +85,12 @@ _NO_PAYMENT = regex.compile(  # an amount that the words beside it make a result
 _TIMES = regex.compile(  # "Friday 7 June 10.00 12.30"
     rf"(?i)\b(?:{regex.any_of(WEEKDAYS)}),? \d[^£\t.]{{0,40}}?(?:\W{{1,3}}[012]?\d\.[0-5][05]\b)+"
 )
+_ITEM_NUMBER = regex.compile(r"\d[\d/]*\.?")
 _VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 _OTHER_MONEY = regex.compile(
     r"""(?ix) \b(?: balances? | (?: bank | account | a/c )\b (?! \ (?: charge | fee | transfer ) ) | reserves | precept
                   | budget | quot(?:e|ation) | estimate | reclaim | refused | declined | deferred | withheld
+                  | promised | pledged
                   | (?: per | an? )\ (?: hour | annum | year | month ) )"""
 )
 _LISTED_AMOUNT = regex.compile(r"^£|\d\.\d\d\W*$|£ ?[\d,.]{1,15}(?:\W*$|\t| [-–(])|\t[\d,]{1,9}\.\d\d\t")
@@ -111,11 +115,21 @@ def check_payment_tables(paper: Section) -> Iterator[Diagnostic]:
     """Check a paper other than minutes in the same way, if it has a table of payments."""
     tables = []
     for above, block in zip((None, *paper.blocks), paper.blocks, strict=False):
-        if block.table is not None and any(has_money(cell) for row in block.table.rows for cell in row):
+        if block.table is not None and _has_amounts(block.table):
             lead_in = above.text.rpartition(". ")[2] if above else ""
             tables.append((block.table, lead_in if subject_of(lead_in) else paper.title))
-    if any(cell.payment for table, title in tables for row in _money(table, title) for cell in row):
+    if any(_has_payments(table, title) for table, title in tables):
         yield from _check_paper(tables, paper.blocks, {one.text for one in paper.blocks if one.kind == "heading"})
+
+
+def _has_amounts(table: Table) -> bool:
+    return any(has_money(cell) for row in table.rows for cell in row if "£" in cell or "." in cell)
+
+
+def _has_payments(table: Table, title: str | None) -> bool:
+    if not may_list_payments(table.columns, table.rows, (table.title, table.notes), (title,)):
+        return False
+    return any(cell.payment for row in _money(table, title) for cell in row)
 
 
 def _check_paper(
@@ -138,7 +152,7 @@ def _check_totals(tables: Iterable[tuple[Table, str | None]]) -> Iterator[Diagno
     """
     paid: list[float] = []
     for table, title in tables:
-        if not any(has_money(cell) for row in table.rows for cell in row):
+        if not _has_amounts(table):
             continue
         money = list(_money(table, title))
         heading = table.title or title
@@ -196,14 +210,22 @@ def _check_vat(table: Table, money: Sequence[Sequence[MoneyCell]], heading: str 
 
 def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator[_Candidate]:
     """Yield each sentence, line or row whose amounts must be accounted for."""
+    openings = tuple(filter(None, titles))
     for item in group_consecutive(blocks, lambda _, block: block.text not in titles):
         if any(block.table is not None or has_money(block.text) for block in item):
             scope = _Scope(item[0].text)
             for block in item:
+                if block is not item[0] and _starts_item(block, openings):
+                    scope.start_item(max(filter(block.text.startswith, openings), key=len))
                 scope.start_block(block)
                 for text, is_row in _texts(block):
                     if scope.covers(text, is_row=is_row):
                         yield _Candidate(block, text, is_row and (scope.is_payments or block.table is not None))
+
+
+def _starts_item(block: SectionBlock, titles: tuple[str, ...]) -> bool:
+    """Whether a paragraph has the number and title of an item: "7. Paths – …". A part, "7.1" or "a)", does not."""
+    return _ITEM_NUMBER.fullmatch(block.label or "") is not None and block.text.startswith(titles)
 
 
 class _Scope:
@@ -213,6 +235,7 @@ class _Scope:
         self._title = title
         self._subject: Subject | None = None  # according to the nearest heading
         self._has_rows = False  # whether amounts have followed that heading
+        self._is_in_cells = False  # whether the last amount stood alone, so that a short text is the next cell
         self._distance = 0  # in words without an amount, from that heading or from its last amount
         self._is_finance = is_about_finance(title) or subject_of(title) == "payments"
         self._has_payments = False  # whether any heading so far was about payments
@@ -221,6 +244,12 @@ class _Scope:
     def is_payments(self) -> bool:
         """Whether the nearest heading is about payments."""
         return self._subject == "payments"
+
+    def start_item(self, title: str) -> None:
+        """A title that runs into its text ends any list. The item may still be a part of the finance before it."""
+        self._title = title
+        self._has_payments = False
+        self._set_subject(None)
 
     def start_block(self, block: SectionBlock) -> None:
         """A numbered paragraph ends a list, and a header of payees starts one."""
@@ -237,7 +266,9 @@ class _Scope:
             self._read_words(text)
         if not has_money(text):
             return False
-        self._distance, self._has_rows = 0, True
+        self._distance = 0
+        self._has_rows = True
+        self._is_in_cells = read_amount(text) is not None
         if any(is_balance_label(label) for entry in read_entries(text)[:1] for label in entry.before):
             self._set_subject("balances")
         if self.is_payments and (was_payments or introduces_list(text)):  # a remark on payments is not its own heading
@@ -260,7 +291,7 @@ class _Scope:
             self._set_subject(subject)
         elif leads_in and (self._subject != "payments" or self._has_rows) and suggests_other_amounts(text):
             self._set_subject("other")
-        elif is_heading and self._has_rows and self._subject != "payments" and " " in text:
+        elif is_heading and self._has_rows and not (self.is_payments or self._is_in_cells) and " " in text:
             self._set_subject(None)
         elif not has_money(text):
             self._pass_words(text)

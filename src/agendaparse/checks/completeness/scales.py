@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.grammar.tables.money_columns import unclear_scale
-from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.grammar.numbers.units import SCALE, scales_in
+from agendaparse.grammar.tables.money_columns import read_money, unclear_scale
+from agendaparse.models import AgendaPack, Diagnostic, Table
+from agendaparse.utils.grouping import group_consecutive
 
 
 def check_scales(pack: AgendaPack) -> Iterator[Diagnostic]:
@@ -22,3 +24,44 @@ def check_scales(pack: AgendaPack) -> Iterator[Diagnostic]:
             name = quoted(table.title) if table.title else "a table"
             message = f"Some figures in {name} have no value in pounds: {quoted(sign)} leaves their scale unclear."
             yield Diagnostic(code="table-scale-unclear", message=message, where=table.where)
+    yield from _check_detached(tables)
+
+
+def _check_detached(tables: Sequence[Table]) -> Iterator[Diagnostic]:
+    """Report figures without a header that follow a table whose header has a scale, as on its next page."""
+    for headed, *rest in group_consecutive(tables, lambda parts, table: _may_continue(parts[-1], table)):
+        sign = _scale_of(headed) if rest else ""
+        detached = list(filter(_lacks_unit, rest)) if sign else []
+        if detached:
+            message = f"Some figures have no header and no value in pounds. The table before them has {quoted(sign)}."
+            where = tuple(place for table in detached for place in table.where)
+            yield Diagnostic(code="table-scale-unclear", message=message, where=where)
+
+
+def _scale_of(table: Table) -> str:
+    """The header or caption that says that a table is in thousands or millions of pounds; empty if none does."""
+    headers = table.rows[-1] if _is_header_only(table) else table.columns
+    return next((text for text in (*headers, table.title, table.notes) if text and "£" in text and scales_in(text)), "")
+
+
+def _is_header_only(table: Table) -> bool:
+    """Whether a table ends with its row of units, because a gap or a page break follows that."""
+    return any(scales_in(text) for row in table.rows[-1:] for text in row if "£" in text)
+
+
+def _may_continue(above: Table, below: Table) -> bool:
+    """Whether a table has no header or title of its own, and is on the last page of another or on the next."""
+    if below.columns or _is_header_only(below):
+        return False
+    if below.title not in (None, above.title) and not _is_header_only(above):
+        return False
+    end = max((place.page or 0 for place in above.where), default=0)
+    start = (below.where[0].page or 0) if below.where else 0
+    return end <= start <= end + 1
+
+
+def _lacks_unit(table: Table) -> bool:
+    """Whether most rows have a figure, and no figure is in pounds."""
+    money = read_money(table.columns, table.rows, (table.title, table.notes))
+    units = [{cell.amount.unit for cell in row[1:] if cell.amount} for row in money]
+    return 2 * sum(None in row for row in units) > len(units) and all(row.isdisjoint(SCALE) for row in units)

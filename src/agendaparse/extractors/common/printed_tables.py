@@ -156,7 +156,7 @@ def has_content(cell: Cell) -> bool:
 
 def visible_text(cell: Cell) -> str:
     """The text of a cell, with what layout took for a bullet: a lone symbol ("●", "►"), or a minus sign."""
-    if cell.blocks and cell.blocks[0].label in _MINUS_SIGNS and read_amount(cell.text):
+    if cell.blocks and cell.blocks[0].label in _MINUS_SIGNS and read_amount(f"-{cell.text}"):
         return f"-{cell.text}"
     return cell.text or "".join(block.label for block in cell.blocks if block.label)
 
@@ -164,18 +164,27 @@ def visible_text(cell: Cell) -> str:
 def read_printed(table: Table) -> TableText | None:
     """The title, headers and rows of a table as text; None if it is empty."""
     header = read_header(table)
+    rows = cells_by_column(table)
     body = (
-        [cell for cell in cells.values() if cell.row == row or _is_repeated(cell, header)]
-        for row, cells in enumerate(cells_by_column(table)[header.rows :], header.rows)
+        [cell for cell in cells.values() if cell.rowspan == 1 or _is_shown_in(row, cell, header, rows)]
+        for row, cells in enumerate(rows[header.rows :], header.rows)
     )
     text = table_text(table, header, body)
     return text if text.rows or text.columns else None
 
 
-def _is_repeated(cell: Cell, header: TableHeader) -> bool:
-    """Whether a cell that spans rows is shown in each. An amount is not, because it would count several times."""
+def _is_shown_in(row: int, cell: Cell, header: TableHeader, rows: Sequence[Mapping[int, Cell]]) -> bool:
+    """Whether a cell that spans rows is shown in one of them. An amount is in the first, unless that has no label."""
     if cell.row < header.rows:
         return False
+    if _is_repeated(cell, header):
+        return True
+    are_labelled = [0 in cells and bool(cells[0].text) for cells in rows[cell.row : cell.row + 2]]
+    return row == (cell.row + 1 if are_labelled == [False, True] else cell.row)
+
+
+def _is_repeated(cell: Cell, header: TableHeader) -> bool:
+    """Whether a cell that spans rows is shown in each. An amount is not, because it would count several times."""
     amount = read_amount(cell.text)
     name = header.columns[cell.column]
     if amount is None or amount.unit == "%":
@@ -299,12 +308,22 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
     for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
         filled = [cell for cell in row if cell.text]
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
-        starts_body = count and _starts_body(filled, rows[count - 1]) and any(map(_has_figure, rows[count:]))
+        starts_body = count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count)
         if dated or starts_body or _has_figure(filled):
             return count if count and _has_many_numbers(rows[count:]) else 0
         if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(row)):
             return 0
     return 0
+
+
+def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:
+    """Whether figures follow a row before any row of units does, which would end a header."""
+    for row in rows[index:]:
+        if _has_figure(row):
+            return True
+        if is_row_of_units([cell.text for cell in row]):
+            return False
+    return False
 
 
 def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
@@ -313,8 +332,16 @@ def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
         return False
     if any(_NO_FIGURE.fullmatch(cell.text) for cell in row[1:]):
         return True
-    is_below_header = all(cell.colspan == 1 and (cell.bold or cell.header) for cell in above[1:])
-    return len(above) > 1 and is_below_header and not any(cell.bold or cell.header for cell in row[1:])
+    return _is_complete_header(above) and not any(cell.bold or cell.header for cell in row[1:])
+
+
+def _is_complete_header(row: Sequence[Cell]) -> bool:
+    """Whether a row is bold, or is marked as a header and has a different name for each column."""
+    if len(row) < 2 or any(cell.colspan > 1 for cell in row[1:]):
+        return False
+    if all(cell.bold for cell in row[1:]):
+        return True
+    return all(cell.header for cell in row[1:]) and len({cell.text for cell in row if cell.text}) == len(row)
 
 
 def _has_one_status(row: Sequence[Cell]) -> bool:

@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import contains_any
 
 Unit = Literal["£", "£000", "£m", "£bn", "%"]
 """Pounds, thousands, millions or billions of pounds, or per cent."""
@@ -18,21 +19,26 @@ SCALE_WORD = "|".join(SCALE_WORDS)
 _SPELLINGS: dict[str, Unit] = {
     **SCALE_WORDS, "000": "£000", "1000": "£000", "000000": "£m", "mil": "£m", "mill": "£m", "b": "£bn",
 }  # fmt: skip
+_SCALE_STEMS = ("£", "gbp", "pounds", "000", "hundred", "thousand", "illion")  # each scale has one
 
 _SCALE_IN_FULL = r"(?: (?: tens | hundreds ) \ of\  )? (?: hundred | thousand | [mb]illion | trillion )"
+_STATES_SCALE = r"""                        # the words before a scale, unlike "cost thousands" or "brings in millions"
+    (?: ^ | \( | [,:–-]\  | (?<! \b(?: br(?:ing|ought) | result | dr[ae]w | tak | took ) \w{0,3}\  ) \bin\  )
+"""
+_ENDS_SCALE = r"(?! \w | \ (?! (?: and | unless | except | at | per | for | sterling )\b ) \p{L} )"  # "Million Trees"
 _UNIT = rf"""
-      (?: £ (?: ['’]?s\b )? | \bGBP | \bpounds\b ) [\s(‘’'`´,]{{0,3}} (?: in\  | x\ ? )?
+      (?: £ (?: ['’]?s\b )? | \bGBP | \bpounds\b ) [\s(‘’'`´,]{{0,3}} (?: in\  | x\ ? | \.(?=000) )?
         (?P<scale> {_SCALE_IN_FULL} | {SCALE_WORD} | mill?                      # "£m", "£ (millions)"
                  | 0,?0[0,]{{0,6}}(?<!,) | 1,?000 (?= ['’]?s ) | (?<=x\ ?) 1,?000   # "£'000", "£1,000s"
                  | (?<=£) (?: b | mm | t[hnr] ) | (?<=£['’]) (?!s\b) [a-z]{{1,4}} )
         (?: ['’]?s )? (?! [\w²] | \.\d )
-    | \b (?P<scale> {_SCALE_IN_FULL} ) s \ of\  (?: pounds | £ )
+    | \b (?= \w+s\ of ) (?<= {_STATES_SCALE} ) (?P<scale> {_SCALE_IN_FULL} ) s \ of\  (?: pounds | £ ) {_ENDS_SCALE}
     | (?P<pounds> £ (?: ['’]?s\b )? (?! [\s(-]* \d ) | \bGBP\b (?! \s*\d ) )     # "over £500" is an amount
     | (?P<percent> (?<! (?: \d | (?<![\d/-]) \b\d{{1,3}}\  ) ) (?: % | \bper\ ?cent\b ) | \bpercentage\b )
 """
 _BARE_SCALE = rf"""
-    (?: ^ | \( | \bin\  ) (?P<scale> {_SCALE_IN_FULL} ) s?\b (?! \ of )          # "(in millions)"
-    | \b (?P<scale> {_SCALE_IN_FULL} ) s $
+      {_STATES_SCALE} (?P<scale> {_SCALE_IN_FULL} ) s? {_ENDS_SCALE}            # "(in millions)"
+    | (?<= ^(?: \w{{1,20}}\  ){{1,2}} | \d\  ) (?P<scale> {_SCALE_IN_FULL} ) s $    # "Net cost millions"
     | (?: ^ | [(‘’'] | (?<! \b\d{{1,3}} | , )\  ) (?P<scale> 000 ) (?: ['’]?s )? \b     # "Cost '000"
 """
 _UNITS = regex.compile(rf"(?ix) (?= [£%ghmbpt] ) (?<! nearest\  ) (?: {_UNIT} )")
@@ -54,7 +60,8 @@ def unit_of(text: str | None) -> Unit | None:
         if match["scale"]:
             unit = _spelt(match["scale"])
         elif match["percent"]:
-            unit = "%"
+            is_alternative = unit in SCALE and match.string.endswith(("/", "/ ", " or "), 0, match.start())
+            unit = unit if is_alternative else "%"  # under "£000 / %", a percentage has its own sign
         elif unit not in SCALE:
             unit = "£"
     return unit
@@ -63,6 +70,8 @@ def unit_of(text: str | None) -> Unit | None:
 @lru_cache(maxsize=2048)
 def scales_in(text: str) -> frozenset[Unit | None]:
     """The scales that a text names, with or without a pound sign: "(in millions)". None is an unknown one: "£00s"."""
+    if not contains_any(text.lower(), _SCALE_STEMS):
+        return frozenset()
     matches = (*_UNITS.finditer(text), *_BARE_SCALES.finditer(text))
     return frozenset(_spelt(match["scale"]) for match in matches if match["scale"])
 
@@ -72,6 +81,7 @@ def without_scale(header: str) -> str:
     return _BARE_SCALES.sub("", header).strip(" ()") if scales_in(header) else header
 
 
+@lru_cache(maxsize=4096)  # each rule for a header asks about the same cells
 def names_unit(text: str) -> bool:
     """Whether a cell, or a line beside a table, only gives the unit of its numbers: "All figures in £m"."""
     return _UNIT_LINE.fullmatch(text) is not None

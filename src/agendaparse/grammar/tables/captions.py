@@ -96,8 +96,9 @@ def _captions_below(texts: dict[int, TextLine], tables: Sequence[int]) -> dict[i
         if is_caption and (index not in table_under or table_under[index] in below):
             below[table] = index
     taken = set(below.values())
-    for table, title in titles.items():
-        if table in below and title is not None and title not in taken and _NUMBERED_CAPTION.match(texts[title].text):
+    for table in sorted(below):
+        above = (texts[index] for index in _beside(texts, table, -1) if index not in taken)
+        if any(_is_caption(line) and _NUMBERED_CAPTION.match(line.text) for line in above):
             taken.remove(below.pop(table))
     return below
 

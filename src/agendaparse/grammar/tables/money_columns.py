@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import cached_property
 from itertools import pairwise, takewhile, zip_longest
 from typing import NamedTuple
 
@@ -19,17 +20,21 @@ from agendaparse.grammar.tables.payments import (
     is_total_label,
     is_unpaid_label,
     may_head_payees,
+    may_mention_payments,
     subject_of,
     subject_under,
 )
 from agendaparse.grammar.tables.totals import BudgetTotals, PaymentTotals
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import parse_int
 
 MAX_HEADING_WORDS = 6  # of a heading between the rows of a table
 MAX_HEADER_CHARS = 150  # of a line of column headers, with any title before it
 MAX_LABEL_CHARS = 120  # of the name of a row; a longer text is a comment
 MAX_BALANCE_CELLS = 3  # with words: a date, a bank and an account
 MIN_COUNT_COLUMNS = 2  # other columns of whole numbers that make a "Total" column a count
+MAX_CHEQUE_STEP = 4  # between the numbers in a list, as some cheques are spoilt or listed elsewhere
+MAX_COUNCIL_POUNDS = 10**11  # a larger figure under "£m" or "£000" was probably typed in pounds
 
 _IDENTIFIER_HEADER = regex.compile(
     r"""(?ix)
@@ -55,14 +60,17 @@ _COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headc
 _MENTIONS_MONEY = regex.compile(
     r"""(?ix) \b(?: amount | budget | cost | spend(?:ing)? | expenditure | income | saving | fund(?:ing)? | grant
                  | fee | charge | price | value | capital | revenue | reserve | debt | borrowing | investment
-                 | outturn )s?\b"""
+                 | outturn | estimate | precept | loan | (?: over | under ) spend )s?\b"""
 )
 _MEASURE = r"f\.?t\.?e | headcount | ratio | tax\ ?base | metres | sq\.?\ ?(?:m|ft) | m² | km | hectares | tonnes | yrs"
 _MEASURE_HEADER = regex.compile(
     rf"""(?ix) \b(?: {_MEASURE} | height | length | width | depth | distance | population
-                  | visit(?:or)? | rate\b )s?(?!\w)
+                  | visit(?:or)?s | rate\b )s?(?!\w)
     | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
 )
+_PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\brate per\b")
+_WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
+_ROW_NUMBER = regex.compile(r"[1-9]\d?(?:\.\d\d?)?")
 _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE" is a saving
     rf"""(?ix) ^(?: (?: total | average | council )\  )?
                (?: (?: number | no\.? | proportion | ratio )\ of\b | (?: {_MEASURE} ) s? (?: $ | \ \( ) )
@@ -71,6 +79,7 @@ _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE"
 _LABEL_UNIT = regex.compile(r"(?i)^(?:%|percentage\b)|\bas an? (?:%|percentage)|(?<!\d )(?<![^ (])(?:%\)?|£.{0,10})$")
 _OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
 _PAYEE_HEADER = regex.compile(r"(?i)\b(?:payees?|paid\s+to|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b")
+_FIRM_HEADER = regex.compile(r"(?i)(?:firm|company|supplier|contractor|tenderer|bidder)s?\b")
 _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
                  | proposed | forecast | weekly | per \s (?: week | hour | head ) )\b"""
@@ -129,7 +138,7 @@ def column_units(
 
 
 def unclear_scale(headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None]) -> str | None:
-    """Return the text that leaves the scale of a column of money in doubt, if there is one: "Cost £00s"."""
+    """Return the text that leaves the scale of a column of money unclear, if there is one: "Cost £00s"."""
     if not any(scales_in(text) for text in (*headers, *captions) if text):
         return None
     return next(iter(_MoneyColumns(headers, rows, captions).unclear.values()), None)
@@ -154,9 +163,11 @@ def read_money(
     summed_column = paid_column if paid_column is not None else grid.last_money_column()
     subject = grid.subject
     totals = PaymentTotals(may_be_wrong=paid_column is not None and grid.has_labels)
-    budget_totals = BudgetTotals()
-    for index, (row, amounts) in enumerate(zip(rows, grid.amounts(), strict=True), 1):
-        is_last = index == len(rows)
+    all_amounts = list(grid.amounts())
+    lists_firms = bool(headers) and _FIRM_HEADER.match(headers[0]) is not None  # "Total Play" may be the last of them
+    budget_totals = BudgetTotals(rows, all_amounts, lists_firms=lists_firms) if paid_column is None else None
+    for index, (row, amounts) in enumerate(zip(rows, all_amounts, strict=True)):
+        is_last = index == len(rows) - 1
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
         subject = heading_subject(row, *captions, *context) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
@@ -164,8 +175,8 @@ def read_money(
         total = _is_labelled_total(labels, row[:summed_column]) or (
             pounds is not None and totals.is_total(pounds, labels, amounts, is_last=is_last)
         )
-        if paid_column is None:
-            total = budget_totals.read(row, amounts, is_total=total, is_last=is_last)
+        if budget_totals is not None:
+            total = budget_totals.read(index, is_total=total)
         totals.add(pounds, is_total=total)
         paid = subject == "payments" and not total and pounds is not None and not is_receipt_label(" ".join(labels))
         paid = paid and not any(map(is_unpaid_label, labels))
@@ -281,11 +292,29 @@ def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Se
     return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
 
 
+def may_list_payments(
+    headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None], context: Sequence[str | None]
+) -> bool:
+    """A quick test, which each table passes in which `read_money` finds a payment."""
+    return _subject(headers, captions, context) == "payments" or _has_payments_heading(rows, *captions, *context)
+
+
+def _has_payments_heading(rows: Sequence[Sequence[str]], *above: str | None) -> bool:
+    return any(may_mention_payments(" ".join(row)) and heading_subject(row, *above) == "payments" for row in rows)
+
+
+def _are_in_sequence(numbers: Sequence[str]) -> bool:
+    """Whether most numbers are just above the one before, as those of cheques are: 412, 413, 415."""
+    values = [amount.number for amount in map(read_amount, numbers) if amount]
+    steps = [after - before for before, after in pairwise(values)]
+    return 2 * sum(0 < step <= MAX_CHEQUE_STEP for step in steps) > len(steps)
+
+
 class _MoneyColumns:
     """The columns of a table, and the unit of each.
 
     The nearest statement of a unit wins: the cell, its row's label, a row of units, the header, the corner cell, and
-    then the caption. `unclear` has, by column, the text that leaves its scale in doubt.
+    then the caption. `unclear` has, by column, the text that leaves its scale unclear.
     """
 
     def __init__(
@@ -304,16 +333,16 @@ class _MoneyColumns:
         self._captions = captions
         corner = headers[:1] if headers and not self._numbers[0] else ()
         nearest_first = sorted(filter(None, captions), key=lambda text: not names_unit(text))
-        self._table_texts = [*corner, *nearest_first]
+        self._table_texts = [*corner, *filter(_WHOLE_TABLE.match, headers), *nearest_first]
         self.unclear: dict[int, str] = {}
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, captions, context)
-        subjects = (heading_subject(row, *captions, *context) for row in rows)
-        self._payments = self.subject == "payments" or "payments" in subjects
+        self._payments = self.subject == "payments" or _has_payments_heading(rows, *captions, *context)
         self.units = [self._unit(column) for column in range(width)]
-        unnamed = [column for column in range(width) if self._numbers[column] and not self._is_identifier(column)]
-        if self._payments and unnamed and self.last_money_column() is None and self._is_whole_pounds(unnamed[-1]):
-            self.units[unnamed[-1]] = "£"
+        if self._payments and self.last_money_column() is None and not any(map(self._is_foreign, range(width))):
+            whole_pounds = self._column_of_whole_pounds()
+            if whole_pounds is not None:
+                self.units[whole_pounds] = "£"
 
     def amounts(self) -> Iterator[list[Amount | None]]:
         """Yield the amounts of each row."""
@@ -339,13 +368,15 @@ class _MoneyColumns:
                 return [unit if unit == "%" or self._is_identifier(at) else own for at, unit in enumerate(units)]
         return units
 
-    def _is_whole_pounds(self, column: int) -> bool:
-        """Whether plain numbers in a list of payments are its amounts. Those of cheques run in sequence."""
-        if self._statement(column) or any(has_money(text) for row in self._rows for text in row[column + 1 :]):
-            return False
-        numbers = [amount.number for amount in map(read_amount, self._numbers[column]) if amount]
-        steps = [after - before for before, after in pairwise(numbers)]
-        return 2 * steps.count(1) <= len(steps)
+    def _column_of_whole_pounds(self) -> int | None:
+        """The plain numbers that are the amounts of a list of payments, unless its rows have amounts in their text."""
+        if 2 * sum(any(map(has_money, row)) for row in self._rows) > len(self._rows):
+            return None
+        for column, numbers in reversed(list(enumerate(self._numbers))):
+            if numbers and not self._is_identifier(column) and not _are_in_sequence(numbers):
+                has_later_amount = any(has_money(text) for row in self._rows for text in row[column + 1 :])
+                return None if has_later_amount or self._statement(column) else column
+        return None
 
     def last_money_column(self) -> int | None:
         return next(reversed(self._money_columns()), None)
@@ -374,7 +405,9 @@ class _MoneyColumns:
         statement = self._statement(column)
         stated = unit_of(statement)
         if statement != header or not stated:
-            if self._is_identifier(column) or _OTHER_CURRENCY.search(statement):
+            if _PRICE_HEADER.search(header) and (stated == "£" or self._payments):
+                return "£"
+            if self._is_identifier(column) or _OTHER_CURRENCY.search(statement) or self._is_foreign(column):
                 return None
             if self._is_money(column):
                 stated = stated if stated in SCALE else "£"
@@ -400,11 +433,26 @@ class _MoneyColumns:
             if beside:  # a total has the scale of what it adds up, but a price beside thousands may have either
                 sign = beside[0]
                 scales = set(map(unit_of, beside)) if _TOTAL_HEADER.fullmatch(self._headers[column]) else {None}
-        if len(scales) > 1 or None in scales:
+        if len(scales) > 1 or None in scales or any(self._is_too_large(column, scale) for scale in scales):
             if self._numbers[column]:
                 self.unclear[column] = sign
             return None
         return scales.pop() if scales else "£"
+
+    def _is_too_large(self, column: int, scale: Unit | None) -> bool:
+        """Whether a scale would make half the figures larger than any council has: "£1,200,000" under "£m"."""
+        if scale == "£bn":  # national figures
+            return False
+        amounts = (read_amount(text, scale) for text in self._numbers[column])
+        too_large = sum(abs(amount.pounds or 0) >= MAX_COUNCIL_POUNDS for amount in amounts if amount)
+        return too_large > 0 and 2 * too_large >= len(self._numbers[column])
+
+    def _is_foreign(self, column: int) -> bool:
+        """Whether a column is in another currency, whose sign may be on its first figure only."""
+        if self.subject == "payments":  # one invoice may be in dollars
+            return False
+        first = next((row[column] for row in self._rows if column < len(row) and row[column]), "")
+        return first.startswith(("$", "€"))
 
     def _is_money(self, column: int) -> bool:
         """Whether the header or the cells of a column show that it is money, although the header has no pound sign."""
@@ -415,7 +463,10 @@ class _MoneyColumns:
             return self._looks_like_money(column)
         if self._has_pound_signs(column):
             return True
-        is_scaled = scales_in(self._statement(column)) or self._has_scaled_figures(column)
+        has_scaled_figures = self._has_scaled_figures(column)
+        if has_scaled_figures and any("£" in text for text in self._numbers[column]):  # "£2m", and "1.2m" below it
+            return True
+        is_scaled = has_scaled_figures or scales_in(self._statement(column))
         return bool(is_scaled) and any(map(_MENTIONS_MONEY.search, (header, *self._table_texts)))
 
     def _has_scaled_figures(self, column: int) -> bool:
@@ -423,7 +474,20 @@ class _MoneyColumns:
 
     def _is_identifier(self, column: int) -> bool:
         """Whether a column holds cheque numbers, counts or the like. Pound signs outrank a misplaced header."""
+        if column == 0 and self._has_row_numbers:
+            return True
         return counts_or_measures(self._headers[column]) and not self._has_pound_signs(column)
+
+    @cached_property
+    def _has_row_numbers(self) -> bool:
+        """Whether the first column numbers the rows, before their names and figures: "2.9", "2.10"."""
+        first, *others = self._numbers
+        if len(first) < 2 or not any(others) or others[0] or self._payments or names_money(self._headers[0]):
+            return False
+        if not all(map(_ROW_NUMBER.fullmatch, first)):
+            return False
+        numbers = [[parse_int(part) or 0 for part in text.split(".")] for text in first]
+        return all(before < after for before, after in pairwise(numbers))
 
     def _has_pound_signs(self, column: int) -> bool:
         return 2 * sum("£" in text for text in self._numbers[column]) > len(self._numbers[column])

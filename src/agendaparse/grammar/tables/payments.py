@@ -70,7 +70,7 @@ _OTHER_PAYER = regex.compile(
 )
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
-_POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£)))\b")
+_POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£|(?:agenda )?item \d)))\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
 _METHOD = regex.compile(
     r"""(?x) \b(?i: (?: chq | cheque | siec | ch (?=\.\sno) ) \.? (?: \s (?: no | number | rhif )\b \.? )? \s? \d{3}
@@ -113,7 +113,9 @@ _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment
 _RECEIPT = regex.compile(  # "Hall income" and "Income from lettings", but not "Income survey" or "Audit of income"
     r"""(?ix) \breceived\b | ^(?: receipt | credit )s? \s* (?: [:–-] | $ )
     | \b (?<! \b(?: of | on | low ) [-\ ] ) income\b
-      (?! \s+ tax | \W+ (?: and\  )? exp | \ (?! (?: from | for | of | to | in | was | is | re )\b ) (?-i:\p{Ll}) )"""
+      (?! \s+ tax | \W+ (?: and\  )? exp
+        | \ (?! (?: from | for | of | to | in | at | this | since | during | was | is | re | \w+ed )\b )
+          (?-i:\p{Ll}) )"""
 )
 _UNPAID = regex.compile(  # said of the payment itself, not of its purpose: "Salary (tax withheld)"
     rf"""(?ix) \b (?<! previously\  ) (?: on\ hold | not\ (?: approved | authorised | agreed )

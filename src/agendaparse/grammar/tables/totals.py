@@ -15,7 +15,10 @@ MIN_FIGURE_DIGITS = 3  # significant digits; rounder figures often add up by cha
 MIN_ROW_DIGITS = 5  # in all the sums of a row whose words do not suggest a total
 
 _STARTS_TOTAL = regex.compile(r"(?i)(?:grand |overall |sub[ -]?)?(?:totals?|cyfanswm)\b(?!.*\b(?:ltd|limited|plc)\b)")
-_SUGGESTS_TOTAL = regex.compile(r"(?i)total|\b(?:net|gross|overall|cumulative|surplus|deficit|gap|shortfall)\b")
+_SUGGESTS_TOTAL = regex.compile(  # but "Net zero", "Cricket net" and "Pension deficit" are costs
+    r"""(?ix) total | ^net\W*$ | \bnet\W+ (?!zero) \w
+    | \b(?: gross | overall | cumulative | surplus | (?<! pensions?\ (?: fund\  )? ) deficit | gap | shortfall )\b"""
+)
 
 
 class PaymentTotals:
@@ -73,21 +76,35 @@ _Row = Mapping[int, _Figure]
 class BudgetTotals:
     """The totals of any other table of money. They are rounded, and may have any name: "Cost of services"."""
 
-    def __init__(self) -> None:
-        """Start above the first row."""
+    def __init__(
+        self, cells: Sequence[Sequence[str]], amounts: Sequence[Sequence[Amount | None]], *, lists_firms: bool
+    ) -> None:
+        """Start above the first row. With `lists_firms`, a name that starts with "Total" must also add up."""
+        self._lists_firms = lists_firms
+        self._cells = cells
+        self._amounts = amounts
+        self._figures = list(map(_figures, cells, amounts))
+        self._has_one_total = _last_sums_all(self._figures)
         self._rows: list[_Row] = []  # that count towards a total
         self._starts = deque([0], maxlen=MAX_GROUPS)  # of their groups, each of which follows a heading or a total
         self._totals: deque[_Row] = deque(maxlen=2)
 
-    def read(self, cells: Sequence[str], amounts: Sequence[Amount | None], *, is_total: bool, is_last: bool) -> bool:
+    def read(self, index: int, *, is_total: bool) -> bool:
         """Record the next row, and return whether it is a total. `is_total` says that this is already known."""
-        row = _figures(cells, amounts)
+        cells = self._cells[index]
+        amounts = self._amounts[index]
+        row = self._figures[index]
+        is_last = index == len(self._cells) - 1
+        if self._has_one_total and not (is_last or is_total):  # "Total Mobile licences" is then one of its parts
+            if row:
+                self._rows.append(row)
+            return False
         label = next((text for text, amount in zip(cells, amounts, strict=True) if text and amount is None), "")
         group = self._rows[self._starts[-1] :][-MAX_LIST_ROWS:]
         if row:
             adds_up = self._adds_up(row, label)
             is_named = bool(self._rows and _STARTS_TOTAL.match(label)) and (is_last or _is_largest(row, group))
-            is_total = is_total or adds_up or is_named
+            is_total = is_total or adds_up or (is_named and not self._lists_firms)
             if is_total:
                 self._totals.append(row)
             if not is_total or not (adds_up or group):  # a later total includes a balance that is brought forward
@@ -119,6 +136,17 @@ def _figures(cells: Sequence[str], amounts: Sequence[Amount | None]) -> _Row:
             places = decimal_places(cells[column])
             row[column] = _Figure(amount.pounds, amount.pounds / amount.number / 10**places)
     return row
+
+
+def _last_sums_all(rows: Sequence[_Row]) -> bool:
+    """Whether the last row is the sum of all the others, so that none of them is a subtotal."""
+    if len(rows) < 2 or not rows[-1]:
+        return False
+    for column, figure in rows[-1].items():
+        parts = _column(rows[:-1], column)
+        if not parts or min(parts) < 0 < max(parts) or not figure.is_sum_of(parts):  # subtotals may cancel out
+            return False
+    return all(row.keys() <= rows[-1].keys() for row in rows)
 
 
 def _column(rows: Sequence[_Row], column: int) -> list[float]:

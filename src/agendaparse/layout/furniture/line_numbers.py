@@ -17,6 +17,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.lines import lines_of, rows_of
 from agendaparse.layout.tolerances import LINE_NUMBER_BASELINE_PT, LINE_NUMBER_MARGIN_SHARE
+from agendaparse.utils.plurals import plural
 
 MIN_NUMBERS = 3
 MIN_LINES = 8  # on the page that gives the evidence
@@ -50,8 +51,7 @@ def remove_line_numbers(pages: Sequence[Page]) -> list[Notice]:
     if not removed:
         return []
     first = removed[0]
-    noun = "pages" if len(removed) > 1 else "page"
-    message = f"Line numbers were left out of {len(removed)} PDF {noun}."
+    message = f"Line numbers were left out of {len(removed)} PDF {plural('page', len(removed))}."
     return [Notice("line-numbers-removed", message, first.page.number, Box.around(run.box for run in first.numbers))]
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from bisect import bisect_left
 from collections.abc import Iterable, Sequence
+from functools import lru_cache
 from itertools import pairwise
 from operator import attrgetter
 
@@ -24,6 +25,7 @@ _NUMERIC = re.compile(
 )
 
 
+@lru_cache(maxsize=4096)  # the same figures recur
 def is_numeric(text: str) -> bool:
     """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
     return _NUMERIC.fullmatch(text.strip()) is not None
