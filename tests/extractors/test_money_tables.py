@@ -5,8 +5,10 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
+from agendaparse.checks.completeness.scales import check_scales
 from agendaparse.exporters.excel import write_excel
 from agendaparse.exporters.rowsets import PackRows
+from agendaparse.models import Table
 
 REPORT = """<h1>Elmbury District Council</h1><p>Report to: Cabinet<p>Date: 4 June 2030<p>Title: Harbour Dues
 <h2>1. Recommendation</h2><p>That the dues be noted.<h2>2. Background</h2>"""
@@ -69,7 +71,7 @@ def test_a_caption_between_two_tables(layout, titles):
     [
         (["Quay|^450", "Slip", "Buoy|20"], [450, 20]),
         (["<p>Quay<p>Slip|<p>450<p>1,300", "Buoy|20"], [450, 1300, 20]),
-        (["Quay|- 450", "Slip|£(30)", "Buoy|20*"], [-450, -30, 20]),
+        (["Quay|- 450", "Slip|£(30)", "Buoy|20*", "Mast|7#"], [-450, -30, 20, 7]),
     ],
 )
 def test_each_amount_counts_once_with_its_sign(rows, expected):
@@ -142,3 +144,12 @@ def test_a_header_may_go_on_in_plain_lines():
 def test_amounts_after_a_list_of_payments_are_not_unclaimed(after):
     pack = parse(MINUTES, "<p>Payments</p>", table("Payee|Amount", "Ash Ltd|£12.50", "Oak Ltd|£9.10"), after)
     assert "payments-unclaimed" not in pack.quality.reasons
+
+
+def test_a_header_that_is_a_table_of_its_own_gives_a_warning():
+    header = Table(title="Savings", rows=(("Site", "Old", "Core or"), ("", "£000", "grant"), ("", "", "funded")))
+    figures = Table(title="Harbours", rows=(("Quay", "1,200", "Core"),))
+    pack = parse(REPORT)
+    report = pack.reports[0].model_copy(update={"tables": (header, figures)})
+    (warning,) = check_scales(pack.model_copy(update={"reports": (report,)}))
+    assert "£000" in warning.message

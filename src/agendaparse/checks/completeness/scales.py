@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.grammar.numbers.units import SCALE, scales_in
+from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.numbers.units import SCALE, names_unit, scales_in
 from agendaparse.grammar.tables.money_columns import read_money, unclear_scale
 from agendaparse.models import AgendaPack, Diagnostic, Table
 from agendaparse.utils.grouping import group_consecutive
+
+MAX_HEADER_LINES = 3  # from the one with the units to the last
 
 
 def check_scales(pack: AgendaPack) -> Iterator[Diagnostic]:
@@ -40,20 +43,24 @@ def _check_detached(tables: Sequence[Table]) -> Iterator[Diagnostic]:
 
 def _scale_of(table: Table) -> str:
     """The header or caption that says that a table is in thousands or millions of pounds; empty if none does."""
-    headers = table.rows[-1] if _is_header_only(table) else table.columns
+    headers = _units_at_end(table) or table.columns
     return next((text for text in (*headers, table.title, table.notes) if text and "£" in text and scales_in(text)), "")
 
 
-def _is_header_only(table: Table) -> bool:
-    """Whether a table ends with its row of units, because a gap or a page break follows that."""
-    return any(scales_in(text) for row in table.rows[-1:] for text in row if "£" in text)
+def _units_at_end(table: Table) -> list[str]:
+    """The units below a table's last figures, as in a header that a gap or a page break follows: "£000"."""
+    for row in reversed(table.rows[-MAX_HEADER_LINES:]):
+        units = [text for text in row if "£" in text and names_unit(text)]
+        if units or any(map(read_amount, row)):
+            return units
+    return []
 
 
 def _may_continue(above: Table, below: Table) -> bool:
     """Whether a table has no header or title of its own, and is on the last page of another or on the next."""
-    if below.columns or _is_header_only(below):
+    if below.columns or _units_at_end(below):
         return False
-    if below.title not in (None, above.title) and not _is_header_only(above):
+    if below.title not in (None, above.title) and not _units_at_end(above):
         return False
     end = max((place.page or 0 for place in above.where), default=0)
     start = (below.where[0].page or 0) if below.where else 0

@@ -16,7 +16,7 @@ _AMOUNT = regex.compile(
     (?P<sign>[-‐‑–−+])? \s*+ (?P<pound>£)? \s*+ (?P<sign2>[-‐‑–−+])? \s*+              # -£ or £-
     (?P<number> \d{{1,3}}(?:,\d{{3}})+(?:\.\d+)? | \d+(?:\.\d+)? | \.\d+ ) \s*+        # 1,250.50
     (?P<close>\))? (?P<scale>{SCALE_WORD})? \s*+ (?P<percent>%)? \s*+ (?P<close>\))?    # (1.2)m or (1.2m)
-    \s*+ (?P<after>[-–−]|CR\.?)? [*†]{{0,3}}                                           # a credit; a footnote
+    \s*+ (?P<after>[-–−]|CR\.?)? [*†\#]{{0,3}}                                         # a credit; a footnote
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
