@@ -19,6 +19,7 @@ from agendaparse.archive.definitions.columns import (
 )
 
 _SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if a file behind the row needs review."))
+_WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
 _PERSON: Final = (("name", TEXT, "The member's fullest spelling."), PERSON_ID)
 _OUTCOME: Final = (
     ("decision", TEXT, "The item's decisions, one per line."),
@@ -46,7 +47,7 @@ MEMBER_VOTES: Final = define_record_table(
         MATTER_ID,
     ],
     label="name",
-    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
+    added=[*_SOURCE, PAPER_NEEDS_REVIEW, _WARD],
 )
 
 ATTENDANCE_RATES: Final = define_table(
@@ -63,6 +64,7 @@ ATTENDANCE_RATES: Final = define_table(
         ("expected", INTEGER, "Meetings that list them as there or as absent."),
         ("not_read", INTEGER, "Meetings left out because nobody was read as present."),
         ("to_review", INTEGER, "Meetings in `expected` whose minutes need review."),
+        _WARD,
     ],
     label="name",
 )

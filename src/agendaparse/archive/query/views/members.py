@@ -20,17 +20,20 @@ def member_votes(tables: Readers) -> Iterator[Row]:
     """Yield each named vote with the motion that it was cast on."""
     persons, minutes = by_id(tables["persons"], "name"), by_id(tables["minutes"], "title", "matter_id")
     motions = by_id(tables["motions"], "minute", "kind", "text", "outcome")
+    wards = _Wards(tables)
     for row in tables["people"].where(record_table="votes").rows():
         motion = motions[row["record"].removesuffix("/vote")]
         yield minutes[motion["minute"]] | row | {
             "name": persons.get(row["person_id"], row)["name"], "vote": row["part"], "motion": motion["id"],
             "motion_kind": motion["kind"], "motion_text": motion["text"], "outcome": motion["outcome"],
+            "ward": wards.at_meeting(row["person_id"], row["meeting_date"]),
         }  # fmt: skip
 
 
 def attendance_rates(tables: Readers) -> Iterator[Row]:
     """Yield the rates of everyone. A spelling that may be several people has rows of its own."""
     persons, counter = by_id(tables["persons"], "name", "first_date", "last_date"), AttendanceCounter(tables)
+    wards = _Wards(tables)
     entries = tables["attendance"].rows(*_ATTENDANCE_COLUMNS)
     for key, own in grouped(entries, lambda row: row["person_id"] or f"{row['council']}|{row['person_key']}").items():
         dates = [row["meeting_date"] for row in own if row["meeting_date"]]
@@ -38,7 +41,23 @@ def attendance_rates(tables: Readers) -> Iterator[Row]:
         person = persons.get(key, unlinked)
         for rate in counter.rates(own, person["first_date"], person["last_date"]):
             row_id = f"{key}|{rate['committee']}|{rate['year']}"
-            yield rate | {"id": row_id, "name": person["name"], "person_id": own[0]["person_id"]}
+            ward = wards.at_meeting(own[0]["person_id"], rate["meeting_date"])
+            yield rate | {"id": row_id, "name": person["name"], "person_id": own[0]["person_id"], "ward": ward}
+
+
+class _Wards:
+    """The wards that membership lists print for each person."""
+
+    def __init__(self, tables: Readers) -> None:
+        listed = tables["members"].rows("person_id", "meeting_date", "ward")
+        complete = (row for row in listed if row["ward"] and row["person_id"] and row["meeting_date"])
+        latest_first = sorted(complete, key=lambda row: (row["meeting_date"], row["ward"]), reverse=True)
+        self._by_person = grouped(latest_first, lambda row: row["person_id"])
+
+    def at_meeting(self, person_id: str | None, date: dt.date | None) -> str | None:
+        """The ward that was last printed for a person, on or before a date."""
+        listed = self._by_person.get(person_id, ()) if date else ()
+        return next((row["ward"] for row in listed if row["meeting_date"] <= date), None)
 
 
 class AttendanceCounter:
