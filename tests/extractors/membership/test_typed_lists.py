@@ -30,7 +30,15 @@ def described(found):
         "Board Members\nIndependent Chair: Ann Ash\nEmployer representatives: Bo Elm\nTenant members: Cy Oak",
         "The members of the committee are Ann Ash (Chair), Bo Elm and Cy Oak.",
         "Committee Membership 2031/32\nAnn Ash - Chair\nBo Elm\nCy Oak",
+        "Members\nAnn  Ash (Chair)\nBo  Elm\nCy  Oak",
         "Members Ann Ash (Chair), Bo Elm, Cy Oak",
+        "Members\n-Ann Ash (Chair)\n-Bo Elm\n-Cy Oak",
+        "Members\na) Ann Ash (Chair)\nb) Bo Elm\nc) Cy Oak",
+        "Members\nAnn Ash | Chair\nBo Elm | Green | Castle\nCy Oak",
+        "Members\nAnn Ash (Chair)\nBo Elm (Committee Chair)\nCy Oak",
+        "Members\nTitle\tName\tPosition\nCllr\tAnn Ash\tChair\nCllr\tBo Elm\t\nCllr\tCy Oak\t\nMs\tDi Yew\tClerk",
+        "Members: Ann Ash (Chair), Bo Elm and Cy\nOak",
+        "Members\nCllr Ann Ash, Chair\nCllr Bo Elm, Labour\nCllr Cy Oak",
         "Members\nCllr Ann Ash (Chair)\n- Clean Air\nCllr Bo Elm\nCllr Cy Oak",
     ],
 )
@@ -72,6 +80,10 @@ Bo Elm      Cedar Park       Di Yew      Quay
     [
         (" (Labour)", " (Our Town)", None, "Our Town"),
         ("", " (Our Town)", None, None),
+        (" (Labour)", " (Tarn Parish Council)", None, None),
+        ("", ", Labour, Mill Ward", "Mill Ward", "Labour"),
+        ("", " (Our Town, Mill Ward)", "Mill Ward", None),
+        ("", " (Tarn, Holm and Mill Ward)", "Tarn, Holm and Mill Ward", None),
         (" (Labour)", " (Deputy Leader)", None, None),
         (" (Labour)", " (Mill Ward)", "Mill Ward", None),
         ("", " - Member for Mill Division", "Mill Division", None),
@@ -92,3 +104,45 @@ def test_a_remark_after_a_name(others, remark, ward, party):
 )
 def test_a_chair_of_this_body_by_a_short_name(post, committee, role):
     assert members(f"Members:\n\nCllr Ann Ash (Chair, {post})\nCllr Bo Elm\nCllr Cy Oak", committee)[0].role == role
+
+
+def test_a_short_name_does_not_displace_the_stated_chair():
+    text = "Members:\n\nCllr Ann Ash (Chair)\nCllr Bo Elm (Chair, Scrutiny Committee)"
+    assert [member.role for member in members(text, "Health Scrutiny Committee")] == ["chair", "member"]
+
+
+@pytest.mark.parametrize(
+    ("body", "role"), [("Full Governing Body", "chair"), ("Board of Governors", "chair"), ("Schools Forum", "member")]
+)
+def test_the_chair_of_governors_chairs_only_the_governors(body, role):
+    assert members("Members:\n\nAnn Ash (Chair of Governors)\nBo Elm\nCy Oak", body)[0].role == role
+
+
+@pytest.mark.parametrize("separator", [" | ", "\t", ", ", "  ", "    "])
+def test_a_table_typed_with_a_separator(separator):
+    rows = [("Name", "Ward", "Party"), ("Annabel Ash", "Alder Holt", "Our Town"), ("Bo Elm", "Quay", "Green")]
+    table = "\n".join(map(separator.join, rows))
+    found = members(f"Members\n{table}\nSubstitutes: Cy Oak, Di Yew")
+    assert described(found) == [*rows[1:], ("Cy Oak", None, None), ("Di Yew", None, None)]
+
+
+@pytest.mark.parametrize("separator", [" | ", "\t", ", ", "    "])
+def test_a_party_beside_a_name_does_not_head_the_next_name(separator):
+    rows = [("Ann Ash", "Labour"), ("Bob Elm", "Green"), ("Cat Oak", "Independent")]
+    found = members("Members\n" + "\n".join(map(separator.join, rows)))
+    assert [(member.person.name, member.party) for member in found] == rows
+
+
+def test_the_substitutes_of_one_group():
+    last = members("Members:\nAnn Ash (Chair)\nBo Elm\nLabour substitute members: Cy Oak")[-1]
+    assert (last.person.name, last.role, last.party) == ("Cy Oak", "substitute", "Labour")
+
+
+def test_a_titled_member_keeps_a_surname_that_is_a_common_word():
+    found = members("Members:\nCouncillor Ann Ash\nCouncillor Bo Urban (Chair)\nCouncillor Cy Oak")
+    assert (found[1].person.name, found[1].role) == ("Bo Urban", "chair")
+
+
+def test_two_aligned_columns():
+    found = members("Members\nName       Ward\nAnn Ash    Alder Holt\nBo Elm     Quay")
+    assert described(found) == [("Ann Ash", "Alder Holt", None), ("Bo Elm", "Quay", None)]

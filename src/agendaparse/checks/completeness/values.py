@@ -8,7 +8,8 @@ from agendaparse.checks.completeness.findings import implausible
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
-from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.known import may_lack_comma
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.person import is_listed_member
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 from agendaparse.utils.grouping import group_pairs
@@ -87,6 +88,8 @@ def check_names(people: Iterable[Person | Contact]) -> Iterator[Diagnostic]:
         is_titled = isinstance(person, Person) and starts_with_person(person.raw or "")
         may_be_heading = mostly_mixed_case and name.isupper() and not (is_titled or starts_with_person(name))
         is_one_name = is_plausible_name(name, is_labelled=not isinstance(person, Person))
+        if isinstance(person, Person) and may_lack_comma(PersonText(name, raw=name)) and not starts_with_person(name):
+            is_one_name = False
         if may_be_heading or _TWO_SURNAMES.fullmatch(name) or not is_one_name:
             yield implausible("name", name, "does not look like one person's name", person.where)
             return

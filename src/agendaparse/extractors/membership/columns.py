@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.members import is_certain_member, is_role_or_party, members_in
+from agendaparse.grammar.names.person import is_clerk
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
@@ -138,7 +139,7 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
         value = join_lines([other.text for other in beside if _column_at(other, columns) is column])
         if column.kind in ("party", "ward"):
             values[column.kind] = _NO_VALUE.sub("", value) or None
-        elif column.describes and is_role_or_party(value):
+        elif column.describes and (is_role_or_party(value) or is_clerk(value)):
             texts.append(value)
     text = "\t".join(texts)
     return MemberCell(text, cell.page, cell.box, cell.block, party=values.get("party"), ward=values.get("ward"))
@@ -146,6 +147,8 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
 
 def _columns_about(names: _Column, columns: Sequence[_Column]) -> Sequence[_Column]:
     """The columns that belong with one column of names: half of "Name | Ward | Name | Ward"."""
+    if sum(column.kind == "name" for column in columns) == 1:
+        return columns
 
     def continues(group: Sequence[_Column], column: _Column) -> bool:
         return column.kind is None or all(column.kind != other.kind for other in group)

@@ -6,6 +6,7 @@ section takes the names below the label and to its right, as far as the next lab
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import chain, groupby, takewhile
@@ -24,7 +25,14 @@ from agendaparse.grammar.attendance.membership import (
 )
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.names.attendees import is_confirmed, is_plausible_list
-from agendaparse.grammar.names.columns import ColumnKind, gives_parties, is_column_header, sole_remark, stated_ward
+from agendaparse.grammar.names.columns import (
+    ColumnKind,
+    gives_parties,
+    is_column_header,
+    party_and_ward,
+    sole_remark,
+    stated_ward,
+)
 from agendaparse.grammar.names.entries import plural_office, with_whole_names, without_descriptions
 from agendaparse.grammar.names.known import may_lack_comma, split_by_mentions
 from agendaparse.grammar.names.members import (
@@ -44,6 +52,7 @@ from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role
 from agendaparse.grammar.names.words import SURNAMES_TOO
 from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import fold
 
 if TYPE_CHECKING:
@@ -403,16 +412,25 @@ def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
     listed = _people_in(section)
     councillors = [person for person, _ in listed if person.office] or [person for person, _ in listed]
     with_parties = set(councillors) if gives_parties(councillors) else set()
+    people_in_cell = Counter(id(cell) for _, cell in listed)
     for person, cell in listed:
         if (role := role_of(person, section.role)) is None:
             continue
-        party = cell.party or person.party or section.party
-        if party is None and person in with_parties:
-            party = sole_remark(person)
-        remarks = (*person.notes, person.position or "", cell.text[: person.start].rpartition(":")[0])
-        ward = cell.ward or next(filter(None, map(stated_ward, remarks)), None)
+        party, ward = _printed_beside(person, cell, is_alone=people_in_cell[id(cell)] == 1)
+        party = party or section.party or (sole_remark(person) if person in with_parties else None)
         named = replace(person, has_role_label=True) if role == section.role else person
         yield ListedMember(named, role, party, cell.block, ward)
+
+
+def _printed_beside(person: PersonText, cell: MemberCell, *, is_alone: bool) -> tuple[str | None, str | None]:
+    """A person's party and ward. On a line of their own, these may follow commas: "Ann Ash, Labour, Mill Ward"."""
+    party = ward = None
+    if is_alone and "," in cell.text and " " in person.name and not person.position:
+        after_name = without_brackets(cell.text.partition(person.name)[2])
+        party, ward = party_and_ward(after_name.partition(",")[2])
+    remarks = (*person.notes, person.position or "", cell.text[: person.start].rpartition(":")[0])
+    wards = (stated_ward(remark) for remark in remarks if remark)
+    return cell.party or person.party or party, cell.ward or ward or next(filter(None, wards), None)
 
 
 def _people_in(section: _MembershipSection) -> list[tuple[PersonText, MemberCell]]:

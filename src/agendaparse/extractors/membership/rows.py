@@ -28,8 +28,8 @@ LOOK_BACK = 6  # segments among which the line above is searched
 LOOK_AHEAD = 12  # segments among which the end of a bracket is searched
 MAX_REMARK_CHARS = 120  # a bracket on a line of its own that describes the person above
 
-_LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*)")
-_BULLET = regex.compile(rf"^[{DASH_BULLETS}{BULLETS}o]\s+(?=\p{{Lu}})")
+_LIST_NUMBER = regex.compile(r"^(?:[ :•]+|\d{1,2}[.)](?!\d)\s*|[a-z][.)]\s+(?=\p{Lu}))")
+_BULLET = regex.compile(rf"^(?:[{DASH_BULLETS}{BULLETS}o]\s+|-)(?=\p{{Lu}})")
 _RULE = regex.compile(r"^[-=_~]{2,}+\s*|(?<![-=_~])\s?[-=_~]{2,}+$")  # "--- Members ---"
 _LAST_INITIAL = regex.compile(r"\s\p{Lu}\.?$")
 _WHOLE_ENTRIES = {*PARTIES, "agenda", "quorum"} - SURNAMES_TOO

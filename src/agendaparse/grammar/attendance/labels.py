@@ -145,6 +145,7 @@ _POST_BEFORE = regex.compile(
 _QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
 _STRAY_MARK = regex.compile(r"[.,–-]\s*\p{Lu}")  # instead of a colon: "Present. Cllrs Ash and Elm"
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
+_AFTER_NAME_OR_DATE = regex.compile(r"(?<=(?:\p{Lu}\p{Ll}{1,30}|\d(?:\s?[ap]m)?)\s)")  # "Bo Elm apologies: Cy Fir"
 _TITLE = regex.compile(rf"{ANY_TITLE}\b")
 _UPPER_CASE_WORD = regex.compile(r"(?<!\S)(?:\p{Lu}{2,}|&)(?!\S)")
 _LETTERS = regex.compile(r"[Oo] (?i:bell)\b|\p{L}+")
@@ -302,7 +303,9 @@ def _split_at_built_in_labels(text: str) -> list[str]:
         before = text[:begin].rstrip()[-1:]
         words = text[begin : colon.start()]
         after = text[colon.end() :]
-        if _is_part_of_entry(before, words, after):
+        is_list_or_title = names > 0 or " held " in text[:begin]
+        is_joined_line = is_list_or_title and _has_word(words) and _AFTER_NAME_OR_DATE.match(text, begin)
+        if not is_joined_line and _is_part_of_entry(before, words, after):
             continue
         follows_chair = parse_role(text[start:names]) is not None and name_shaped(text[names:begin])
         if _is_set_apart(before, words, after) or follows_chair or _has_word(words, _UNMISTAKABLE):
@@ -398,8 +401,12 @@ _PRESENT = regex.compile(
     r"|(?:in attendance|attend(?:ees|ance)|sederunt|(?:yn b|p)resennol)\b",
     regex.IGNORECASE,
 )
+_PRESENT_STARTS = frozenset(("mem", "cou", "als", "pre", "in ", "att", "sed", "yn "))  # other texts skip the pattern
 
 
 def starts_present_list(text: str) -> bool:
     """Whether a text starts the list of those present."""
-    return _PRESENT.match(text) is not None or (_added_label(text) or ("",))[0] == "present"
+    if text[:3].lower() in _PRESENT_STARTS and _PRESENT.match(text):
+        return True
+    label = _added_label(text) if LABEL_WORDS.added else None
+    return label is not None and label[0] == "present"

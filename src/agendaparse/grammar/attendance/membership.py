@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
@@ -91,6 +92,9 @@ _GROUP_HEADING = regex.compile(
     """,
     regex.IGNORECASE,
 )
+_GROUP_SUBSTITUTES = regex.compile(
+    r"(?P<group>(?:\p{Lu}\p{L}++\s){1,3})(?i:substitutes|(?:substitute|reserve)\s(?:members|representatives)):\s*"
+)
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
 _CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s+){{0,4}}(?:\(|[-–]\s)?(?i:{CHAIR})\b")  # "Ann Ash (Chair), Bo Elm"
@@ -122,6 +126,7 @@ class MembershipLabel(NamedTuple):
         return self.is_heading or self.party is not None or self.role in CHAIR_ROLES
 
 
+@lru_cache(maxsize=256)  # the split, the rows and the checks test the same lines
 def read_list_label(text: str) -> MembershipLabel | None:
     """Read the label that a line of a membership list consists of or starts with."""
     for version in filter(None, (text, second_language(text))):
@@ -130,6 +135,7 @@ def read_list_label(text: str) -> MembershipLabel | None:
             or _party_label(version)
             or _section_label(version)
             or _label_by_words(version)
+            or _group_substitutes_label(version)
         ):
             return label
     return None
@@ -173,6 +179,15 @@ def _section_label(text: str) -> MembershipLabel | None:
     if COUNCILLOR.fullmatch(words.rstrip(".")):  # the office alone also appears under "Substitutes"
         return MembershipLabel(None, rest, office=office_in(words), is_heading=True)
     return MembershipLabel(role, rest, office=office_in(words))
+
+
+def _group_substitutes_label(text: str) -> MembershipLabel | None:
+    """The label of one group's substitutes: "Labour substitute members:"."""
+    match = _GROUP_SUBSTITUTES.match(text) if ":" in text else None
+    if match is None:
+        return None
+    party = party_heading(match["group"].strip())
+    return MembershipLabel("substitute", text[match.end() :], party[0] if party else None)
 
 
 def _label_by_words(text: str) -> MembershipLabel | None:

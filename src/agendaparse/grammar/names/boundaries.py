@@ -271,7 +271,9 @@ def _separates(mark: str, tokens: Tokens, before: tuple[int, int], name: tuple[i
         is_repeated = classes.count(":") > 1 or not style.has_labels
         return is_complete and (is_repeated or ((is_formal or style.has_commas) and classes[before[0]] in "TI"))
     if mark == "|":  # "Ann Ash | Hazel Moor" are the cells of a row
-        return is_formal or len(tokens.names) > 2 or style.has_commas
+        lengths = [len(classes[start:end].lstrip("T")) for start, end in tokens.names]
+        is_row = len(lengths) <= 2 or (lengths[0] > 1 and 1 in lengths)  # "Ann Ash | Green | Quay"
+        return is_formal or not is_row or style.has_commas
     return is_complete or (mark == "/" and is_formal)
 
 

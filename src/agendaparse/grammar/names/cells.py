@@ -142,7 +142,11 @@ def is_group_heading(text: str) -> bool:
 
 def may_be_ward(text: str) -> bool:
     """Whether a text can be either a ward or a person: "Alder Holt Ward", "Mary Jane Ward"."""
-    return text.lower().endswith(" ward") and not is_titled(text) and len(text.split()[0].strip(".")) > 1
+    if not text.lower().endswith(" ward") or is_titled(text):
+        return False
+    first, comma, _ = text.partition(",")
+    follows_name = bool(comma) and name_shaped(first)  # "Ann Ash, Mill Ward"
+    return not follows_name and len(text.split()[0].strip(".")) > 1
 
 
 def forename_last(text: str) -> list[PersonText]:

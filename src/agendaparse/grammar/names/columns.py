@@ -8,11 +8,14 @@ from typing import Literal, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.person import TITLED_NAME, PersonText, is_job_title
+from agendaparse.grammar.names.words import ORGANISATIONS, PARTIES
+from agendaparse.grammar.text import folded_words
 
 ColumnKind = Literal["name", "ward", "party", "role", "other"]
 
 MIN_KNOWN_PARTIES = 2  # entries from which a list is taken to print a party after each name
 
+_NOT_IN_PARTIES = ORGANISATIONS - {"alliance", "association", "citizens", "network", "uk", "union"}
 _HEADING = regex.compile(
     r"""(?ix)
       (?: (?P<name> (?: (?:full|councillor|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:councillor|member) )
@@ -49,7 +52,16 @@ def stated_ward(text: str) -> str | None:
     match = _WARD.fullmatch(text.strip(" ()-–,.:"))
     if match is None or TITLED_NAME.search(match["ward"]) or is_job_title(match["ward"]):
         return None
-    return str(match["ward"])
+    last = match["ward"].rpartition(", ")[2]
+    is_list_of_places = " and " in last or " & " in last or not last.lower().endswith((" ward", " division"))
+    return str(match["ward"] if is_list_of_places else last)
+
+
+def party_and_ward(text: str) -> tuple[str | None, str | None]:
+    """The known party and the stated ward in the words after a name: ", Labour, Mill Ward"."""
+    parts = [part.strip(" .;") for part in text.split(",")]
+    party = next((part for part in parts if part.lower() in PARTIES), None)
+    return party, stated_ward(", ".join(part for part in parts if part != party))
 
 
 def gives_parties(people: Sequence[PersonText]) -> bool:
@@ -61,9 +73,11 @@ def gives_parties(people: Sequence[PersonText]) -> bool:
 
 
 def sole_remark(person: PersonText) -> str | None:
-    """The only words after a name, if they are a proper name and no post or ward: "Our Town"."""
+    """The only words after a name, if they are a proper name and no post, ward or public body: "Our Town"."""
     remarks = [remark for remark in (*person.notes, person.position) if remark]
     if len(remarks) != 1 or not remarks[0][0].isupper():
         return None
     remark = remarks[0]
+    if not _NOT_IN_PARTIES.isdisjoint(folded_words(remark)):
+        return None
     return None if is_job_title(remark) or stated_ward(remark) or ATTENDING.match(remark) else remark

@@ -24,7 +24,9 @@ _SURNAME_FIRST = regex.compile(  # "Ash, A.B.", "DE WITT, P.", "Elm, Mrs D. (Cha
     (?P<rest> (?: \s*[(\t].* | \s[-–].* | ,\s.* )? )"""
 )
 _AFTER_INITIALS = regex.compile(r"[;,]?\s(?<=,\s?(?:\p{Lu}\.?\s?){1,3}[;,]?\s)(?:and\s)?(?=\p{L}[\p{L}'’])")
-_ENTRY_BREAK = regex.compile(rf"[;\n]\s*|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)")
+_ENTRY_BREAK = regex.compile(
+    rf"[;\n]\s*|\s(?<=\sWard\s)(?=\p{{Lu}}\S*\s\p{{Lu}})|\s(?={CLLR}\b)(?<!\b(?i:{'|'.join(OFFICE_KINDS)})\s)"
+)
 _PLAIN_SURNAME = "Ash"  # stands in for an unusual name while the brackets and posts after it are read
 _LAST_WORD_OF_ENTRY = regex.compile(r"\p{Lu}\p{Ll}++(?=\.?$|\s*[(,;\t]|\s(?:[-–&]|and)\s)")
 _OWN_TITLE = regex.compile(rf"{CLLR}\.?\s.*+(?<![,&]|\sand)")

@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.attendees import is_mostly_names
@@ -43,6 +44,8 @@ _AFTER_NAMES = regex.compile(  # "... and one vacancy", "... Quorum: 3"
 )
 _COMMITTEE = regex.compile(rf"(?i)\b(?:{COMMITTEE_OR_EXECUTIVE}|working|pwyllgor)s?\b(?!\s(?:room|chamber|suite))")
 _JOINT = regex.compile(rf"(?:Co|Joint)[ -]{CHAIR}")
+_DESCRIBED_CHAIR = regex.compile(rf"(?i)\b(?:committee|independent)[ -]{CHAIR}")
+_GOVERNING_BODY = regex.compile(r"(?i)\b(?:governing\s(?:body|board)|governors['’]?)(?:\smeeting)?$")
 _NOT_DISTINCTIVE = frozenset("and annual committee extraordinary full meeting special the".split())  # in a body's name
 _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:"
     rf":(?<=\b(?:{CLLR}|Provost)\s[\p{{L}}.'’ -]{{3,40}}:)(?=\s(?:{CLLR}|Provost)\b|$)"
@@ -80,8 +83,10 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
     if _SALUTATION.match(text):
         return []
     text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
-    if trusted:
-        text = _GROUP_LABEL.sub("", text)
+    if trusted and ":" in text and (group := _GROUP_LABEL.match(text)):
+        label = attendance_label(group.group())
+        if label is None or label[0] == "present":  # not "Visiting members:"
+            text = text[group.end() :]
     if text.count(":") > 1:
         text = _COLON_BETWEEN_NAMES.sub(";", text)
     found = read_entry(text, is_certain=is_rare_name(text)) if trusted or office else parse_people(text)
@@ -135,28 +140,45 @@ def roles_at(
     council: str | None, body: str | None, listed: Sequence[tuple[PersonText, str | None]]
 ) -> list[str | None]:
     """Correct the listed roles: a chair of a named body has that role only if it meets, and nobody else has it."""
-    names = [body, *regex.split(r"(?i),| and | & ", body or "")]  # "Planning" is short for "Planning and Highways"
-    is_council = not mentions_committee(body)
-    own = [_key_words(name) for name in ([body, council, "Council"] if is_council else names) if name]
-    subjects = [words - {"sub", *COMMITTEE_NOUNS} for words in own]  # and for "Planning Panel"
     posts = [_chair_post(person, role) for person, role in listed]
     roles = [None if post else role for post, (_, role) in zip(posts, listed, strict=True)]
     stated = set(roles)
-    for index, post in ((index, post) for index, post in enumerate(posts) if post):
-        role = parse_role(post["role"])
+    for index, post in enumerate(posts):
+        if post is None or (role := parse_role(post["role"])) in stated:
+            continue
         may_be_ward = role == listed[index][1] and post["body"].lower() != "council"  # "(Chair, North Area)"
-        is_own = _key_words(post["body"]) in (own if mentions_committee(post["body"]) else subjects)
-        is_own = is_own or (not is_council and _is_short_for(post["body"], body or "") and _is_only(role, posts))
-        if role not in stated and (may_be_ward or (is_own and role not in roles)):
+        is_short_name = _is_short_for(post["body"], body or "") and _is_only(role, posts)
+        if may_be_ward or (role not in roles and (is_short_name or _names_body(post["body"], council, body))):
             roles[index] = role
-    return roles
+    return _without_other_chairs(roles, [person for person, _ in listed])
+
+
+def _without_other_chairs(roles: list[str | None], people: Sequence[PersonText]) -> list[str | None]:
+    """Beside a plain "Chair", a "Committee Chair" or an "Independent Chair" chairs some other body."""
+    chairs = {index for index, role in enumerate(roles) if role == "chair"}
+    others = {index for index in chairs if _DESCRIBED_CHAIR.search(people[index].raw)}
+    if others == chairs:
+        return roles
+    return [None if index in others else role for index, role in enumerate(roles)]
+
+
+def _names_body(name: str, council: str | None, body: str | None) -> bool:
+    """Whether a name means the body that meets. "Planning" does for "Planning and Highways" or "Planning Panel"."""
+    if name.lower() == "governors":
+        return _GOVERNING_BODY.search(body or "") is not None
+    if mentions_committee(body):
+        own_names = [body, *regex.split(r"(?i),| and | & ", body or "")]
+    else:
+        own_names = [body, council, "Council"]
+    omitted = set() if mentions_committee(name) else {"sub", *COMMITTEE_NOUNS}
+    return any(_key_words(name) == _key_words(own) - omitted for own in own_names if own)
 
 
 def _is_short_for(short: str, body: str) -> bool:
-    """Whether a name is the end of a body's name or its initials: "Pension Board", "F&GP Committee"."""
+    """Whether a name is the end of a committee's name or its initials: "Pension Board", "F&GP Committee"."""
     short_words = [word for word in folded_words(short) if word not in _NOT_DISTINCTIVE]
     words = [word for word in folded_words(body) if word not in _NOT_DISTINCTIVE]
-    if not short_words:
+    if not short_words or not mentions_committee(body):
         return False
     return words[-len(short_words) :] == short_words or "".join(short_words) == "".join(word[0] for word in words)
 
@@ -172,7 +194,8 @@ def _key_words(body: str) -> set[str]:
 def _chair_post(person: PersonText, role: str | None) -> regex.Match[str] | None:
     """A person's post as the chair of a named body, unless a label or other words give them a role."""
     if role in (None, "member"):
-        return CHAIR_OF.match(person.position or "")
+        remarks = [person.position] if person.position else person.notes
+        return next(filter(None, map(CHAIR_OF.match, remarks)), None)
     if person.has_role_label or role != person.role or _JOINT.search(person.raw):
         return None
     post = CHAIR_OF.search(person.raw)

@@ -256,7 +256,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
 
 
 def _after_plural_office(unclassified: NameSegment, match: regex.Match[str] | None) -> NameSegment | None:
-    """Keep the office of "Cllrs Senior, Ash and Elm" although its first name is in doubt. The list decides that."""
+    """Keep the office of "Cllrs Senior, Ash and Elm" although its first name is uncertain. The list decides that."""
     if match is None or not is_plural_office(match["office"] or ""):
         return None
     *initials, surname = match["name"].split()

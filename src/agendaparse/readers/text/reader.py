@@ -18,6 +18,7 @@ from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_headed_tab_tables
 from agendaparse.readers.text.headings import heading_rows, right_margins
+from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.pseudo_markdown import as_columns
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
@@ -80,8 +81,10 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
         is_tabbed_list = typed.lines in tables and not typed.has_header  # its first row only resembles a header
         if is_tabbed_list or tabbed.isdisjoint(typed.lines):
             tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
-    taken = {index for span in tables for index in span}
-    tables |= {span: _table(rows) for span, rows in find_title_grids(lines) if taken.isdisjoint(span)}
+    finders = [find_title_grids] if "\f" in text else [find_title_grids, find_member_tables]
+    for find_tables in finders:
+        taken = {index for span in tables for index in span}
+        tables |= {span: _table(rows) for span, rows in find_tables(lines) if taken.isdisjoint(span)}
     spans = sorted(tables, key=lambda span: span.start)
     for span in reversed(spans):
         lines[span.start : span.stop] = [_TABLE]

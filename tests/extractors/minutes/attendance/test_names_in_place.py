@@ -1,7 +1,8 @@
-"""An entry of a list is a name because of its place, and the rest of the minutes settle what is in doubt."""
+"""An entry of a list is a name because of its place, and the rest of the minutes settle what is uncertain."""
 
 import pytest
 
+import agendaparse
 from tests.extractors.minutes.attendance.build import minutes_from_diagram
 from tests.extractors.minutes.build import minutes_of
 
@@ -69,3 +70,48 @@ def test_a_column_of_wards_adds_nobody():
     wards = {"Ann Ash": "Quay", "Bo Elm": "Mill", "Cy Oak": "Lady Holt", "Di Yew": "Tarn/Holm/Alder Holt"}
     found = minutes_from_diagram("Present:\n" + "".join(f"Cllr {name:30}{ward}\n" for name, ward in wards.items()))
     assert {entry.person.name: entry.position for entry in found.attendance} == wards
+
+
+def typed(lists, body="Parks Committee"):
+    title = f"Minutes of the meeting of the {body} held on 3 March 2031"
+    return agendaparse.parse_text(
+        f"{title}\n\n{lists}\n\n1. Minutes\n\nNoted.\n\n2. Pier\n\nRESOLVED that it be let.\n"
+    )
+
+
+@pytest.mark.parametrize(
+    "lists",
+    [
+        "present: Ann Ash, Bo Elm\napologies: Cy Oak",
+        "Present: Cllr Ann Ash, Cllr Bo Elm\napologies: Cllr Cy Oak",
+        "Attendance:\nAnn Ash - Present\nBo Elm - Present\nCy Oak - Apologies",
+    ],
+)
+def test_typed_statuses(lists):
+    found = [(entry.person.name, entry.status, entry.position) for entry in typed(lists).minutes[0].attendance]
+    assert found == [("Ann Ash", "present", None), ("Bo Elm", "present", None), ("Cy Oak", "apologies", None)]
+
+
+def test_a_ward_after_each_untitled_name_is_nobody():
+    pack = typed("Present:\nAnn Ash, Mill Ward\nBo Elm, Castle Ward\nCy Oak, North Ward")
+    assert names(pack.minutes[0]) == "Ann Ash / Bo Elm / Cy Oak"
+
+
+def test_a_line_may_hold_only_the_halves_of_two_names():
+    apologies = "Ida Fir, Cllr Bo\nElm, Cy\nOak, Di Yew, Edgar Pine"
+    found = minutes_of(f"{TITLE}Present: Ann Ash\n**1. Apologies**\n{apologies}\n**2. Pier**\nNoted.")
+    assert names(found) == "Ann Ash / Ida Fir / Bo Elm / Cy Oak / Di Yew / Edgar Pine"
+
+
+@pytest.mark.parametrize(("entry", "is_reported"), [("Bo Elm Cy Oak", True), ("Dr Bo Jane Elm", False)])
+def test_a_missing_comma_between_short_names_is_reported(entry, is_reported):
+    pack = typed(f"Present: Di Yew (Chair), {entry}, Ann Ash")
+    assert ("value-implausible" in pack.quality.reasons) == is_reported
+
+
+@pytest.mark.parametrize(
+    "entry", ["Ann Ash (Chair of Governors)", "Ann Ash, Chair of Governors", "Ann Ash - Chair of Governors"]
+)
+@pytest.mark.parametrize(("body", "role"), [("Full Governing Body", "chair"), ("Finance Committee", None)])
+def test_the_chair_of_governors(entry, body, role):
+    assert typed(f"Present:\n{entry}\nBo Elm\nCy Oak", body=body).minutes[0].attendance[0].role == role

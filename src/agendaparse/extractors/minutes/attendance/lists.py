@@ -324,13 +324,24 @@ def _has_names_beside(line: ListLine) -> bool:
 
 
 def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> bool:
-    """Whether a plain line is the post of the person above it, or more surnames under an office."""
+    """Whether a plain line is the post of the person above it, the rest of a name, or more surnames under an office."""
     if line.block.emphasised:
         return False
     if above.is_entry:
         return "\t" not in above.text and (is_job_title(line.text) or parse_role(line.text) is not None)
+    if _completes_name(above.text, line.text):
+        return True
     is_closed = is_finished(above.text) and not ends_in_abbreviation(above.text) and line.text.endswith(".")
     return has_office and len(line.text) < MAX_CONTINUATION and not is_closed
+
+
+def _completes_name(above: str, below: str) -> bool:
+    """Whether a list of full names wraps after a first name: "Ann Ash, Cllr Bo" / "Elm, Cy"."""
+    word, comma, _ = below.partition(",")
+    if not comma or not word.istitle() or " " in word:
+        return False
+    names = [person.name for person in people_listed(above)]
+    return len(names) > 1 and " " in names[-2] and " " not in names[-1] and above.endswith(names[-1])
 
 
 def _is_new_heading(line: ListLine, above: ListLine) -> bool:

@@ -136,7 +136,10 @@ def _accepted_people(names: NameList, roster: Roster) -> list[ListedPerson]:
     texts = [line.text for line in names.lines]
     found = without_descriptions(_people_in(names, roster), texts)
     found = with_whole_names(found, texts)
-    found = _without_stray_words(_with_run_ons_split(found))
+    split = _with_run_ons_split(found)
+    if len(split) > len(found):  # a ward may have run into the next name
+        split = without_descriptions(split, texts)
+    found = _without_stray_words(split)
     people = [person for person, _ in found]
     unused = {id(line) for line in names.lines} - {id(line) for _, lines in found for line in lines}
     if is_plausible_list(people, texts, names.strays + len(unused)):

@@ -194,6 +194,6 @@ def _without_fillers(spans: Sequence[ListSpan]) -> list[ListSpan]:
             span = span if text == span.text else replace(span, text=text)
             is_linked = at > 0 and not dashes[0] and (dashes[at] or spans[at - 1].text in ("-", "–", "—"))
             if is_linked and found and not found[-1].text.endswith(":"):
-                span = replace(span, left=span.left + DASH_WIDTH * dashes[at], describes=True)
+                span = replace(span, left=span.left + DASH_WIDTH if dashes[at] else span.left, describes=True)
             found.append(span)
     return found

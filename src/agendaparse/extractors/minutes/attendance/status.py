@@ -137,7 +137,8 @@ def status_by_note(person: PersonText, status: AttendanceStatus) -> AttendanceSt
 
 def post_of(person: PersonText) -> str | None:
     """A person's job title. The word after the dash in "Ann Ash - Apologies" is not one."""
-    return None if _ABSENCE_NOTE.fullmatch(person.position or "") else person.position
+    post = person.position
+    return None if post and (post.lower() == "present" or _ABSENCE_NOTE.fullmatch(post)) else post
 
 
 def _is_outsider(person: PersonText) -> bool:

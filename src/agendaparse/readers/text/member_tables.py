@@ -1,0 +1,110 @@
+"""Find the tables of people that are typed with a separator between the cells, and need not be aligned.
+
+A comma or two spaces do not make a table by themselves. They do under a header such as "Name, Party, Ward", or between
+members and their parties. Text without pages needs this, because it loses its positions after layout.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.membership import is_party, read_list_label
+from agendaparse.grammar.names.cells import is_one_person
+from agendaparse.grammar.names.columns import MIN_KNOWN_PARTIES, column_kind
+from agendaparse.grammar.text import contains_any
+
+MAX_HEADING_CHARS = 80
+MIN_PEOPLE = 2
+
+_HEADING_WORDS = ("name", "councillor", "member", "substitute")
+_SPACES = regex.compile(r" {2,}")
+_SEPARATORS = {
+    "|": regex.compile(r"\|"),
+    "\t": regex.compile(r"\t+"),
+    "  ": _SPACES,
+    ",": regex.compile(r",(?![^()]{0,80}\))"),
+}
+
+TypedRows = tuple[range, list[list[str]]]
+"""The indices of a table's lines, and the cells of its rows."""
+
+
+def find_member_tables(lines: Sequence[str]) -> Iterator[TypedRows]:
+    """Every such table, in printed order."""
+    end = 0
+    for at, line in enumerate(lines):
+        if at < end or len(line) > MAX_HEADING_CHARS or not contains_any(line.lower(), _HEADING_WORDS):
+            continue
+        separator = _separator_in(line)
+        table = _with_header(lines, at, separator) if separator else _below_label(lines, at)
+        if table is not None:
+            end = table[0].stop
+            yield table
+
+
+def _with_header(lines: Sequence[str], at: int, separator: regex.Pattern[str]) -> TypedRows | None:
+    """The table that a line heads."""
+    if not _is_header(_cells(lines[at], separator)):
+        return None
+    span, rows = _rows_from(lines, at, separator)
+    width = len(rows[0])
+    if len(rows) <= MIN_PEOPLE or any(len(row) > width for row in rows):
+        return None
+    if separator is _SPACES and _needs_layout(lines, span, rows):
+        return None
+    return span, [row + [""] * (width - len(row)) for row in rows]
+
+
+def _below_label(lines: Sequence[str], at: int) -> TypedRows | None:
+    """The rows below a label such as "Members", if each starts with a name and one column holds parties."""
+    start = next((index for index in range(len(lines))[at + 1 : at + 3] if lines[index].strip()), None)
+    if start is None or (separator := _separator_in(lines[start])) is None:
+        return None
+    label = read_list_label(lines[at].strip())
+    if label is None or label.rest or _is_header(_cells(lines[start], separator)):
+        return None
+    span, rows = _rows_from(lines, start, separator)
+    if len(rows) < MIN_PEOPLE or _needs_layout(lines, span, rows) or not all(is_one_person(row[0]) for row in rows):
+        return None
+    parties = max(sum(map(is_party, column)) for column in zip(*rows, strict=True))
+    return (span, rows) if parties >= MIN_KNOWN_PARTIES else None
+
+
+def _needs_layout(lines: Sequence[str], span: range, rows: Sequence[list[str]]) -> bool:
+    """Whether only positions can show the columns, because a cell is empty or wraps, or more rows follow a gap."""
+    indents = {len(line) - len(line.lstrip()) for line in lines[span.start : span.stop + 1] if line.strip()}
+    below = (_cells(line, _SPACES) for line in lines[span.stop : span.stop + 2])
+    has_more_rows = any(len(cells) > 1 and is_one_person(cells[0]) for cells in below)
+    is_interrupted = has_more_rows and read_list_label(lines[span.stop].strip()) is None
+    return len({len(row) for row in rows}) > 1 or len(indents) > 1 or is_interrupted
+
+
+def _rows_from(lines: Sequence[str], start: int, separator: regex.Pattern[str]) -> TypedRows:
+    """The rows as far as the next label, header or line of one cell. Typed rules are left out."""
+    rows = [_cells(lines[start], separator)]
+    for at in range(start + 1, len(lines)):
+        if "--" in lines[at] and not lines[at].strip("-+|: "):
+            continue
+        cells = _cells(lines[at], separator)
+        if len(cells) < 2 or ":" in cells[0] or _is_header(cells):
+            return range(start, at), rows
+        rows.append(cells)
+    return range(start, len(lines)), rows
+
+
+def _separator_in(line: str) -> regex.Pattern[str] | None:
+    text = line.strip()
+    if text.startswith("|"):  # the bars of a pipe table are replaced by `as_columns`
+        return None
+    return next((pattern for mark, pattern in _SEPARATORS.items() if mark in text), None)
+
+
+def _cells(line: str, separator: regex.Pattern[str]) -> list[str]:
+    return [cell.strip() for cell in separator.split(line.strip(" "))]
+
+
+def _is_header(cells: Sequence[str]) -> bool:
+    """Whether one cell heads names, and another their parties, wards, roles or organisations."""
+    kinds = set(map(column_kind, cells)) - {None}
+    return "name" in kinds and len(kinds) > 1
