@@ -1,9 +1,13 @@
 """A member's ward reaches the archive, its views and the displays, and can be corrected."""
 
+import csv
+
 import pytest
 
 import agendaparse
 from agendaparse.corrections import correct
+from agendaparse.exporters.export import export
+from agendaparse.exporters.rowsets import ArchiveRows
 from tests.archive.papers import ELMBURY, archive_of, minutes
 from tests.corrections.test_corrections import change
 
@@ -44,3 +48,10 @@ def test_a_ward_can_be_corrected():
     pack = agendaparse.parse_text(agenda("7 May 2030", "Alder Holt"))
     saved = change("correct", "membership[1].ward", record={"person": {"name": "Bo Elm"}}, read="Quay", value="Mill")
     assert [member.ward for member in correct(pack, [saved]).membership] == ["Alder Holt", "Mill"]
+
+
+def test_the_ward_is_the_last_column_of_an_export(archive, tmp_path):
+    export(ArchiveRows(archive), "csv", tmp_path)
+    header, *rows = csv.reader((tmp_path / "members.csv").read_text("utf8").splitlines())
+    assert header[-1] == "ward"
+    assert {row[-1] for row in rows} == {"Alder Holt", "Mill", "Quay"}

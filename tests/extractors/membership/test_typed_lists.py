@@ -146,3 +146,8 @@ def test_a_titled_member_keeps_a_surname_that_is_a_common_word():
 def test_two_aligned_columns():
     found = members("Members\nName       Ward\nAnn Ash    Alder Holt\nBo Elm     Quay")
     assert described(found) == [("Ann Ash", "Alder Holt", None), ("Bo Elm", "Quay", None)]
+
+
+def test_wards_beside_titled_names_need_no_header():
+    found = members("Members\nCllr Ann Ash    Alder Holt\nCllr Bo Elm     Tarn Holm\nCllr Cy Oak     Quay")
+    assert [member.person.name for member in found] == ["Ann Ash", "Bo Elm", "Cy Oak"]

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party, read_list_label
-from agendaparse.grammar.names.cells import is_one_person
+from agendaparse.grammar.names.cells import is_one_person, is_titled
 from agendaparse.grammar.names.columns import MIN_KNOWN_PARTIES, column_kind
 from agendaparse.grammar.text import contains_any
 
@@ -57,7 +57,7 @@ def _with_header(lines: Sequence[str], at: int, separator: regex.Pattern[str]) -
 
 
 def _below_label(lines: Sequence[str], at: int) -> TypedRows | None:
-    """The rows below a label such as "Members", if each starts with a name and one column holds parties."""
+    """The rows below a label such as "Members", if each starts with a name and the other columns describe it."""
     start = next((index for index in range(len(lines))[at + 1 : at + 3] if lines[index].strip()), None)
     if start is None or (separator := _separator_in(lines[start])) is None:
         return None
@@ -68,7 +68,15 @@ def _below_label(lines: Sequence[str], at: int) -> TypedRows | None:
     if len(rows) < MIN_PEOPLE or _needs_layout(lines, span, rows) or not all(is_one_person(row[0]) for row in rows):
         return None
     parties = max(sum(map(is_party, column)) for column in zip(*rows, strict=True))
-    return (span, rows) if parties >= MIN_KNOWN_PARTIES else None
+    has_wards = separator is not _SEPARATORS[","] and _has_titles_only_first(rows)
+    return (span, rows) if parties >= MIN_KNOWN_PARTIES or has_wards else None
+
+
+def _has_titles_only_first(rows: Sequence[list[str]]) -> bool:
+    """Whether each of several rows is a titled full name and other words: "Cllr Ann Ash", "Alder Holt"."""
+    return len(rows) > MIN_PEOPLE and all(
+        is_titled(name) and name.count(" ") > 1 and not any(map(is_titled, others)) for name, *others in rows
+    )
 
 
 def _needs_layout(lines: Sequence[str], span: range, rows: Sequence[list[str]]) -> bool:
