@@ -21,7 +21,7 @@ from tests.folders import REAL_PAPERS
 
 COLLECTION = REAL_PAPERS / "meetings" / "kent"
 COUNTY, BOROUGH, PARISH = "Kent County Council", "Southwark Council", "Steep Parish Council"
-QUERY = re.compile(r'^##+ ([^\n]+)\n(?:(?!^#).)*?^\$ agendaparse query [\w-]+ "(.*?)"', re.M | re.S)
+QUERY = re.compile(r"^##+ ([^\n]+)\n(?:(?!^#).)*?^```sql\n(.*?)```", re.M | re.S)
 QUERIES = dict(QUERY.findall((ROOT / "docs/queries.md").read_text("utf8")))
 
 pytestmark = [pytest.mark.slow, pytest.mark.real_papers]

@@ -59,10 +59,19 @@ def run_console(code, failures):
 
 
 def run_page(name, failures):
+    """SQL runs on the archive that the page built last, and the CSV below it is its result."""
     names = {}
+    archives = []
+    result = None
     for language, code in re.findall(r"^```(\w+)\n(.*?)^```$", read_page(name), re.MULTILINE | re.DOTALL):
         if language == "console":
             run_console(code, failures)
+            archives += re.findall(r"--out (\S+)", code)
+        elif language == "sql":
+            result = run("query", archives[-1], "-", "--format", "csv", input=code)
+            assert result.exit_code == 0, (code, result.output)
+        elif language == "csv":
+            assert result.stdout.splitlines() == code.splitlines()
         elif language == "pycon":
             test = doctest.DocTestParser().get_doctest(code, names, name, name, 0)
             doctest.DocTestRunner(verbose=False, optionflags=FLAGS).run(test, out=failures.append, clear_globs=False)
@@ -92,10 +101,7 @@ def test_examples_run_in_page_order(samples, tmp_path, monkeypatch):
 
 def test_ten_questions_show_the_true_answers():
     section = read_page("queries.md").partition("\n## Ten questions\n")[2].partition("\n## ")[0]
-    examples = re.findall(r"^### ([^\n]+)\n.*?^```console\n\$ (.*?)^```$", section, re.MULTILINE | re.DOTALL)
-    shown = {
-        question: [tuple(row) for row in csv.reader(split_command(example)[1].splitlines())][1:]
-        for question, example in examples
-    }
+    examples = re.findall(r"^### ([^\n]+)\n.*?^```csv\n(.*?)^```$", section, re.MULTILINE | re.DOTALL)
+    shown = {question: [tuple(row) for row in csv.reader(example.splitlines())][1:] for question, example in examples}
     assert shown == ashcombe.answers()
     assert len(shown) == 10
