@@ -49,6 +49,11 @@ def test_members_need_no_heading(text):
     assert [(member.person.name, member.role) for member in members] == [("Ash", "chair"), ("Elm", "member")]
 
 
+@pytest.mark.parametrize("text", ["Ann Ash, Bo Elm and Cy Fir", "Ann Ash\nBo Elm (Green)\nCy Fir"])
+def test_members_need_no_titles(text):
+    assert [member.person.name for member in extract_membership(text=text)] == ["Ann Ash", "Bo Elm", "Cy Fir"]
+
+
 def test_numbered_lines_are_an_agenda_also_from_a_stream_or_a_list():
     data = AGENDA.encode()
     for items in (extract_agenda(text=AGENDA), extract_agenda(io.BytesIO(data)), extract_agenda([io.BytesIO(data)])):

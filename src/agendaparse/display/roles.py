@@ -210,8 +210,12 @@ class Roles:
     def _paper(self, paper: Paper) -> str:
         """Describe a paper's kind and the evidence for it."""
         name = paper.kind.replace("_", " ")
-        last = f" to {paper.last_page}" if paper.last_page != paper.first_page else ""
-        where = f"PDF page{'s' * bool(last)} {paper.first_page}{last}: " if self._layout.paged else ""
+        if not self._layout.paged:
+            where = ""
+        elif paper.first_page == paper.last_page:
+            where = f"PDF page {paper.first_page}: "
+        else:
+            where = f"PDF pages {paper.first_page} to {paper.last_page}: "
         pages = [page for page in paper.pages if page.items]
         if not pages or (not self._layout.paged and len(self._labelled.papers) > 1):
             return f"{where}{name}"

@@ -123,6 +123,7 @@ _FORMAL_DECISION = regex.compile(
 _FORMAL_RECOMMENDATION = regex.compile(
     rf"{_START}(?:(?i:{_RECOMMENDATION_LABEL}){_LABEL_END}|RECOMMEND(?:ED|ATIONS?)\b)", regex.VERBOSE
 )
+_BETWEEN_NAMES = regex.compile(r"[,;&]| and |\([^()]*\)")
 _MEMBERS_HEADER = regex.compile(r"(?i)\W{0,3}(?:name|member|councillor)s? ?[|\t].{0,40}\b(?:party|ward|role|group)\b")
 
 
@@ -287,7 +288,7 @@ def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
         return True
     lines = [text for line in lines for text in _split_at_labels(line.strip()) if text]
     if part == "membership":
-        return any(map(_MEMBERS_HEADER.match, lines[:1])) or _is_mostly(lines, _lists_members)
+        return any(map(_MEMBERS_HEADER.match, lines[:1])) or _is_mostly(lines, _lists_members) or _is_only_names(lines)
     if part == "agenda":
         return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines)
     if part == "minutes":
@@ -307,6 +308,12 @@ def _is_list_of_titles(lines: Sequence[str]) -> bool:
     if not titles or not any(map(_ITEM.match, lines[:2])):
         return False
     return _is_mostly(titles, lambda title: title.startswith("To ") or not title.endswith("."))
+
+
+def _is_only_names(lines: Sequence[str]) -> bool:
+    """Whether lines are several full names and nothing else: "Ann Ash, Bo Elm and Cy Fir"."""
+    entries = [entry.strip(" •.") for line in lines for entry in _BETWEEN_NAMES.split(line) if entry.strip()]
+    return len(entries) >= MIN_ENTRIES and all(map(name_shaped, entries))
 
 
 def _lists_members(line: str) -> bool:
