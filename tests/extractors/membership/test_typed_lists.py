@@ -31,6 +31,8 @@ def described(found):
         "The members of the committee are Ann Ash (Chair), Bo Elm and Cy Oak.",
         "Committee Membership 2031/32\nAnn Ash - Chair\nBo Elm\nCy Oak",
         "Members\nAnn  Ash (Chair)\nBo  Elm\nCy  Oak",
+        "Committee: Cllr Ann Ash (Chair), Cllr Bo Elm, Cllr Cy Oak",
+        "Panel: Councillors Ann Ash (Chair), Bo Elm and Cy Oak",
         "Members Ann Ash (Chair), Bo Elm, Cy Oak",
         "Members\n-Ann Ash (Chair)\n-Bo Elm\n-Cy Oak",
         "Members\na) Ann Ash (Chair)\nb) Bo Elm\nc) Cy Oak",

@@ -53,6 +53,7 @@ _HEADING = regex.compile(
       | member (?: s | ship )? \s+ (?: list | summoned )
       | (?: councillors | members ) \s+ on \s+ (?: the | this ) \s+ {DECIDING_NOUN}
       | (?: trustees | governors ) (?= : | $ )
+      | {DECIDING_NOUN} (?= : \s* {ANY_CLLR} \b [^:]* (?: , | \s and \s ) )   # "Panel: Cllrs Ash, Elm and Fir"
       | (?: councillors | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
       | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} )?
       | voting\s+members
