@@ -103,9 +103,9 @@ def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Pap
     for path, number in _filed_records(pack):
         if number is not None and (match := numbers.get(number_key(number))):
             found.records[path] = Match(match.item, ("pack",))
-    for index, report in enumerate(pack.reports):
-        yield f"reports/{index}", paper_of_report(pack, report)
     sections = SectionIndex(pack)
+    for index, report in enumerate(pack.reports):
+        yield f"reports/{index}", paper_of_report(report, sections)
     for index, minutes in enumerate(pack.minutes):
         if index not in file.minutes:
             yield f"minutes/{index}", _paper_of_minutes(minutes, sections.section_of(minutes))
@@ -135,12 +135,13 @@ def _complete(file: MeetingFile, found: FileMatches, matched: dict[str, Match]) 
     if found.whole:
         found.records |= {path: found.whole for path, _ in _filed_records(pack) if path not in found.records}
     found.records |= matched
-    sections = {id(section): f"sections/{index}" for index, section in enumerate(pack.sections)}
+    sections = SectionIndex(pack)
+    paths = {id(section): f"sections/{index}" for index, section in enumerate(pack.sections)}
     for index, report in enumerate(pack.reports):
         path = f"reports/{index}"
         if path in found.records:
             found.records[path].item.reports.append(report)
         if path in matched:
             tables = (f"rag_tables/{i}" for i, one in enumerate(pack.rag_tables) if one.report == report.title)
-            for part in (*(sections[id(one)] for one in paper_of_report(pack, report).sections), *tables):
+            for part in (*(paths[id(section)] for section in paper_of_report(report, sections).sections), *tables):
                 found.records.setdefault(part, matched[path])

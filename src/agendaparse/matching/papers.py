@@ -23,6 +23,7 @@ from agendaparse.matching.titles import (
     words_only,
 )
 from agendaparse.models import AgendaPack, Minutes, Report, Section
+from agendaparse.models.navigation import SectionIndex
 
 HEADING_BLOCKS = 3  # blocks at the start of a file that may be its heading
 MAX_HEADING_CHARS = 200
@@ -207,14 +208,14 @@ def paper_of_file(pack: AgendaPack, name: str, folder: str = "") -> Paper:
     )
 
 
-def paper_of_report(pack: AgendaPack, report: Report) -> Paper:
+def paper_of_report(report: Report, sections: SectionIndex) -> Paper:
     """Describe one report of a pack, with its appendices."""
-    section = pack.section_of(report)
+    section = sections.section_of(report)
     return Paper(
         titles=(report.title,) if report.title else (),
         number=report.agenda_item,
         reports=(report,),
-        sections=(section, *pack.appendices_of(report)) if section else (),
+        sections=(section, *sections.appendices_of(report)) if section else (),
     )
 
 

@@ -119,6 +119,25 @@ class SectionIndex:
             sections = [section for section in sections if section.first_page == page] or sections
         return self._section_in_order(record, sections)
 
+    def appendices_of(self, report: Report) -> tuple[Section, ...]:
+        """Find the appendices that follow a report under its agenda item."""
+        return tuple(self._appendices.get(id(self.section_of(report)), ()))
+
+    @cached_property
+    def _appendices(self) -> Mapping[int, list[Section]]:
+        """The appendices by the identity of their report's section."""
+        sections = self._pack.sections
+        found: dict[int, list[Section]] = {}
+        # The last report seen under each item. An appendix of a merged pack may come before the first.
+        latest = {section.agenda_item: section for section in reversed(sections) if section.kind == "report"}
+        latest.pop(None, None)
+        for section in sections:
+            if section.kind == "report":
+                latest[section.agenda_item] = section
+            elif section.kind == "appendix" and section.agenda_item in latest:
+                found.setdefault(id(latest[section.agenda_item]), []).append(section)
+        return found
+
     def _section_in_order(self, record: Minutes | Report, sections: Sequence[Section]) -> Section | None:
         """The second report of a page, or of a file without pages, is from its second section of that kind."""
         kind = "minutes" if isinstance(record, Minutes) else "report"
@@ -178,17 +197,7 @@ def _best_section(record: Paper, sections: Sequence[Section]) -> Section | None:
 
 def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
     """Find the appendices of a report; see `AgendaPack.appendices_of`."""
-    own = section_of(pack, report)
-    found = []
-    # The last report seen under each item. An appendix of a merged pack may come before the first.
-    latest = {section.agenda_item: section for section in reversed(pack.sections) if section.kind == "report"}
-    latest.pop(None, None)
-    for section in pack.sections:
-        if section.kind == "report":
-            latest[section.agenda_item] = section
-        elif section.kind == "appendix" and own is not None and latest.get(section.agenda_item) is own:
-            found.append(section)
-    return tuple(found)
+    return SectionIndex(pack).appendices_of(report)
 
 
 def file_of(record: Record) -> str | None:

@@ -11,6 +11,7 @@ from agendaparse.document import DocumentLayout
 from agendaparse.grammar.part_marks import MarkedPart, may_be_fragment
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.pipeline.stages import check_pack, read_papers, split_at, split_pack
 from agendaparse.split import Place
 
@@ -98,4 +99,5 @@ def _concerns(diagnostic: Diagnostic, pack: AgendaPack, part: MarkedPart) -> boo
         return any(section.kind in (_KIND_OF_PART[part], "other") for section in cited)
     if diagnostic.code == "section-uncertain":
         return False
-    return diagnostic.code in _DOUBTFUL_TABLE or any(pack.section_of(table) in cited for table in pack.rag_tables)
+    sections = map(SectionIndex(pack).section_of, pack.rag_tables)
+    return diagnostic.code in _DOUBTFUL_TABLE or any(section in cited for section in sections)

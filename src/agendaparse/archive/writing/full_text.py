@@ -13,6 +13,7 @@ from agendaparse.archive.writing.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.units import SCALE, unit_of
 from agendaparse.grammar.tables.money_columns import column_units, unclear_scale
 from agendaparse.grammar.text import WORD, words_in
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.text.passages import Passage, passages_of
 from agendaparse.utils.grouping import group_pairs
 
@@ -93,7 +94,8 @@ def _pages_of(block: models.SectionBlock, first: int, end: int) -> Sequence[mode
 def _add_other_tables(paper: RowNode, pack: models.AgendaPack) -> None:
     """Add the cells of tables of money or colours that are in no report or minutes, such as payments on an agenda."""
     in_rag_rows = {"", *(text for table in pack.rag_tables for row in table.rows for text in row.cells.values())}
-    in_reports = {id(section) for report in pack.reports for section in pack.appendices_of(report)}
+    sections = SectionIndex(pack)
+    in_reports = {id(section) for report in pack.reports for section in sections.appendices_of(report)}
     for index, section in enumerate(pack.sections):
         if section.kind in ("minutes", "report") or id(section) in in_reports:
             continue
