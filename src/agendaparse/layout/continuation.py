@@ -38,7 +38,7 @@ _SENTENCE_START = re.compile(r"(?:An?|The|There|This|It|We|You) [a-z]")
 _CAPITALS = re.compile(r"[A-Z][A-Z ]{4,}[A-Z]\b")  # longer than most abbreviations
 _ENDS_IN_DASH = re.compile(
     r"""[^\W_][-\u00ad\u2010\u2011]$    # "sub-"
-      | [^:]\s[-\u2013\u2014]$          # "Pages 5 -", but not "as follows: -"
+      | [^:|]\s[-\u2013\u2014]$         # "Pages 5 -", but not "as follows: -" or an empty cell, "| -"
     """,
     re.VERBOSE,
 )

@@ -85,3 +85,34 @@ def test_the_rows_of_a_rag_table_are_not_items():
 )
 def test_the_heading_does_not_make_an_agenda_of_another_paper(typed):
     assert not is_agenda(layout_pages(page(lines(*typed))))
+
+
+@pytest.mark.parametrize(
+    "titles",
+    [
+        ["Outturn 29-30", "Budget 31-32"],
+        ["Play scheme (5-11)", "Youth club (12-16)"],
+        ["Pier project (Red)", "Hall project (Amber)", "Weir project (Green)", "Close"],
+    ],
+)
+def test_years_ages_and_ratings_stay_in_titles(titles):
+    titles = ["Apologies", *titles]
+    pack = parse_text("Agenda\n" + "".join(f"{n}. {title}\n" for n, title in enumerate(titles, 1)))
+    assert [item.title for item in pack.agenda] == titles
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        ["No | Item | Lead", *listed("{n} | {title} | Green")],
+        ["Item | Title | Pages", "1 | Welcome | -", "2 | Harbour Fees | 3-4", "3 | Buoys | 5-9"],
+        ["1 | Welcome", "2 | Harbour Fees | 3-4", "3 | Buoys | 5-9"],
+    ],
+)
+def test_rows_with_bars(rows):
+    assert [item.title for item in parse_text("\n".join(["Agenda", *rows])).agenda] == TITLES
+
+
+def test_the_purpose_under_a_title_heads_no_group():
+    pack = parse_text("Agenda\n\n1     Apologies\n\n2     Harbour Fees\n      To discuss\n\n3     Buoys\n\f")
+    assert [(item.description, item.group) for item in pack.agenda[1:]] == [("To discuss", None), (None, None)]

@@ -8,6 +8,7 @@ from itertools import dropwhile
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import has_page_range, item_number
 from agendaparse.extractors.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
+from agendaparse.extractors.agenda.paragraphs import is_text_under_title
 from agendaparse.extractors.agenda.title_style import TitleStyle
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.grammar.attendance.membership import read_list_label
@@ -214,6 +215,8 @@ class EntryClassifier:
         if index < self.last and (entry.label or "").lower().startswith("item") and group_heading(entry.full_text):
             return "names a part by its item"  # "Item 5 - In Confidence", above item 5
         if is_aside(entry.text) or (entry.label is not None and parse_lone_number(entry.label) is not None):
+            return ""
+        if self.item is not None and is_text_under_title(self.item, entry):
             return ""
         if names_part(entry) and (index < self.last or self._is_closing_part(index)):
             return "names a part of the agenda"

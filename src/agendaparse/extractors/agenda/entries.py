@@ -38,6 +38,7 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
@@ -111,7 +112,11 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
 def _is_rated(table: Table) -> bool:
     """Whether most rows of a table have a RAG status, so that its numbers are not those of items."""
     rated = [row for row in table.rows if any(len(cell.text) > 1 and rag_grade(cell.text) for cell in row[1:])]
-    return len(rated) > 1 and 2 * len(rated) > len(table.rows)
+    if len(rated) < 2 or 2 * len(rated) <= len(table.rows):
+        return False
+    statuses = {cell.text for row in rated for cell in row[1:] if rag_grade(cell.text)}
+    has_status_column = any(column_role(cell.text) == "status" for cell in table.rows[0])
+    return has_status_column or len(statuses) > 1  # otherwise "Green" may be who presents the items
 
 
 def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int, str], row: int) -> LooseColumns | None:

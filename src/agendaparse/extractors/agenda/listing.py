@@ -11,6 +11,7 @@ from agendaparse.extractors.agenda.entries import level_of
 from agendaparse.extractors.agenda.titles import with_title_from_below, without_presenters, without_time_slots
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.exclusions import considers_exclusion
 from agendaparse.grammar.meetings.exempt import Ground, find_ground, without_ground
 from agendaparse.grammar.numbers.pages import PageRangeText, find_page_range, parse_pages_cell, without_page_range
@@ -19,6 +20,7 @@ from agendaparse.models.agenda import full_numbers
 
 MAX_PAGE_GAP = 2  # from the last page of one item to the first of the next, which may follow a blank page
 MIN_REFERENCES = 5
+MIN_DOUBTFUL_RANGES = 3  # that follow each other, if they could be years or ages
 
 _TRAILING_RANGE = regex.compile(r" (?P<range>\d{1,3} ?[-–] ?\d{1,3})$| \((?P<range>\d{1,3} ?[-–] ?\d{1,3})\)$")
 _TRAILING_DASH = regex.compile(r"\s+[-–—]$")
@@ -99,7 +101,11 @@ def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:
 def _with_trailing_ranges(
     groups: list[list[Block]], ranges: list[PageRangeText | None]
 ) -> tuple[list[list[Block]], list[PageRangeText | None]]:
-    """Split off the pages that ran into titles, "Skate Park 21 - 40", if all the ranges then follow each other."""
+    """Split off the pages that ran into titles, "Skate Park 21 - 40", if all the ranges then follow each other.
+
+    Without spaces, as in "Budget 31-32", it takes more ranges, or one after a standing title such as "Minutes".
+    """
+    min_ranges = MIN_DOUBTFUL_RANGES
     shortened = list(groups)
     completed = list(ranges)
     for index, (heading, *under) in enumerate(groups):
@@ -109,10 +115,12 @@ def _with_trailing_ranges(
             completed[index] = parse_pages_cell(match["range"])
             if completed[index] is None:
                 return groups, ranges
+            if " " in match["range"] or is_standing_title(heading.text[: match.start()]):
+                min_ranges = 2
     spans = [(found.first, found.last) for found in completed if found and found.first and found.last]
     in_order = all(first <= last for first, last in spans)
     are_consecutive = all(0 < first - last <= MAX_PAGE_GAP for (_, last), (first, _) in pairwise(spans))
-    return (shortened, completed) if len(spans) > 1 and in_order and are_consecutive else (groups, ranges)
+    return (shortened, completed) if len(spans) >= min_ranges and in_order and are_consecutive else (groups, ranges)
 
 
 def _groups(entries: Sequence[Block]) -> Iterator[list[Block]]:

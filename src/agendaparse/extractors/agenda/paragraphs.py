@@ -79,6 +79,15 @@ def _has_next_number(before: Block, block: Block) -> bool:
     return number is not None and previous is not None and step_between(previous, number) == 1
 
 
+def is_text_under_title(item: Block, block: Block) -> bool:
+    """Whether a line is directly under an item's title and indented like it: "6  Moorings" / "To discuss"."""
+    stands_out = block.capitals or (block.emphasised and not item.emphasised)
+    if item.label is None or stands_out or not follows_below(item, block, MAX_LEADING):
+        return False
+    left = text_left(item)
+    return left is not None and abs(left - block.left) <= ALIGNED_PT < block.left - item.left
+
+
 def is_own_line(before: Block, block: Block) -> bool:
     """Whether a line is too short to have wrapped on a page without columns, and its words do not run on."""
     last = before.lines[-1]

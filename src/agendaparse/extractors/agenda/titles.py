@@ -52,7 +52,9 @@ def _without_time(group: Group, *, is_number: bool) -> Group:
 def with_title_from_below(group: Group) -> Group:
     """Give an item whose number has a line to itself the title under it: "Item 3" / "Moorings"."""
     heading, *under = group
-    if heading.text or heading.struck or not under or under[0].label or under[0].text.endswith((".", ":")):
+    if heading.text or heading.struck or "item" not in (heading.label or "").lower():
+        return group
+    if not under or under[0].label or under[0].text.endswith((".", ":")):
         return group
     return [_with_title(heading, under[0]), *under[1:]]
 

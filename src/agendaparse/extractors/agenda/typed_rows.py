@@ -4,19 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
-from itertools import groupby
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.layout.labels import split_label
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_ROWS = 3  # fewer lines with bars may be a letterhead
 
 
 def with_typed_tables(items: Iterable[Item]) -> Iterator[Item]:
-    """The items, with a table in place of consecutive lines that have the same number of bars."""
-    for bars, group in groupby(items, _count_bars):
-        run = list(group)
-        rows = [item for item in run if isinstance(item, Block)] if bars else []
+    """The items, with a table in place of consecutive lines with bars."""
+    for run in group_consecutive(items, lambda run, item: _is_next_row(run[-1], item)):
+        rows = [item for item in run if isinstance(item, Block)]
         if len(rows) < MIN_ROWS:
             yield from run
         else:
@@ -24,8 +23,11 @@ def with_typed_tables(items: Iterable[Item]) -> Iterator[Item]:
             yield Table(cells, "source", pages=rows[0].pages)
 
 
-def _count_bars(item: Item) -> int:
-    return item.text.count("|") if isinstance(item, Block) else 0
+def _is_next_row(above: Item, item: Item) -> bool:
+    """Whether two lines have as many bars. A numbered row may leave out its last cells."""
+    if not (isinstance(above, Block) and isinstance(item, Block) and "|" in above.full_text and "|" in item.full_text):
+        return False
+    return above.full_text.count("|") == item.full_text.count("|") or item.full_text[0].isdecimal()
 
 
 def _cells(line: Block, row: int) -> Iterator[Cell]:
