@@ -1,14 +1,16 @@
-"""Join the two halves of a table row that a page break cut."""
+"""Join the parts of a table row that a page break cut, or that were tagged as several rows."""
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
+from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.stitch import moved
 
@@ -25,7 +27,28 @@ def join_cut_rows(table: Table) -> Table:
     if not starts:
         return table
     content = _RowContent(table, starts)
-    cut = {row for row in starts if content.is_second_half(row)}
+    return _with_rows_joined(table, {row for row in starts if content.is_second_half(row)})
+
+
+def join_wrapped_rows(table: Table) -> Table:
+    """A ruled table with the lines that wrap inside a drawn cell joined, where each was tagged as a row."""
+    wrapped = {number for number, (above, row) in enumerate(pairwise(table.rows), 1) if _is_wrapped(above, row)}
+    if not wrapped or any(cell.rowspan > 1 for cell in table.cells):
+        return table
+    return _with_rows_joined(table, wrapped)
+
+
+def _is_wrapped(above: Sequence[Cell], row: Sequence[Cell]) -> bool:
+    """Whether a mostly empty row continues a sentence, in the same drawn cells as the row above."""
+    filled = [cell for cell in row if cell.blocks]
+    if 2 * len(filled) > len(row) or not any(cell.text[:1].islower() for cell in filled):
+        return False
+    drawn = {(cell.page, cell.box) for cell in above if cell.blocks}
+    return all((cell.page, cell.box) in drawn and not is_numeric(cell.text) for cell in filled)
+
+
+def _with_rows_joined(table: Table, cut: set[int]) -> Table:
+    """The table with each row whose index is in `cut` joined to the one above."""
     if not cut:
         return table
     cells: dict[tuple[int, int], Cell] = {}

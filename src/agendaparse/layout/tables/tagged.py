@@ -9,6 +9,7 @@ from agendaparse.document import Block, Box, Cell, Page, Run, Table, Tag
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_words
+from agendaparse.layout.tables.cut_rows import join_wrapped_rows
 from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
@@ -81,6 +82,7 @@ class TaggedTables:
         cells.sort(key=lambda cell: (cell.row, cell.column))
         boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
         table = Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
+        table = join_wrapped_rows(table) if ruled else table
         return with_marks(table, (self._pages[page] for page in pages if page in self._pages))
 
     def _grids(self, number: int) -> list[RuledGrid]:
