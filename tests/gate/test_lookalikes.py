@@ -157,7 +157,4 @@ def counts(text, form):
 @pytest.mark.parametrize("name", CASES)
 def test_the_numbers_of_minutes_reports_and_rag_rows(name, form):
     text, expected = CASES[name]
-    found = counts(text, form)
-    if (name, form) == ("party", "markdown") and found != expected:
-        pytest.xfail("a Markdown table of members with the status Present is taken for minutes")
-    assert found == expected
+    assert counts(text, form) == expected

@@ -66,14 +66,19 @@ def has_printed_lines(text: str) -> bool:
 
 
 def with_empty_lines(lines: Sequence[str]) -> Iterator[str]:
-    """Lines of Markdown, with an empty line at each end of a paragraph in a long passage that has none."""
+    """Lines of Markdown, with an empty line before "**Label:**" and between the paragraphs of a long passage."""
     for _, group in groupby(lines, lambda line: bool(line.strip())):
         passage = list(group)
-        is_long = len(passage) >= MIN_UNSPACED_LINES and not any(map(_NESTED_BLOCK.match, passage))
+        if len(passage) == 1 or any(map(_NESTED_BLOCK.match, passage)):
+            yield from passage
+            continue
+        is_long = len(passage) >= MIN_UNSPACED_LINES
         width = _wrap_width(passage) if is_long else 0
         yield passage[0]
         for above, below in pairwise(passage):
-            yield from ("", below) if is_long and _ends_paragraph(above, below, width) else (below,)
+            if (is_long or _BOLD_LEAD.match(below)) and _ends_paragraph(above, below, width):
+                yield ""
+            yield below
 
 
 def _wrap_width(lines: Sequence[str]) -> float:

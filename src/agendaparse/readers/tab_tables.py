@@ -64,6 +64,17 @@ def find_headed_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
             yield table
 
 
+def find_bar_tables(lines: Sequence[str]) -> Iterator[TabTable]:
+    """The tables that have a bar in place of each tab, under a usual header: "Payee | Details | Amount"."""
+    barred = (at for at, line in enumerate(lines) if " | " in line and not _NOT_A_ROW.match(line))
+    for group in group_consecutive(barred, lambda group, at: at == group[-1] + 1):
+        rows = [[cell.strip() for cell in lines[at].split("|")] for at in group]
+        width = len(rows[0])
+        if len(rows) > 1 and width >= MIN_COLUMNS and all(len(row) == width for row in rows) and _is_header(rows[0]):
+            check_table_size(width * len(rows))
+            yield TabTable(range(group[0], group[-1] + 1), rows)
+
+
 def _rows(lines: Sequence[str]) -> list[list[str]]:
     """The cells of each row. A cell that is broken over two lines is joined."""
     rows = [line.rstrip(" ").split("\t") for line in lines if line]

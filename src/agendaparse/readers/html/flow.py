@@ -45,12 +45,13 @@ class HtmlFlow:
         meeting: The item and attendance tables that were found, if it is a meeting page.
     """
 
-    def __init__(self, root: HtmlElement, *, is_cell: bool = False) -> None:
-        """Walk a whole page, or one cell of a table."""
+    def __init__(self, root: HtmlElement, *, is_cell: bool = False, is_paper: bool = False) -> None:
+        """Walk a whole page, or one cell of a table. `is_paper` says that it is known not to be a meeting page."""
         self.items: list[Item] = []
         self.page: int | None = 1 if not is_cell and any(map(elements.has_page_break, root.iter())) else None
         self.meeting = MeetingPage()
         self._is_cell = is_cell
+        self._may_be_meeting = not (is_cell or is_paper)
         self._spans: list[TextSpan] = []  # of the open paragraph
         self._lists = Lists("" if is_cell else root.xpath("string(/*//meta[@name='generator']/@content)"))
         self._label: str | None = None  # of the next block
@@ -60,7 +61,6 @@ class HtmlFlow:
         else:
             self._walk(root, HtmlStyle())
         self._end_paragraph()
-        self.items.extend(self.meeting.minutes(self.items))
 
     @property
     def page_count(self) -> int:
@@ -170,7 +170,7 @@ class HtmlFlow:
         self._label = None
 
     def _table(self, element: HtmlElement, style: HtmlStyle) -> None:
-        if not self._is_cell and (self._item_table(element) or self._attendance_table(element)):
+        if self._may_be_meeting and (self._item_table(element) or self._attendance_table(element)):
             return
         if is_layout(element):
             for cell in cells_in_order(element):

@@ -63,6 +63,17 @@ class MeetingPage:
         agenda = [row for row in rows if not (has_minutes and _is_note(row))]
         return [item for row in agenda for item in _under_title(row, row.description)]
 
+    def took_names_from_paper(self, page: Sequence[Item]) -> bool:
+        """Whether its tables of names belong to an ordinary paper, and should have stayed where they were.
+
+        A meeting page without a table of items only says who was present. A paper has numbered text or decisions.
+        """
+        if self.rows or not self.attendees:
+            return False
+        if not any(attendee.status == "Present" for attendee in self.attendees):
+            return True
+        return any(item.numeral or _DECISION_CUE.search(item.text) for item in page if isinstance(item, Block))
+
     def minutes(self, page: Sequence[Item]) -> list[Item]:
         """The minutes as a paper of their own, given the items of the whole page; empty if there are none."""
         if not self.attendees and not any(row.minutes or row.decision for row in self.rows):

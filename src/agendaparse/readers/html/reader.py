@@ -68,8 +68,11 @@ def read_html(text: str) -> Document:
     document.url = page_url(text, root)
     base = base_url(root, document.url)
     mark_menus_after_items(root)
-    flow = HtmlFlow(as_meeting_page(_content(root)))
-    document.items = flow.items
+    content = as_meeting_page(_content(root))
+    flow = HtmlFlow(content)
+    if flow.meeting.took_names_from_paper(flow.items):
+        flow = HtmlFlow(content, is_paper=True)
+    document.items = [*flow.items, *flow.meeting.minutes(flow.items)]
     document.item_links = [
         ItemLink(row.number, row.title.text, title, resolved(target, base))
         for row in flow.meeting.rows

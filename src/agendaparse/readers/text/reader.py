@@ -16,7 +16,7 @@ from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, in_capitals, join_lines, normalise
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
-from agendaparse.readers.tab_tables import find_headed_tab_tables
+from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.pseudo_markdown import as_columns
@@ -82,7 +82,7 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
         if is_tabbed_list or tabbed.isdisjoint(typed.lines):
             tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
     finders = [find_title_grids] if "\f" in text else [find_title_grids, find_member_tables]
-    for find_tables in finders:
+    for find_tables in (*finders, find_bar_tables):
         taken = {index for span in tables for index in span}
         tables |= {span: _table(rows) for span, rows in find_tables(lines) if taken.isdisjoint(span)}
     spans = sorted(tables, key=lambda span: span.start)

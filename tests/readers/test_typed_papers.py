@@ -1,0 +1,32 @@
+"""Tables and labels in papers that were typed as plain text or Markdown."""
+
+from __future__ import annotations
+
+import pytest
+
+from agendaparse import parse_text
+
+
+@pytest.mark.parametrize(
+    ("heading", "column", "value"), [("Members", "Status", "Present"), ("Present", "Role", "Member")]
+)
+def test_a_table_of_attendees_stays_in_its_minutes(heading, column, value):
+    table = f"## {heading}\n\n|Name|{column}|\n|---|---|\n|Cllr Ann Ash|{value}|\n|Cllr Bo Elm|{value}|"
+    text = f"# Minutes of the Canal Committee held on 7 May 2030\n\n{table}\n\n## 1. Tolls\n\nRESOLVED that they rise."
+    (minutes,) = parse_text(text).minutes
+    assert len(minutes.attendance) == 2
+
+
+def test_a_table_of_officers_gives_no_minutes():
+    assert not parse_text("# Canal works\n\n## Contact officers\n\n|Name|Role|\n|---|---|\n|Ann Ash|Clerk|").minutes
+
+
+def test_a_bold_label_starts_a_paragraph():
+    (section,) = parse_text("**Members:** Ann Ash,\nBo Elm\n**Substitutes:** Cy Oak").sections
+    assert [block.text for block in section.blocks] == ["Members: Ann Ash, Bo Elm", "Substitutes: Cy Oak"]
+
+
+@pytest.mark.parametrize(("first", "is_table"), [("Payee | Details | Amount", True), ("Home | News | Visit", False)])
+def test_lines_with_bars_are_a_table_under_a_usual_header(first, is_table):
+    (section,) = parse_text(f"{first}\nAsh Ltd | Rope | £40").sections
+    assert any(block.table for block in section.blocks) is is_table
