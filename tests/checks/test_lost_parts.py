@@ -23,10 +23,15 @@ MARKED = [
     ("reports", "Report of the Lock Keeper\nThe gates leak.\nRecommendation: Mend them."),
     ("reports", "Author: Ann Ash\nThe gates leak. It is recommended that they be mended."),
     ("reports", "Recommendation\nMend the gates.\nReport author: Ann Ash"),
+    ("reports", "Sponsor: Ann Ash\nSuggested decision: Mend the gates."),
+    ("reports", "Compiled by Ann Ash\nOfficers recommend new gates."),
+    ("reports", "Director | Ann Ash\n2.1 Action required | Mend the gates"),
+    ("minutes", "Trustees attending: Ann Ash, Bo Elm"),
     ("rag_tables", "L1 Gates Amber\nL2 Towpath Green\nL3 Bridge Red"),
     ("rag_tables", "Job Status Gates Red Towpath Green"),
 ]
 UNMARKED = [
+    "Chair: Cllr Ann Ash\nClerk: Mr Bo Elm",
     "Dear Councillors,\nPlease come to the Village Hall.\nAnn Ash",
     "Members:\nAll are welcome at Top Lock, Mill Lane",
     "1. The gates leak.\n2. The path floods.",
@@ -77,3 +82,9 @@ def test_a_diagnostic_that_was_pickled_without_a_part_loads():
     old = Diagnostic(code="vote-unclaimed", message="A vote.")
     del old.__dict__["part"]
     assert pickle.loads(pickle.dumps(old)).part is None
+
+
+@pytest.mark.parametrize(("line", "count"), [("Weir | Amber | late", 1), ("Key: Red, Amber, Green", 0)])
+def test_a_row_that_is_left_under_its_table(line, count):
+    pack = parse_text(f"Action | Status\nGates | Red\nTowpath | Green\n{line}")
+    assert [found.code for found in pack.diagnostics].count("part-unclaimed") == count

@@ -1,7 +1,7 @@
 """The plain marks of the five parts of a pack, in lines of text.
 
-A mark is two things that seldom meet by chance, such as an author and a recommendation. The patterns ignore layout and
-accept more wordings than the extractors, so that they can show what those missed.
+A mark is two things that seldom meet by chance, such as an author and a recommendation. The patterns ignore layout.
+They add to the wordings that the split knows (`paper_marks`), so that they can show what it and the extractors missed.
 """
 
 from __future__ import annotations
@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.text import contains_any
 from agendaparse.utils.grouping import group_consecutive
@@ -26,28 +27,26 @@ MIN_STATUSES = 3
 LIST_LINES = 6  # from a label or heading, in which its first entries are
 PAPER_LINES = 30  # from the top of a short paper to its first recommendation or decision
 MAX_LABEL_CHARS = 4  # of a bullet or number, with its space
+MAX_LABEL_WORDS = 3
+MAX_OPENING_CHARS = 60  # of a line, in which its label or verb is
 MAX_ROW_LINES = 3  # from one status to the next
 MAX_ROW_CHARS = 300  # for each status
 
-_AUTHOR_LABEL = (
-    r"(?:(?:report|paper)\ )?(?:authors?|author\(s\)|by|from)|report\ of|(?:lead\ |reporting\ |contact\ )?officer"
-    r"|(?:report\ )?(?:prepared|written|presented|submitted|produced)\ by"
-)
-_RECOMMENDATION_LABEL = (
-    r"(?:officer(?:['’]s)?\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ to\ [^:]{3,50})?"
-    r"|(?:decisions?|actions?)\ (?:required|sought|requested)|proposed\ (?:decision|resolution)"
-)
-_PRESENT_LABEL = r"(?:(?:members|councillors|cllrs|those)\ )?present|attendees|attended|attendance|sederunt"
 _LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
 _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
 
-_RUN_IN_LABEL = regex.compile(
-    rf"""\ (?=\p{{Lu}})(?<!(?i:officer|report|lead|contact|members|councillors)\ )(?=
-        (?i:{_AUTHOR_LABEL}|{_RECOMMENDATION_LABEL}|{_PRESENT_LABEL}|members(?:hip)?):
-      | (?<=\.\ )(?i:recommend|it\ is\ recommended) | (?i:recommendations?)$
-    )""",
-    regex.VERBOSE,
+_LINE_START = regex.compile(_START)
+_END_OF_LABEL = regex.compile(r" ?[|\t]| [-–—] ")
+_RUN_IN_RECOMMENDATION = regex.compile(
+    r"(?<=\.) (?=Recommend|RECOMMEND|It is recommended)|(?<!(?i:officer)) (?=R(?i:ecommendations?)$)"
 )
+_LABELS = frozenset({Mark.AUTHOR, Mark.RECOMMENDATION, Mark.PRESENT})
+# Cheap tests: a line with the mark has one of these near its start.
+_AUTHOR_HINTS = ("report", "author", "by", "from", "officer", "director", "owner", "lead", "sponsor", "presenter")
+_PRESENT_HINTS = ("present", "attend", "sederunt", "presennol")
+_RECOMMENDATION_HINTS = ("recommend", "asked", "invited", "requested", "decision", "action", "resolution")
+_LABEL_HINTS = (*_AUTHOR_HINTS, *_PRESENT_HINTS, *_RECOMMENDATION_HINTS, "member")
+_CLERK = regex.compile(r"(?i)(?:\w+ )?clerk\b")
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
         (?:to:?\ )?(?:(?:{MEETING_NOUN}|parish|town|voting)\ )?
@@ -57,7 +56,7 @@ _MEMBERS = regex.compile(
     )""",
     regex.VERBOSE,
 )
-_PRESENT = regex.compile(rf"{_START}(?i:(?:{_PRESENT_LABEL})(?:{_LABEL_END}|\ (?={ANY_TITLE})))", regex.VERBOSE)
+_LIST_LABEL = regex.compile(rf"{_START}.{{1,40}}?(?:{_LABEL_END}|\ (?=(?i:{ANY_TITLE})\b))")
 _WORD = r"\p{Lu}[\p{L}'’.-]{0,30}+"
 _NAME = regex.compile(rf"\b(?:{_WORD} ){{1,3}}{_WORD}(?= ?[,;(\[|\t&–-]| and | {ANY_TITLE}|$)|(?<=, | and ){_WORD}")
 _TITLED = regex.compile(rf"(?i){ANY_TITLE}\b")
@@ -72,21 +71,16 @@ _ITEM = regex.compile(r"\W{0,3}(?i:(?:agenda )?item )?\p{Lu}{0,3}\d[\d/.]{0,8}[:
 _USUAL_ITEM = regex.compile(r"(?i)(?:to \w+ |welcome and )?(?:apologies|declarations? of|minutes|any other business)\b")
 _MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minutes?\b(?:.{{0,100}}\d{{4}})?\W*$)")
 _DECISION = regex.compile(r"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?[:–-]|(?:Resolved|was resolved) t)")
-_AUTHOR = regex.compile(
+_OTHER_AUTHOR = regex.compile(
     rf"""{_START}(?i:
-        (?:{_AUTHOR_LABEL}){_LABEL_END}                                              # Author: Ann Ash
-      | (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\ (?:the\ )?(?-i:\p{{Lu}})   # Report of the Clerk
-      | (?:prepared|written)\ by\b
+        (?:\w+\ )?(?:officer|by|from){_LABEL_END}                                   # Lead officer
+      | (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\ (?:the\ )?(?-i:\p{{Lu}})   # Report of the Clerk, at any length
       | (?:officer\ |clerk['’]s\ )?report(?:\ \w|\ title)?(?::|\ [-–—])\ \w         # Report: Harbour Plan
     )""",
     regex.VERBOSE,
 )
-_RECOMMENDATION = regex.compile(
-    rf"""{_START}(?:
-        (?i:{_RECOMMENDATION_LABEL}){_LABEL_END} | RECOMMEND(?:ED|ATIONS?)\b | Recommendations?\ (?=\p{{Lu}})
-      | (?i:(?:\w+\ ){{1,4}}(?:is|are)\ (?:asked|recommended|requested|invited)\b | (?:we|I)\ recommend\b)
-    )""",
-    regex.VERBOSE,
+_REQUEST = regex.compile(
+    rf"{_START}(?i:(?:\w+ ){{1,4}}(?:(?:is|are) (?:\w+ )?(?:asked|recommended|requested|invited)|recommend)\b)"
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
 _STATUS = regex.compile(
@@ -97,31 +91,15 @@ _STATUS = regex.compile(
     )""",
     regex.VERBOSE,
 )
-_STATUS_HINTS = (
-    "Red",
-    "Amber",
-    "Green",
-    "RED",
-    "AMBER",
-    "GREEN",
-    "On ",
-    "Off ",
-    "At ",
-    "ON T",
-    "OFF T",
-    "AT R",
-    "\t",
-    "|",
-)
+_DELIMITER = regex.compile(r" ?[|;,] ?| [-–—] ")
+_STATUS_HINTS = ("Red", "Amber", "Green", "RED", "AMBER", "GREEN", "On ", "Off ", "At ", "ON T", "OFF T", "AT R", "|")
+_STATUS_CELLS = ("red", "amber", "green", "R", "A", "G", "Complete", "Completed")
 
 # Marks that are enough by themselves in a fragment, because other writing seldom has them.
 _FORMAL_DECISION = regex.compile(
     r"""\b(?: RESOLVED | AGREED | (?:Resolved|Agreed|^Decision)(?:\ ?[:–-]|\ t)
       | (?i:it\ was|committee|council|members)\ (?:resolved|agreed)\ t | [Ss]econded(?:\ by|:) )""",
     regex.VERBOSE,
-)
-_FORMAL_RECOMMENDATION = regex.compile(
-    rf"{_START}(?:(?i:{_RECOMMENDATION_LABEL}){_LABEL_END}|RECOMMEND(?:ED|ATIONS?)\b)", regex.VERBOSE
 )
 _BETWEEN_NAMES = regex.compile(r"[,;&]| and |\([^()]*\)")
 _MEMBERS_HEADER = regex.compile(r"(?i)\W{0,3}(?:name|member|councillor)s? ?[|\t].{0,40}\b(?:party|ward|role|group)\b")
@@ -148,14 +126,75 @@ def find_marks(part: MarkedPart, lines: Iterable[str]) -> Iterator[PartMark]:
         yield mark._replace(line=numbered[mark.line][0])
 
 
-@lru_cache(maxsize=1)  # the same lines are searched for each part
+@lru_cache(maxsize=2)  # the same lines, or their first few, are searched for each part
 def _numbered_lines(lines: tuple[str, ...]) -> list[tuple[int, str]]:
     return [(index, text) for index, line in enumerate(lines) for text in _split_at_labels(line.strip()) if text]
 
 
 def _split_at_labels(line: str) -> list[str]:
     """Separate lines that ran together: "Harbour Plan Author: Ann Ash"."""
-    return _RUN_IN_LABEL.split(line) if contains_any(line, (":", "ecommend", "RECOMMEND")) else [line]
+    if ":" not in line and "ecommend" not in line and "RECOMMEND" not in line:
+        return [line]
+    texts = []
+    start = 0
+    end = line.find(":")
+    while end >= 0:
+        label = _label_at_end(line[max(start, end - MAX_OPENING_CHARS) : end])
+        if label and end - len(label) > start:
+            texts.append(line[start : end - len(label)].rstrip())
+            start = end - len(label)
+        end = line.find(":", end + 1)
+    texts.append(line[start:])
+    if "recommend" in line.lower():
+        return [part for text in texts for part in _RUN_IN_RECOMMENDATION.split(text)]
+    return texts
+
+
+def _label_at_end(text: str) -> str:
+    """The label that ends the text before a colon: "Report author" in "Harbour Plan Report author"; else empty."""
+    words = text.split(" ")
+    if len(words) < MAX_LABEL_WORDS:  # a label by itself
+        return ""
+    if not contains_any(" ".join(words[-2:]).lower(), _LABEL_HINTS):
+        return ""
+    labels = (" ".join(words[-count:]) for count in range(MAX_LABEL_WORDS, 0, -1))
+    return next((label for label in labels if label[:1].isupper() and _is_label(label)), "")
+
+
+def _is_label(words: str) -> bool:
+    return words.lower() in ("members", "membership") or not _LABELS.isdisjoint(marks_in(f"{words}:"))
+
+
+def _has_mark(line: str, mark: Mark) -> bool:
+    """Whether the split would see a mark in a line, without its number, or with a colon for its first tab or bar."""
+    start = _LINE_START.match(line)
+    if start is None:
+        return False
+    text = line[start.end() :]
+    labelled = _END_OF_LABEL.sub(": ", text, count=1)
+    return mark in marks_in(text) or (labelled != text and mark in marks_in(labelled))
+
+
+def _is_author(line: str) -> bool:
+    if not contains_any(line[:MAX_OPENING_CHARS].lower(), _AUTHOR_HINTS):
+        return False
+    return _has_mark(line, Mark.AUTHOR) or _OTHER_AUTHOR.match(line) is not None
+
+
+def _is_recommendation(line: str) -> bool:
+    if not contains_any(line[:MAX_OPENING_CHARS].lower(), _RECOMMENDATION_HINTS):
+        return False
+    return line.startswith("RECOMMEND") or _REQUEST.match(line) is not None or _has_mark(line, Mark.RECOMMENDATION)
+
+
+def _present_label(line: str) -> regex.Match[str] | None:
+    """The label at the start of a line that lists those present."""
+    if not contains_any(line[:MAX_OPENING_CHARS].lower(), _PRESENT_HINTS):
+        return None
+    label = _LIST_LABEL.match(line)
+    if label is None or "includ" in label.group():  # "Guests present included:" is part of a story
+        return None
+    return label if _has_mark(label.group().rstrip(" :|\t-–—") + ":", Mark.PRESENT) else None
 
 
 def _names_in(line: str) -> list[str]:
@@ -166,11 +205,12 @@ def _names_in(line: str) -> list[str]:
     return names if is_list else []
 
 
-def _lists_of_people(label: regex.Pattern[str], lines: Sequence[str]) -> Iterator[PartMark]:
-    """A label with names beside it, or below it and perhaps a subheading."""
+def _lists_of_people(match_label: Callable[[str], regex.Match[str] | None], lines: Sequence[str]) -> Iterator[PartMark]:
+    """A label with names beside it, or below it and perhaps a subheading. A chair and a clerk are a letterhead."""
     for index, line in enumerate(lines):
-        if found := label.match(line):
-            listed = [_names_in(text) for text in (line[found.end() :], *lines[index + 1 : index + LIST_LINES])]
+        if found := match_label(line):
+            below = takewhile(lambda text: not _CLERK.match(text), lines[index + 1 : index + LIST_LINES])
+            listed = [_names_in(text) for text in (line[found.end() :], *below)]
             first = next((at for at, names in enumerate(listed[:3]) if names), 0)
             names = [name for names in takewhile(bool, listed[first:]) for name in names]
             if len(names) >= MIN_ENTRIES:
@@ -179,7 +219,7 @@ def _lists_of_people(label: regex.Pattern[str], lines: Sequence[str]) -> Iterato
 
 def _membership_marks(lines: Sequence[str]) -> Iterator[PartMark]:
     """A label or a chair with names: "Members: Ann Ash, Bo Elm"."""
-    return _lists_of_people(_MEMBERS, lines)
+    return _lists_of_people(_MEMBERS.match, lines)
 
 
 def _agenda_marks(lines: Sequence[str]) -> Iterator[PartMark]:
@@ -200,12 +240,12 @@ def _item_title(line: str) -> str | None:
 
 def _minutes_marks(lines: Sequence[str]) -> Iterator[PartMark]:
     """Those present, or the heading "Minutes" with a decision."""
-    yield from sorted([*_lists_of_people(_PRESENT, lines), *_decisions_under_heading(lines)])
+    yield from sorted([*_lists_of_people(_present_label, lines), *_decisions_under_heading(lines)])
 
 
 def _decisions_under_heading(lines: Sequence[str]) -> Iterator[PartMark]:
     for index, line in enumerate(lines):
-        if _MINUTES.match(line) and not _ITEM.match(line):
+        if ("inute" in line or "INUTE" in line) and _MINUTES.match(line) and not _ITEM.match(line):
             decisions = list(filter(_DECISION.search, lines[index : index + PAPER_LINES]))
             if decisions:
                 yield PartMark(index, line, decisions)
@@ -216,21 +256,19 @@ def _report_marks(lines: Sequence[str]) -> Iterator[PartMark]:
 
     The entries are the line of the recommendation and the next.
     """
-    author: int | None = None
-    unsigned: int | None = None  # a recommendation that has no author above it
-    is_first = True
+    last = -1  # the line of the latest recommendation
+    is_marked = False
     for index, line in enumerate(lines):
-        if _AUTHOR.match(line):
-            author = index
-        elif _RECOMMENDATION.match(line):
-            if author is not None and index - author <= PAPER_LINES:
+        if _is_recommendation(line):
+            above = range(max(last + 1, index - PAPER_LINES), index)
+            author = next((at for at in reversed(above) if _is_author(lines[at])), None)
+            if author is not None:
                 yield PartMark(author, lines[author], lines[index : index + 2])
-                is_first = False
-            else:
-                unsigned = index
-            author = None
-    if is_first and author is not None and unsigned is not None and author - unsigned <= PAPER_LINES:
-        yield PartMark(unsigned, lines[unsigned], lines[unsigned : unsigned + 2])
+                is_marked = True
+            last = index
+    is_near_end = last >= max(0, len(lines) - PAPER_LINES)
+    if is_near_end and not is_marked and any(map(_is_author, lines[last + 1 :])):
+        yield PartMark(last, lines[last], lines[last : last + 2])
 
 
 def _rag_marks(lines: Sequence[str]) -> Iterator[PartMark]:
@@ -257,13 +295,27 @@ def _is_status_header(line: str) -> bool:
 
 def _statuses_in(line: str) -> list[str]:
     """The statuses of a row, or of several rows that ran together. An earlier rating does not count."""
-    is_prose = line.endswith(".") and not contains_any(line, _STATUS_HINTS)
-    if is_prose or "Previous:" in line:
+    if not _may_have_status(line) or "Previous:" in line:
         return []
     statuses: list[str] = _STATUS.findall(line)
     if "\t" in line or line.endswith("."):  # one row of a table, or a sentence that counts ratings
         statuses = statuses[:1]
     return statuses if len(line) <= MAX_ROW_CHARS * len(statuses) else []
+
+
+def _may_have_status(line: str) -> bool:
+    """A cheap test before `_STATUS`."""
+    if contains_any(line, _STATUS_HINTS) or line.endswith(_STATUS_CELLS):
+        return True
+    return "\t" in line and any(cell.endswith(_STATUS_CELLS) for cell in line.split("\t"))
+
+
+def is_typed_row(line: str) -> bool:
+    """Whether a line has a status between delimiters, after other text: "A4 | Mow the grass | Red"."""
+    if not _statuses_in(line) or line.endswith(".") or KEY_HEADING.match(line):
+        return False
+    first, *others = _DELIMITER.split(line)
+    return not _STATUS.search(first) and any(map(_STATUS.fullmatch, others))
 
 
 def _is_key(rows: Sequence[str]) -> bool:
@@ -292,8 +344,8 @@ def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
     if part == "agenda":
         return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines)
     if part == "minutes":
-        return any(_FORMAL_DECISION.search(line) or _PRESENT.match(line) for line in lines)
-    return part == "reports" and any(map(_FORMAL_RECOMMENDATION.match, lines))
+        return any(_FORMAL_DECISION.search(line) or _present_label(line) for line in lines)
+    return part == "reports" and any(_is_recommendation(line) and not _REQUEST.match(line) for line in lines)
 
 
 def _is_mostly(lines: Sequence[str], test: Callable[[str], object]) -> bool:

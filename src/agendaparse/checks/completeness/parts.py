@@ -9,7 +9,7 @@ from agendaparse.checks.completeness.printed import key_of, lines_of, without_ig
 from agendaparse.checks.completeness.tables import has_traffic_lights
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
-from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks
+from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
 from agendaparse.grammar.text import contains_any
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, Section, SectionBlock
 
@@ -54,7 +54,7 @@ def _is_claimed(mark: PartMark, values: Iterable[str | None]) -> bool:
     return contains_any(key_of(" ".join(mark.entries)), filter(None, keys))
 
 
-def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Sequence[str]:
+def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str], part: MarkedPart) -> Sequence[str]:
     """The lines that are or may be the front sheet. Lists after the start of minutes or a report belong to those."""
     if section.kind == "front_sheet":
         return lines
@@ -63,6 +63,8 @@ def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Se
     if section is not first and not follows_sheet:
         return []
     opening = lines[:FRONT_LINES]
+    if not any(find_marks(part, opening)):  # nearly always, which spares the search for other parts
+        return []
     starts = [mark.line for mark in (*find_marks("minutes", opening), *find_marks("reports", opening))]
     if starts:
         return opening[: min(starts)]
@@ -72,14 +74,14 @@ def _front_lines(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Se
 def _lost_membership(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
     if pack.membership:
         return
-    front = _front_lines(pack, section, lines)
+    front = _front_lines(pack, section, lines, "membership")
     if section.kind != "minutes" or pack.agenda or any(find_marks("agenda", front)):  # otherwise they attended
         yield from find_marks("membership", front)
 
 
 def _lost_agenda(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
     if not pack.agenda:
-        yield from find_marks("agenda", _front_lines(pack, section, lines))
+        yield from find_marks("agenda", _front_lines(pack, section, lines, "agenda"))
 
 
 def _lost_minutes(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
@@ -92,6 +94,8 @@ def _lost_minutes(pack: AgendaPack, section: Section, lines: Sequence[str]) -> I
 
 
 def _lost_reports(pack: AgendaPack, section: Section, lines: Sequence[str]) -> Iterator[PartMark]:
+    if section.kind == "appendix" and pack.reports:
+        return
     marks = list(find_marks("reports", lines))
     if section.kind == "report":  # which may repeat its own recommendation
         yield from (mark for mark in marks[1:] if not _repeats(mark, marks[0]))
@@ -105,7 +109,7 @@ def _repeats(mark: PartMark, first: PartMark) -> bool:
 
 
 def _is_quoted(pack: AgendaPack, section: Section, rest: Sequence[str]) -> bool:
-    """Whether a report's marks belong to a minute, an agenda item or an appendix. `rest` starts on the line above them.
+    """Whether a report's marks belong to a minute or an agenda item. `rest` starts on the line above them.
 
     They do if a decision follows, or if they are not below the last item, whose number a report would not use.
     """
@@ -116,7 +120,7 @@ def _is_quoted(pack: AgendaPack, section: Section, rest: Sequence[str]) -> bool:
     if section.kind == "front_sheet" and pack.agenda:
         *earlier, last = pack.agenda
         return all(item.number != last.number for item in earlier) and _has_heading(last, rest)
-    return section.kind == "appendix" and bool(pack.reports)
+    return False
 
 
 def _has_heading(item: AgendaItem | MinuteItem, lines: Sequence[str]) -> bool:
@@ -130,6 +134,10 @@ def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -
     titles = {row.title for table in pack.rag_tables for row in table.rows}
     unread = [line if "\t" not in line or titles.isdisjoint(line.split("\t")) else "" for line in lines]
     yield from (mark for mark in find_marks("rag_tables", unread) if not _is_claimed(mark, titles))
+    for index in range(1, len(lines)) if titles else ():
+        is_under_table = lines[index - 1] and not unread[index - 1]
+        if is_under_table and is_typed_row(unread[index]):  # a row that did not fit the columns
+            yield PartMark(index, lines[index], ())
 
 
 _LOST_MARKS: dict[MarkedPart, Callable[[AgendaPack, Section, Sequence[str]], Iterator[PartMark]]] = {
