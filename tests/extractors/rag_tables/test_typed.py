@@ -185,3 +185,53 @@ def test_a_table_in_a_cell_is_read_row_by_row(header, first, rest):
         <tr><td rowspan=3>Raise tolls{first}<td rowspan=3>Red{rest}</table>"""
     _, tolls = agendaparse.parse_text(html).rag_tables[0].rows
     assert "Top £900 Mill £700" in tolls.commentary
+
+
+@pytest.mark.parametrize(
+    ("actions", "count"),
+    [
+        (("Mend the weir", "Paint the bridge", "Monitor water levels"), 3),
+        (("Escalate to the board", "Review monthly", "None"), 0),
+        (("Act immediately", "Keep under review", "No action needed"), 0),
+    ],
+)
+def test_red_amber_and_green_in_order_are_a_key_only_beside_responses(actions, count):
+    assert len(rated(parse("Status | Action\nRed | {}\nAmber | {}\nGreen | {}".format(*actions)))) == count
+
+
+@pytest.mark.parametrize(
+    ("pattern", "key"),
+    [
+        ("{:6}{:26}{}", "\nKey\nRed     Late\nAmber   At risk\nGreen   On time"),
+        ("{:6}{:26}{}", "\nGreen   On track\nAmber   At risk\nRed     Off track"),
+        ("{}\t{}\t{}", "RAG definitions\nRed\tWork has stopped\nAmber\tWork is slow\nGreen\tAll is well"),
+    ],
+)
+def test_a_key_under_the_table_gives_no_rows(pattern, key):
+    assert rated(parse(f"{typed(pattern)}\n{key}")) == EXPECTED
+
+
+@pytest.mark.parametrize("form", ["text", "word", "pdf"])
+@pytest.mark.parametrize(
+    ("source", "title"),
+    [
+        ("Ref - Action - RAG\nL1 - Gates - Red\nL2 - Weir - east - Amber\nL3 - Path - Green", "Weir - east"),
+        ("Action | Owner | RAG\nGates | Clerk | Red\nWeir | Amber\nPath | Clerk | Green", "Weir"),
+        ("Action; RAG; Comment\nGates; Red; Stuck\nWeir; Amber; Wet; cold\nPath; Green; Dry", "Weir"),
+        ("RAG status\n1. Gates - Red\n2. Weir - no news\n3. Path - Green", "Weir - no news"),
+    ],
+)
+def test_an_irregular_row_does_not_end_the_table(source, title, form):
+    assert [name for name, _ in rated(parse(REPORT.format(source), form))] == ["Gates", title, "Path"]
+
+
+def test_a_heading_is_not_the_label_of_the_first_card():
+    cards = typed("{1} - Owner: Clerk - Status: {2}\n", ROWS[1:])
+    assert rated(parse(REPORT.format(f"Progress\n\n{cards}"))) == EXPECTED
+
+
+@pytest.mark.parametrize(("last", "text"), [("oak", "oak;"), ("oak.", "oak.")])
+def test_a_paragraph_stays_apart_from_the_bullet_above_it(last, text):
+    cell = f"<p>Plant:<ul><li>ash<li>{last}</ul><p>Water them."
+    html = f"<html><table><tr><th>Action<th>RAG<tr><td>{cell}<td>Red<tr><td>Mow<td>Green</table>"
+    assert rated(agendaparse.parse_text(html))[0] == (f"Plant: • ash • {text} Water them.", "red")

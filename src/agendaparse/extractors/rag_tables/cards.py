@@ -85,7 +85,7 @@ def _are_ratings(cells: Sequence[Cell]) -> bool:
 def _fields(stack: Sequence[Cell]) -> list[_Field]:
     """The fields of a stack. A label alone takes the next paragraph, and a figure alone is the result."""
     fields: list[_Field] = []
-    for label, cell in (one for paragraph in stack for one in _split(paragraph)):
+    for label, cell in _without_headings([list(_split(paragraph)) for paragraph in stack]):
         last = fields[-1] if fields else None
         if not label and last and last.label and not (last.cell.text or last.cell.drawings) and _can_be_value(cell):
             fields[-1] = _Field(last.label, cell)
@@ -97,6 +97,15 @@ def _fields(stack: Sequence[Cell]) -> list[_Field]:
         if n + 1 < len(fields) and not fields[n + 1].label and _starts_tile(fields, n, is_figure_first=is_figure_first):
             fields[n : n + 2] = fields[n + 1], fields[n]
     return fields
+
+
+def _without_headings(paragraphs: Sequence[list[_Field]]) -> Iterator[_Field]:
+    """The fields of paragraphs. "Progress" is no label at the top of whole cards such as "Pier - Status: Red"."""
+    first = next((n for n, fields in enumerate(paragraphs) if any(field.role == "status" for field in fields)), 0)
+    for n, fields in enumerate(paragraphs):
+        is_heading = n + 1 == first and not paragraphs[first][0].label and not any(field.cell.text for field in fields)
+        if not is_heading:
+            yield from fields
 
 
 def _label_by_value(label: str, cell: Cell) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 
 from agendaparse.document import Block, Cell
 from agendaparse.grammar.line_breaks import needs_next_word
@@ -18,7 +19,11 @@ def separated_text(cell: Cell, *, has_themes: bool) -> str:
         has_themes: Whether bold words at its start count even if no line break is known to follow them.
     """
     blocks = [block for block in cell.blocks if block.full_text]
-    parts = [block.full_text.strip() for block in blocks[:1]] + [_with_bullet(block) for block in blocks[1:]]
+    parts = [block.full_text.strip() for block in blocks[:1]]
+    for above, block in pairwise(blocks):
+        if _ends_open_list(above, block):
+            parts[-1] += ";"
+        parts.append(_with_bullet(block))
     text = " ".join(parts)
     theme = _bold_start(cell)
     if not theme:
@@ -26,6 +31,13 @@ def separated_text(cell: Cell, *, has_themes: bool) -> str:
     first = blocks[0]
     is_own_line = theme == first.text or any(line.text.endswith(theme) for line in first.lines[:1])
     return text.replace(theme, f"{theme}:", 1) if is_own_line or has_themes else text
+
+
+def _ends_open_list(above: Block, block: Block) -> bool:
+    """Whether a new paragraph follows a bullet point that has no closing punctuation."""
+    if not above.bullet or block.label or block.text[:1].islower():
+        return False
+    return not above.text.endswith(tuple(".,;:!?")) and not needs_next_word(above.text)
 
 
 def _with_bullet(block: Block) -> str:

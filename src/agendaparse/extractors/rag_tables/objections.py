@@ -11,6 +11,7 @@ from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.columns import is_known_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.status_keys import colour_entries, defined_status
 from agendaparse.grammar.text import fold
@@ -21,6 +22,11 @@ _DEFINES = regex.compile(r"(?i)\b(?:(?:definition|meaning|descriptor)s?|means|(?
 _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
 _SUBJECT = regex.compile(
     r"\b(?:risk|project|scheme|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
+)
+_RESPONSE = regex.compile(
+    r"""\b(?: escalat | monitor | interven | immediate | urgent | tolera | accept | attention | continue | none\b
+            | actions?\b | risks?\b | (?:report|refer)\ to\b | under\ review | (?:week|month|quarter|annual)ly )""",
+    regex.IX,
 )
 _MEMBER = regex.compile(r"(?:councillor|cllr|member|candidate)s?\b\.?(?:$| (?-i:\p{Lu}))", regex.I)
 _STAGE_OF_RISK = regex.compile(
@@ -126,11 +132,21 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     if len(statuses) < MIN_KEY_ROWS and any(c.header for c in texts):
         return False
     if status.index < texts[0].index:
-        are_tasks = texts[0].role == "title" and not (
-            _DESCRIBES.search(texts[0].header) or _defines_scale(status, others)
-        )
-        return _is_ordered(statuses) or (len({sample[1:] for sample in samples}) == len(statuses) and not are_tasks)
+        if _are_tasks(texts[0]) and not _defines_scale(status, others):
+            names_colours = GRADES.issuperset(map(fold, status.texts)) and bool(status.texts)  # unlike "High"
+            is_plan = names_colours and is_known_header(texts[0].header) and not _are_responses(texts[0])
+            return _is_ordered(statuses) and not is_plan
+        return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
     return _is_ordered(statuses) and _defines_scale(status, others)
+
+
+def _are_tasks(column: RagColumn) -> bool:
+    return column.role == "title" and not _DESCRIBES.search(column.header)
+
+
+def _are_responses(column: RagColumn) -> bool:
+    """Whether several actions say how to respond to any rating: "Escalate to the board", "No action needed"."""
+    return sum(1 for text in column.texts if _RESPONSE.search(text) or defined_status(text)) > 1
 
 
 def _names_subjects(others: Sequence[RagColumn]) -> bool:

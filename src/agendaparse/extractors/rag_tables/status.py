@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import lru_cache
 
 from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import icon_colour
@@ -90,6 +91,7 @@ def read_cell(
     return CellStatus(answer.status, answer.raw, "text", named=True) if answer is not None else None
 
 
+@lru_cache(maxsize=256)
 def _combine(word: StatusText | None, icon: Status | None, colour: Status | None) -> CellStatus:
     """Choose among what a cell's words, icon and colour show, and list those that disagree."""
     stated = word.status if word else None

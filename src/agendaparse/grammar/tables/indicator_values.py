@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
 from agendaparse.grammar.values import parse_float
+from agendaparse.grammar.vocabulary import cached
 
 _NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
 _UNIT = r"(?:\ (?:working\ )?(?:days?|weeks?|hours?|min(?:ute)?s?|sec(?:ond)?s?|kg|tonnes))?"
@@ -31,6 +32,7 @@ MAX_UNMARKED_RATIO = 1.3  # between a percentage and one that is printed without
 MAX_LENGTH = 60  # characters of a cell that holds a number and its status
 
 
+@cached(maxsize=2048)  # several rules read each cell
 def split_status(text: str) -> tuple[str, StatusText | None]:
     """Separate a number from the status or symbol beside it: "96.1% GREEN", "89% (Amber)", "Red 12", "71% ▼"."""
     if len(text) > MAX_LENGTH or not any(map(str.isdecimal, text)):

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import rag_grade, read_status
 from agendaparse.grammar.tables.typed_rows import TypedTable
@@ -59,13 +61,58 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
     """The lists that include one of the lines whose indices are in `cues`."""
     if len(cues) < 2 or not any(_entry(index, lines[index]) for index in cues):
         return
-    entries = filter(None, (_entry(index, line) for index, line in enumerate(lines)))
+    rated = list(filter(None, (_entry(index, line) for index, line in enumerate(lines))))
+    unrated = filter(None, (_unrated_between(above, below, lines) for above, below in pairwise(rated)))
+    entries = sorted([*rated, *unrated])
     for group in group_consecutive(entries, lambda group, entry: _follows(group[-1], entry, lines)):
         above = _introduction(lines, group[0].line)
         if _may_continue_table(lines[group[0].line], group[0].status, above):
             continue
-        if _rates_subjects(group, above) and not _is_key(group, above):
+        if _rates_subjects(group, above) and not _is_key(group, above) and not _are_items(group, above, lines):
             yield _table(group, lines)
+
+
+def _unrated_between(above: _Entry, below: _Entry, lines: Sequence[str]) -> _Entry | None:
+    """The only line between two entries, if it has their bullet or the number between theirs: "4. Mow - no news"."""
+    between = [index for index in range(above.line + 1, below.line) if lines[index].strip()]
+    if len(between) != 1 or not above.before:
+        return None
+    line = lines[between[0]]
+    start = _START.match(line)
+    if start is None or not start.group().strip():
+        return None
+    ref = start["ref"] or ""
+    if ref or above.ref:
+        is_listed = _is_next_ref(above.ref, ref) and _is_next_ref(ref, below.ref)
+    else:
+        is_listed = all(lines[entry.line].startswith(start.group()) for entry in (above, below))
+    return _Entry(between[0], ref, line[start.end() :].strip(), "", "") if is_listed else None
+
+
+def _is_next_ref(ref: str, following: str) -> bool:
+    """Whether one reference follows another: "2.3" and "2.4", but not "3." and "A4"."""
+    numbers = integers_in(ref)
+    if not numbers or ref[0].isalpha() != following[:1].isalpha():
+        return False
+    return list(integers_in(following)) == [*numbers[:-1], numbers[-1] + 1]
+
+
+def _are_items(entries: Sequence[_Entry], above: str, lines: Sequence[str]) -> bool:
+    """Whether entries are some of the items of an agenda or minutes: "1. Apologies", "2. Pier (Red)", "3. ..."."""
+    first = entries[0]
+    last = entries[-1]
+    if not first.ref.rstrip(".)").isdecimal():
+        return False
+    if any(_is_next_ref(_ref_of(line), first.ref) for line in above.split("\n")):
+        return True
+    if _NAMES_STATUS.search(above) or _NAMES_SUBJECT.search(above):
+        return False
+    return any(_is_next_ref(last.ref, _ref_of(line)) for line in lines[last.line + 1 : last.line + CONTEXT_LINES])
+
+
+def _ref_of(line: str) -> str:
+    start = _START.match(line)
+    return start["ref"] or "" if start else ""
 
 
 def _introduction(lines: Sequence[str], first: int) -> str:
@@ -151,12 +198,12 @@ def _is_key(entries: Sequence[_Entry], above: str) -> bool:
 
 def _table(entries: Sequence[_Entry], lines: Sequence[str]) -> TypedTable:
     """The entries as rows. Text before the status is split at dashes or bars if every line has as many."""
-    is_split = len({len(_SEPARATOR.findall(entry.before)) for entry in entries}) == 1
+    is_split = len({len(_SEPARATOR.findall(entry.before)) for entry in entries if entry.status}) == 1
     has_refs = any(entry.ref for entry in entries)
     rows = []
     for entry in entries:
         cells = [entry.ref] if has_refs else []
-        before = _SEPARATOR.split(entry.before) if is_split else [entry.before]
+        before = _SEPARATOR.split(entry.before) if is_split and entry.status else [entry.before]
         cells += filter(None, (*before, entry.status, entry.after))
         padding = [""] * (len(cells) - 1)
         wrapped = {index: [*padding, lines[index].strip()] for index in _wrapped_lines(entry, lines)}

@@ -58,7 +58,12 @@ _DIRECTION_DEFINITIONS: dict[Direction, str] = {
 _STATUSES = {status: regex.compile(pattern, regex.VERBOSE) for status, pattern in _STATUS_DEFINITIONS.items()}
 _DIRECTIONS = {name: regex.compile(pattern, regex.VERBOSE) for name, pattern in _DIRECTION_DEFINITIONS.items()}
 MAX_DEFINITION = 200  # characters
-KEY_HEADING = regex.compile(r"(?:rag )?(?:key|legend)(?::| to\b|$)", regex.IGNORECASE)
+KEY_HEADING = regex.compile(
+    r"""(?: (?:(?:b?rag|status|colour)\ )? (?:key|legend)       # Key to ratings
+          | (?:b?rag|status)\ (?:definitions|descriptors)       # RAG definitions
+        ) (?: : | \ to\b | $ )""",
+    regex.IX,
+)
 
 
 def symbol_entries(text: str) -> list[tuple[str, str]]:

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import REFERENCE, find_rated_lists
 from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, read_status
+from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
 from agendaparse.grammar.text import contains_any
 
@@ -29,7 +30,7 @@ _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
 _CUE_HINTS = ("red", "amber", "green", "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
-_DELIMITERS = tuple(map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";", r",(?!\d{3})")))
+_DELIMITERS = tuple(map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";", r"(?<!\d),|,(?!\d{3})")))
 _GAP = regex.compile(r"\s{2,}|\t")
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 _NOT_A_HEADER = regex.compile(r": |\p{L}{4}\.$|^\d{1,3}[.)]?$")
@@ -184,15 +185,23 @@ class _Rows:
     def _add(self, index: int) -> bool:
         """Add a line as a row, as the rest of the row above or as a group's heading. False if it is none of them."""
         cells = self._split(index)
-        if not any(cells) or self._is_new_header(cells):
+        if not any(cells) or self._is_new_header(cells) or self._is_key_entry(cells):
             return False
         if rest := self._rest_of_row(index, cells):
             self._rows[-1][index] = rest
         elif self._is_row(index, cells) or self._is_group_heading(index, cells):
             self._rows.append({index: cells})
+        elif fitted := self._fitted(index, cells):
+            self._rows.append({index: fitted})
         else:
             return False
         return True
+
+    def _is_key_entry(self, cells: Sequence[str]) -> bool:
+        """Whether a line is only a colour and its meaning, under a wider table that does not start with its status."""
+        if self._width < MIN_COLUMNS or any(cells[2:]) or len(cells) < 2:
+            return False
+        return cells[0].lower() in GRADES and column_role(self._header[0]) != "status"
 
     def _is_new_header(self, cells: Sequence[str]) -> bool:
         if cells == self._header:
@@ -232,6 +241,31 @@ class _Rows:
             return True
         return not self._is_spaced and len(cells) + len(self._below(index)) - 1 == self._width
 
+    def _fitted(self, index: int, cells: list[str]) -> list[str]:
+        """A row with too many or too few delimiters, put in columns by its status; empty if that leaves a choice.
+
+        Under "Ref - Action - Status", the title of "A3 - Trees - phase 2 - Amber" is "Trees - phase 2".
+        """
+        roles = list(map(column_role, self._header))
+        graded = [at for at, cell in enumerate(cells) if rag_grade(cell)]
+        if self._is_spaced or len(graded) != 1 or "status" not in roles or "title" not in roles:
+            return []
+        title = roles.index("title")
+        status = roles.index("status")
+        surplus = len(cells) - self._width
+        if graded[0] == status and surplus > 0 and roles[-1] == "commentary":
+            return _rejoined(self._lines[index], cells, self._width - 1, surplus)
+        if graded[0] != status + surplus or graded[0] <= title or not self._starts_like_row(index, cells):
+            return []
+        if surplus > 0 and status == title + 1:
+            return _rejoined(self._lines[index], cells, title, surplus)
+        if surplus < 0 and graded[0] == title + 1:
+            return cells[: title + 1] + [""] * -surplus + cells[title + 1 :]
+        return []
+
+    def _starts_like_row(self, index: int, cells: Sequence[str]) -> bool:
+        return index == self.end or REFERENCE.fullmatch(cells[0]) is not None
+
     def _starts_above(self, index: int, cells: Sequence[str]) -> bool:
         """Whether the line above may belong to this row, as it does when cells are centred vertically."""
         wrapped = self._rows[-1].get(index - 1, ()) if len(self._rows[-1]) > 1 else ()
@@ -255,7 +289,8 @@ class _Rows:
         following = (self._lines[index].strip() for index in range(end, len(self._lines)))
         for line in islice(filter(None, following), MAX_UNRATED_LINES):
             cells = _GAP.split(line)
-            if len(cells) >= MIN_COLUMNS and _is_header(cells):
+            starts_key = KEY_HEADING.match(line) or self._is_key_entry(cells)
+            if starts_key or (len(cells) >= MIN_COLUMNS and _is_header(cells)):
                 break
             if _is_rated(cells[1:]) or (len(cells) >= MIN_COLUMNS and _is_rated(cells)):
                 return False
@@ -274,6 +309,17 @@ class _Rows:
             return False
         may_be_form = len(texts) == 1 and self._width < MIN_COLUMNS and column_role(self._header[0]) != "title"
         return len(grades) > 1 or (is_headed and not may_be_form)
+
+
+def _rejoined(line: str, cells: Sequence[str], first: int, count: int) -> list[str]:
+    """The cells of a line, with the `count` after the `first` joined to it again as they were typed."""
+    stop = first + count + 1
+    starts = []
+    end = 0
+    for cell in cells[:stop]:
+        starts.append(max(line.find(cell, end), end))
+        end = starts[-1] + len(cell)
+    return [*cells[:first], line[starts[first] : end], *cells[stop:]]
 
 
 def _is_rated(cells: Sequence[str]) -> bool:
