@@ -75,7 +75,7 @@ def _known_heading(text: str) -> HeadingText | None:
 
 def section_kind_of(block: Block) -> PartKind | None:
     """The kind of section that a block's words are the heading of."""
-    return heading.kind if (heading := known_heading(block)) is not None else None
+    return heading.kind if (heading := _known_heading(block.text)) is not None else None
 
 
 def run_in_heading(block: Block) -> tuple[str, str] | None:
@@ -119,7 +119,10 @@ def is_heading(block: Block) -> bool:
     text = block.text
     if block.word_count > (_MAX_HEADING_WORDS if block.kind == "heading" else _MAX_PLAIN_HEADING_WORDS):
         return False
-    if block.position.grid == "form" or block.bullet or not (_WORD.search(text) or known_heading(block)):
+    if block.position.grid == "form" or block.bullet:
+        return False
+    starts_with_word = len(text) > 1 and text[:2].isalpha()  # which saves the search
+    if not (starts_with_word or _WORD.search(text) or known_heading(block)):
         return False
     if block.kind == "heading":
         return not (contains_any(text, (":", "www.", "@")) and _ADDRESS.search(text))

@@ -15,6 +15,7 @@ _NAMED = regex.compile(
     rf"(?P<name>(?:{APPENDIX}|schedule)\s*(?:\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}})\b)\s*[-–:.]?\s*(?P<title>.*)",
     regex.IGNORECASE | regex.DOTALL,
 )
+_NAMED_INITIALS = tuple("AaEeSs")  # a cheap test before `_NAMED`
 _HEADED = regex.compile(
     rf"{APPENDIX}\b(?!\s*:\s*(?:{APPENDIX}|none|nil)\b)|(?:the\s+)?schedule(?:\s+(?:\d{{1,2}}|[a-z])\b|$)",
     regex.IGNORECASE,
@@ -32,7 +33,7 @@ class Appendix(NamedTuple):
 
 def read_appendix(text: str) -> Appendix | None:
     """Parse a text that starts with the name of an appendix ("Appendix A - Map"); None for any other text."""
-    match = _NAMED.match(text)
+    match = _NAMED.match(text) if text.startswith(_NAMED_INITIALS) else None
     return Appendix(match["name"], match["title"].strip()) if match is not None else None
 
 

@@ -239,7 +239,7 @@ def read_heading(text: str) -> HeadingText | None:
     tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
     if tidied[1:2] == " " and not tidied[1::2].strip():  # letter-spaced: "S U M M A R Y"
         tidied = tidied[::2]
-    if _ASK_FOR_MORE.fullmatch(tidied):
+    if tidied.startswith(("F", "f")) and _ASK_FOR_MORE.fullmatch(tidied):
         return HeadingText("contacts")
     if len(tidied.split()) > _MAX_HEADING_WORDS:
         return None

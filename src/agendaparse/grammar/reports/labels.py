@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
@@ -146,7 +147,7 @@ class LabelText:
 @cached(maxsize=1024)
 def label_field(text: str) -> Field | None:
     """The field of a text that is only a label; None if the vocabulary does not have it."""
-    if _KEY_QUESTION.fullmatch(text):
+    if "key" in text.lower() and _KEY_QUESTION.fullmatch(text):
         return "key_decision"
     words = _label_words(text) if len(text) <= _MAX_LABEL_CHARS else ()
     is_form_name = words == ("officer", "report")  # in the other order, these words label a contact
@@ -165,6 +166,7 @@ def opening_field(text: str) -> Field | None:
     return next((field for field in fields if field in _OPEN_ENDED), None)
 
 
+@lru_cache(maxsize=2048)  # asked for the first word of every paragraph
 def _label_words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without the opening of a question ("Is this a ...")."""
     stripped = text.rstrip(_TRAILING_PUNCTUATION)
@@ -214,7 +216,7 @@ def read_label(text: str) -> LabelText | None:
 
 def _read_question(text: str) -> LabelText | None:
     """Read a known question, or any question with a yes or no after it."""
-    question = _QUESTION.match(text)
+    question = _QUESTION.match(text) if "?" in text else None
     if question is None:
         unpunctuated = _KEY_QUESTION.match(text)
         value = text[unpunctuated.end() :] if unpunctuated else ""
@@ -315,6 +317,7 @@ def _label_starts(text: str, minimum: int) -> list[int]:
     return [match.start() for match in _CAPITAL.finditer(text, max(minimum, len(text) - _MAX_LABEL_CHARS))]
 
 
+@lru_cache(maxsize=512)  # each reading of a title block has the same lines
 def is_release_status(text: str) -> bool:
     """Whether a text only says who may read the paper: "Unrestricted", "FOR GENERAL RELEASE"."""
     text = _REMARK.sub("", text).strip(" .:*()[]")

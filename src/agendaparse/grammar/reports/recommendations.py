@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, MEETING_NOUN
+from agendaparse.grammar.vocabulary import cached
 
 _MAX_LEAD_IN_CHARS = 400
 
@@ -184,6 +185,7 @@ _BODY_WORDS = regex.compile(  # or a person who takes decisions
 )
 
 
+@cached(maxsize=256)  # each test for the end of a section asks again
 def read_lead_in(text: str) -> str | None:
     """Read a paragraph that only introduces recommendations, such as "Cabinet is asked to:".
 

@@ -89,7 +89,8 @@ def _score(name: str, head: Flow, context: Flow, listed_title: str | None) -> Re
         * (_count_unexplained(head, entries, (*identity.lines, segments.release)) + _count_repeated(entries))
         + _UNKNOWN_LABEL * sum(map(_has_unknown_label, entries))
         + sum(_MISFIT if entry.value else _UNEXPLAINED for entry in misfits)
-        + _MISFIT * (ends_mid_phrase(identity.title or "") + sum(map(_starts_with_council, identity.lines)))
+        + _MISFIT * sum(map(_starts_with_council, identity.lines))
+        + (_MISFIT if ends_mid_phrase(identity.title or "") else 0.0)
     )
     score = _MAIN_FIELD * sum(map(bool, main)) + _OTHER_FIELD * len(fields) - penalty
     return Reading(name, ReportHead(head, flawless=all(main) and not penalty, values=main), score)
