@@ -25,7 +25,7 @@ FULL_TEXT_COLUMNS: Final = {
     "resolutions": ("text",),
     "motions": ("text",),
     "reports": ("title", "executive_summary"),
-    "recommendations": ("text",),
+    "recommendations": ("text", "lead_in"),
     "rag_rows": ("title", "commentary"),
     "work_plan_entries": ("title", "summary"),
     "paragraphs": ("title", "text"),

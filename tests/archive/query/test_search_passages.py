@@ -139,3 +139,11 @@ def test_the_typed_form_of_a_verb_ranks_above_another_stem(tmp_path):
     with papers.archive_of(tmp_path, {"a.md": papers.minutes(*items)}) as archive:
         found = [[hit.title for hit in archive.search(f"{verb} budget")] for verb in ("SEND", "light", "sent")]
     assert found == [["Schools", "Post"], ["Schools", "Post"], ["Post", "Schools"]]
+
+
+def test_a_recommendation_is_found_and_shown_with_its_lead_in(tmp_path):
+    lines = ["Subject: Harbour", "Report of: Town Clerk", "Recommendation", "Cabinet is asked to endorse:", "The fees."]
+    report = pdf_with(" ".join(text(line, 50, 700 - 30 * n) for n, line in enumerate(lines)))
+    with archive_of(tmp_path, {"/a/report.pdf": report}) as opened:
+        (hit,) = opened.search("endorse")
+    assert (hit.kind, hit.text) == ("recommendation", "Cabinet is asked to endorse: The fees.")

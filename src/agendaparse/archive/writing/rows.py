@@ -236,7 +236,7 @@ def _add_report(paper: RowNode, report: models.Report, path: str) -> None:
     add_applications(node, report.applications)
     for index, recommendation in enumerate(report.recommendations):
         entry = node.add("recommendations", f"recommendations/{index}", recommendation, addressed_to=recommendation.to)
-        entry.add_text("recommendation", recommendation.text)
+        entry.add_text("recommendation", recommendation.full_text)
     for number, part in enumerate(report.content):
         title = TITLE_SEPARATOR.join(name for name in (report.title, part.heading) if name) or None
         for index, paragraph in enumerate(part.paragraphs):

@@ -53,6 +53,7 @@ const HEADLINES = {
   Member: (one) => [personName(one.person), spaced(one.role), one.party, one.ward],
   Declaration: (one) => [personName(one.person) || one.who, interestDetails(one), one.interest],
   Motion: (one) => [spaced(one.kind), one.outcome, one.text],
+  Recommendation: (one) => [one.lead_in || one.to, one.text],
   ResolutionClause: (one) => [one.label, one.text],
   Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), BASES[one.basis], one.text],
   Vote: (one) => [

@@ -80,9 +80,22 @@ def completed_agenda(
     return completed(items, rules, title_key, fields)
 
 
-def completed_recommendations(ours: Sequence[Worded], rules: Sequence[Worded]) -> tuple[Worded, ...]:
+def completed_recommendations(
+    ours: Sequence[models.Recommendation], rules: Sequence[models.Recommendation]
+) -> tuple[models.Recommendation, ...]:
     """Give the model's recommendations the rules' addressees and lead-ins."""
-    return _with_rules_lead_ins(completed(ours, rules, lambda one: text_key(one.text), ["to", "lead_in"]), rules)
+    records = completed(ours, rules, lambda record: text_key(record.text), ["to", "lead_in"])
+    return _with_rules_lead_ins([_with_lead_in_of_list(record, rules) for record in records], rules)
+
+
+def _with_lead_in_of_list(
+    record: models.Recommendation, rules: Sequence[models.Recommendation]
+) -> models.Recommendation:
+    """Give a clause that the model quoted alone the lead-in of the list in which the rules found it."""
+    lists = [other for other in rules if record.text in other.text]
+    if record.lead_in or len(lists) != 1:
+        return record
+    return record.model_copy(update={"to": record.to or lists[0].to, "lead_in": lists[0].lead_in})
 
 
 def same_items(drafts: Sequence[models.MinuteItem | None], rules: Sequence[models.MinuteItem]) -> dict[int, int]:
