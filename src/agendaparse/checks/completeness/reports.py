@@ -216,7 +216,7 @@ def _next_title_line(report: Report, blocks: Blocks) -> str | None:
         same_style = (below.kind, below.level, below.label) == (block.kind, block.level, None)
         if same_style and len(below.text) in TITLE_LINE_CHARS and key_of(block.text).endswith(title):
             is_other = _NOT_TITLE_LINE.match(below.text) or _DATE.search(below.text)
-            if not is_other and key_of(below.text) not in key_of(" ".join(filter(None, fields))):
+            if not is_other and key_of(below.text.removeprefix("By ")) not in key_of(" ".join(filter(None, fields))):
                 return below.text
     return None
 

@@ -8,11 +8,12 @@ from itertools import groupby, zip_longest
 
 from agendaparse.document import Block, Table
 from agendaparse.document.rows import filled_rows
-from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
+from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, with_text, working_copy
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import TextLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_labels import CONTACT_SENTENCE, CONTACTS_LABEL, names_other_people
 from agendaparse.grammar.reports.contact_lines import ContactLine
@@ -103,7 +104,21 @@ def _value_parts(block: Block, text: str) -> Iterator[str]:
     ):
         lines[:2] = [f"{lines[0]} {lines[1]}"]  # the line ends inside the name
     for line in lines:
-        yield from _SEPARATOR.split(line)
+        yield from _split_contacts(line)
+
+
+def _split_contacts(line: str) -> list[str]:
+    """Split a line at its separators, but not between the posts in "Ann Ash, Town Clerk / Head of Parks"."""
+    parts = _SEPARATOR.split(line)
+    found = parts[:1]
+    for part in parts[1:]:
+        joined = f"{found[-1]} / {part}"
+        is_post = is_job_title(part) and name_with_role(part)[0] is None
+        if is_post and joined in line and name_with_role(found[-1])[1] is not None:
+            found[-1] = joined
+        else:
+            found.append(part)
+    return found
 
 
 def _side_by_side(section: ReportSection) -> list[list[TextLine]]:
@@ -174,9 +189,11 @@ def _without_label(row: Sequence[Block]) -> Sequence[Block]:
     """The values in a row of contact details; none if its label is about other people, such as those consulted."""
     if len(row) < 2:
         label = read_label(row[0].text)
+        if label is not None and label.field == "report_author" and not label.marked and name_with_role(label.value)[0]:
+            return [with_text(row[0], f"{label.label}: {label.value}")]  # "Report Author Ann Ash, Clerk"
         if label is None or not label.value or label.field in _CONTACT_FIELDS:
             return row
-        is_other_field = label.marked or is_name(row[0].text) or is_date_line(label.value)  # "Version Final"
+        is_other_field = label.marked or label.label == "Version" or is_name(row[0].text) or is_date_line(label.value)
         return () if is_other_field else row
     if not (row[0].text.endswith(":") or label_field(row[0].text)):
         return row

@@ -299,7 +299,12 @@ def with_full_committee_name(fields: Sequence[tuple[str | None, str]]) -> list[t
         return list(fields)
     (_, name), (label, value), *rest = fields
     noun, _, shorter = (label or "").partition(" ")
-    if is_committee(name) or not is_committee(f"{name} {noun}") or label_field(shorter) is None:
+    words = name.removeprefix("the ")
+    if is_committee(words) or not is_committee(f"{words} {noun}"):
+        return list(fields)
+    if not shorter and not is_committee(value):  # "Audit" and "Committee: Annual Accounts"
+        return [(None, f"{name} {noun}: {value}"), *rest]
+    if label_field(shorter) is None:
         return list(fields)
     return [(None, f"{name} {noun}"), (shorter, value), *rest]
 

@@ -61,8 +61,8 @@ def _with_authors_separated(entry: LabelledValue) -> str:
     rest = entry.value
     for index, line in enumerate(lines[1:], 1):
         author, found, after = rest.partition(f" {line}")
-        if found and _starts_author(author, line, " ".join(lines[index + 1 : index + 2])):
-            authors.append(author.rstrip(";"))
+        if found and _starts_author(author, _before_contact_details(line), " ".join(lines[index + 1 : index + 2])):
+            authors.append(_before_contact_details(author).rstrip(";"))
             rest = line + after
     return "; ".join([*authors, rest])
 

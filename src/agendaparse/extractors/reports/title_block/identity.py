@@ -34,6 +34,7 @@ from agendaparse.grammar.reports.title_lines import (
 )
 from agendaparse.grammar.text import fold
 
+_BEFORE_SUBJECT = regex.compile(r": | [-–—] (?=\S+ \S)")  # one word after a dash may be an area
 _DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
 _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
     rf".+?{BODY_NOUN}\s+(?:meeting\s+)?date(?:\s+\d{{4}}/\d\d(?:\d\d)?)?", regex.IGNORECASE
@@ -97,6 +98,7 @@ def _completed_from_other_labels(
     subjects = chain(
         (subject_after_form_name(f"{entry.label}: {entry.value}") for entry in labels),  # "Report" beside the title
         (split_subject(line.author)[1] for line in authors),
+        (_subject_after_body(entry) for entry in labels if entry.kind == "committee"),
     )
     return replace(
         identity,
@@ -108,6 +110,8 @@ def _completed_from_other_labels(
 
 def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
     """Whether a heading that starts with a label may be the title: "Corporate Plan: Year 2", "Report of the Panel"."""
+    if entry.blocks == [entry.label_block] and subject_after_form_name(entry.label_block.text):
+        return True
     if entry.blocks != [entry.label_block] or not is_heading(entry.label_block):
         return False
     if entry.kind == "author":
@@ -128,7 +132,7 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
     for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
         if entry.kind == "committee":
-            bodies.append(read_decision_maker(value))
+            bodies.append(read_decision_maker(_BEFORE_SUBJECT.split(value)[0] if _subject_after_body(entry) else value))
         elif entry.kind == "date" or (entry.kind == "other" and _DATE_OF_BODY.fullmatch(entry.label)):
             bodies.append(read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None)
         elif _may_address_body(entry) and line_kind(value) == "meeting":
@@ -137,6 +141,15 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
             continue
         date = date or body_and_date(value)[1]
     return chooser.choose("committee", bodies), date
+
+
+def _subject_after_body(entry: LabelledValue) -> str | None:
+    """The subject in a heading such as "Report to Cabinet: Harbour Fees", but not in "To: Area Panel: North"."""
+    body, *rest = _BEFORE_SUBJECT.split(entry.value, maxsplit=1)
+    if not rest or not entry.label_block.text.startswith(f"{entry.label} {body}"):
+        return None
+    subject = rest[0]
+    return subject if line_kind(body) == "meeting" and line_kind(subject) in ("subject", "person") else None
 
 
 def _is_run_on_heading(entry: LabelledValue) -> bool:

@@ -31,6 +31,7 @@ from agendaparse.grammar.reports.title_lines import (
     subject_after_form_name,
 )
 from agendaparse.grammar.text import fold, join_lines
+from agendaparse.grammar.values import has_digits
 
 _TITLE_SCORES: dict[LineKind, float] = {
     "subject": 4.0,
@@ -46,7 +47,7 @@ _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision",
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
 _NAMED_BONUS = 4.0  # for "Report: Skate park"
-_FIELD_PENALTY = 0.5  # for a plain line that may be a field, or the first heading of the body
+_FIELD_PENALTY = 0.5  # for a plain line that may be a field, or the start of the body
 _MAX_FIELD_LABEL_WORDS = 3
 _MIN_SCORE = 0.1  # so that any candidate beats no title
 _IN_ROW_PENALTY = 0.3  # for a line beside the date or the committee
@@ -159,17 +160,20 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
         score = max(score - _PLAIN_PENALTY, _MIN_SCORE)
     if subject_after_form_name(line.text):
         score += _NAMED_BONUS
-    elif not is_heading(line) and (_may_be_field(line.text) or is_opening_heading(line.text)):
+    elif not is_heading(line) and (_may_be_field(line) or is_opening_heading(line.text) or line.text.endswith(".")):
         score -= _FIELD_PENALTY
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
 
 
-def _may_be_field(text: str) -> bool:
+def _may_be_field(line: Block) -> bool:
     """Whether a line has the shape of a label with its value: "Circulation: General"."""
-    label = read_unknown_label(text)
-    return label is not None and len(label.label.split()) <= _MAX_FIELD_LABEL_WORDS and not split_item_prefix(text)[0]
+    label = read_unknown_label(line.text)
+    if label is None or len(label.label.split()) > _MAX_FIELD_LABEL_WORDS or split_item_prefix(line.text)[0]:
+        return False
+    is_first_line = line.position.row <= 1
+    return not (has_digits(label.label) or (is_first_line and " " in label.value))  # "Parks: Annual Review"
 
 
 def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
@@ -202,8 +206,14 @@ def _wraps_in_plain_text(above: Block, line: Block) -> bool:
         return False
     if above.word_count < _MIN_WRAPPED_WORDS or not 1 < line.word_count <= above.word_count:
         return False
+    if _is_title_case(above.text) and not _is_title_case(line.text):  # a heading such as "Key points"
+        return False
     is_other = ":" in line.text or line.text.endswith(".") or is_opening_heading(line.text) or has_job_word(line.text)
     return not is_other and line_kind(line.text) == "subject" and reads_as_subject(line)
+
+
+def _is_title_case(text: str) -> bool:
+    return not any(word.islower() and len(word) > len("with") for word in text.split())
 
 
 def _continues_title(above: Block, line: Block) -> bool:
