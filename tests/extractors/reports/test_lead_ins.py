@@ -7,6 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.grammar.line_breaks import is_cross_reference
 from agendaparse.grammar.reports.recommendations import read_lead_in
+from agendaparse.model_reader.merge.records import completed_recommendations
 from agendaparse.models import Recommendation
 from tests.extractors.reports import build
 
@@ -65,6 +66,8 @@ def test_the_full_text_has_the_lead_in_once(text: str) -> None:
         ("Members of the Audit Committee are asked to:", "Audit Committee"),
         ("The Parks, Roads and Trees Committee is asked to:", "Parks, Roads and Trees Committee"),
         ("The cabinet member for roads is asked to:", "cabinet member for roads"),
+        ("The Access to Sport Committee is asked to:", "Access to Sport Committee"),
+        ("The Cabinet Member for Protecting the Coast is asked to:", "Cabinet Member for Protecting the Coast"),
         ("The Director of Roads recommends that:", ""),
     ],
 )
@@ -89,6 +92,11 @@ def test_a_heading_need_not_name_a_body() -> None:
         "# ROUTES TRIED AND NOT\n# RECOMMENDED\nGrit the moor.",
         "Last winter\n2.3 The hill was closed twice.",
         "# Last winter\n2.3 The hill was closed twice.",
+        "# Last winter\n2.3 The hill will be closed again.",
+        "# Courses open to us: the options\n2.3 The hill be closed.",
+        "Stock list (RAG)\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+        "--- Stock ---\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+        "Page 2 of 8",
         "Gains for the town:\nFewer people will fall.",
         "Stock levels\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
     ],
@@ -104,6 +112,9 @@ def test_what_follows_the_clauses_is_not_recommended(after: str) -> None:
         "2.1 Buy salt.\n# Fees\n2.2 Increase the fee.",
         "2.1 Spend these sums;\n# a) Salt\n£900;\n# b) Sand\n£400.\n2.2 Agree the fee.",
         "2.1 Leave the routes to the\nHead of Streets",
+        "2.1 Leave the routes to the Leader and\nChief Finance Officer",
+        "2.1 Buy salt.\n# Vehicles\n2.2 A lorry be hired.",
+        "APPROVE the routes.\nDELEGATE authority to the Director for Roads",
         "1. Buy salt.\nVehicles\n2. The Clerk is to hire a lorry.",
         "That a course be chosen.\nEither:\n1. Buy salt.\nOr:\n2. Buy sand.",
         "That permission be granted.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
@@ -119,6 +130,14 @@ def test_the_clauses_are_not_cut_short(text: str) -> None:
     [
         ("Recommendation 1: Buy salt.\nRecommendation 2: Spread it.", ["Buy salt.", "Spread it."]),
         ("Recommendation - buy salt.", ["buy salt."]),
+        ("The Roads and Parks Committee is invited to buy salt.", ["buy salt."]),
+        ("Residents are asked to buy salt.", []),
+        ("Councillors are invited to attend the depot.", []),
+        (
+            "Recommendation 1: Buy a tonne of salt for the north barn.\n"
+            "Recommendation 2: Buy a tonne of salt for the south barn.",
+            ["Buy a tonne of salt for the north barn.", "Buy a tonne of salt for the south barn."],
+        ),
         ("Members are asked to buy salt.", ["buy salt."]),
         ("Recommendation 1: Lock the barn.\n# Recommendation\nNote the audit.", ["Note the audit."]),
         ("# Options\nRecommended: it is cheap.\n# Recommendation\nBuy salt.", ["Buy salt."]),
@@ -142,6 +161,60 @@ def test_a_reference_may_wrap_before_its_letter() -> None:
 )
 def test_a_label_after_its_noun_is_a_reference(above: str, rest: str, expected: bool) -> None:
     assert is_cross_reference(above, rest) is expected
+
+
+@pytest.mark.parametrize(
+    ("text", "clauses"),
+    [
+        (
+            "**Recommendations**\n1. That salt be bought.\n**Vehicles**\n2. That a van be hired.\n"
+            "**Weather**\n3. It snows.",
+            ["That salt be bought.", "That a van be hired."],
+        ),
+        (
+            "## Recommendations\nCabinet is asked to:\n**Stock**\n1. Buy salt.\n**Vehicles**\n2. Hire a van.",
+            ["Buy salt.", "Hire a van."],
+        ),
+        ("Recommendations\n1. Buy salt\n2. Hire a van\nNext steps\nWe will order in May.", ["Buy salt", "Hire a van"]),
+    ],
+)
+def test_a_subheading_is_in_no_clause(text: str, clauses: list[str]) -> None:
+    (found,) = agendaparse.parse_text(f"Subject: Gritting\nFrom: Ann Ash\n{text}").reports[0].recommendations
+    assert [clause.text for clause in found.clauses] == clauses
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Recommendation: Buy salt\nNext steps: Order it", "Buy salt"),
+        ("Recommendation: Set these fees\nAdult: £5", "Set these fees Adult: £5"),
+        ("Recommendation\nThat salt be bought\nRisks\nIt may thaw.", "That salt be bought"),
+    ],
+)
+def test_a_typed_recommendation_ends_at_the_next_field(text: str, expected: str) -> None:
+    (found,) = agendaparse.parse_text(f"Subject: Gritting\nFrom: Ann Ash\n{text}").reports[0].recommendations
+    assert found.text == expected
+
+
+def test_a_heading_in_the_margin_ends_the_recommendation() -> None:
+    rows = [
+        ("Background", "1.   The barn is empty."),
+        ("Recommendation", "2.   The Leader recommends that Cabinet:"),
+        ("", "(a)  buys salt for the barn on the moor before the"),
+        ("", "     first frost; and"),
+        ("", "(b)  spreads it."),
+        ("Supporting", "Appendix 1 - Routes"),
+        ("Contact Points", "Ann Ash, Clerk"),
+    ]
+    page = "\n".join(f"{heading:25}{text}" for heading, text in rows)
+    (found,) = agendaparse.parse_text(f"Subject: Gritting\nFrom: Ann Ash\n\n{page}\n\f").reports[0].recommendations
+    assert found.text.endswith("(b) spreads it.")
+
+
+def test_a_clause_that_a_model_quotes_alone_keeps_its_lead_in() -> None:
+    rules = recommendations("# Recommendations\nCabinet is asked to note:\n(a) the fee;\n(b) the routes.")
+    (found,) = completed_recommendations([Recommendation(text="the routes.")], rules)
+    assert (found.to, found.full_text) == ("Cabinet", "Cabinet is asked to note: the routes.")
 
 
 def test_bullets_stay_apart() -> None:

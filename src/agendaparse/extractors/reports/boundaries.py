@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import takewhile
 
-from agendaparse.document import Block, Item
+from agendaparse.document import Block, Item, Table
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
@@ -18,7 +18,7 @@ from agendaparse.extractors.reports.flow_blocks import (
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.line_breaks import Break, ends_mid_phrase, judge_break
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.numbers.labels import is_next_label
@@ -31,7 +31,9 @@ from agendaparse.grammar.reports.label_words import END_FIELDS
 from agendaparse.grammar.reports.labels import label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.recommendations import (
     body_in_subheading,
+    is_unambiguous_clause,
     is_verb_subheading,
+    may_be_imperative,
     read_lead_in,
     reads_as_recommendation,
     reads_as_statement,
@@ -41,6 +43,8 @@ from agendaparse.grammar.reports.recommendations import (
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
 _PART_OF_RECOMMENDATION = regex.compile(r"(?:either|or|and|subject\sto|conditions?|informatives?)\b", regex.IGNORECASE)
+_OPTIONS = regex.compile(r"\b(?:option|alternative|proposal|reason|conclusion)", regex.IGNORECASE)
+_MAX_CAPTION_WORDS = 8
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
 _MAX_PLAIN_HEADING_WORDS = 5
@@ -48,6 +52,7 @@ _FRAME_PADDING_PT = 3.0
 _MIN_INDENT_PT = 9.0  # of clauses, from the number of their heading
 _MAX_LINE_STEP = 1.5  # in line heights, between the lines of one paragraph
 _FULL_LINE = 0.9  # of the right edge of the line below
+_BETWEEN_CLAUSES = ("; and", ", and", ". and", "; or", ", or", ". or")
 _LISTS = ("appendices", "background_papers", "contacts")
 
 
@@ -112,6 +117,8 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
         return False
     if heads_alternatives(block.text) and not (block.label and _is_led_into(section)):
         return True
+    if _heads_other_table(section, block, following):
+        return True
     if block.label is not None:
         return _is_next_numbered_heading(section, block)
     if _continues_sentence(section, block) or is_verb_subheading(block.text):
@@ -128,6 +135,7 @@ def _starts_other_text(section: ReportSection, block: Block, following: Flow) ->
     return (
         _heads_new_list(section, block, following)
         or _is_outside_frame(section, block, following)
+        or _is_next_margin_heading(section, block, following)
         or _is_commentary(section, block, following)
         or _is_plain_heading(section, block, following)
         or is_next_label(f"{section.number}.", f"{split_number(block.text)[0]}.")  # "B - Other options" after "A - ..."
@@ -146,12 +154,38 @@ def _is_end_matter(section: ReportSection, block: Block, following: Flow) -> boo
     ends_clauses = is_after_clause and (_BEFORE_REASONS.match(block.text) or _is_form_field(block.text))
     if ends_clauses or _AFTER_RECOMMENDATIONS.match(block.text):
         return not _clauses_resume(section, following)
-    return block.text[-1:] not in ":;,." and (label_field(block.text) is not None or is_job_title(block.text))
+    if block.text[-1:] in ":;,.":
+        return False
+    return label_field(block.text) is not None or (is_job_title(block.text) and not is_unambiguous_clause(block.text))
+
+
+def _heads_other_table(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a short line is above a table that the last clause does not refer to: "Project list (RAG)"."""
+    if not following or not isinstance(following[0], Table) or block.bullet or block.word_count > _MAX_CAPTION_WORDS:
+        return False
+    last = section.blocks[-1]
+    if block.text.endswith((".", ";", ",")) or not _is_finished(last) or _announces(last, block.text):
+        return False
+    if block.label is not None and last_clause(section) is not None:
+        return False
+    if "table" in words_of(last.text) or reads_as_recommendation(block.text) or starts_with_lead_in(block.text):
+        return False
+    return not _clauses_resume(section, following)
+
+
+def _is_next_margin_heading(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a few words are in the margin beside their text, as the heading of the recommendations is."""
+    below = following[0] if following else None
+    if not (isinstance(below, Block) and below.position.follows_in_row and section.blocks[0].position.follows_in_row):
+        return False
+    is_in_margin = section.heading is not None and block.number_left == section.heading.number_left
+    is_separate = _is_complete(section, block) and not _clauses_resume(section, following)
+    return is_in_margin and is_separate and _is_plain_title(block) and not reads_as_recommendation(below.text)
 
 
 def _continues_sentence(section: ReportSection, block: Block) -> bool:
     """Whether a block has the rest of the last sentence: "... be delegated to the" / "Director of Place"."""
-    if not section.blocks or block.label is not None or section.blocks[-1].text.endswith((" and", " or")):
+    if not section.blocks or block.label is not None or section.blocks[-1].text.endswith(_BETWEEN_CLAUSES):
         return False
     last = section.blocks[-1]
     verdict = judge_break(last.text, block.text)
@@ -208,21 +242,37 @@ def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bo
 
 def _is_complete(section: ReportSection, heading: Block) -> bool:
     """Whether the last sentence is finished, and does not announce what is under a heading."""
-    if _PART_OF_RECOMMENDATION.match(heading.text):
-        return False
-    text = section.blocks[-1].text
-    announcing = {"following", "follow", "below", "these", *words_of(heading.text.rstrip(":"))[-1:]}
-    return text.endswith(".") and announcing.isdisjoint(words_of(text))
+    last = section.blocks[-1]
+    return last.text.endswith(".") and not _announces(last, heading.text)
+
+
+def _announces(clause: Block, heading: str) -> bool:
+    """Whether what is under a heading is part of a clause: "Set the fees below." over "Fees:"."""
+    if _PART_OF_RECOMMENDATION.match(heading):
+        return True
+    announcing = {"following", "follow", "follows", "below", "these", *words_of(heading.rstrip(":"))[-1:]}
+    return not announcing.isdisjoint(words_of(clause.text))
+
+
+def _is_finished(clause: Block) -> bool:
+    """Whether a clause has ended. A bullet needs no full stop, and nor does a typed line, which layout has not cut."""
+    if clause.text.endswith("."):
+        return True
+    return clause.text[-1:].isalnum() and (clause.bullet or not clause.lines) and not ends_mid_phrase(clause.text)
 
 
 def _is_next_field(section: ReportSection, block: Block) -> bool:
     """Whether a paragraph such as "Corporate Plan link: ..." is the next field of a form, after the last clause."""
     heading, label = section.heading, read_unknown_label(block.text)
-    if heading is None or label is None or not label.value or not section.blocks[-1].text.endswith("."):
+    if heading is None or label is None or not label.value or not _is_finished(section.blocks[-1]):
         return False
     if len(label.label.split()) > _MAX_PLAIN_HEADING_WORDS or reads_as_recommendation(block.text):
         return False
-    return section.number is None and last_clause(section) is section.blocks[-1] and not block.lines
+    last = section.blocks[-1]
+    if not last.text.endswith(".") and _announces(last, label.label):
+        return False
+    is_one_line = section.run_in and len(section.blocks) == 1  # "Recommendation: Buy salt"
+    return section.number is None and (is_one_line or last_clause(section) is last) and not block.lines
 
 
 def last_clause(section: ReportSection) -> Block | None:
@@ -281,7 +331,7 @@ def _is_in_recommendations(
         return _is_bold_clause(section, block, sections)
     if _is_unnumbered_clause(section, block) or is_verb_subheading(block.text):
         return True
-    if _subheads_clause(section, following) or _subheads_recommendation(section, block, following):
+    if _subheads_clause(section, block, following) or _subheads_recommendation(section, block, following):
         return True
     return not section.run_in and _is_styled_as_subheading(block, own, sections)
 
@@ -338,20 +388,35 @@ def _subheads_recommendation(section: ReportSection, block: Block, following: Fl
     return not section.items or body_in_subheading(block.text) is not None
 
 
-def _subheads_clause(section: ReportSection, following: Flow) -> bool:
-    """Whether the next block is a clause of this section, so that the heading before it is a subheading.
-
-    A plain number proves nothing, because many reports number their paragraphs straight through.
-    """
+def _subheads_clause(section: ReportSection, heading: Block, following: Flow) -> bool:
+    """Whether the next block is a clause of this section, so that the heading before it is a subheading."""
     below = following[0] if following else None
     if not isinstance(below, Block) or below.numeral is None:
         return False
     if is_numbered(below) and not (below.label or "").endswith(")"):
-        return _is_sub_number(below, section) and reads_as_recommendation(below.text)
+        if _is_sub_number(below, section) and reads_as_recommendation(below.text):
+            return True
+        return not _OPTIONS.search(heading.text) and _continues_clauses(section, below)
     if _awaits_clauses(section):
         return bool(section.items)
     clause = last_clause(section)
     return clause is not None and is_next_label(clause.label, below.label)
+
+
+def _continues_clauses(section: ReportSection, below: Block) -> bool:
+    """Whether a paragraph with a plain number is the first or next clause, despite the heading above it.
+
+    The number alone proves nothing, because many reports number their paragraphs straight through.
+    """
+    if _awaits_clauses(section):
+        return bool(section.items) and _is_led_into(section)
+    clause = last_clause(section)
+    if clause is None or not is_next_label(clause.label, below.label):
+        return False
+    if is_unambiguous_clause(below.text) and not starts_with_lead_in(below.text):  # "Members are asked to note that"
+        return True
+    has_subheading = any(not block.label and is_heading(block) and _is_plain_title(block) for block in section.blocks)
+    return has_subheading and may_be_imperative(below.text)
 
 
 def _is_commentary(section: ReportSection, block: Block, following: Flow) -> bool:
@@ -389,9 +454,12 @@ def _is_plain_heading(section: ReportSection, block: Block, following: Flow) -> 
     if is_opening_heading(block.text) and not block.text.endswith("."):
         return True
     last = section.blocks[-1]
-    is_finished = last.text.endswith(".") or (last.bullet and last.text[-1:].isalnum())
-    if not is_finished or not _is_plain_title(block):
+    if not _is_finished(last) or not _is_plain_title(block):
         return False
+    if not (last.text.endswith(".") or last.bullet):  # it may be one more unpunctuated line of a list
+        may_be_entry = last.label is None and known_heading(block) is None
+        if may_be_entry or _announces(last, block.text):
+            return False
     if block.text.endswith(":"):  # it may also introduce a part of the last clause
         is_separate = (
             last.label is not None and _is_complete(section, block) and not _clauses_resume(section, following)
@@ -410,7 +478,10 @@ def _is_narrative_next(section: ReportSection, heading: Block, following: Flow) 
     if below.label is not None:  # the next number alone does not make it a clause
         return _is_complete(section, heading) and reads_as_statement(below.text)
     after_clauses = section.blocks[-1].label is not None and not _clauses_resume(section, following)
-    return below.word_count >= _MIN_COMMENTARY_WORDS or (after_clauses and below.text.endswith("."))
+    if below.word_count >= _MIN_COMMENTARY_WORDS:
+        return True
+    is_usual_topic = known_heading(heading) is not None and last_clause(section) is None  # "Risks"
+    return below.text.endswith(".") and (after_clauses or is_usual_topic)
 
 
 def _clauses_resume(section: ReportSection, following: Flow) -> bool:

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from itertools import groupby
 
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of, text_of_blocks
-from agendaparse.extractors.reports.flow_blocks import is_numbered, with_text
+from agendaparse.extractors.reports.flow_blocks import is_heading, is_numbered, with_text
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
 from agendaparse.grammar import lazy_regex as regex
@@ -15,6 +16,7 @@ from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.numbers.labels import Label, is_next_label, parse_label
+from agendaparse.grammar.numbers.pages import bare_page_number
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.headings import combined_with_recommendations, may_head_recommendations, split_run_in
 from agendaparse.grammar.reports.meeting_lines import is_date_line
@@ -112,17 +114,24 @@ def find_recommendations(sections: Sequence[ReportSection], decision_maker: str 
     """
     own = [section for section in sections if section.kind == "recommendations"]
     worded = [section for section in own if not _is_status(section)]
-    drafts = [draft for section in worded or own for draft in _split_by_body(section)]
+    passages = _passage_numbers(sections)
+    drafts = [(draft, passages[id(section)]) for section in worded or own for draft in _split_by_body(section)]
     found: list[RecommendationText] = []
-    for draft in drafts:
+    for draft, passage in drafts:
         parts = _without_paragraph_number([part for part in draft.parts if part.text])
         text = text_of_blocks(parts)
         if text and not (_NO_RECOMMENDATION.fullmatch(text) or is_date_line(text)):
             named = decision_maker is not None and _starts_with_name(draft.parts[0].text, decision_maker)
             to = draft.to or (decision_maker if named else None)
             lead_in = " ".join(draft.lead_ins) or None
-            found.append(RecommendationText(to, lead_in, text, _clauses(parts), sources_of(draft.parts)))
+            found.append(RecommendationText(to, lead_in, text, _clauses(parts), sources_of(draft.parts), passage))
     return found
+
+
+def _passage_numbers(sections: Sequence[ReportSection]) -> dict[int, int]:
+    """Number the runs of sections of one kind and style, by the identity of each section."""
+    runs = groupby(sections, key=lambda section: (section.kind, section.run_in))
+    return {id(section): number for number, (_, run) in enumerate(runs) for section in run}
 
 
 def _is_status(section: ReportSection) -> bool:
@@ -164,7 +173,7 @@ def _split_by_body(section: ReportSection) -> list[_Draft]:
 
 
 def _paragraphs(section: ReportSection) -> list[Block]:
-    """The blocks of a section without ornaments. A lead-in that layout cut after a word such as "for" is rejoined."""
+    """The blocks of a section without ornaments and page numbers. A lead-in that was cut after "for" is rejoined."""
     found: list[Block] = []
     for block in section.blocks:
         if len(found) == 1 and block.label is None and block.text.endswith(":") and needs_next_word(found[0].text):
@@ -172,7 +181,8 @@ def _paragraphs(section: ReportSection) -> list[Block]:
             if read_lead_in(text) is not None and read_lead_in(found[0].text) is None:
                 found[0] = replace(found[0], text=text, sources=found[0].sources + block.sources)
                 continue
-        if block.label or any(map(str.isalnum, block.text)):
+        is_page_number = block.text.startswith("Page ") and bare_page_number(block.text) is not None
+        if block.label or (any(map(str.isalnum, block.text)) and not is_page_number):
             found.append(block)
     return found
 
@@ -185,7 +195,7 @@ def _heads_group(block: Block) -> bool:
 def _addressee_in_heading(section: ReportSection) -> str | None:
     """The body in "Recommendations to Council" or "Cabinet is asked to". "Recommendations for action" has none."""
     if section.to is None:
-        return read_lead_in(section.title or "") or None
+        return read_lead_in(section.title or "") or read_lead_in("".join(_lead_in_in_heading(section))) or None
     is_abbreviation = section.to.isupper() and not (section.title or "").isupper()
     is_body = is_abbreviation or names_function(section.to)  # "Overview and Scrutiny"
     return body_name(section.to) or (section.to if is_body else body_in_subheading(section.to))
@@ -257,7 +267,7 @@ def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     for part, following in zip(parts, [*parts[1:], None], strict=True):
         if any(part is one for one in outer):
             clauses.append([part])
-        elif clauses and not _is_subheading(part, following):
+        elif clauses and not _is_subheading(part, clauses[-1][-1], following):
             clauses[-1].append(part)
     return [
         LabelledText(first.numeral or "", text_of_blocks(rest, first.text), sources_of([first, *rest]))
@@ -283,7 +293,8 @@ def _numbering(label: Label) -> str:
     return "capital" if label.kind == "letter" and label.value.isupper() else label.kind
 
 
-def _is_subheading(part: Block, following: Block | None) -> bool:
-    """Whether a short line with a colon introduces the clauses below it."""
-    short = part.numeral is None and part.word_count <= _MAX_SUBHEADING_WORDS and part.text.endswith(":")
-    return short and following is not None and following.numeral is not None
+def _is_subheading(part: Block, above: Block, following: Block | None) -> bool:
+    """Whether a short line with a colon, or a heading after a full stop, introduces the clauses below it."""
+    if part.numeral is not None or part.word_count > _MAX_SUBHEADING_WORDS or not (following and following.numeral):
+        return False
+    return part.text.endswith(":") or (above.text.endswith(".") and is_heading(part))

@@ -63,6 +63,7 @@ class RecommendationText(NamedTuple):
     text: str
     clauses: Sequence[LabelledText]
     sources: Sequence[Block]
+    passage: int  # the same for recommendations that are printed together
 
 
 @dataclass

@@ -123,6 +123,18 @@ _RECOMMENDING = regex.compile(
 _STATEMENT = regex.compile(
     r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s(?:\w+ed|to)\b))\s"
 )
+_SUBJUNCTIVE = regex.compile(  # "The fee be raised", but not "The fee will be raised"
+    r"(?:(?!(?:to|that|will|shall|\w+ould|can|cannot|may|might|must)\s)\S+\s){1,8}be\s", regex.IGNORECASE
+)
+_NARRATIVE_START = regex.compile(r"To\s|That\s(?:said|is|was|being)\b|(?:Note|Grant)\b(?!\sthe\s)")  # "To date, ..."
+_IMPERATIVE = regex.compile(  # a word before an article or a number, unless it is a preposition or the like
+    r"""
+    (?!(?:In|On|At|As|By|If|Of|To|For|From|Over|Under|Since|After|Before|When|While|With|Given|All|The|These)\s)
+    \p{Lu}\p{Ll}+(?<!ing|ly)\s(?:the|an?|two|three|£\S+)\s
+    (?!.*\b(?:is|are|was|were|has|have|had|will|would)\b)
+    """,
+    regex.VERBOSE,
+)
 _ACTION = regex.compile(
     r"""
       \bbe\s+(?!asked|recommended|invited|requested|advised)\p{L}+(?:ed|en)\b                  # be granted
@@ -152,14 +164,15 @@ _BEFORE_NAME = regex.compile(
 _AFTER_NAME = regex.compile(
     rf"""
       (?:,\s|\s\()(?:in|on|for|with|by|under|after|following)\s                 # Cabinet, on this advice
-    | [\s(](?i:that|to|as|having|taking|acting|noting|subject|should|{_DECIDE}s?)\b    # Cabinet to note
+    | [\s(](?i:that|as|having|taking|acting|noting|subject|should|(?:to\s)?{_DECIDE}s?)\b    # Cabinet to note
+    | [\s(](?i:to)\b(?!\s\p{{Lu}}\p{{Ll}})                                     # but not "Access to Sport Panel"
     | \s(?:in\s(?:accordance|consultation|its)|for\s(?:recommendation|approval|decision|noting|information))\b
     | (?<=\b(?=\p{{Lu}}){BODY_NOUN})\s                                       # Cabinet decides
       (?!(?i:and|or|of|for|on|sub|member|lead|{ANY_BODY_NOUN})s?\b)\p{{Ll}}
     """,
     regex.VERBOSE,
 )
-_NOT_IN_NAME = regex.compile(r"(?<!\b(?:of|for|and|on|in)|[,&])\sthe\s")  # "Because the Council"
+_NOT_IN_NAME = regex.compile(r"(?<!\b(?:of|for|and|on|in)|[,&]|\s\p{Lu}\p{Ll}+ing)\sthe\s")  # "Because the Council"
 _VERB_SUBHEADING = regex.compile(
     rf"(?:(?:items|matters)\s)?(?:to\s{_DECIDE}|for\s(?:noting|approval|decision|agreement)):?", regex.IGNORECASE
 )
@@ -171,8 +184,10 @@ _CUE = regex.compile(
       (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{{1,2}})?)) (?:\s?:[-–]?|\s[-–—]) \s+  # Recommendation 2:
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
-    | (?=(?:It\sis|I|We)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)      # It is recommended that
-    | (?=(?:Members|(?:The\s)?{MEETING_NOUN})\s(?:is|are)\s(?i:asked|recommended)\sto\b)
+    | (?=(?:It\sis|I|We|Officers)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)     # It is recommended that
+    | (?=(?:Members|Councillors|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})    # The Parks Committee
+        \s(?:is|are)\s(?:therefore\s)?(?i:asked|recommended|invited|requested)        # ... is asked to
+        \sto\b(?!\s(?:attend|bring|contact|declare)\b))
     """,
     regex.VERBOSE,
 )
@@ -256,6 +271,18 @@ def starts_with_lead_in(text: str) -> bool:
 def reads_as_recommendation(text: str) -> bool:
     """Whether text starts as recommendations do: "That ...", "To ...", "Approve ...", "Members are asked ..."."""
     return _RECOMMENDING.match(text) is not None
+
+
+def is_unambiguous_clause(text: str) -> bool:
+    """Whether text can only be a recommendation: "That we buy salt", "Approve the fee", "The fee be raised"."""
+    if _NARRATIVE_START.match(text) or reads_as_statement(text):
+        return False
+    return reads_as_recommendation(text) or _SUBJUNCTIVE.match(text) is not None
+
+
+def may_be_imperative(text: str) -> bool:
+    """Whether text has the shape of an instruction, whatever its verb: "Hire a van"."""
+    return _IMPERATIVE.match(text) is not None
 
 
 def reads_as_statement(text: str) -> bool:

@@ -15,7 +15,7 @@ from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.titles import ANY_TITLE, NOBLE_HONORIFIC
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
-from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import margin_windows, printed_length
@@ -53,7 +53,7 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
             continue
         if label is None and _is_row_of_amounts(words, "" if above is None else lines[above], lines[below]):
             continue
-        is_usual = read_heading(words.removesuffix(".")) is not None
+        is_usual = read_heading(words.removesuffix(".")) is not None or is_opening_heading(words)
         after_gap = above is None or row - above > 1 or above in found
         after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))

@@ -139,10 +139,12 @@ def _part(part: BodyPart, ctx: Context) -> Part:
 def _recommendations(printed: Sequence[RecommendationText], ctx: Context) -> tuple[Recommendation, ...]:
     """Build the recommendations. One that is printed twice becomes one model that cites both pages."""
     found: list[Recommendation] = []
+    passages: list[int] = []
     for entry in printed:
         where = ctx.where(entry.sources)
-        index = next((i for i, other in enumerate(found) if _is_repeat(other, entry)), None)
+        index = next((i for i, other in enumerate(found) if _is_repeat(other, passages[i], entry)), None)
         if index is None:
+            passages.append(entry.passage)
             clauses = tuple(Clause(label=c.label, text=c.text, where=ctx.where(c.sources)) for c in entry.clauses)
             found.append(
                 Recommendation(to=entry.to, lead_in=entry.lead_in, text=entry.text, clauses=clauses, where=where)
@@ -155,9 +157,12 @@ def _recommendations(printed: Sequence[RecommendationText], ctx: Context) -> tup
     return tuple(found)
 
 
-def _is_repeat(first: Recommendation, again: RecommendationText) -> bool:
+def _is_repeat(first: Recommendation, passage: int, again: RecommendationText) -> bool:
+    """Whether a recommendation is printed again. Within one passage, a single word may tell two apart."""
     if first.to and again.to and fold(first.to).removeprefix("the ") not in fold(again.to):
         return False
     a, b = fold(first.text).split(), fold(again.text).split()
+    if a == b or passage == again.passage:
+        return a == b
     matcher = SequenceMatcher(None, a, b, autojunk=False)
-    return a == b or (matcher.quick_ratio() >= _SAME_TEXT and matcher.ratio() >= _SAME_TEXT)
+    return matcher.quick_ratio() >= _SAME_TEXT and matcher.ratio() >= _SAME_TEXT
