@@ -213,7 +213,7 @@ class _LabelGrid:
             heading, rest = run_in_heading(block) or (text, "")
             if (section := read_heading(heading)) is not None:
                 return _section_as_label(section.kind, heading, rest)
-        if known is None and " " in text and reads_as_recommendation(text) and read_lead_in(text) is not None:
+        if known is None and _is_lead_in(text):
             return None
         return self._leading_label(block, known)
 
@@ -252,6 +252,12 @@ class _LabelGrid:
             return None
         short = block.word_count <= MAX_LABEL_WORDS and not _is_always_value(text)
         return unknown or (LabelText(text.rstrip(" :"), "other", "", known=False) if short else None)
+
+
+def _is_lead_in(text: str) -> bool:
+    """Whether words before a colon start a recommendation: "The Leader recommends that Cabinet:"."""
+    is_sentence = " " in text and (" recommends " in text or reads_as_recommendation(text))
+    return is_sentence and read_lead_in(text) is not None
 
 
 def _is_emphasised_lead(label: LabelText, block: Block) -> bool:
