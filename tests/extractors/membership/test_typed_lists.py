@@ -53,6 +53,8 @@ def test_a_typed_list(text):
     [
         (["Cllr Ash (Chair), Cllr Elm"], ["Ash", "Elm"]),
         (["Ann Ash - Chair", "Bo Elm"], ["Ann Ash", "Bo Elm"]),
+        (["Cllr Ann Ash (Chair)"], ["Ann Ash"]),
+        (["- Ann Ash", "- Bo Elm"], ["Ann Ash", "Bo Elm"]),
         (["Hazel Moor", "Alder Holt"], []),
     ],
 )

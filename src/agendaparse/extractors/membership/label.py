@@ -151,7 +151,9 @@ def _list_alone(rows: Sequence[list[TextCell]]) -> list[ListedMember]:
     found = _MembershipList(headed=True)
     _activate(found, _MembershipSection(trusted=True))
     members = _members(_read_lists(rows, found)[0])
-    is_marked = any(is_confirmed(member.person) or member.role != "member" for member in members)
+    if any(member.person.office or member.role != "member" for member in members):
+        return members
+    is_marked = any(is_confirmed(member.person) for member in members) or any(has_bullet(row[0]) for row in rows)
     return members if len(members) >= (MIN_UNDER_HEADING if is_marked else MIN_WITHOUT_HEADING) else []
 
 
