@@ -16,7 +16,6 @@ RELEASES = ("89fe0001", "54b998b6")
 PACKS = [f"{style}-{form}" for style in STYLES for form in ("pdf", "flowed", "word", "markdown", "text")]
 # Another report has the same words, and nothing that was saved shows whether this one has kept its index.
 UNPLACED = {
-    ("89fe0001", "b-word"): ["Ferry Timetable", "Slipway Lighting"],
     ("54b998b6", "a-markdown"): ["Ferry Timetable"],
     ("54b998b6", "a-text"): ["Ferry Timetable"],
 }

@@ -43,7 +43,7 @@ def stray_answers(store: AnswerStore, keys: Sequence[str], used: Mapping[Questio
     The paper that it was given for has then been split, or joined to another. `used` has all papers of the file.
     """
     users = {key: question for question, answers in used.items() for key in answers}
-    strays = {}
+    strays: dict[Question, str] = {}
     for key in filter(Key.parse, keys):
         user = users.get(key)
         answer = store.get(Request(key, "")) if user is None else used[user][key]
