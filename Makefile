@@ -6,7 +6,10 @@ BUILT_FROM = pyproject.toml hatch_build.py $(wildcard src/agendaparse/readers/pd
 # The folder of real papers. Tests that need them are skipped if it is absent.
 AGENDAPARSE_PAPERS ?= ../shared
 export AGENDAPARSE_PAPERS
-PYTEST = $(BIN)/pytest -n auto --dist worksteal
+# Python compiles modules as they are used. If it could not store them, each process would compile them again.
+unexport PYTHONDONTWRITEBYTECODE
+# Each worker collects all tests and builds its own fixtures, so more than a few mostly repeat work.
+PYTEST = $(BIN)/pytest -n auto --maxprocesses 4 --dist worksteal
 NEEDS_MORE = extended or real_papers or cluster or s3 or browser
 WINDOWS ?= build/windows
 WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
@@ -23,7 +26,7 @@ demo: $(VENV)/installed
 # ARGS goes to pytest: `ARGS=--explore` gives the property tests new random examples.
 test: lint types tests
 
-# The tests that `make test` leaves out.
+# The tests that `make test` leaves out. tests/markers.py explains which they are.
 test-more: $(VENV)/installed-dev
 	$(PYTEST) -m "$(NEEDS_MORE)" $(ARGS)
 
@@ -102,7 +105,7 @@ floors: $(VENV)/installed-test
 	$(BIN)/python -m tests.gate.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
-train: $(VENV)/installed-test
+train: $(VENV)/installed-dev
 	$(BIN)/python -m tools.training $(ARGS)
 
 schema: $(VENV)/installed-test

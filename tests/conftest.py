@@ -11,7 +11,7 @@ from hypothesis import HealthCheck, settings
 
 from tests import run_cache
 from tests.folders import REAL_PAPERS
-from tests.markers import NO_REAL_PAPERS, add_markers
+from tests.markers import NO_REAL_PAPERS, add_markers, sample_sweeps
 
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "fixtures"
@@ -44,9 +44,11 @@ def pytest_itemcollected(item: pytest.Item) -> None:
     add_markers(item)
 
 
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    sample_sweeps(items)
     if config.option.quick:
-        items[:] = [item for item in items if not any(map(item.get_closest_marker, ("slow", "real_papers")))]
+        items[:] = [item for item in items if not any(map(item.get_closest_marker, ("extended", "real_papers")))]
 
 
 def pytest_collection_finish() -> None:

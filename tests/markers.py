@@ -1,11 +1,17 @@
-"""Which tests need more than Python packages. `make test` leaves them to `make test-more`.
+"""Which tests `make test` leaves to `make test-more`.
 
-A test gets its marker from its fixtures and parameters. One that finds real papers in another way needs
+`make test` covers every part of the product in a few minutes. Two markers keep it short:
+
+    @pytest.mark.extended        a slow or exhaustive test, or a test of another tool, runs in `make test-more`
+    @pytest.mark.sweep(every=5)  `make test` runs the first case and every fifth after it, and the rest are `extended`
+
+The other markers come from a test's fixtures and parameters. A test that finds real papers in another way needs
 `@pytest.mark.real_papers`, which also skips it where they are absent.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -13,6 +19,7 @@ import pytest
 from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
+NEEDS_DEV = "tests of tools that `make test-more` installs"
 NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
 
 
@@ -24,6 +31,18 @@ def add_markers(item: pytest.Item) -> None:
         item.add_marker("real_papers")
     if item.get_closest_marker("real_papers") and not REAL_PAPERS.is_dir():
         item.add_marker(pytest.mark.skipif(True, reason=NO_REAL_PAPERS), append=False)
+
+
+def sample_sweeps(items: list[pytest.Item]) -> None:
+    """Mark the cases of each sweep as `extended`, except for a sample. Real papers do not affect the sample."""
+    cases_seen: Counter[str] = Counter()
+    for item in items:
+        sweep = item.get_closest_marker("sweep")
+        if sweep and not item.get_closest_marker("real_papers"):
+            test = item.nodeid.partition("[")[0]
+            if cases_seen[test] % sweep.kwargs["every"] != 0:
+                item.add_marker("extended")
+            cases_seen[test] += 1
 
 
 def is_real_paper(value: object) -> bool:

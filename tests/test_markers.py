@@ -22,6 +22,11 @@ def test_paper(paper): ...
 
 @pytest.mark.parametrize("paper", sorted(REAL_PAPERS.glob("*.pdf")))
 def test_found(paper): ...
+
+@pytest.mark.sweep(every=3)
+@pytest.mark.parametrize("case", [0, REAL, 1, 2, 3, 4])
+def test_only_the_cases_outside_the_sample_are_extended(case):
+    assert case in (1, 2, 4)
 """
 
 
@@ -30,7 +35,9 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     papers = tmp_path / "absent"
     command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", tmp_path]
     environment = os.environ | {"AGENDAPARSE_PAPERS": str(papers)}
-    output = subprocess.check_output([*command, "-m", "real_papers or browser"], cwd=ROOT, env=environment, text=True)
-    assert "1 passed, 4 skipped, 1 deselected" in output
+    output = subprocess.check_output(
+        [*command, "-m", "real_papers or browser or extended"], cwd=ROOT, env=environment, text=True
+    )
+    assert "4 passed, 5 skipped, 3 deselected" in output
     assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
     assert "\nOnly invented papers were used" in output

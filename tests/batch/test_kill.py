@@ -53,7 +53,7 @@ def assert_all_exit(processes):
             wait_for(lambda process=process: process.status() == psutil.STATUS_ZOMBIE)
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 @needs_signals
 def test_kill_9_loses_and_duplicates_nothing(engine, tmp_path, monkeypatch):
     out, samples = tmp_path / "archive", few_samples()
@@ -81,7 +81,7 @@ def test_a_child_whose_parent_has_exited_imports_nothing(tmp_path):
     assert not (tmp_path / "imported").exists()
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 @needs_signals
 def test_ctrl_c_keeps_finished_files(tmp_path):
     out, gate = tmp_path / "archive", tmp_path / "gate"

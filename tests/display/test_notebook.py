@@ -1,4 +1,4 @@
-"""The notebook views, as IPython's own formatter produces them."""
+"""The notebook views."""
 
 from __future__ import annotations
 
@@ -12,13 +12,10 @@ from fixtures.render.stored import stored
 from tests.corpus import parsed
 from tests.display.rag_tables import TABLES
 
-formatters = pytest.importorskip("IPython.core.formatters")
-
 
 def shown(record: object) -> str | None:
     """The HTML that a notebook displays for an object."""
-    data, _ = formatters.DisplayFormatter().format(record)
-    return data.get("text/html")
+    return record._repr_html_()
 
 
 @pytest.fixture(scope="module")
@@ -26,6 +23,14 @@ def pack() -> AgendaPack:
     """A full pack: agenda, minutes, reports, a RAG table and a work plan."""
     about = load("brackenshire-scrutiny")
     return parsed(stored(about, next(iter(about.files))))
+
+
+@pytest.mark.extended
+def test_ipython_displays_the_views(pack: AgendaPack) -> None:
+    formatter = pytest.importorskip("IPython.core.formatters").DisplayFormatter()
+    for record in (pack, pack.source, pack.agenda, pack.reports[0], pack.minutes[0], pack.rag_tables[0]):
+        data, _ = formatter.format(record)
+        assert data.get("text/html") == shown(record)
 
 
 def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:

@@ -33,8 +33,12 @@ def _folder_with_a_pack(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
 
+def page_case(page):
+    return pytest.param(page, marks=[pytest.mark.extended] if "langchain_core" in PAGES[page] else [])
+
+
 @pytest.mark.usefixtures("_folder_with_a_pack")
-@pytest.mark.parametrize("page", sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE))
+@pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
 def test_the_examples_of_a_page_run_in_order(page):
     names = {}
     for language, code in EXAMPLES[page]:
@@ -63,7 +67,7 @@ def source_of(language, code):
     return "".join(example.source for example in doctest.DocTestParser().get_examples(code))
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_mypy_accepts_the_examples_and_rejects_a_misspelt_name(tmp_path):
     for page, blocks in EXAMPLES.items():
         module = "example_" + re.sub(r"\W", "_", page)

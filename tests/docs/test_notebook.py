@@ -9,10 +9,12 @@ import pytest
 
 from tests.batch.samples import all_samples
 from tests.conftest import ROOT
+from tests.markers import NEEDS_DEV
 
-pytest.importorskip("nbclient")
+pytestmark = pytest.mark.extended
+nbformat = pytest.importorskip("nbformat", reason=NEEDS_DEV)
+pytest.importorskip("nbclient", reason=NEEDS_DEV)
 pytest.importorskip("typst")
-nbformat = pytest.importorskip("nbformat")
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ def blocks(language, page):
     return re.findall(rf"^```{language}\n(.*?)^```$", page, re.MULTILINE | re.DOTALL)
 
 
-@pytest.mark.slow
+@pytest.mark.extended
 def test_the_commands_of_the_guide_print_what_it_shows(tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(FIXTURES / "troubleshooting", tmp_path / "work"))
     monkeypatch.setenv("COLUMNS", "160")

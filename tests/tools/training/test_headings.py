@@ -12,9 +12,15 @@ from agendaparse.extractors.minutes.headings.choice import score
 from agendaparse.extractors.minutes.headings.features import context_features
 from agendaparse.extractors.minutes.headings.weights import weights
 from tests.extractors.minutes.build import paper_of
+from tests.markers import NEEDS_DEV
+
+pytest.importorskip("lightgbm", reason=NEEDS_DEV)
+
 from tools.training import __main__ as training
 from tools.training import headings
 from tools.training.heading_examples import align, examples_of, sketches
+
+pytestmark = pytest.mark.extended
 
 TEXT = """Present: Councillors Ash and Elm
 Finance was spoken of before the meeting.
