@@ -15,7 +15,8 @@ WINDOWS ?= build/windows
 WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
 	tests/batch/test_supervisor.py tests/readers/test_read.py
 # The build is pinned too, because the patterns that it compiles suit only one version of `regex`.
-INSTALL_PINNED = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet
+PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet --no-compile
+UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
 
 .PHONY: demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
 .PHONY: accuracy archives floors train schema bench tables
@@ -57,7 +58,7 @@ tests: $(VENV)/installed-test
 constraints:
 	$(PYTHON) -m venv --clear build/uv
 	build/uv/bin/pip install --quiet uv
-	printf 'hatchling\neditables\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
+	printf 'hatchling\neditables\nuv\n' | build/uv/bin/uv pip compile --quiet pyproject.toml - --extra dev --upgrade \
 		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 # The model reader against llama.cpp with a tiny model, which tests the protocol and that every value is printed.
@@ -127,6 +128,8 @@ $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
 	touch $@
 
 # An extra of pyproject.toml, with pinned versions: installed-test, installed-dev or installed-docs.
+# uv is several times faster than pip but ignores its settings, so pip is used if it has its own index or uv fails.
 $(VENV)/installed-%: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
-	$(INSTALL_PINNED) --no-compile --editable '.[$*]'
+	{ ! $(BIN)/pip config list | grep -Eq '\.(index-url|no-index)=' && $(PIP_INSTALL) --only-binary uv uv \
+		&& $(UV_INSTALL) --reinstall-package agendaparse --editable '.[$*]'; } || $(PIP_INSTALL) --editable '.[$*]'
 	touch $@ $(VENV)/installed
