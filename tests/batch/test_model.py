@@ -74,6 +74,7 @@ def test_requests_are_concurrent_within_the_limit(run, tmp_path):
     assert (max(counts), read_by_model(tmp_path)) == (2, PAPERS)
 
 
+@pytest.mark.extended
 def test_a_wrong_key_stops_the_run_at_once(run):
     with chat_server(lambda body: error(401, "No")) as server, pytest.raises(ModelError, match="refused the key"):
         run(server, concurrent_requests=1)

@@ -57,6 +57,7 @@ print(summary.parsed, Simulated.committed, int(peak) // 1024)
 """
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(sys.platform != "linux", reason="reads /proc")
 def test_the_parent_needs_little_memory_for_ten_thousand_packs(tmp_path):
     command = [sys.executable, "-c", SIMULATION, str(tmp_path / "papers"), str(tmp_path / "archive")]
@@ -143,6 +144,7 @@ def test_an_archive_on_a_filesystem_that_is_not_local(tmp_path, engine):
     assert load_catalogue(store).rows("files") == 5
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("shared_workers")
 def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     some = sorted(map(str, (samples / "larkholme/2031").iterdir()))
@@ -152,6 +154,7 @@ def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
 
 
+@pytest.mark.extended
 def test_the_command_refuses_a_folder_that_is_not_an_archive(samples):
     result = run("batch", str(samples), "--out", str(samples))
     assert result.exit_code == 2

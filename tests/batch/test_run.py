@@ -166,6 +166,7 @@ def test_the_old_result_stays_if_a_new_version_fails(run, papers, tmp_path):
     assert (row["status"], row["version"]) == ("parsed", "1.0")
 
 
+@pytest.mark.extended
 def test_files_that_misbehave_are_recorded_and_stop_nothing(run, papers, tmp_path):
     for text in ("crash", "fail", "noise"):
         (papers / f"{text}.pdf").write_text(text)

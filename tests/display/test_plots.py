@@ -54,6 +54,7 @@ def test_bars_add_up() -> None:
     assert drawn == {0: 9, 1: 22, 2: 1}
 
 
+@pytest.mark.extended
 def test_a_notebook_shows_the_picture_and_it_can_be_saved(tmp_path: Path) -> None:
     axes = plot_rag_bars(TABLES)
     data, _ = pytest.importorskip("IPython.core.formatters").DisplayFormatter().format(axes)

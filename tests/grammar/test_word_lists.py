@@ -106,6 +106,7 @@ def test_a_copy_is_found(source):
     assert list(spelt_out(source)) == [1]
 
 
+@pytest.mark.extended
 def test_no_module_has_its_own_copy_of_a_list():
     sources = Path(agendaparse.__file__).parent.rglob("*.py")
     found = {path.name for path in sources if any(spelt_out(path.read_text("utf8")))}

@@ -28,6 +28,7 @@ def pdf_of(name: str) -> Path:
     return stored(pack, next(iter(pack.files)))
 
 
+@pytest.mark.sweep(every=11)
 @pytest.mark.parametrize("form", LOSSLESS_FORMATS)
 @pytest.mark.parametrize("name", names())
 def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
@@ -36,6 +37,7 @@ def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("name", sorted({*names()} - GRAPHICAL_PACKS))
 def test_plain_text_gives_most_facts(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "text"))
@@ -43,6 +45,7 @@ def test_plain_text_gives_most_facts(name: str) -> None:
     assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, original))) >= MIN_SHARED_FACTS
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     "name", ["bexcombe-monitoring", "dunmarsh-scorecard", "fenmarsh-report", "westmere-forward-plan"]
 )

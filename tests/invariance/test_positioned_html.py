@@ -32,6 +32,7 @@ def converted(file: Path, form: str) -> bytes:
         return subprocess.run([*COMMANDS[form], copy], capture_output=True, check=True).stdout
 
 
+@pytest.mark.sweep(every=6)
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", TABLES)
 def test_packs_with_tables_give_most_facts(name: str, form: str) -> None:
@@ -39,6 +40,7 @@ def test_packs_with_tables_give_most_facts(name: str, form: str) -> None:
     assert shared_facts(*(comparable(pack, form, NOT_COMPARED) for pack in packs)) >= MIN_SHARED_FACTS
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", PACKS)
 def test_a_positioned_conversion_gives_the_same_facts(name: str, form: str) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import unicodedata
 from collections import Counter
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -131,6 +132,7 @@ def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
         assert page_layout.blank is not bool(page_layout.items)
 
 
+@pytest.mark.extended
 @given(DOCUMENTS, st.lists(trees(4), max_size=3))
 @settings(max_examples=200)
 def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag]) -> None:

@@ -224,6 +224,7 @@ def web(tmp_path: Path) -> Iterator[tuple[Path, str]]:
         server.shutdown()
 
 
+@pytest.mark.extended
 def test_a_web_server_without_ranges(web: tuple[Path, str]) -> None:
     folder, url = web
     large = os.urandom(12 << 20)  # more than is read at once

@@ -50,6 +50,7 @@ def test_an_exact_committee_name_is_not_ambiguous(tmp_path):
     assert archive.meeting("Elmbury", "cabinet").committee == "Cabinet"
 
 
+@pytest.mark.extended
 def test_batch_does_not_advise_one_council_for_a_mixed_archive(tmp_path):
     (papers := tmp_path / "papers").mkdir()
     for number in range(3):

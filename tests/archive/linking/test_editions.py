@@ -103,6 +103,7 @@ def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_p
     assert rows(warned) == rows(messages) == []
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("tops", "names"), [(("FINAL REPORT", "REVISED REPORT"), "ab"), (("", ""), ("final", "v2"))])
 def test_a_final_report_does_not_hide_a_revised_one(query, tops, names):
     texts = [
@@ -113,6 +114,7 @@ def test_a_final_report_does_not_hide_a_revised_one(query, tops, names):
     assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(
     "texts",
     [("the hall be sold and the pier let", "the pier be sold and the hall let"), ("tax rise 2.5%", "tax rise 5.2%")],
@@ -123,6 +125,7 @@ def test_decisions_with_the_same_words_in_another_order_conflict(query, texts):
     assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("title", ["Pier Lease - Version 2", "Pier Lease (Reissued)"])
 def test_a_title_may_say_which_edition_it_is(query, title):
     old, new = report("Pier Lease", "£240 be spent"), report(title, "£310 be spent")
@@ -130,6 +133,7 @@ def test_a_title_may_say_which_edition_it_is(query, title):
     assert rows("select text from recommendations") == ["That £310 be spent."]
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("body", "held"), [("Audit Panel", [JUNE_4]), ("Cabinet", []), ("Committee", [])])
 def test_an_agenda_may_say_that_another_body_will_not_meet(query, body, held):
     rows = query({"/a.md": agenda("Pier Lease", note=f"The meeting of the {body} has been cancelled.")})
@@ -142,6 +146,7 @@ def test_a_revised_report_hides_the_first(query):
     assert rows("select text from recommendations") == ["That £310 be spent."]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("top", "paid"), [("REVISED AGENDA", [90.0, 410.0]), ("", [90.0, 90.0, 140.0, 410.0])])
 def test_the_payments_on_two_editions_of_an_agenda(query, top, paid):
     table = "\n| Payee | For | Amount (£) |\n| --- | --- | --- |\n| Ash | Fence | {} |\n| Elm | Paint | 90.00 |\n"
@@ -155,6 +160,7 @@ DECIDED = minutes({"Pier Lease": "it be let"}, day=11)
 NOTICE = "# Elmbury District Council\n\n## {}\n\nThe meeting due to be held on 4 June 2030 has been {}.\n"
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     "papers",
     [
@@ -173,6 +179,7 @@ def test_the_reports_of_a_moved_meeting_reach_the_item_that_decided_them(query, 
     assert set(rows("select meeting from items")) == {JUNE_11}
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("committee", "held"), [("Cabinet", []), ("Planning Committee", [JUNE_4])])
 def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     rows = query({"/agenda.md": agenda("Pier Lease"), "/notice.md": NOTICE.format(committee, "cancelled")})
@@ -209,6 +216,7 @@ def test_a_notice_is_found_in_an_archive_that_did_not_store_it(tmp_path):
     assert rows_of(tmp_path, "select id from meetings") == []
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(
     ("reprinted", "expected"), [("£40", ["that it be £4."]), ("£90", ["that it be £4.", "that it be £90."])]
 )

@@ -73,6 +73,7 @@ def test_only_the_scanned_page_gets_ocr_and_its_stamp_is_not_duplicated() -> Non
     assert "WICKMERE PARISH COUNCIL" in text
 
 
+@pytest.mark.extended
 @needs_ocr_engine
 @pytest.mark.parametrize(("layer", "kept"), [(POOR, False), (GOOD, True)])
 def test_a_usable_text_layer_is_kept(layer: str, kept: bool) -> None:
@@ -137,6 +138,7 @@ def test_an_engine_failure_loses_only_its_page(engine: FailingEngine) -> None:
     assert document.pages[0].problem is None
 
 
+@pytest.mark.extended
 @needs_ocr_engine
 def test_a_missing_language_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("AGENDAPARSE_OCR_LANGUAGES", "eng+xxx")

@@ -106,6 +106,7 @@ def exported(tmp_path_factory):
     return folder
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("seed", range(DOCUMENTS))
 def test_list_numbers_and_text_match_libreoffice(exported, seed):
     expected = (exported / f"{seed}.txt").read_text("utf-8-sig").splitlines()
