@@ -67,6 +67,7 @@ def pytest_configure(config: pytest.Config) -> None:
         patch.setenv(run_cache.FOLDER_VARIABLE, folder.name)
         # Without bytecode files, each of the many subprocesses would spend seconds compiling the library.
         patch.delenv("PYTHONDONTWRITEBYTECODE", raising=False)
+        patch.setenv("OPENBLAS_NUM_THREADS", "1")  # NumPy's idle threads spin in every process
     _count_ocr_pages()
 
 

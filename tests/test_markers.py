@@ -30,6 +30,7 @@ def test_only_the_cases_outside_the_sample_are_extended(case):
 """
 
 
+@pytest.mark.extended
 def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(tmp_path):
     (tmp_path / "test_some.py").write_text(TESTS)
     papers = tmp_path / "absent"

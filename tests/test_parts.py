@@ -16,6 +16,7 @@ from tests.corpus import parsed, shared_pdfs
 PACK = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("part", ALL_PARTS)
 def test_a_part_has_the_values_of_a_full_parse_and_the_others_are_empty(part):
     pack, full = agendaparse.parse(PACK, parts=[part]), parsed(PACK)

@@ -154,8 +154,8 @@ def test_the_command_reads_sources_from_standard_input(samples, tmp_path):
     assert f"{len(some)} parsed, 0 duplicates, 0 unchanged, 1 failed, 1 not-a-pdf" in result.output
 
 
-@pytest.mark.extended
-def test_the_command_refuses_a_folder_that_is_not_an_archive(samples):
-    result = run("batch", str(samples), "--out", str(samples))
+def test_the_command_refuses_a_folder_that_is_not_an_archive(tmp_path):
+    (tmp_path / "agenda.md").write_text("# Agenda")
+    result = run("batch", tmp_path, "--out", tmp_path)
     assert result.exit_code == 2
     assert "not empty" in result.output

@@ -37,6 +37,7 @@ def page_case(page):
     return pytest.param(page, marks=[pytest.mark.extended] if "langchain_core" in PAGES[page] else [])
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
 def test_the_examples_of_a_page_run_in_order(page):

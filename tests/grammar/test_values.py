@@ -66,6 +66,7 @@ def converts(node: ast.AST) -> bool:
     return any(isinstance(p, ast.Subscript) or (isinstance(p, ast.Attribute) and p.attr in texts) for p in parts)
 
 
+@pytest.mark.extended
 def test_text_is_converted_to_numbers_in_one_module() -> None:
     found = [
         f"{path}:{node.lineno}"

@@ -123,6 +123,7 @@ def test_columns_lose_no_line(drawn: list[Run]) -> None:
     assert characters_in_runs(runs_of(blocks_in_columns(find_columns(lines_of(drawn, 1)), 1))) == expected
 
 
+@pytest.mark.extended
 @given(DOCUMENTS)
 @settings(max_examples=150)
 def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:

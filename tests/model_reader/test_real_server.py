@@ -28,6 +28,7 @@ def check(tmp_path):
     return run
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("answer", [MINUTES_ANSWER, completion("Parks are nice", "length")])
 def test_a_right_or_useless_answer_makes_nothing_worse(check, capsys, answer):
     check(answer)

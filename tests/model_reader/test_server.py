@@ -88,6 +88,7 @@ def test_options_that_the_server_refuses_are_dropped(ask, refused):
     assert set(server.seen[-1][1]) == {"model", "messages", "max_tokens", "response_format", "temperature"} - refused
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("message", ["max_tokens must be at most 8192", "maxOutputTokens is too high", "Bad request"])
 def test_a_limit_that_is_too_high_costs_no_other_option(ask, message):
     with chat_server(lambda body: error(400, message) if 16_000 in body.values() else answering(body)) as server:
@@ -115,6 +116,7 @@ def test_a_passing_error_is_retried(ask, status):
         assert ask(server).sections[0].model.parts
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("response", "requests", "advice"),
     [
@@ -175,6 +177,7 @@ def test_an_error_that_every_request_would_get_is_raised(ask, response, message)
     assert KEY not in str(raised.value)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("finish", ["length", "error", "content_filter", "abort", None])
 def test_an_interrupted_reply_is_not_stored(ask, finish):
     with chat_server(lambda body: completion('{"kind": "minutes", "items": [{"ti', finish)) as server:
@@ -332,6 +335,7 @@ def test_endless_reasoning_is_stopped(ask, field):
         assert "repeated itself" in failure(ask(server))
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     "ending",
     [

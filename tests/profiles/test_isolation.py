@@ -8,6 +8,8 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from threading import Barrier
 
+import pytest
+
 import agendaparse
 from agendaparse.api import assemble
 from agendaparse.grammar import vocabulary
@@ -86,6 +88,7 @@ def plain_caches():
     return {value for value in values if type(value) is LRU_CACHE and value.__module__.startswith("agendaparse")}
 
 
+@pytest.mark.extended
 def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     """Parse with a vocabulary that records each `lru_cache` function during which it is consulted."""
     consulted_in = set()
@@ -115,6 +118,7 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
     assert not leaks, f"use grammar.vocabulary.cached for {sorted(leaks)}"
 
 
+@pytest.mark.extended
 def test_a_parse_without_a_profile_does_not_load_the_model():
     code = f"import agendaparse, sys; agendaparse.parse({MINUTES!r}); print('agendaparse.profiles' in sys.modules)"
     assert subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout == "False\n"

@@ -43,6 +43,7 @@ def records(item):
     return {*cued, *(one.proposer.name for one in getattr(item, "motions", ()) if one.proposer)}
 
 
+@pytest.mark.sweep(every=8)
 @settings(max_examples=4)
 @given(data=st.data())
 def test_an_ignored_heading_goes_and_its_records_move_up(path, data):
@@ -55,6 +56,7 @@ def test_an_ignored_heading_goes_and_its_records_move_up(path, data):
     assert [one.text for one in after.sections[0].blocks] == [one.text for one in before.sections[0].blocks]
 
 
+@pytest.mark.sweep(every=8)
 @settings(max_examples=4)
 @given(data=st.data())
 def test_a_listed_heading_becomes_an_item(path, data):
@@ -70,6 +72,7 @@ def test_a_listed_heading_becomes_an_item(path, data):
     assert set(titles(before)) <= set(after)
 
 
+@pytest.mark.sweep(every=4)
 def test_a_profile_made_from_the_result_changes_nothing(path):
     before = parsed(path)
     meeting = before.meeting or before.minutes[0]

@@ -146,6 +146,7 @@ def test_the_verdict_does_not_depend_on_the_processor(monkeypatch, speed, power,
     assert is_slow(LINEAR.search, "a") == expected
 
 
+@pytest.mark.extended
 def test_no_repeat_count_is_swallowed_by_an_f_string() -> None:
     """In an f-string, `x{0,600}` formats a tuple and `x{3}` a number. The braces must be doubled."""
     literals = [

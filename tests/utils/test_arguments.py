@@ -10,6 +10,7 @@ import agendaparse
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
 from agendaparse.corrections import load_corrections
+from tests.batch.samples import shared_engine
 
 PAPER = b"Elmbury Town Council\n\nAGENDA\n\n1. Apologies\n2. Budget\n"
 
@@ -60,7 +61,7 @@ def test_the_error_names_the_argument(name, value):
 
 
 def test_one_path_is_not_taken_for_a_list_of_letters(tmp_path):
-    assert run_batch("papers", tmp_path / "archive").empty == ("papers",)
+    assert run_batch("papers", tmp_path / "archive", engine=shared_engine()).empty == ("papers",)
 
 
 def test_equivalent_types_are_accepted():

@@ -23,6 +23,7 @@ def requirements(extra):
             yield requirement
 
 
+@pytest.mark.extended
 def test_each_command_in_a_message_installs_what_pyproject_lists():
     calls = [node for _, node in source_nodes(ast.Call) if getattr(node.func, "id", "") == "install_command"]
     assert calls

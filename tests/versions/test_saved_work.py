@@ -26,6 +26,7 @@ def saved(tmp_path_factory):
     return unpack(STORED, tmp_path_factory.mktemp("saved"))
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("name", PACKS)
 def test_each_report_is_listed_once_with_its_own_correction(saved, name):
     parsed = agendaparse.parse(saved / "packs" / name)
@@ -39,6 +40,7 @@ def test_each_report_is_listed_once_with_its_own_correction(saved, name):
         assert [report for report in found if report[0] != NOTE_TITLE] == list(expected.items())
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("name", PACKS)
 @pytest.mark.parametrize("release", RELEASES)
 def test_each_answer_is_used_for_its_own_report(saved, release, name):

@@ -50,6 +50,7 @@ def rows_of(folder, sql):
         return [row if len(row) > 1 else row[0] for row in archive.sql(f"{sql} order by all").fetchall()]
 
 
+@pytest.mark.extended
 def test_a_committee_that_meets_twice_on_one_day(query, tmp_path):
     rows = query({
         "/1.md": agenda("Licence for the Crown", time="2 pm"), "/2.md": agenda("Licence for the Swan", time="10 am"),
@@ -103,7 +104,7 @@ def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_p
     assert rows(warned) == rows(messages) == []
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize(("tops", "names"), [(("FINAL REPORT", "REVISED REPORT"), "ab"), (("", ""), ("final", "v2"))])
 def test_a_final_report_does_not_hide_a_revised_one(query, tops, names):
     texts = [
@@ -114,7 +115,7 @@ def test_a_final_report_does_not_hide_a_revised_one(query, tops, names):
     assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "texts",
     [("the hall be sold and the pier let", "the pier be sold and the hall let"), ("tax rise 2.5%", "tax rise 5.2%")],
@@ -125,7 +126,7 @@ def test_decisions_with_the_same_words_in_another_order_conflict(query, texts):
     assert rows("select count(*) from diagnostics where code = 'editions-conflict'") == [2]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("title", ["Pier Lease - Version 2", "Pier Lease (Reissued)"])
 def test_a_title_may_say_which_edition_it_is(query, title):
     old, new = report("Pier Lease", "£240 be spent"), report(title, "£310 be spent")
@@ -146,7 +147,7 @@ def test_a_revised_report_hides_the_first(query):
     assert rows("select text from recommendations") == ["That £310 be spent."]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize(("top", "paid"), [("REVISED AGENDA", [90.0, 410.0]), ("", [90.0, 90.0, 140.0, 410.0])])
 def test_the_payments_on_two_editions_of_an_agenda(query, top, paid):
     table = "\n| Payee | For | Amount (£) |\n| --- | --- | --- |\n| Ash | Fence | {} |\n| Elm | Paint | 90.00 |\n"
@@ -216,7 +217,7 @@ def test_a_notice_is_found_in_an_archive_that_did_not_store_it(tmp_path):
     assert rows_of(tmp_path, "select id from meetings") == []
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("reprinted", "expected"), [("£40", ["that it be £4."]), ("£90", ["that it be £4.", "that it be £90."])]
 )

@@ -196,6 +196,7 @@ def test_the_timeline_on_the_command_line(archive):
     assert "no match" in run("timeline", archive.store.url, "zebra").stderr
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("step", [1, -1])
 def test_the_same_files_give_the_same_ids_in_any_order(archive, tmp_path, step):
     for source in list(PAPERS)[::step]:

@@ -67,6 +67,7 @@ def test_text_that_a_record_holds_is_indexed_once():
     assert any("Head of Rivers" in text for text in texts)  # the title block is in no paragraph of the report
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("path", "text", "council", "attached"),
     [

@@ -86,6 +86,7 @@ def test_a_misspelt_table_gets_a_suggestion(folder: str) -> None:
         opened.sql("select * from resolution")
 
 
+@pytest.mark.extended
 def test_every_table_is_available_to_the_first_query(folder: str) -> None:
     listing = "select count(distinct table_name) from information_schema.tables"
     for query, result in (
@@ -99,6 +100,7 @@ def test_every_table_is_available_to_the_first_query(folder: str) -> None:
             assert opened.sql("select count(*) from rag_rows where status = $s", {"s": "green"}).fetchall() == [(6,)]
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("name", ["council=Elsewhere/ref=7", "packs [2031] *", "it's"])
 def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive, tmp_path: Path, name: str) -> None:
     small.write(tmp_path / name)

@@ -68,6 +68,7 @@ def test_filters_and_operators(archive: Archive, words: str, options: dict[str, 
     assert len(archive.search(words, **options)) == number
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("council", "queries"),
     [

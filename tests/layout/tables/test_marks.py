@@ -64,6 +64,7 @@ def rows_of(data):
     return [(row.title, row.status) for table in agendaparse.parse(data).rag_tables for row in table.rows]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("mark", MARKS)
 def test_marks_reach_their_rows(mark, style):

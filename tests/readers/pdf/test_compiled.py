@@ -56,6 +56,7 @@ def read_pages(scanner: PageScanner, count: int) -> list[Page | str]:
     return found
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("paths", SUITES.values(), ids=list(SUITES))
 def test_c_and_python_read_the_same_pages(paths: list[Path]) -> None:
     for path in paths:
@@ -171,6 +172,7 @@ def test_a_library_built_from_other_sources_is_not_loaded(tmp_path: Path, monkey
     assert library.__wrapped__() is None
 
 
+@pytest.mark.extended
 @pytest.mark.skipif(sys.platform != "linux" or not shutil.which("gcc"), reason="needs GCC on Linux")
 def test_random_input_under_address_and_undefined_behaviour_sanitizers(tmp_path: Path) -> None:
     runtimes = [  # pikepdf throws C++ exceptions, which AddressSanitizer must be able to intercept

@@ -82,6 +82,7 @@ def test_a_title_on_a_cover_picture_is_native_text():
     assert read(scan(text("Annual Report", 250, 400))).text_layer == "native"
 
 
+@pytest.mark.extended
 @needs_ocr_engine
 def test_a_scan_with_typed_stamps_is_recognised():
     document = read(scan())
@@ -100,6 +101,7 @@ def test_a_pasted_chart_is_not_reported():
     assert read(report_with(chart_picture())).notes == []
 
 
+@pytest.mark.extended
 @needs_ocr_engine
 def test_a_pasted_table_is_recognised():
     pack = agendaparse.parse(report_with(table_picture()))

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from agendaparse.grammar.meetings.paper_words import CUES
 from agendaparse.split.pages.features import features
 from agendaparse.split.pages.kinds import ranked, weights
@@ -11,6 +13,7 @@ from tools.training.regression import even_shares, fit
 CUE_FORMS = ("at top", "rate", "count", "in bookmark")
 
 
+@pytest.mark.extended
 def test_fitting_is_deterministic_and_separates_the_kinds() -> None:
     papers = list(sketches())
     samples = [(features(paper.pages, first=paper.first, title=paper.title), paper.kind) for paper in papers]
