@@ -27,6 +27,7 @@ for limit in (100, 3_000, 10_000):  # a write beyond this size fails as on a ful
 """
 
 
+@pytest.mark.extended
 def test_a_full_disk_prints_no_traceback(tmp_path):
     paper = FIXTURES / "packs/wickmere-parish/agenda.pdf"
     done = subprocess.run([sys.executable, "-c", EXPORT, paper], cwd=tmp_path, capture_output=True, text=True)

@@ -56,6 +56,7 @@ def test_fixtures(path: Path, facts: Path) -> None:
         assert {name: item[name] for name in wanted} == wanted
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "facts"),
     [

@@ -138,6 +138,7 @@ def test_shapes() -> None:
     ]
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("words", [True, False])
 def test_a_page_of_thirty_thousand_objects_is_read(words: bool) -> None:
     page = page_of("".join(small_objects(30_000, words=words)))

@@ -15,12 +15,14 @@ TEXT = Path(__file__).with_name("layouts.txt").read_text(encoding="utf-8")
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", CASES)
 def test_layout(name):
     diagram, people = CASES[name].split("--> ")
     assert summary(minutes_from_diagram(diagram)) == expected(people)
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("seed", range(40))
 def test_lines_in_any_order_give_only_printed_names(seed):
     generator = random.Random(seed)
