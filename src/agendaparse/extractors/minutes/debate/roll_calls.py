@@ -92,7 +92,7 @@ class Roll:
         last = self.sides[-1]
         if last.heading.side is not None and self._last_side_names_everyone():
             votes[last.heading.side] = replace(last.votes, voters=[])
-        return _ballot(known, Tally(votes, sources=sources))
+        return _ballot(known, Tally(votes, sources=list(sources)), sources)
 
     def _has_lost_columns(self, known: Sequence[RollSide]) -> bool:
         """Whether headings without counts come first, and all the names follow the last of them."""
@@ -109,14 +109,14 @@ class Roll:
         return len(last.votes.voters) == unnamed + last.votes.count
 
 
-def _ballot(sides: Sequence[RollSide], tally: Tally) -> Ballot:
+def _ballot(sides: Sequence[RollSide], tally: Tally, sources: list[Block]) -> Ballot:
     kind = next((side.heading.reference.kind for side in sides if side.heading.reference.kind), None)
     all_said_aye = tally.sides.keys() == {"ayes"} and sides[0].mentions >= MIN_VOTERS_CALLED
     return Ballot(
         QuestionReference(kind),
         tally=tally,
         outcome="carried" if all_said_aye else None,
-        sources=list(tally.sources),
+        sources=sources,
         may_be_survey=any(side.heading.may_be_survey for side in sides) and "abstentions" not in tally.sides,
     )
 
