@@ -32,9 +32,11 @@ def check_scales(pack: AgendaPack) -> Iterator[Diagnostic]:
 
 def _check_detached(tables: Sequence[Table]) -> Iterator[Diagnostic]:
     """Report figures without a header that follow a table whose header has a scale, as on its next page."""
+    by_sign: dict[str, list[Table]] = {}
     for headed, *rest in group_consecutive(tables, lambda parts, table: _may_continue(parts[-1], table)):
-        sign = _scale_of(headed) if rest else ""
-        detached = list(filter(_lacks_unit, rest)) if sign else []
+        if rest and (sign := _scale_of(headed)):
+            by_sign.setdefault(sign, []).extend(filter(_lacks_unit, rest))
+    for sign, detached in by_sign.items():
         if detached:
             message = f"Some figures have no header and no value in pounds. The table before them has {quoted(sign)}."
             where = tuple(place for table in detached for place in table.where)
