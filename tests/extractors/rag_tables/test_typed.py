@@ -8,6 +8,9 @@ import pytest
 from pikepdf import Pdf
 
 import agendaparse
+from agendaparse.document import Block, Cell, Style
+from agendaparse.extractors.rag_tables.cell_texts import separated_text
+from agendaparse.grammar.text_widths import GRID_FONT
 from tests.readers.pdf.build import pdf_of, text
 from tests.readers.word.build import docx, p
 
@@ -235,3 +238,9 @@ def test_a_paragraph_stays_apart_from_the_bullet_above_it(last, text):
     cell = f"<p>Plant:<ul><li>ash<li>{last}</ul><p>Water them."
     html = f"<html><table><tr><th>Action<th>RAG<tr><td>{cell}<td>Red<tr><td>Mow<td>Green</table>"
     assert rated(agendaparse.parse_text(html))[0] == (f"Plant: • ash • {text} Water them.", "red")
+
+
+@pytest.mark.parametrize(("font", "expected"), [("Arial", "Canal: Lock Repairs"), (GRID_FONT, "Canal Lock Repairs")])
+def test_plain_text_has_no_bold_first_line(font, expected):
+    first = Block(text="Canal", bold=True, style=Style(font, 10, True, False, 0))
+    assert separated_text(Cell(0, 0, [first, Block(text="Lock Repairs")]), has_themes=False) == expected
