@@ -128,6 +128,7 @@ def test_import_is_lazy() -> None:
     assert done.stdout.strip() == "[]"
 
 
+@pytest.mark.extended
 def test_models_import_no_pdf_engine() -> None:
     code = (
         "import sys; from agendaparse import AgendaPack, AgendaParseError; "

@@ -27,6 +27,7 @@ def extract(part, *source, **options):
     return getattr(agendaparse, f"extract_{part}")(*source, **options)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("part", PARTS)
 def test_a_whole_pack_gives_what_parse_gives(part):
     assert extract(part, PACK) == getattr(parsed(PACK), part) != ()
@@ -94,6 +95,7 @@ def test_a_profile_applies_to_a_fragment():
     assert [member.person.name for member in members] == ["Ann Ash"]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("part", PARTS)
 @pytest.mark.parametrize(
     "text",

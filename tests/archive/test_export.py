@@ -136,6 +136,7 @@ def test_excel_has_a_sheet_per_table_and_no_formula(archive: Archive, tmp_path: 
     assert first["meeting_date"] == "2030-06-04"
 
 
+@pytest.mark.extended
 def test_excel_truncates_long_text_and_reports_it(tmp_path: Path) -> None:
     openpyxl = pytest.importorskip("openpyxl")
     long = small.pack("long.pdf", small.CABINET, small.DAYS[0], items=5)
@@ -166,6 +167,7 @@ def test_a_pack_with_every_field_is_exported(form: str, tmp_path: Path) -> None:
         assert query(target, "select status, name from files") == [("parsed", example_pack().source.name)]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", FORMS)
 def test_names_in_an_archive_do_not_affect_output_paths(archive: Archive, form: str, tmp_path: Path) -> None:
     inside = tmp_path / "a" / "b" / "out"
@@ -210,6 +212,7 @@ def test_export_command(folder: str, tmp_path: Path, monkeypatch: pytest.MonkeyP
     assert run("export", "nowhere", "--to", "csv").exit_code == SourceError.exit_code
 
 
+@pytest.mark.extended
 def test_exported_papers_are_linked(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     papers = {"agenda.md": AGENDA, "report.md": REPORT, "survey.md": APPENDIX}
@@ -221,6 +224,7 @@ def test_exported_papers_are_linked(tmp_path: Path, monkeypatch: pytest.MonkeyPa
     assert query(tmp_path / "all.sqlite", "pragma foreign_key_check") == []
 
 
+@pytest.mark.extended
 def test_printed_tables_have_a_sheet_or_file_each(tmp_path: Path) -> None:
     openpyxl = pytest.importorskip("openpyxl")
     pack = example_pack()
@@ -232,6 +236,7 @@ def test_printed_tables_have_a_sheet_or_file_each(tmp_path: Path) -> None:
     assert tmp_path / "pack" / "printed" / "table-001.csv" in written
 
 
+@pytest.mark.extended
 def test_excel_names_the_file_of_each_row_and_keeps_error_words_as_text(tmp_path: Path) -> None:
     openpyxl = pytest.importorskip("openpyxl")
     pack = example_pack()

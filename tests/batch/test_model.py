@@ -81,6 +81,7 @@ def test_a_wrong_key_stops_the_run_at_once(run):
     assert len(server.seen) == 1
 
 
+@pytest.mark.extended
 def test_a_failing_server_stops_no_file_and_is_asked_again(run, tmp_path):
     with chat_server(lambda body: error(500, "Oops")) as server:
         summary = run(server)

@@ -119,6 +119,7 @@ def assert_reported(pack, code, words):
     assert any(code == reported and words in message for reported, message in found), found
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "value", "code", "words"),
     [

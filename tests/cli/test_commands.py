@@ -181,6 +181,7 @@ def test_inspect_prints_the_blocks() -> None:
     assert "Page 1" in result.stdout
 
 
+@pytest.mark.extended
 def test_inspect_refuses_a_missing_page_and_an_unknown_image_format(tmp_path: Path) -> None:
     assert run("inspect", PACK, "--page", 99).exit_code == 2
     assert run("inspect", PACK, "-o", tmp_path / "page.xyz").exit_code == 2
@@ -279,6 +280,7 @@ def test_version_loads_nothing_heavy() -> None:
     assert result.stdout.splitlines()[-1] == "[]"
 
 
+@pytest.mark.extended
 def test_the_process_writes_utf_8_and_closes_its_files(unknown_format: Path) -> None:
     command = [sys.executable, "-X", "dev", "-W", "error::ResourceWarning", "-m", "agendaparse", "parse"]
     result = subprocess.run(
@@ -313,6 +315,7 @@ def test_progress_bar_only_on_a_terminal_and_for_long_files(monkeypatch: pytest.
         assert bool(stream.getvalue()) is output
 
 
+@pytest.mark.extended
 def test_check_writes_the_review_page_of_an_encrypted_paper(tmp_path: Path) -> None:
     paper = tmp_path / "march.pdf"
     paper.write_bytes(encrypted((FIXTURES / "troubleshooting/papers/march.pdf").read_bytes(), user="sesame"))

@@ -133,6 +133,7 @@ def test_the_tables_are_described_without_an_archive() -> None:
     assert all(f"## `{name}`" in described for name in TABLES)
 
 
+@pytest.mark.extended
 def test_several_packs_are_exported_together(papers: list[Path], tmp_path: Path) -> None:
     assert run("export", *papers, "-f", "csv", "-o", tmp_path / "tables").exit_code == 0
     with (tmp_path / "tables/sections.csv").open(newline="") as file:
@@ -212,6 +213,7 @@ def test_a_full_disk_is_reported_when_a_database_is_written(
     assert [path.name for path in tmp_path.iterdir()] == ["archive"]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs /dev/full")
 @pytest.mark.parametrize("output_format", ["json", "summary"])
 def test_a_full_disk_is_reported_for_standard_output(papers: list[Path], output_format: str) -> None:
@@ -224,6 +226,7 @@ def test_a_full_disk_is_reported_for_standard_output(papers: list[Path], output_
     assert "Exception ignored" not in result.stderr
 
 
+@pytest.mark.extended
 def test_shell_completion_suggests_a_command() -> None:
     shown = CliRunner().invoke(app, ["--show-completion"], env={"_TYPER_COMPLETE_TEST_DISABLE_SHELL_DETECTION": "1"})
     assert "Usage" not in shown.stderr

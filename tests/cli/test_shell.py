@@ -109,12 +109,14 @@ def test_a_phrase_may_have_single_quotes(typed, query):
     assert shell.search_text([typed]) == shell.search_text(typed.split()) == query
 
 
+@pytest.mark.extended
 def test_redirected_csv_has_no_blank_rows():
     code = "import sys; sys.stdout.reconfigure(newline='\\r\\n'); from agendaparse.cli import app; app()"
     output = subprocess.check_output([sys.executable, "-c", code, "sections", "plan1.md", "-f", "csv"])
     assert output.count(b"\r") == output.count(b"\n") == 2
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "command",
     [

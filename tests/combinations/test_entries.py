@@ -34,6 +34,7 @@ def voters(text):
     return [one.name for one in named_vote(text).minutes[0].items[1].motions[0].vote.ayes.people]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("read", [members, attendees, voters])
 @pytest.mark.parametrize("separator", ["\n", "; "])
 @pytest.mark.parametrize(

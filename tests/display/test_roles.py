@@ -79,6 +79,7 @@ def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:
             roles.explain(page, wanted)
 
 
+@pytest.mark.extended
 def test_the_command_prints_and_draws(tmp_path: Path) -> None:
     assert "attendance label (apologies)" in inspect(PACK, "--block", "apologies for absence", "-p", 1).stdout
     pytest.importorskip("PIL")

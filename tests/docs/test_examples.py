@@ -54,6 +54,7 @@ def test_the_examples_of_a_page_run_in_order(page):
         names = test.globs
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("command", re.findall(r"^\$ agendaparse (.*)", PAGES["text.md"], re.MULTILINE))
 def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):

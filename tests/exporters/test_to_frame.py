@@ -28,6 +28,7 @@ def test_each_field_has_a_flat_frame(pack, field):
         assert len(frame) == (len(value) if isinstance(value, tuple) else 1)
 
 
+@pytest.mark.extended
 def test_a_frame_has_the_rows_of_the_export(pack):
     def flattened(records):
         return [[(column, flat(value)) for column, value in record.items()] for record in records]

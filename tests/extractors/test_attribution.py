@@ -6,6 +6,7 @@ import agendaparse
 from tests.extractors.short_papers import minutes, parse, report, sheet
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("post", "role"),
     [

@@ -33,6 +33,7 @@ def pounds(pack):
 COSTS = table("Site|Cost", "Quay|4.5", "Slip|2")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("paper", [REPORT, APPENDIX, MINUTES], ids=["report", "appendix", "minutes"])
 @pytest.mark.parametrize(
     "around",

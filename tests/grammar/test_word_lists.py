@@ -50,6 +50,7 @@ def parse(template, noun="committee", title="cllr"):
     return agendaparse.parse_text(template.format(noun=noun.title(), title=title.title()).replace("\n", "\n\n"))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("noun", COMMITTEE_NOUNS)
 def test_committee_noun(noun):
     (minutes,), agenda, (report,) = parse(MINUTES, noun).minutes, parse(AGENDA, noun), parse(REPORT, noun).reports

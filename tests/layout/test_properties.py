@@ -116,6 +116,7 @@ def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     assert not in_text - expected
 
 
+@pytest.mark.extended
 @given(UPRIGHT_RUNS)
 @settings(max_examples=100)
 def test_columns_lose_no_line(drawn: list[Run]) -> None:
@@ -143,6 +144,7 @@ def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag
     assert not found - printed
 
 
+@pytest.mark.extended
 @given(DOCUMENTS)
 @settings(max_examples=50)
 def test_items_have_positions_on_their_own_page(pages: list[Page]) -> None:

@@ -46,6 +46,7 @@ def test_the_current_edition_of_a_report_is_kept(old, new, names):
     assert not has_conflict(pack)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("first", "second", "kept"),
     [

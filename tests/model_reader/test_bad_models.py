@@ -23,6 +23,7 @@ def failing(request):
     raise RuntimeError("the key sk-secret-0123456789 was refused")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("answer", "code"),
     [

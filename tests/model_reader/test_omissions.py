@@ -36,6 +36,7 @@ def assert_unharmed(answer, folder):
     return pack
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "path",
     [

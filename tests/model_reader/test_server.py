@@ -79,6 +79,7 @@ def test_a_redirect_is_not_followed(ask):
     assert other.seen == []
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("refused", [{"response_format"}, {"temperature"}, {"response_format", "temperature"}])
 def test_options_that_the_server_refuses_are_dropped(ask, refused):
     with chat_server(
@@ -160,6 +161,7 @@ def test_a_timeout_and_a_closed_port(ask, monkeypatch):
     assert "cannot be reached" in failure(ask(server))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("response", "message"),
     [
@@ -269,6 +271,7 @@ def test_a_query_stays_after_the_route(ask):
     assert server.path == "/v1/chat/completions?api-version=2031-01-01"
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("variables", "sent"),
     [
@@ -314,6 +317,7 @@ def test_a_streamed_answer_is_used(ask):
     assert server.seen[0][1]["stream_options"] == {"include_usage": True}
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("message", ["Bad request", "response_format cannot be streamed", "No field stream_options"])
 def test_refused_streaming_costs_no_other_option(ask, message):
     with chat_server(lambda body: error(400, message) if "stream" in body else answering(body)) as server:
@@ -321,6 +325,7 @@ def test_refused_streaming_costs_no_other_option(ask, message):
     assert set(server.seen[0][1]) - set(server.seen[1][1]) == STREAM
 
 
+@pytest.mark.extended
 def test_an_endless_reply_is_stopped_and_not_stored(ask):
     texts = itertools.chain(['{"membership": ['], (f'{{"name": "[{n}] Yew"}}, ' for n in itertools.count()))
     with chat_server(lambda body: streamed(texts)) as server:
@@ -356,6 +361,7 @@ def test_a_broken_stream_is_retried_and_reported_as_the_servers(ask, ending):
     assert len(server.seen) == 1 + client.RETRIES
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("form", "ending"), [("{}", b""), ("```json\n{}\n```", b""), ("{} Done.", b"data: [DONE]")])
 def test_a_whole_answer_needs_no_finish_reason(ask, form, ending):
     def respond(body):
@@ -367,6 +373,7 @@ def test_a_whole_answer_needs_no_finish_reason(ask, form, ending):
     assert len(server.seen) == 1
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("headers", "body"),
     [

@@ -222,6 +222,7 @@ def test_an_ignored_column_is_no_status():
     assert set(warnings(parse(text, profile))) <= set(warnings(parse(text)))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "profile",
     [

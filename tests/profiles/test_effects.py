@@ -98,6 +98,7 @@ def test_decision_cue(printed):
     check(TITLE + PRESENT + ITEMS.format(printed), profile, decisions, [("resolved", "that the rents be frozen.")])
 
 
+@pytest.mark.extended
 def test_a_decision_cue_in_ordinary_use_is_not_a_decision():
     text = TITLE + PRESENT + ITEMS.format("Ordained ministers spoke. The vicar was ordained in May.")
     assert parse(text, {"decisions": {"resolved": ["ordained"]}}).minutes[0].items[0].resolutions == ()
@@ -116,6 +117,7 @@ def outcome_and_sides(pack):
     return motion.outcome, [[one.name for one in side.people] or side.count for side in sides]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "outcome", "sides"),
     [
@@ -227,6 +229,7 @@ def test_members_on_a_front_sheet():
     check(text, {"members": ["Ed Planning"]}, lambda pack: [one.person.name for one in pack.membership], names)
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("example", "heading", "number"),
     [

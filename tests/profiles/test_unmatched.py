@@ -38,6 +38,7 @@ def test_each_kind_of_entry(profile, unmatched):
     assert unmatched_in(agendaparse.parse(MINUTES, profile=profile), as_profile(profile)) == unmatched
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("command", ["parse a.md b.md", "parse a.md b.md --merge", "check a.md b.md"])
 def test_a_command_reports_what_matches_in_none_of_its_papers(command, folder):
     result = CliRunner().invoke(app, f"{command} --profile council.toml")

@@ -67,6 +67,7 @@ READABLE_PDFS = {
 }
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("engine", ["pdfium", "pdfplumber"])
 @pytest.mark.parametrize("name", BLACKED_OUT_PDFS)
 def test_blacked_out_in_a_pdf(name, engine):

@@ -175,6 +175,7 @@ def test_progress_counts_pages() -> None:
     assert calls == [(1, 2), (2, 2)]
 
 
+@pytest.mark.extended
 def test_text_layer() -> None:
     image = b"q 595 0 0 842 0 0 cm BI /W 1 /H 1 /CS /G /BPC 8 ID \x80 EI Q\n"
     hidden = b"3 Tr " + words("recognised")
@@ -294,6 +295,7 @@ def test_a_page_object_that_is_invalid() -> None:
     assert document.pages
 
 
+@pytest.mark.extended
 def test_decompression_bomb_is_refused_quickly() -> None:
     packer = zlib.compressobj(9)
     bomb = b"".join(packer.compress(b" " * (1 << 20)) for _ in range(400)) + packer.flush()
@@ -347,6 +349,7 @@ def test_nothing_is_left_open(tmp_path: Path) -> None:
         path.unlink()
 
 
+@pytest.mark.extended
 def test_decompression_bombs_are_found_in_forms_and_direct_fonts() -> None:
     packer = zlib.compressobj(9)
     bomb = b"".join(packer.compress(b" " * (1 << 20)) for _ in range(100)) + packer.flush()

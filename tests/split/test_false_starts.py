@@ -30,6 +30,7 @@ def kinds(source):
 MAY = minutes("Minutes of the meeting of the Council held on 7 May 2035", 1)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "heading",
     ["Minutes of the Planning Committee held on 23 April 2035", "Reconvened meeting of the Council on 9 May 2035"],
@@ -43,6 +44,7 @@ def test_the_next_meeting_may_continue_the_numbers(join):
     assert kinds(join(MAY, june)) == ["minutes", "minutes"]
 
 
+@pytest.mark.sweep(every=4)
 def test_the_last_item_of_an_agenda_is_no_report(join):
     agenda = front("Apologies", "Declarations of interest")
     for at, title in enumerate(TITLES, 3):

@@ -42,6 +42,7 @@ OUTER, INNER = head("Harbour Committee", 20) + business(21, 22), head("Pier Sub-
 BOUND = (OUTER, INNER + business(5, 6) + CLOSE, business(23, 24) + CLOSE)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("pages", "expected"),
     [

@@ -25,6 +25,7 @@ def messages(pack, code):
     return [one.message for one in pack.diagnostics if one.code == code]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("listed", "item"),
     [
@@ -60,6 +61,7 @@ def test_a_list_of_those_present_inside_a_report_is_reported():
     assert any("a list of those present" in one for one in messages(pack, "section-uncertain"))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("order", [1, -1], ids=["behind", "before"])
 @pytest.mark.parametrize("join", FORMATS)
 def test_a_bound_supplement_adds_its_item_and_paper(join, order):
@@ -70,6 +72,7 @@ def test_a_bound_supplement_adds_its_item_and_paper(join, order):
     assert {one.title: one.agenda_item for one in pack.reports} == {"Market Fees": "3", "Flood Grants": "4"}
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "inner",
     [

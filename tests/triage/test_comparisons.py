@@ -106,6 +106,7 @@ def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     assert "stored before JSON 1.4: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("council", "is_inferred", "codes"),
     [

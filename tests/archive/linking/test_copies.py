@@ -45,6 +45,7 @@ def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
         yield opened
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("table", "once", "printed"),
     [("resolutions", 2, 4), ("motions", 2, 4), ("votes", 2, 4), ("minutes", 2, 4), ("attendance", 3, 6)],
@@ -122,6 +123,7 @@ def test_undated_minutes_are_copies_only_if_their_text_is_the_same(tmp_path: Pat
         assert opened.sql("select count(*) from meetings").fetchall() == [(2,)]
 
 
+@pytest.mark.extended
 def test_copies_are_rewritten_only_when_something_changed(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
     before = load_catalogue(store).chunks

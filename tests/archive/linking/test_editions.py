@@ -82,6 +82,7 @@ def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):
     assert rows("select title from agenda_items") == ["Apologies", "Ferry", "Pier Lease"]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("sums", [("£500", "£5,000"), ("£5,000", "£500")])
 def test_the_file_that_replaced_another_is_preferred(tmp_path, sums):
     for amount in sums:
@@ -141,6 +142,7 @@ def test_an_agenda_may_say_that_another_body_will_not_meet(query, body, held):
     assert rows("select id from meetings") == held
 
 
+@pytest.mark.extended
 def test_a_revised_report_hides_the_first(query):
     old, new = report("Pier Lease", "£240 be spent"), report("Pier Lease", "£310 be spent", top="REVISED REPORT")
     rows = query({"/m/agenda.md": agenda("Pier Lease"), "/m/a.md": new, "/m/b.md": old})
@@ -191,6 +193,7 @@ def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("day", "held"), [(4, JUNE_4), (11, JUNE_11)])
 def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, held):
     add(tmp_path, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})
@@ -198,11 +201,13 @@ def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, h
     assert rows_of(tmp_path, "select id from meetings") == [held]
 
 
+@pytest.mark.extended
 def test_a_meeting_with_minutes_was_held(query):
     rows = query({"/a.md": agenda("Pier Lease", note="CANCELLED"), "/b.md": minutes({"Pier Lease": "it be let"})})
     assert rows("select id from meetings") == [JUNE_4]
 
 
+@pytest.mark.extended
 def test_a_notice_is_found_in_an_archive_that_did_not_store_it(tmp_path):
     add(tmp_path, {"/agenda.md": agenda("Pier Lease", note="CANCELLED")})
     store = open_store(tmp_path)

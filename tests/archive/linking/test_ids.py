@@ -120,6 +120,7 @@ def test_files_in_a_folder_of_many_meetings_are_found_by_reference_and_label(tmp
     ]  # fmt: skip
 
 
+@pytest.mark.extended
 def test_setting_the_columns_of_a_moved_file_gives_the_rows_of_its_json(archive, tmp_path):
     store = open_store(tmp_path, create=True)
     write_chunk(
@@ -204,6 +205,7 @@ def test_the_same_files_give_the_same_ids_in_any_order(archive, tmp_path, step):
     assert_same(tmp_path, archive.store.url)
 
 
+@pytest.mark.extended
 def test_adding_a_meeting_loads_only_the_files_of_its_meetings(tmp_path, monkeypatch):
     store = open_store(tmp_path, create=True)
     generated.add_meetings(store, range(4))

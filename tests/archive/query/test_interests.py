@@ -90,6 +90,7 @@ def test_a_carried_motion_is_one_hit(archive):
     assert [hit.kind for hit in archive.search('"pier be let"')] == ["resolution"]
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("page", "expected"), [(1, [PAINT, LET]), (3, [LET]), (5, [PAINT, LET])])
 def test_a_declaration_between_decisions_concerns_the_later_ones(page, expected):
     item = m.MinuteItem(

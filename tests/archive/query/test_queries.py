@@ -117,6 +117,7 @@ def test_sql_does_not_read_other_scratch_files(folder: str) -> None:
             opened.sql(f"from read_csv('{other.name}')")
 
 
+@pytest.mark.extended
 def test_several_threads_can_query_one_archive(folder: str) -> None:
     def query_counts(number: int) -> tuple[int, int]:
         rows = opened.sql("select count(*) from rag_rows where status = 'green'").fetchall()

@@ -43,6 +43,7 @@ def test_adjacent_words_rank_first(archive: Archive) -> None:
     )
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("words", "options", "number"),
     [
@@ -97,6 +98,7 @@ def test_nothing_to_search_for(archive: Archive, words: str) -> None:
         archive.search(words)
 
 
+@pytest.mark.extended
 @settings(max_examples=40)
 @given(words=st.text(alphabet="ab \"'*-+:^(){}NEAROT\u00e9ŵ,£1._|½\0", max_size=25))
 def test_any_text_is_a_valid_query(archive: Archive, words: str) -> None:
@@ -119,6 +121,7 @@ def test_the_index_adds_new_chunks_and_drops_replaced_ones(tmp_path: Path) -> No
         assert all(hit.citation.pack for hit in opened.search("september"))
 
 
+@pytest.mark.extended
 def test_a_damaged_index_is_rebuilt(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
     with agendaparse.open_archive(store.url) as opened:

@@ -128,6 +128,7 @@ def parts(tmp_path_factory):
         yield opened
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("words", PARTS)
 def test_a_decision_belongs_to_its_part_of_the_item(parts, words):
     events = parts.timeline(words).events

@@ -36,6 +36,7 @@ def items(text: str) -> tuple[AgendaItem, ...]:
     return read_agenda([paper_of(f"# AGENDA\n{text}")], context())
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("name", sheet_names())
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
@@ -43,6 +44,7 @@ def test_house_styles(name: str) -> None:
     assert found == sheet.expected["agenda"]
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
 def test_fixtures(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8")).get("agenda", [])

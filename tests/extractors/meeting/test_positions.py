@@ -26,6 +26,7 @@ def parse(text):
     return agendaparse.parse_text(text.replace(" / ", "\n\n"))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("council", [DISTRICT, PARISH])
 @pytest.mark.parametrize("name", NAMES)
 def test_a_committee_is_read_whole(council, name):
@@ -36,6 +37,7 @@ def test_a_committee_is_read_whole(council, name):
     assert (minutes.committee, minutes.venue) == (name, "Mill Hall")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "line",
     [
@@ -83,6 +85,7 @@ def test_a_place_is_read_whole(place):
     assert {meeting.council, meeting.committee, minutes.council, minutes.committee} == {council}
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("heading", "council", "committee"),
     [

@@ -23,6 +23,7 @@ def front_sheet(diagram):
     )
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", CASES)
 def test_members_and_their_roles(name):
     diagram, people = CASES[name].split("--> ")

@@ -18,6 +18,7 @@ def described(found):
     return [(member.person.name, member.ward, member.party) for member in found]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

@@ -9,6 +9,7 @@ PAYMENTS = "The following payments were agreed | Pier Paints £40.00 | Lamp oil 
 APPROVAL = "The minutes of 7 May 2031 were approved as a correct record."
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("before", "decision", "after"),
     [
@@ -56,6 +57,7 @@ def test_a_motion_keeps_the_words_that_lead_into_its_list():
     assert decisions(text) == [f"motion: {wording.replace(' | ', ' ')}"]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

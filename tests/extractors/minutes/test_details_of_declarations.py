@@ -18,6 +18,7 @@ def declared(*parts, title="Declarations of Interest"):
     return "; ".join(" ".join(filter(None, row)) for row in rows)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -55,6 +56,7 @@ def test_the_subject_declares(text, expected):
     assert declared(text) == expected
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -89,6 +91,7 @@ def test_no_declaration(text):
     assert declared(text) == ""
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -53,6 +53,7 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
     assert decisions(f"The pier is old. {sentence} Nobody else spoke.") == [f"narrative: {sentence}"]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [
@@ -81,6 +82,7 @@ def test_other_sentences_are_not(sentence):
     assert decisions(f"The pier is old. {sentence}") == []
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -222,6 +222,7 @@ UNRATED = {
 }
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("text", "expected"), RATED.values(), ids=RATED)
 def test_the_status_is_found(text, expected):
     assert statuses(*tables(text)) == expected
@@ -250,6 +251,7 @@ CELLS = [
 ]
 
 
+@pytest.mark.extended
 @seed(1)
 @settings(max_examples=300, deadline=None)
 @given(

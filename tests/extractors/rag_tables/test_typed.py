@@ -67,18 +67,21 @@ def rated(pack):
     return [(row.title, row.status) for table in pack.rag_tables for row in table.rows]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", FORMATS)
 @pytest.mark.parametrize("pattern", ["{} | {} | {}", "|{}|{}|{}|", "{1} | {2}", "{2} | {0} | {1}", "{} - {} - {}"])
 def test_delimiters(pattern, form):
     assert rated(parse(typed(pattern), form)) == EXPECTED
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", ["text", "markdown", "pre", "word"])
 @pytest.mark.parametrize("pattern", ["{}  {}  {}", "{:6}{:26}{}", "{1:26}{2}", "{}\t{}\t{}", "{1}\t\t{2}"])
 def test_spaces_and_tabs(pattern, form):
     assert rated(parse(typed(pattern), form)) == EXPECTED
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", FORMATS)
 @pytest.mark.parametrize("pattern", ["{} {}: {}", "- {1} ({2})", "{} | {} | {}", "{1} - {2} - see note", "{1} [{2}]"])
 def test_one_line_to_a_row(pattern, form):
@@ -214,6 +217,7 @@ def test_a_key_under_the_table_gives_no_rows(pattern, key):
     assert rated(parse(f"{typed(pattern)}\n{key}")) == EXPECTED
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", ["text", "word", "pdf"])
 @pytest.mark.parametrize(
     ("source", "title"),

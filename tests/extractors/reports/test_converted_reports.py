@@ -76,6 +76,7 @@ def cases():
                 yield pytest.param(convert(markdown), expected, id=f"{name}: {conversion}")
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("markdown", "expected"), list(cases()))
 def test_converted_report(markdown, expected):
     (report,) = agendaparse.parse(markdown.encode(), form="markdown").reports

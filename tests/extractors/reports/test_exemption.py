@@ -8,6 +8,7 @@ HEAD = "| Report to: | Cabinet |\n| Date: | 4 May 2031 |\n| Subject: | Pier |\n"
 BODY = "\n# 1. Recommendations\nThat the pier be sold."
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", ["| {} | {} |", "{} {}", "{}\n{}"], ids=["cells", "line", "lines"])
 @pytest.mark.parametrize(
     ("label", "closed", "public"),

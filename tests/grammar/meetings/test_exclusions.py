@@ -23,6 +23,7 @@ def exempt(head, business):
     return " ".join(item.number for item in items if item.exempt)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("head", [AGENDA, MINUTES], ids=["agenda", "minutes"])
 @pytest.mark.parametrize(
     ("business", "expected"),

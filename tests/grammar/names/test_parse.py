@@ -90,6 +90,7 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
     assert person.substituting_for.name == replaced
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -73,6 +73,7 @@ def test_marks_reach_their_rows(mark, style):
     assert rows_of(edited(data, drop_tags)) == ROWS
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("header", ["*Outlook*", ""])
 @pytest.mark.parametrize("style", STYLES)
 def test_discs_in_cells_that_have_no_tag(style, header):

@@ -98,6 +98,7 @@ def test_a_page_without_text_is_rejected(data: bytes) -> None:
         read(data)
 
 
+@pytest.mark.extended
 def test_deeply_nested_markup_does_not_raise() -> None:
     read_html("<div>" * 20_000 + "words")
     read_html("<table><tr><td>" * 2_000 + "words")

@@ -98,6 +98,7 @@ def test_marked_content_ids_and_styles_agree() -> None:
     assert len(mine & theirs) >= 0.98 * len(mine | theirs)
 
 
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("rotate", [0, 90, 180, 270])
 def test_engines_agree_on_rotated_and_cropped_pages(rotate: int) -> None:
     path = next(path for path in FILES if path.stem == "pack")

@@ -22,6 +22,7 @@ def spaced(word: str, by: int) -> str:
     return f" {-by} ".join(f"({letter})" for letter in word)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("operators", "expected"),
     [
@@ -106,6 +107,7 @@ def box(x: float, width: float, paint: str = "1 g") -> str:
 ITEM = text("Sale of the pound")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("content", "expected"),
     [

@@ -127,6 +127,7 @@ class CrashingEngine(FailingEngine):
         raise IndexError("index 250 is out of bounds")
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("engine", [FailingEngine(), CrashingEngine()])
 def test_an_engine_failure_loses_only_its_page(engine: FailingEngine) -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
@@ -146,6 +147,7 @@ def test_a_missing_language_is_reported(monkeypatch: pytest.MonkeyPatch) -> None
     assert [note.message for note in notes if note.code == "ocr-language-missing" and "'xxx'" in note.message]
 
 
+@pytest.mark.extended
 def test_another_engine_can_be_given() -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)
     page = read(data, ocr=False).pages[0]

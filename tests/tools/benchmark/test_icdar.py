@@ -140,6 +140,7 @@ def test_tables_outside_the_regions_lower_precision(invented):
     assert one.precision < 1.0 == one.recall
 
 
+@pytest.mark.extended
 def test_reports_every_document_and_finder(invented):
     text = report(invented, ("ours", "pdfplumber"))
     lines = text.splitlines()

@@ -16,6 +16,7 @@ def parse(block):
     return agendaparse.parse((HEAD + block.replace("\n", "\n\n") + ITEMS).encode(), form="markdown")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("block", "people"),
     [

@@ -17,6 +17,7 @@ def names(found):
     return " / ".join(entry.person.name for entry in found.attendance)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("present", "expected"),
     [

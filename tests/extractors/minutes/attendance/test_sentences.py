@@ -18,6 +18,7 @@ def changes(title, *body):
     return {status: names for status, names in found.items() if names}
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "people"),
     [
@@ -103,6 +104,7 @@ def test_apologies(title, text, people):
     assert changes(title, text) == expected(people)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title", "text", "people"),
     [
@@ -136,6 +138,7 @@ def test_a_visitor_recorded_as_attending_this_meeting_is_also_present():
     assert changes("Allotments", text) == expected("also_present: Ida Yew")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("block", "people"),
     [

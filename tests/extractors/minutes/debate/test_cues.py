@@ -34,6 +34,7 @@ def motions_in(text):
     return "; ".join(map(summary, item_of(text).motions))
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -230,6 +231,7 @@ def test_a_roll_call_in_prose(text, motions):
     assert motions_in(text) == motions
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -310,6 +312,7 @@ def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
     assert motions_in(text) == motions
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [
@@ -325,6 +328,7 @@ def test_a_sentence_about_something_else_is_no_outcome(sentence):
     assert motions_in(f"{LET} {sentence}") == "Elm/Oak"
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("sentence", "outcome"),
     [
@@ -388,6 +392,7 @@ def test_a_correction_of_earlier_minutes_declares_no_interest():
     assert not item_of("Minute 4 was amended to show that Cllr Elm declared an interest as a tenant.").declarations
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "resolutions"),
     [
@@ -427,6 +432,7 @@ def test_a_resolution_needs_a_cue_that_is_not_denied(text, resolutions):
     assert "; ".join(one.text for one in item_of(text).resolutions) == resolutions
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "declarers"),
     [

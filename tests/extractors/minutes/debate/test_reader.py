@@ -140,6 +140,7 @@ def test_all_present_agreed():
     assert (motion.seconder.name, motion.outcome) == ("Oak", "carried")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "wording", "outcome"),
     [
@@ -207,6 +208,7 @@ def test_each_point_of_a_list_has_its_movers() -> None:
     assert motion_texts("\n".join(points)) == [("original", None, None)] * 2
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [

@@ -141,6 +141,7 @@ COVERS = [
 ]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("cover", COVERS)
 @pytest.mark.parametrize("heading", ["**{n}. {title}**", "**4{n}. {title}**", "{n}. {title}", "**{title}**"])
 def test_a_cover_gives_no_items(cover, heading):

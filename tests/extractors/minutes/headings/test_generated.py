@@ -35,6 +35,7 @@ def generate(rng):
     return parts, expected
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("seed", range(60))
 def test_items_and_resolutions_are_read_back(seed):
     parts, expected = generate(random.Random(seed))

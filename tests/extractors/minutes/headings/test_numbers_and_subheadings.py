@@ -25,6 +25,7 @@ def headings_on_pages(*pages):
     return [(heading.number, heading.title) for heading in label_minutes(items).items]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("capitals", [False, True])
 @pytest.mark.parametrize(
     ("printed", "value"),
@@ -56,6 +57,7 @@ def test_roman_numbers_without_a_stop_and_lettered_parts():
     assert headings_of(text) == [("I", "INTERESTS"), ("II", "MINUTES"), ("III", "APPOINTMENTS")]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "title"),
     [
