@@ -12,13 +12,13 @@ from agendaparse.extractors.applications.lines import FieldLine, block_lines, te
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, mentions_permission
 from agendaparse.grammar.applications.outcomes import (
-    MOVED,
     StatedOutcome,
     accepts_recommendation,
     are_opposite,
     decision_sentences,
     follows_officers,
     is_about_application,
+    may_state_outcome,
     read_comment,
     read_decision,
     read_narrative,
@@ -265,8 +265,7 @@ def _may_be_application(draft: Draft, decisions: Sequence[str]) -> bool:
     if draft.references or draft.subject.site or any(find_references(line.text) for line in draft.remarks):
         return True
     on_topic = (text for _, text in sentences(text_of(draft.remarks)) if mentions_permission(text))
-    is_narrated = any(MOVED.search(one) or read_decision(one) or follows_officers(one) for one in on_topic)
-    return is_narrated or any(map(mentions_permission, decisions))
+    return any(map(may_state_outcome, on_topic)) or any(map(mentions_permission, decisions))
 
 
 def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers, *, on_topic: bool) -> bool:

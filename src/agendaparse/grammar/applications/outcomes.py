@@ -254,6 +254,11 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
     return None
 
 
+def may_state_outcome(sentence: str) -> bool:
+    """A cheap test that each sentence passes from which `read_narrative` or `follows_officers` gets an outcome."""
+    return bool(MOVED.search(sentence) or read_decision(sentence) or follows_officers(sentence))
+
+
 def read_narrative(text: str) -> StatedOutcome | None:
     """The outcome of the last sentence that reports this meeting's decision, or of the last motion carried."""
     found: StatedOutcome | None = None
