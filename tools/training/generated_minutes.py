@@ -81,48 +81,79 @@ EXCLUDED = (
 
 def generate(seed: int) -> str:
     """One set of minutes."""
-    rng = Random(seed)
-    pattern = rng.choice(NUMBERS)
-    mark = rng.choice(MARKS)
-    case = rng.choice([str, str, str.upper])
-    ending, is_run_in = rng.choice(["", "", "", ":"]), rng.random() < 0.2 and mark in ("{}", "**{}**")
-    ending = rng.choice([":", ".", " -"]) if is_run_in else ending
-    size = rng.choice([1, 1, 1, 2, 2, 3, 4, 6] if pattern else [3, 4, 6])
-    titles = rng.sample(SUBJECTS, size)
-    if size > 1:
-        titles = [*_some(rng, OPENING, 0.3), *titles, *_some(rng, CLOSING, 0.25)]
-    lines = [*rng.choice(HEADS), *rng.choice(ATTENDANCE)]
-    cue, labels = rng.choice(CUES), rng.choice(["1. 2. 3.", "(1) (2) (3)", "a) b) c)", "(i) (ii) (iii)"]).split()
-    is_formal = mark != "{}" and not is_run_in and size > 1
-    paragraph = rng.choice(["{}. ", "{}) ", "({}) "]) if is_formal and rng.random() < 0.2 else None
-    label = rng.choice([*OPENING, *SUBHEADINGS]) if is_formal and rng.random() < 0.1 else None  # in every item
-    if pattern and size > 2 and not is_run_in and rng.random() < 0.15:  # opening business without numbers
-        opening = [title for title in titles if title in OPENING]
-        lines += [line for title in opening for line in (f"> {mark.format(case(title))}", rng.choice(NARRATIVE))]
-        titles = titles[len(opening) :]
-    for count, title in enumerate(titles, rng.choice([1, 1, 1, 1, 47])):
-        number = pattern.format(count)
-        forgotten = pattern and len(titles) > 3 and rng.random() < 0.06
-        lines.append("> " + ("{}" if forgotten else mark).format(number + case(title) + ending))
-        if is_run_in:
-            lines[-1] += f" {rng.choice(NARRATIVE)}"
-            lines += _body(rng, cue, labels, title in SUBJECTS) if rng.random() < 0.4 else []
-            continue
-        if pattern in ("{}. ", "{} ") and len(titles) > 2 and title in SUBJECTS and rng.random() < 0.12:
-            own_mark = rng.choice([mark, "{}"])
+    return _Minutes(Random(seed)).text()
+
+
+class _Minutes:
+    """A random house style and list of titles. The order of the draws decides what a seed gives."""
+
+    def __init__(self, rng: Random) -> None:
+        self.rng = rng
+        self.pattern = rng.choice(NUMBERS)
+        self.mark = rng.choice(MARKS)
+        self.case = rng.choice([str, str, str.upper])
+        self.ending = rng.choice(["", "", "", ":"])
+        self.is_run_in = rng.random() < 0.2 and self.mark in ("{}", "**{}**")
+        if self.is_run_in:
+            self.ending = rng.choice([":", ".", " -"])
+        self.size = rng.choice([1, 1, 1, 2, 2, 3, 4, 6] if self.pattern else [3, 4, 6])
+        self.titles = rng.sample(SUBJECTS, self.size)
+        if self.size > 1:
+            self.titles = [*_some(rng, OPENING, 0.3), *self.titles, *_some(rng, CLOSING, 0.25)]
+        self.first_lines = [*rng.choice(HEADS), *rng.choice(ATTENDANCE)]
+        self.cue = rng.choice(CUES)
+        self.labels = rng.choice(["1. 2. 3.", "(1) (2) (3)", "a) b) c)", "(i) (ii) (iii)"]).split()
+        is_formal = self.mark != "{}" and not self.is_run_in and self.size > 1
+        self.paragraph_number = rng.choice(["{}. ", "{}) ", "({}) "]) if is_formal and rng.random() < 0.2 else None
+        self.repeated_label = rng.choice([*OPENING, *SUBHEADINGS]) if is_formal and rng.random() < 0.1 else None
+
+    def text(self) -> str:
+        rng = self.rng
+        lines = list(self.first_lines)
+        unnumbered = []
+        if self.pattern and self.size > 2 and not self.is_run_in and rng.random() < 0.15:
+            unnumbered = [title for title in self.titles if title in OPENING]
+        for title in unnumbered:
+            lines += [f"> {self.mark.format(self.case(title))}", rng.choice(NARRATIVE)]
+        titles = self.titles[len(unnumbered) :]
+        for number, title in enumerate(titles, rng.choice([1, 1, 1, 1, 47])):
+            lines += self._item(number, title, len(titles))
+        return "\n".join([*lines, *rng.choice([[], [], ["The meeting closed at 8.15 pm.", "CHAIR"]])])
+
+    def _item(self, number: int, title: str, item_count: int) -> Iterator[str]:
+        rng = self.rng
+        is_subject = title in SUBJECTS
+        forgets_emphasis = self.pattern and item_count > 3 and rng.random() < 0.06
+        mark = "{}" if forgets_emphasis else self.mark
+        heading = "> " + mark.format(self.pattern.format(number) + self.case(title) + self.ending)
+        if self.is_run_in:
+            yield f"{heading} {rng.choice(NARRATIVE)}"
+            if rng.random() < 0.4:
+                yield from _body(rng, self.cue, self.labels, is_subject)
+            return
+        yield heading
+        yield from self._content(number, is_subject, item_count)
+        if self.repeated_label and is_subject:
+            yield from (self.repeated_label, "None.")
+        if self.pattern and is_subject and rng.random() < 0.1:
+            for subheading in rng.sample(SUBHEADINGS, 2):
+                yield from (f"**{subheading}**", rng.choice(NARRATIVE))
+
+    def _content(self, number: int, is_subject: bool, item_count: int) -> Iterator[str]:
+        """Sub-items, numbered paragraphs or plain text."""
+        rng = self.rng
+        if self.pattern in ("{}. ", "{} ") and item_count > 2 and is_subject and rng.random() < 0.12:
+            mark = rng.choice([self.mark, "{}"])
             for part, site in enumerate(rng.sample(SITES, rng.randint(2, 3)), 1):
-                lines += ["> " + own_mark.format(f"{count}.{part} {case(site)}"), *_decision(rng, cue, labels)]
-        elif paragraph and title in SUBJECTS:
+                yield "> " + mark.format(f"{number}.{part} {self.case(site)}")
+                yield from _decision(rng, self.cue, self.labels)
+        elif self.paragraph_number and is_subject:
             texts = [*rng.choices(NARRATIVE, k=rng.choice([1, 2, 4, 9, 16])), "RESOLVED that the report be noted."]
-            lines += [paragraph.format(part) + text for part, text in enumerate(texts, 1)]
-        elif pattern == "{}. " and rng.random() < 0.1:
-            lines += [f"{count}.{part} {text}" for part, text in enumerate(rng.sample(NARRATIVE, 2), 1)]
+            yield from (self.paragraph_number.format(part) + text for part, text in enumerate(texts, 1))
+        elif self.pattern == "{}. " and rng.random() < 0.1:
+            yield from (f"{number}.{part} {text}" for part, text in enumerate(rng.sample(NARRATIVE, 2), 1))
         else:
-            lines += _body(rng, cue, labels, title in SUBJECTS)
-        lines += [label, "None."] if label and title in SUBJECTS else []
-        if pattern and title in SUBJECTS and rng.random() < 0.1:
-            lines += [line for one in rng.sample(SUBHEADINGS, 2) for line in (f"**{one}**", rng.choice(NARRATIVE))]
-    return "\n".join([*lines, *rng.choice([[], [], ["The meeting closed at 8.15 pm.", "CHAIR"]])])
+            yield from _body(rng, self.cue, self.labels, is_subject)
 
 
 def generate_formal(seed: int) -> str:
