@@ -10,7 +10,7 @@ export AGENDAPARSE_PAPERS
 unexport PYTHONDONTWRITEBYTECODE
 # Each worker collects all tests and builds its own fixtures, so more than a few mostly repeat work.
 PYTEST = $(BIN)/pytest -n auto --maxprocesses 4 --dist worksteal
-NEEDS_MORE = extended or real_papers or cluster or s3 or browser
+NEEDS_MORE = real_papers or cluster or s3 or browser
 WINDOWS ?= build/windows
 WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/exporters tests/models tests/archive/inputs \
 	tests/batch/test_supervisor.py tests/readers/test_read.py
@@ -29,7 +29,7 @@ test: lint types tests
 
 # The tests that `make test` leaves out. tests/markers.py explains which they are.
 test-more: $(VENV)/installed-dev
-	$(PYTEST) -m "$(NEEDS_MORE)" $(ARGS)
+	$(PYTEST) -m "extended or $(NEEDS_MORE)" $(ARGS)
 
 # The tests that measure time, which other work on the machine can distort.
 test-timing: $(VENV)/installed-test
@@ -52,7 +52,7 @@ types: $(VENV)/installed-test
 	$(BIN)/mypy
 
 tests: $(VENV)/installed-test
-	$(PYTEST) -m "not (timing or $(NEEDS_MORE))" $(ARGS)
+	$(PYTEST) -m "not (timing or extended or $(NEEDS_MORE))" $(ARGS)
 
 # Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
 constraints:

@@ -5,6 +5,8 @@
     @pytest.mark.extended        a slow or exhaustive test, or a test of another tool, runs in `make test-more`
     @pytest.mark.sweep(every=5)  `make test` runs the first case and every fifth after it, and the rest are `extended`
 
+Plain `pytest tests/extractors` runs all of a folder's tests and cases, and CI runs both targets.
+
 The other markers come from a test's fixtures and parameters. A test that finds real papers in another way needs
 `@pytest.mark.real_papers`, which also skips it where they are absent.
 """
