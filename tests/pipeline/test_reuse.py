@@ -1,8 +1,10 @@
 """Work that one stage has done is not repeated by the next, and its failures are not lost."""
 
+from unittest import mock
+
 import agendaparse
 from agendaparse.extractors import minutes
-from agendaparse.pipeline import kinds, paper_items
+from agendaparse.pipeline import front, kinds, paper_items
 
 MINUTES = """# Minutes of the Harbour Committee held on 4 June 2030
 Present: Councillors Ann Ash, Bo Elm and Cy Fir
@@ -34,3 +36,14 @@ def test_a_failure_to_match_a_paper_to_its_item_is_reported(monkeypatch):
     pack = agendaparse.parse_text(AGENDA + MINUTES)
     assert "extractor-failed" in [one.code for one in pack.diagnostics]
     assert len(pack.minutes[0].items) == 2
+
+
+def test_the_front_sheet_is_labelled_once_for_the_matcher_and_the_records():
+    text = (
+        "Pier Committee, 4 June 2030 at 7pm\nMembers: Cllr Ash (Chair), Cllr Elm\n\n"
+        "Agenda\n1. Apologies\n2. Harbour Plan\n\n"
+        "Report: Harbour Plan\nAuthor: Town Clerk\nRecommendation: That the plan be adopted."
+    )
+    with mock.patch.object(front, "label_front_sheet", wraps=front.label_front_sheet) as label:
+        pack = agendaparse.parse_text(text)
+    assert (pack.reports[0].agenda_item, len(pack.membership), label.call_count) == ("2", 2, 1)

@@ -12,6 +12,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
+from agendaparse.pipeline.front import FrontCache
 from agendaparse.pipeline.kinds import KindEvidence
 from agendaparse.split import Listing, Paper, Place, Start, first_listed_page, front_paper
 
@@ -48,13 +49,13 @@ class AgendaIndex:
             if item.pages or any(says_attached(block.text) for block in item.blocks)
         ]
 
-    def listing(self, ctx: Context) -> Listing:
+    def listing(self, fronts: FrontCache, ctx: Context) -> Listing:
         """What the split needs to know of it."""
 
         def match(papers: Sequence[Paper]) -> dict[Place, str]:
             from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
 
-            return ctx.guarded(match_papers, papers, self.agenda, ctx) or {}
+            return ctx.guarded(match_papers, papers, self.agenda, fronts, ctx) or {}
 
         return (
             Listing(self.ranges, self.titles, self.promised, self.last_page, match) if self.agenda.listed else Listing()

@@ -12,9 +12,10 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet, with_supplements
+from agendaparse.extractors.meeting import FrontSheet, label_agenda
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
+from agendaparse.pipeline.front import FrontCache
 from agendaparse.pipeline.parts import FRONT_PARTS
 from agendaparse.split import Paper, cases_in, whole_paper
 from agendaparse.utils.readings import Choice
@@ -99,6 +100,7 @@ class LabelledPack:
 def label_pack(
     papers: Sequence[Paper],
     agenda: Agenda,
+    fronts: FrontCache,
     parts: Collection[PartName],
     ctx: Context,
     earlier: LabelledPack | None = None,
@@ -108,14 +110,16 @@ def label_pack(
     Args:
         papers: The papers after the split.
         agenda: The agenda, which was labelled before the split.
+        fronts: Has the front sheet, if the split needed it.
         parts: The parts of the pack that are wanted.
         ctx: Records a failure in one paper as a diagnostic.
         earlier: The pack under another split. Minutes and reports with the same blocks keep their structure.
     """
     needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
     needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
-    agenda = ctx.guarded(with_supplements, agenda, papers) or agenda
-    front = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda) if needs_front else None
+    pack_front = fronts.get(papers, agenda, ctx.properties)
+    agenda = ctx.guarded(pack_front.with_supplements) or agenda
+    front = ctx.guarded(pack_front.label_front_sheet) if needs_front else None
     if not agenda.listed and "agenda" in parts:  # the first pages may have become a front sheet only after the split
         agenda = front.agenda if front else ctx.guarded(label_agenda, papers) or agenda
     return LabelledPack(

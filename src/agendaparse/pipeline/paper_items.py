@@ -9,7 +9,6 @@ from itertools import islice, takewhile
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import label_front_sheet, with_supplements
 from agendaparse.extractors.meeting.records import extract_meeting
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
@@ -24,6 +23,7 @@ from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
 from agendaparse.matching.items import ItemList
 from agendaparse.models import Minutes, Report, Section
+from agendaparse.pipeline.front import FrontCache
 from agendaparse.split import Paper, Place
 from agendaparse.utils.grouping import group_pairs
 
@@ -32,12 +32,12 @@ TITLE_LINES = 16  # among which a title or an application number may be printed 
 _WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
 
-def match_papers(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> dict[Place, str]:
+def match_papers(papers: Sequence[Paper], agenda: Agenda, fronts: FrontCache, ctx: Context) -> dict[Place, str]:
     """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
     if not any(map(_needs_match, papers)):
         return {}
     quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
-    front = label_front_sheet(papers, ctx.properties, with_supplements(agenda, papers))
+    front = fronts.get(papers, agenda, ctx.properties).label_front_sheet()
     items = ItemList()
     meeting = extract_meeting(front, quiet)
     items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, quiet))

@@ -19,6 +19,7 @@ from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.attached_reports import attach_earlier_reports
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.extract import extract_pack
+from agendaparse.pipeline.front import FrontCache
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, label_pack
 from agendaparse.pipeline.parts import ALL_PARTS
@@ -49,6 +50,7 @@ class SplitPack(NamedTuple):
         papers: Its papers.
         parts: The parts that are wanted; None for all.
         notes: The diagnostics up to the split.
+        fronts: Keeps the labelled front sheet.
         diagnostics: Those of the split.
         labelled: The papers that were labelled to decide their kinds.
     """
@@ -60,6 +62,7 @@ class SplitPack(NamedTuple):
     papers: Sequence[Paper]
     parts: tuple[PartName, ...] | None
     notes: Sequence[Diagnostic]
+    fronts: FrontCache
     diagnostics: Sequence[Diagnostic] = ()
     labelled: LabelledPack | None = None
 
@@ -85,14 +88,15 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
     ctx = context_of(layout)
     index = index_agenda(layout, unmarked, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
-    return split_at(SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics)), None)
+    whole = SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics), FrontCache())
+    return split_at(whole, None)
 
 
 def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> SplitPack:
     """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
     index = pack.agenda_index
     ctx = context_of(pack.layout)
-    cut = split(pack.layout, pack.unmarked, index.listing(ctx), starts)
+    cut = split(pack.layout, pack.unmarked, index.listing(pack.fronts, ctx), starts)
     papers, minutes = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
     papers = attach_earlier_reports(papers, ctx)
     if starts is not None:
@@ -111,7 +115,7 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
     parts = pack.parts or ALL_PARTS
     ctx = context_of(pack.layout)
-    labelled = label_pack(pack.papers, pack.agenda, parts, ctx, earlier or pack.labelled)
+    labelled = label_pack(pack.papers, pack.agenda, pack.fronts, parts, ctx, earlier or pack.labelled)
     records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)
