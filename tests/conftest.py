@@ -90,6 +90,7 @@ def _count_ocr_pages() -> None:
 
 def pytest_sessionfinish(session: pytest.Session) -> None:
     """Fail a run that recognised too many pages."""
+    gc.freeze()  # pytest and Python would otherwise scan all cached results several times before they exit
     if not hasattr(session.config, "workerinput") and _ocr_pages() >= MAX_OCR_PAGES:
         session.exitstatus = pytest.ExitCode.TESTS_FAILED
 

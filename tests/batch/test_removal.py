@@ -111,6 +111,7 @@ def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     assert batch().parsed == 1
 
 
+@pytest.mark.sweep(every=9)
 @pytest.mark.parametrize("source", MEETINGS)
 def test_the_archive_is_as_if_it_never_had_the_paper(source, archive, tmp_path):
     add(archive, MEETINGS)
@@ -195,6 +196,7 @@ def after_each_change(monkeypatch, call):
     monkeypatch.setattr(Store, "remove", watched(Store.remove))
 
 
+@pytest.mark.extended
 def test_a_removal_that_is_killed_at_any_point_can_be_repeated(archive, tmp_path, monkeypatch):
     monkeypatch.setattr(lock, "_TAKEOVER_SECONDS", 0)
     add(archive, {source: MEETINGS[source] for source in ("/a/agenda.md", "/a/draft.md")} | {"/a/june.md": WITHDRAWN})

@@ -182,6 +182,7 @@ def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
     assert_reported(with_fault(AGENDA, path, value), code, words)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "value", "code", "words"),
     [

@@ -213,7 +213,7 @@ def test_a_full_disk_is_reported_when_a_database_is_written(
     assert [path.name for path in tmp_path.iterdir()] == ["archive"]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.skipif(not os.path.exists("/dev/full"), reason="needs /dev/full")
 @pytest.mark.parametrize("output_format", ["json", "summary"])
 def test_a_full_disk_is_reported_for_standard_output(papers: list[Path], output_format: str) -> None:

@@ -63,6 +63,7 @@ def as_on_windows(monkeypatch, capsys):
     return output_of
 
 
+@pytest.mark.extended
 def test_search_words_are_not_expanded(as_on_windows):
     assert "planting" in as_on_windows("search", "arch*", "plan*")
 

@@ -81,6 +81,7 @@ def test_neither_a_person_nor_a_chair_is_invented(text, expected):
     assert [(one.person.name, one.role) for one in attendance[3:]] == [(name, None) for name in expected]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("entry", ["Cllr Fir (did not vote)", "Cllr Fir - Absent", "Action: Councillor Fir"])
 @pytest.mark.parametrize(
     "form", ["Cllr Ward\n{}\nCllr Green", "Cllr Ward\nCllr Green\n{}", "Cllr Ward; {}; Cllr Green"]

@@ -24,6 +24,7 @@ def test_diagnostics_page_is_current() -> None:
     )
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "page", ["README.md", "CONTRIBUTING.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))]
 )

@@ -27,6 +27,7 @@ def tables(packs):
         yield found
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", TABLES)
 def test_a_table_keeps_its_rows_and_loses_its_ids(packs, tables, name):
     frame = tables[name].to_pandas(tidy=True)

@@ -68,6 +68,7 @@ def test_a_second_contact_may_be_on_the_next_line(second):
     assert [one.name for one in found.contact_officers] == ["Bo Elm", "Cy Oak"]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

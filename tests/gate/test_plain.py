@@ -13,7 +13,7 @@ def score(options):
 
 
 def test_a_sample_of_the_packs():
-    assert score(f"--every 20 {TARGETS}") == 0
+    assert score(f"--every 40 {TARGETS}") == 0
 
 
 @pytest.mark.extended

@@ -63,6 +63,7 @@ def test_committee_noun(noun):
     assert find_results(f"The {noun} voted against the motion.")[0].outcome == "lost"
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("title", COMMON_HONORIFICS)
 def test_common_honorific(title):
     (minutes,) = parse(MINUTES, title=title).minutes

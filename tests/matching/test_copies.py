@@ -28,6 +28,7 @@ def recommended(pack):
     return sorted(one.text for report in pack.reports for one in report.recommendations)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("old", "new", "names"),
     [

@@ -35,6 +35,7 @@ def test_a_right_or_useless_answer_makes_nothing_worse(check, capsys, answer):
     assert "alone do not make: 0\n1 passed" in capsys.readouterr().out
 
 
+@pytest.mark.extended
 def test_wrong_printed_words_are_reported(check, capsys):
     check(MINUTES_ANSWER | {"committee": "@The Clerk"})
     assert "minutes.md: false committee: The Clerk" in capsys.readouterr().out

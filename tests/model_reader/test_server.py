@@ -111,6 +111,7 @@ def test_only_the_proxy_that_applies_must_be_usable(monkeypatch):
             client.Server("m", server.url)
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("status", [429, 503])
 def test_a_passing_error_is_retried(ask, status):
     with chat_server(lambda body: error(status, "Busy") if len(server.seen) < 3 else answering(body)) as server:
@@ -391,6 +392,7 @@ def test_a_failure_with_status_200_is_retried(ask, headers, body):
     assert len(server.seen) == 2
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("opening", ["<think>", ""])  # a template may put the tag in the prompt
 def test_json_in_reasoning_that_was_cut_off_is_not_stored(ask, opening):
     with chat_server(lambda body: completion(opening + 'Perhaps {"kind": "minutes"}, but', "length")) as server:

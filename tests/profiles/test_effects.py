@@ -51,6 +51,7 @@ def codes(pack):
     return [one.code for one in pack.diagnostics]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "printed",
     [
@@ -79,6 +80,7 @@ def test_a_profile_overrides_the_built_in_meaning_of_a_label():
     check(text, {"attendance": {"absent": ["Reserves"]}}, lambda pack: attendance(pack)[-1], ("Di Oak", "absent"))
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "printed",
     [

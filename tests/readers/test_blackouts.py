@@ -74,6 +74,7 @@ def test_blacked_out_in_a_pdf(name, engine):
     assert_blacked_out(BLACKED_OUT_PDFS[name], engine=engine)
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("engine", ["pdfium", "pdfplumber"])
 @pytest.mark.parametrize("name", READABLE_PDFS)
 def test_readable_in_a_pdf(name, engine):

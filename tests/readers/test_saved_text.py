@@ -41,6 +41,7 @@ def unspaced(text):
     return text.replace("\n\n", "\n")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("text", [PLAN, PLAN.replace("#", "")], ids=["markdown", "plain"])
 @pytest.mark.parametrize(
     "save", [str, trimmed, unspaced, lambda text: unspaced(trimmed(text)), lambda text: text.replace("\n", "\n\n")]

@@ -81,6 +81,7 @@ def test_a_report_may_cite_an_earlier_meeting(join):
     assert kinds(join(lines + labels)) == ["report"]
 
 
+@pytest.mark.sweep(every=4)
 def test_a_report_may_repeat_its_title_block_after_a_summary(join):
     top = report(TITLES[0])[:5]
     body = ["# 1. Introduction", PROSE, *report(TITLES[0])[7:]]

@@ -143,6 +143,7 @@ def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):
     assert "stored before JSON 1.5: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("status", ["also_present", "officer"])
 def test_visits_count_where_apologies_do(tmp_path, status):
     listed = [(small.CABINET, status), (small.CABINET, status), (small.CABINET, "apologies"), (small.SCRUTINY, status)]

@@ -91,6 +91,7 @@ def test_the_file_that_replaced_another_is_preferred(tmp_path, sums):
     assert rows_of(tmp_path, "select code from diagnostics where code = 'editions-conflict'") == []
 
 
+@pytest.mark.extended
 def test_conflicting_minutes_are_both_visible_until_one_is_approved(query, tmp_path):
     first, second = ({"Grant": f"{amount} be paid", "Ferry": "it be sold"} for amount in ("£500", "£900"))
     rows = query({"/a.md": minutes(first), "/b.md": minutes(second)})
@@ -163,7 +164,7 @@ DECIDED = minutes({"Pier Lease": "it be let"}, day=11)
 NOTICE = "# Elmbury District Council\n\n## {}\n\nThe meeting due to be held on 4 June 2030 has been {}.\n"
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "papers",
     [

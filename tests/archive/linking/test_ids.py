@@ -228,6 +228,7 @@ def test_an_archive_of_the_first_release_is_linked_without_its_files(tmp_path):
             assert len(archive.tables[table]) > len(archive.tables[table].where(**{name: None})) == 0
 
 
+@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("is_read", [False, True])
 def test_a_run_deletes_the_chunks_that_linking_replaced_unless_they_are_read(tmp_path, is_read):
     store = open_store(tmp_path, create=True)

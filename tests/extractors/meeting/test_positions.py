@@ -54,6 +54,7 @@ def test_other_lines_of_a_heading_are_no_committee(line):
     assert parse(f"# {PARISH} / {line} / {AGENDA}").meeting.committee == PARISH
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("lines", "committee"),
     [
@@ -75,6 +76,7 @@ def test_where_a_name_ends(lines, committee):
     assert parse(f"# {DISTRICT} / {lines} / {AGENDA}").meeting.committee == committee
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "place", ["New Ambry", "All Ambry", "Ambry by Elm", "Ambry sub Elm", "Ambry Forum", "Ambry (Elm)"]
 )

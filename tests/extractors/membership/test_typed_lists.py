@@ -80,6 +80,7 @@ Bo Elm      Cedar Park       Di Yew      Quay
     assert wards == ["Upper Alder Holt", "Cedar Park", "Birch Green", "Quay"]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("others", "remark", "ward", "party"),
     [

@@ -371,6 +371,7 @@ def test_other_amounts_and_remarks_beside_a_list_are_accounted_for(text):
     assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

@@ -25,6 +25,7 @@ def normalised(name):
     return name and name.lower().removeprefix("the ")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title_block", "date", "commenced", "venue"),
     [

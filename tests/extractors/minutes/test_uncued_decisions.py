@@ -34,6 +34,7 @@ def decisions(text, **setting):
     return [f"{one.basis}: {one.text}" for one in parsed(text, **setting).minutes[0].decisions()]
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [

@@ -51,6 +51,7 @@ CARDS = {
 }
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("template", CARDS.values(), ids=CARDS)
 def test_each_card_is_a_row(template):
     found = read_one(heading("Streets"), *printed(template))

@@ -88,6 +88,7 @@ def test_one_line_to_a_row(pattern, form):
     assert rated(parse("Progress\n" + typed(pattern, ROWS[1:]), form)) == EXPECTED
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", ["text", "pdf"])
 @pytest.mark.parametrize(
     "source",

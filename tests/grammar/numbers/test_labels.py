@@ -19,6 +19,7 @@ from agendaparse.grammar.numbers.labels import (
 )
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("line", "kind", "value", "rest"),
     [

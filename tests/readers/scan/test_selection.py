@@ -99,6 +99,7 @@ PRINTED += [*"TBC £1.250m (£4,100.50) £5-£10 £9/hour £000s -1,200 €9,400
 PRINTED += ["Ms Connell", "Mr Barbour saw the harbour", "£1.250 million"]
 
 
+@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("hidden", [True, False])
 @pytest.mark.parametrize("word", MISREAD + PRINTED)
 def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):

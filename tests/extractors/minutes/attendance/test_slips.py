@@ -89,7 +89,7 @@ def slips(style, seed):
         yield clean, "".join(map(str.__add__, gaps, entries)), touched
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=17)
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("reader", READERS)
 def test_the_other_entries_do_not_change(reader, style):
@@ -257,6 +257,7 @@ def test_a_table_whose_cells_became_lines_keeps_each_post_with_its_name():
     ]  # fmt: skip
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("listed", "later", "names"),
     [

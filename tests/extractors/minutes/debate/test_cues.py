@@ -178,6 +178,7 @@ def test_people_count_and_outcome_are_attached_to_the_cues(text, motions):
     assert motions_in(text) == motions
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -474,6 +475,7 @@ def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
     assert (motion.proposer.name, motion.seconder.name) == ("Ann", "AA")
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title", "text", "movers"),
     [

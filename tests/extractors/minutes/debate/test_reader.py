@@ -279,6 +279,7 @@ def test_movers_seconders_and_counts_are_read(text, motions):
     assert "; ".join(map(summary_with_seconder, item_of(text).motions)) == motions
 
 
+@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "movers",
     [
