@@ -156,3 +156,21 @@ def test_a_header_that_is_a_table_of_its_own_gives_a_warning():
     report = pack.reports[0].model_copy(update={"tables": (header, figures)})
     (warning,) = check_scales(pack.model_copy(update={"reports": (report,)}))
     assert "£000" in warning.message
+
+
+def test_a_table_with_a_caption_does_not_take_the_next():
+    titled = COSTS.replace("<tr>", "<tr><th colspan=2>Table 1: Dues<tr>", 1)
+    pack = parse(REPORT, titled, "<p>Table 2: Works (£m)<p>These follow next month.")
+    assert (pack.reports[0].tables[0].title, pounds(pack)) == ("Table 1: Dues", [4.5, 2])
+
+
+def test_the_labels_of_a_chart_are_not_pounds():
+    chart = "<table border=1><tr><td>20,000<td>18,250<tr><td>10,000<td>9,100</table>"
+    assert pounds(parse(REPORT, "<p>Reserves (£000)<p>30,000</p>", chart)) == []
+
+
+@pytest.mark.parametrize(("label", "tables"), [("Appendices", 1), ("Report author", 0)])
+def test_a_titled_grid_is_a_form_only_if_it_names_an_officer(label, tables):
+    rows = "".join(f"<tr><td><b>{name}</b><td>Ann Ash" for name in ("First draft", "Site visit", "Last draft", label))
+    pack = parse(REPORT, f"<p>Dues rose.<table border=1><tr><th colspan=2>Progress so far{rows}</table>")
+    assert len(pack.reports[0].tables) == tables

@@ -34,6 +34,7 @@ _MIN_NUMERIC_SHARE = 0.25  # of the cells of a data table, without its first col
 _CHECKBOX = regex.compile(r"[☐☑☒□■✓✔✗✘]")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|[a-zA-Z]|[ivx]{1,5})[.)]?|[•●▪o]")
 _SIGNATURE_FIELD = regex.compile(r"[\W_]*(?:sign(?:ed|ature)|dated?|name)?[\W_]*", regex.IGNORECASE)
+_OFFICER_FIELDS = frozenset(("author", "report_author", "contact"))
 _OPENING_SECTIONS = frozenset(("recommendations", "summary", "purpose", "reason"))
 
 Rows = Sequence[list[Cell]]
@@ -211,7 +212,7 @@ def _is_form(rows: Rows) -> bool:
     colons = sum(row[0].text.endswith(":") for row in split_rows)
     if len(rows) <= _MAX_FORM_ROWS and colons >= max(2, _MOST * len(split_rows)):
         return True
-    has_title = len(rows[0]) == 1 and any(map(_starts_with_label, rows[1:]))
+    has_title = len(rows[0]) == 1 and any(label_field(row[0].text) in _OFFICER_FIELDS for row in rows[1:])
     fields = rows[1:] if has_title else rows
     return len(fields) >= 2 and all(map(_alternates, fields)) and not _has_header(fields)
 

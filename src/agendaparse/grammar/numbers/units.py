@@ -23,22 +23,29 @@ _SCALE_STEMS = ("£", "gbp", "pounds", "000", "hundred", "thousand", "illion")  
 
 _SCALE_IN_FULL = r"(?: (?: tens | hundreds ) \ of\  )? (?: hundred | thousand | [mb]illion | trillion )"
 _STATES_SCALE = r"""                        # the words before a scale, unlike "cost thousands" or "brings in millions"
-    (?: ^ | \( | [,:–-]\  | (?<! \b(?: br(?:ing|ought) | result | dr[ae]w | tak | took ) \w{0,3}\  ) \bin\  )
+    (?: ^ | [(\[] | (?: [.,;:–-] | \d[/-]\d{2,4} )\ (?=\w)
+      | \b(?: (?: figures | amounts | values )\ are | (?: expressed | shown )\ as )\ (?=\w)
+      | (?<! \b(?: br(?:ing|ought) | result | dr[ae]w | tak | took ) \w{0,3}\  ) \bin\  )
 """
-_ENDS_SCALE = r"(?! \w | \ (?! (?: and | unless | except | at | per | for | sterling )\b ) \p{L} )"  # "Million Trees"
+_ENDS_SCALE = r"""                          # "in millions by service", but not "Million Trees"
+    (?: (?<= \bin\ \w{7,8}s (?: \ of\ pounds )? ) (?! \w | \ of\b )
+      | (?! \w | \ (?! (?: and | unless | except | at | per | for | sterling )\b ) \p{L} ) )
+"""
+_HEADER_START = r"^ (?: (?: net | gross | total | annual | revenue | capital )\  ){0,2} \w{1,20}\ "  # "Net cost "
 _UNIT = rf"""
       (?: £ (?: ['’]?s\b )? | \bGBP | \bpounds\b ) [\s(‘’'`´,]{{0,3}} (?: in\  | x\ ? | \.(?=000) )?
         (?P<scale> {_SCALE_IN_FULL} | {SCALE_WORD} | mill?                      # "£m", "£ (millions)"
                  | 0,?0[0,]{{0,6}}(?<!,) | 1,?000 (?= ['’]?s ) | (?<=x\ ?) 1,?000   # "£'000", "£1,000s"
                  | (?<=£) (?: b | mm | t[hnr] ) | (?<=£['’]) (?!s\b) [a-z]{{1,4}} )
         (?: ['’]?s )? (?! [\w²] | \.\d )
-    | \b (?= \w+s\ of ) (?<= {_STATES_SCALE} ) (?P<scale> {_SCALE_IN_FULL} ) s \ of\  (?: pounds | £ ) {_ENDS_SCALE}
+    | \b (?= \w+s\ of ) (?<= {_STATES_SCALE} | {_HEADER_START} )
+        (?P<scale> {_SCALE_IN_FULL} ) s \ of\  (?: pounds | £ ) {_ENDS_SCALE}
     | (?P<pounds> £ (?: ['’]?s\b )? (?! [\s(-]* \d ) | \bGBP\b (?! \s*\d ) )     # "over £500" is an amount
     | (?P<percent> (?<! (?: \d | (?<![\d/-]) \b\d{{1,3}}\  ) ) (?: % | \bper\ ?cent\b ) | \bpercentage\b )
 """
 _BARE_SCALE = rf"""
       {_STATES_SCALE} (?P<scale> {_SCALE_IN_FULL} ) s? {_ENDS_SCALE}            # "(in millions)"
-    | (?<= ^(?: \w{{1,20}}\  ){{1,2}} | \d\  ) (?P<scale> {_SCALE_IN_FULL} ) s $    # "Net cost millions"
+    | (?<= {_HEADER_START} (?: \w{{1,20}}\  )? | \d\  ) (?P<scale> {_SCALE_IN_FULL} ) s $    # "Net cost millions"
     | (?: ^ | [(‘’'] | (?<! \b\d{{1,3}} | , )\  ) (?P<scale> 000 ) (?: ['’]?s )? \b     # "Cost '000"
 """
 _UNITS = regex.compile(rf"(?ix) (?= [£%ghmbpt] ) (?<! nearest\  ) (?: {_UNIT} )")

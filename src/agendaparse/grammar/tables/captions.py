@@ -15,6 +15,7 @@ MAX_NOTE_WORDS = 60
 
 _CAPTION = regex.compile(r"(?i)(?:table|chart|figure|tabl)(?!\p{L})")
 _NUMBERED_CAPTION = regex.compile(r"(?i:table?) ?\p{Lu}?\d[\w.]*+(?!,? \p{Ll})")  # but not "Table 2 shows"
+_CHART_LABEL = regex.compile(r"\d{1,3}(?:,\d{3})+")  # a figure on a line of its own, as on an axis
 _NOTE = regex.compile(
     r"""
     (?: notes?\s*\d*\s*: | source\s*: | key\s*: | \*+ | † | \(?\d\)\s+note                # Note 1:
@@ -64,6 +65,8 @@ def find_caption_lines(lines: Sequence[TextLine | None]) -> dict[int, CaptionLin
 
 def choose_title(own: str | None, beside: str | None, *, is_explicit: bool) -> tuple[str | None, str | None]:
     """Return the better of a table's title row and the title beside it, and the other if that has the scale."""
+    if own and beside and _NUMBERED_CAPTION.match(own) and _NUMBERED_CAPTION.match(beside):
+        return own, None  # the other belongs to another table
     title, other = (beside, own) if beside and (is_explicit or not own) else (own, beside)
     is_needed = other and scales_in(other) and not scales_in(title or "")
     return title, other if is_needed else None
@@ -111,7 +114,7 @@ def _units_above(texts: dict[int, TextLine], table: int) -> list[int]:
         is_unit = names_unit(line.text) or (len(line.text.split()) <= MAX_NOTE_WORDS and scales_in(line.text))
         if is_unit and not is_earlier_note:
             return [index]
-        if line.is_heading and not _is_caption(line):
+        if (line.is_heading and not _is_caption(line)) or _CHART_LABEL.fullmatch(line.text):
             break
     return []
 

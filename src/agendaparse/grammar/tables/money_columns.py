@@ -70,6 +70,7 @@ _MEASURE_HEADER = regex.compile(
 )
 _PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\brate per\b")
 _WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
+_NAMES_YEAR = regex.compile(r"(?i)\d\d|\w year\b")  # accounts may put last year's figures before the names
 _ROW_NUMBER = regex.compile(r"[1-9]\d?(?:\.\d\d?)?")
 _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE" is a saving
     rf"""(?ix) ^(?: (?: total | average | council )\  )?
@@ -426,6 +427,8 @@ class _MoneyColumns:
         """The unit of a column of money; None if a text names an unknown scale, or several."""
         # A scale without a pound sign, "(in thousands)", also multiplies a column that is headed "£".
         texts = [statement, *(text for text in self._table_texts if not unit_of(text))]
+        if not self._headers[column]:  # its own may have run into another header: "(£000) (£m)"
+            texts = [*(header for header in self._headers if len(scales_in(header)) > 1), *texts]
         sign = next(filter(scales_in, texts), "")
         scales = set(scales_in(sign))
         if not statement and not self._has_pound_signs(column) and not self._has_scaled_figures(column):
@@ -484,7 +487,7 @@ class _MoneyColumns:
         first, *others = self._numbers
         if len(first) < 2 or not any(others) or others[0] or self._payments or names_money(self._headers[0]):
             return False
-        if not all(map(_ROW_NUMBER.fullmatch, first)):
+        if _NAMES_YEAR.search(self._headers[0]) or not all(map(_ROW_NUMBER.fullmatch, first)):
             return False
         numbers = [[parse_int(part) or 0 for part in text.split(".")] for text in first]
         return all(before < after for before, after in pairwise(numbers))
