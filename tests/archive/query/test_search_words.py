@@ -182,6 +182,6 @@ def test_a_search_that_would_take_too_long_is_refused(archive, monkeypatch):
             archive.search(words)
 
 
-def test_too_many_alternatives_in_brackets_are_refused(archive):
-    with pytest.raises(agendaparse.UsageError, match="too many alternatives"):
-        archive.search(" OR ".join(f"(zebra{n} yak{n})" for n in range(7)))
+def test_a_search_may_have_many_alternatives_in_brackets(archive):
+    alternatives = " OR ".join(f"(zebra{n} yak{n})" for n in range(9))
+    assert len(archive.search(f"{alternatives} OR b*")) == len(archive.search("b*")) > 0

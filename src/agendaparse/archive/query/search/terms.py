@@ -21,7 +21,7 @@ MAX_COMPOUND_CHARS: Final = 30
 MAX_COMPOUND_PHRASE: Final = 12  # words; a longer phrase was copied from a paper, and is matched as it is
 MAX_SHORT_TOKENS: Final = 40  # of a query that is run whatever its words
 MAX_POSTINGS: Final = 1_000_000  # that a longer one may read, which takes about two seconds
-MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets
+MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets; further alternatives are taken as phrases
 MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
 
@@ -145,10 +145,7 @@ def _terms(text: str, vocabulary: Vocabulary, *, is_excluded: bool = False) -> t
         part = _terms_at(wanted, at, vocabulary)
         if parts and part and any(typed.text == "OR" for typed in wanted[before:at]):
             if len(part) > 1 and len(parts[-1]) * len(part) > MAX_COMBINATIONS:
-                raise UsageError(
-                    "The search has too many alternatives of several words.",
-                    remedy='Use fewer, or put them in quotes: "bus shelter" OR "park bench".',
-                )
+                part = [_term(wanted[at], vocabulary)]
             parts[-1] = [_either(first, second) for first in parts[-1] for second in part]
         elif part:
             parts.append(part)
