@@ -97,6 +97,7 @@ PRINTED = "HW11AB S106 30/0412/FUL E1.12 Phase1 resolves government Thornmere £
 PRINTED += [*"McIver 240l 10th 12B B1234 II 3.1a 7o'clock adjournment".split(), "a loan of £4,100", "24,100 homes"]
 PRINTED += [*"TBC £1.250m (£4,100.50) £5-£10 £9/hour £000s -1,200 €9,400 1,200sqm".split(), "hold a bold line"]
 PRINTED += ["Ms Connell", "Mr Barbour saw the harbour", "£1.250 million"]
+PRINTED += ["FoI", "NetIncome", "£50.It", "£50.00;Elmbury", "ambitious ambitions"]
 
 
 @pytest.mark.sweep(every=7)

@@ -41,7 +41,7 @@ _SUM = regex.compile(
     [-–−+=~<>c£$€(\[“"‘']{0,2}
     (?: \d{1,3} (?:,\d{3})+ | \d+ ) (?: \.\d\d? | \.\d+ (?<!0) | \.\d+ (?=\s?[mbkM]) )?  # 1,200.50 and 1.250m
     (?: [kKmMBp] | [bB]n | [mb]illion | p[a-z]{1,3} | (?<=000)s )?
-    (?! [.,;:]?\w )
+    (?: (?! [.,;:]?\w ) | (?= [.,;:]? \p{Lu} (?![ol]+\b) \p{Ll} (?<!\d.[mk]) ) )  # or only a space is missing: £50.It
     """,
     regex.VERBOSE,
 )
@@ -59,7 +59,7 @@ _LETTER_IN_NUMBER = r"""
     | \d{1,3} [SBZ] \.? \d{2,3} | \d{1,3} \.? [SBZ] (?=%)                   # 4S00, 2.S%
 """
 _WRONG_LETTER = r"""
-      (?!Ma?cI|LinkedIn) \p{L} \p{Ll}{1,20} I{1,2} \p{Ll}{0,20}             # ViIIage
+      (?!Ma?cI|LinkedIn|[EFNR]oI\b) \p{L} \p{Ll}{1,20} I{1,2} (?!n\p{Ll}{4}) \p{Ll}{0,20}   # ViIIage, not NetIncome
     | \p{Lu}{3,20} l \p{Lu}{1,20}                                           # PUBLlC
     | \p{L}{2,20} [cmtv] ll \p{Ll}{0,20} | l [nmt] \p{Ll}{0,20} (?<!ltd|ltr|ltrs)   # untll, lnvoice
     | \p{L}{1,20} [|!~^{}\\] \p{Ll}{1,20}                                   # wi|l
@@ -93,7 +93,8 @@ def _lookalike_words(text: str) -> Iterator[str]:
         if known := _KNOWN_BY_SKELETON.get(skeleton):
             yield from (word for word in spellings if word != known and word not in _REAL_LOOKALIKES)
         elif len(skeleton) >= MIN_COMPARED_CHARS and any(map(str.isalpha, spellings)):
-            in_lower_case = [word for word in spellings if word in printed]  # "Barbour" is a name
+            # "Barbour" is a name, and "ambitious" and "ambitions" are both words.
+            in_lower_case = [word for word in spellings if word in printed and not word.endswith("ious")]
             yield from in_lower_case[1:]
 
 
