@@ -30,3 +30,15 @@ def test_a_bold_label_starts_a_paragraph():
 def test_lines_with_bars_are_a_table_under_a_usual_header(first, is_table):
     (section,) = parse_text(f"{first}\nAsh Ltd | Rope | £40").sections
     assert any(block.table for block in section.blocks) is is_table
+
+
+def test_bold_labels_after_a_lead_in_stay_in_its_paragraph():
+    (section,) = parse_text("**Resolved:** to approve:\n**Phase 1:** gates\n**Phase 2:** weir").sections
+    assert len(section.blocks) == 1
+
+
+@pytest.mark.parametrize(("menu", "status"), [("<ol><li>Home<li>Meetings</ol>", "Present"), ("", "In attendance")])
+def test_a_page_of_attendance_is_not_a_paper(menu, status):
+    rows = f"<tr><th>Attendee<th>Attendance<tr><td>Cllr Ann Ash<td>{status}<tr><td>Cllr Bo Elm<td>Apologies"
+    (minutes,) = parse_text(f"<html>{menu}<h1>Cabinet - 7 May 2030</h1><table>{rows}</table>").minutes
+    assert [entry.person.name for entry in minutes.attendance] == ["Ann Ash", "Bo Elm"]

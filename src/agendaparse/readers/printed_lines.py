@@ -75,8 +75,12 @@ def with_empty_lines(lines: Sequence[str]) -> Iterator[str]:
         is_long = len(passage) >= MIN_UNSPACED_LINES
         width = _wrap_width(passage) if is_long else 0
         yield passage[0]
+        is_in_list = False  # labels after a lead-in such as "to approve:" are parts of its sentence
         for above, below in pairwise(passage):
-            if (is_long or _BOLD_LEAD.match(below)) and _ends_paragraph(above, below, width):
+            if above.endswith(":") and not above.endswith("**:"):
+                is_in_list = True
+            starts_field = not is_in_list and _BOLD_LEAD.match(below)
+            if (is_long or starts_field) and _ends_paragraph(above, below, width):
                 yield ""
             yield below
 

@@ -116,3 +116,17 @@ def test_rows_with_bars(rows):
 def test_the_purpose_under_a_title_heads_no_group():
     pack = parse_text("Agenda\n\n1     Apologies\n\n2     Harbour Fees\n      To discuss\n\n3     Buoys\n\f")
     assert [(item.description, item.group) for item in pack.agenda[1:]] == [("To discuss", None), (None, None)]
+
+
+@pytest.mark.parametrize(
+    ("line", "end"),
+    [("Action Plan 2031", " Action Plan 2031"), ("Ann Ash", ""), ("Verbal Update", ""), ("\nFinance", "")],
+)
+def test_a_title_may_wrap_at_a_narrow_margin(line, end):
+    pack = parse_text(f"Agenda\n1. Apologies\n2. Harbour Safety and Public Access\n{line}\n3. Fees")
+    assert pack.agenda[1].title == f"Harbour Safety and Public Access{end}"
+
+
+def test_every_item_may_be_rated():
+    pack = parse_text("Agenda\n1. Pier (Red)\n2. Hall (Amber)\n3. Weir (Green)")
+    assert (len(pack.agenda), pack.rag_tables) == (3, ())

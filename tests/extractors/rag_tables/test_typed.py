@@ -199,6 +199,8 @@ def test_a_table_in_a_cell_is_read_row_by_row(header, first, rest):
     [
         (("Mend the weir", "Paint the bridge", "Monitor water levels"), 3),
         (("Escalate to the board", "Review monthly", "None"), 0),
+        (("Write a recovery plan", "Tell the manager", "No action"), 0),
+        (("Stop work", "Tell the manager", "Business as usual"), 0),
         (("Act immediately", "Keep under review", "No action needed"), 0),
     ],
 )
@@ -249,3 +251,8 @@ def test_a_paragraph_stays_apart_from_the_bullet_above_it(last, text):
 def test_plain_text_has_no_bold_first_line(font, expected):
     first = Block(text="Canal", bold=True, style=Style(font, 10, True, False, 0))
     assert separated_text(Cell(0, 0, [first, Block(text="Lock Repairs")]), has_themes=False) == expected
+
+
+def test_the_next_heading_may_have_the_number_after_a_list():
+    text = "3. Where we are\n\n1. Gates - Red\n2. Weir - Green\n3. Path - Amber\n\n4. Finance\n\nNone."
+    assert len(rated(parse(REPORT.format(text)))) == 3

@@ -25,6 +25,7 @@ from agendaparse.extractors.agenda.columns import (
 from agendaparse.extractors.agenda.paragraphs import (
     is_next_line,
     is_own_line,
+    is_wrapped_title,
     point_beside,
     split_by_style,
     tabbed_at,
@@ -162,8 +163,11 @@ def _without_leader(entry: Block) -> Block:
 def _with_title_ends_joined(entries: Sequence[Block]) -> list[Block]:
     """Join each title to its last line, where layout or a converter made that a paragraph."""
     joined: list[Block] = []
+    longest = max((len(entry.full_text) for entry in entries if entry.label), default=0)
     for entry, below in zip_longest(entries, entries[1:]):
-        if joined and _ends_title(joined[-1], entry, below):
+        is_between_items = bool(joined) and below is not None and below.label is not None
+        is_wrapped = is_between_items and is_wrapped_title(joined[-1], entry, longest)
+        if is_wrapped or (joined and _ends_title(joined[-1], entry, below)):
             joined[-1] = _join(joined[-1], entry)
         else:
             joined.append(entry)

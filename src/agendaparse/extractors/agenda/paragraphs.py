@@ -10,13 +10,16 @@ from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.meetings.exempt import group_heading
-from agendaparse.grammar.names.person import parse_role
+from agendaparse.grammar.names.parse import parse_standalone_name
+from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, parse_role
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import in_capitals
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.lines import segments_of
@@ -28,12 +31,19 @@ MIN_TAB_PT = 30.0  # from the start of a title to a tab stop inside it
 TAB_STOP_PT = 3.0  # by which text may miss a tab stop
 MIN_TITLE_PT, MIN_POINT_PT = 10.0, 5.0  # of one run, left and right of a tab stop inside it
 MAX_DASH_OFFSET_CHARS = 3  # from the dash to the estimated position of the tab stop
+MIN_WRAP_CHARS = 32  # the narrowest margin of typed text
 DASHES = "-–—•"
 _PURPOSE = regex.compile(
     r"""
       (?:Joint\s+)? Reports? \s+ (?:of|by|from) \s+ \p{L}                    # Report of the Treasurer
     | To \s+ (?:consider|receive|approve|note|agree|confirm|discuss|review   # To consider the budget
                |resolve|appoint|elect|report|hear|answer|decide|sign|adopt)\b
+    """,
+    regex.VERBOSE,
+)
+_TITLE_END = regex.compile(
+    r"""(?! (?i: .* \b(?: verbal | oral | attached | enclosed | appendix | items? | part | to | for )\b ) )
+        \p{Lu}\p{L}+ (?: \ (?: \p{Lu}\p{L}+ | and | of | \d{4} (?:[/-]\d+)? ) ){0,4}      # Action Plan 2031/32
     """,
     regex.VERBOSE,
 )
@@ -92,6 +102,26 @@ def is_own_line(before: Block, block: Block) -> bool:
     """Whether a line is too short to have wrapped on a page without columns, and its words do not run on."""
     last = before.lines[-1]
     return last.box.width < SHORT_LINE_PT and judge_break(last.text, block.text) is Break.UNKNOWN
+
+
+def is_wrapped_title(item: Block, block: Block, longest: int) -> bool:
+    """Whether a line ends a title that was typed to a narrow margin: "2. Harbour Safety and Public Access" / "Plan".
+
+    `longest` is the length of the longest numbered line, which the first word must not have fitted in.
+    """
+    if item.numeral is None or block.label is not None or block.style is None or block.style.font != GRID_FONT:
+        return False
+    if (item.bold, item.capitals) != (block.bold, block.capitals) or not item.text[-1:].isalpha():
+        return False
+    with_first_word = f"{item.full_text} {block.text.partition(' ')[0]}"
+    return len(with_first_word) > max(longest, MIN_WRAP_CHARS) and _may_end_title(block.text)
+
+
+def _may_end_title(text: str) -> bool:
+    """Whether capitalised words are neither a presenter, a note nor a heading."""
+    if not _TITLE_END.fullmatch(text) or group_heading(text) is not None or is_standing_title(text):
+        return False
+    return not (TITLED_NAME.match(text) or parse_standalone_name(text) or parse_role(text) or is_job_title(text))
 
 
 def line_style(line: Line) -> tuple[bool, bool, bool]:

@@ -28,6 +28,9 @@ _RESPONSE = regex.compile(
             | actions?\b | risks?\b | (?:report|refer)\ to\b | under\ review | (?:week|month|quarter|annual)ly )""",
     regex.IX,
 )
+_NO_RESPONSE = regex.compile(
+    r"(?i)^(?:no (?:further )?action|none\b|carry on|do nothing)|\bas (?:usual|normal|planned)"
+)
 _MEMBER = regex.compile(r"(?:councillor|cllr|member|candidate)s?\b\.?(?:$| (?-i:\p{Lu}))", regex.I)
 _STAGE_OF_RISK = regex.compile(
     r"(?:inherent|gross|initial|current|residual|net|target)(?: risk| score| rating)*", regex.I
@@ -145,7 +148,9 @@ def _are_tasks(column: RagColumn) -> bool:
 
 
 def _are_responses(column: RagColumn) -> bool:
-    """Whether several actions say how to respond to any rating: "Escalate to the board", "No action needed"."""
+    """Whether the actions say how to respond to any rating: "Escalate to the board", "No action needed"."""
+    if any(map(_NO_RESPONSE.search, column.texts)):
+        return True
     return sum(1 for text in column.texts if _RESPONSE.search(text) or defined_status(text)) > 1
 
 

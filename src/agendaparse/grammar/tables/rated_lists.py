@@ -7,6 +7,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import rag_grade, read_status
@@ -103,9 +104,10 @@ def _are_items(entries: Sequence[_Entry], above: str, lines: Sequence[str]) -> b
     last = entries[-1]
     if not first.ref.rstrip(".)").isdecimal():
         return False
-    if any(_is_next_ref(_ref_of(line), first.ref) for line in above.split("\n")):
+    if any(is_agenda_heading(line) or _is_next_ref(_ref_of(line), first.ref) for line in above.split("\n")):
         return True
-    if _NAMES_STATUS.search(above) or _NAMES_SUBJECT.search(above):
+    has_own_numbers = _ref_of(above).endswith(".")  # they start again under a numbered heading
+    if has_own_numbers or _NAMES_STATUS.search(above) or _NAMES_SUBJECT.search(above):
         return False
     return any(_is_next_ref(last.ref, _ref_of(line)) for line in lines[last.line + 1 : last.line + CONTEXT_LINES])
 

@@ -70,9 +70,11 @@ class MeetingPage:
         """
         if self.rows or not self.attendees:
             return False
-        if not any(attendee.status == "Present" for attendee in self.attendees):
+        if not any(attendee.status in ("Present", "Apologies") for attendee in self.attendees):
             return True
-        return any(item.numeral or _DECISION_CUE.search(item.text) for item in page if isinstance(item, Block))
+        blocks = [item for item in page if isinstance(item, Block)]
+        title = next((at for at, block in enumerate(blocks) if block.kind == "heading"), 0)  # menus may be numbered
+        return any(block.numeral or _DECISION_CUE.search(block.text) for block in blocks[title:])
 
     def minutes(self, page: Sequence[Item]) -> list[Item]:
         """The minutes as a paper of their own, given the items of the whole page; empty if there are none."""
