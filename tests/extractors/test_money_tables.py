@@ -174,3 +174,9 @@ def test_a_titled_grid_is_a_form_only_if_it_names_an_officer(label, tables):
     rows = "".join(f"<tr><td><b>{name}</b><td>Ann Ash" for name in ("First draft", "Site visit", "Last draft", label))
     pack = parse(REPORT, f"<p>Dues rose.<table border=1><tr><th colspan=2>Progress so far{rows}</table>")
     assert len(pack.reports[0].tables) == tables
+
+
+def test_a_valuation_after_the_payments_is_not_one():
+    paid = "<h2>3. Payments</h2><p>Ash Ltd rope £20.10<p>Oak Ltd paint £31.40"
+    pack = parse(MINUTES, paid, "<p>It was decided to value the new slipway at £9000 in the list of assets.")
+    assert "payments-unclaimed" not in pack.quality.reasons

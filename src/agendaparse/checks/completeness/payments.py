@@ -79,6 +79,7 @@ _OTHERS_PAY = regex.compile(
 _NO_PAYMENT = regex.compile(  # an amount that the words beside it make a result, a limit, a change or a price
     r"""(?ix) \b(?: (?: loss | profit | surplus | deficit | saving | discrepancy | increase | limit | price ) \ of
                   | (?: payments | invoices | cheques ) \ (?: up\ to | over | above | under | below )
+                  | (?: value | insure ) d? \ (?: \w+\  ){0,4} at
                   | by | generated | (?<! \bbe\  ) raised | been\ given | approximately ) \ £\ ?[\d,.]++
     | £\ ?[\d,.]++ \ (?: per | annually )\b"""
 )
