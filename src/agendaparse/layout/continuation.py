@@ -92,8 +92,17 @@ def _continues(line: NextSegment, paragraph: OpenParagraph, started: Sequence[Op
         and _is_aligned(line.segment, paragraph, margins)
         and not _starts_new_block(line, paragraph)
         and _was_wrapped(line, paragraph, margins)
+        and not _follows_bullet(line.segment, paragraph)
         and not _starts_next_row(line.segment, paragraph, started)
     )
+
+
+def _follows_bullet(segment: Segment, paragraph: OpenParagraph) -> bool:
+    """Whether a new sentence starts under the bullet of a point that fills one line: "• oak" / "The trees ..."."""
+    last = paragraph.segments[-1]
+    if not last.text.startswith("•") or not _same_edge(segment.box.x0, last.box.x0):
+        return False
+    return _SENTENCE_START.match(segment.text) is not None and judge_break(last.text, segment.text) is Break.UNKNOWN
 
 
 def _is_split_address(above: str, below: str) -> bool:
