@@ -93,6 +93,7 @@ def test_a_heading_need_not_name_a_body() -> None:
         "Last winter\n2.3 The hill was closed twice.",
         "# Last winter\n2.3 The hill was closed twice.",
         "# Last winter\n2.3 The hill will be closed again.",
+        "# Last winter\n2.3 The hill won't be closed again.",
         "# Courses open to us: the options\n2.3 The hill be closed.",
         "Stock list (RAG)\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
         "--- Stock ---\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
@@ -133,6 +134,8 @@ def test_the_clauses_are_not_cut_short(text: str) -> None:
         ("The Roads and Parks Committee is invited to buy salt.", ["buy salt."]),
         ("Residents are asked to buy salt.", []),
         ("Councillors are invited to attend the depot.", []),
+        ("Members are requested to wear boots.", []),
+        ("Members are invited to approve the route.", ["approve the route."]),
         (
             "Recommendation 1: Buy a tonne of salt for the north barn.\n"
             "Recommendation 2: Buy a tonne of salt for the south barn.",
@@ -219,3 +222,14 @@ def test_a_clause_that_a_model_quotes_alone_keeps_its_lead_in() -> None:
 
 def test_bullets_stay_apart() -> None:
     assert recommendations("# Recommendations\n• Buy salt\n• Spread it")[0].text == "Buy salt • Spread it"
+
+
+def test_the_last_unpunctuated_line_is_not_the_caption_of_a_table() -> None:
+    table = "| Barn | Tonnes |\n| North | 40 |\n| South | 12 |"
+    (found,) = recommendations(f"# Recommendations\nApprove the route\nRaise salt stocks\n{table}")
+    assert found.text.endswith("Raise salt stocks")
+
+
+def test_next_steps_that_continue_the_numbers_are_not_recommended() -> None:
+    (found,) = recommendations("# Recommendations\n1. Buy salt.\n2. Spread it.\n# Next steps\n3. Appoint a driver.")
+    assert found.text == "1. Buy salt. 2. Spread it."

@@ -50,3 +50,8 @@ def test_a_telephone_number_does_not_end_the_authors():
 )
 def test_a_slash_separates_posts_or_contacts(contacts, roles):
     assert [contact.role for contact in report(f"Title: Salt\nContact officer: {contacts}").contact_officers] == roles
+
+
+def test_a_remit_after_a_dash_stays_in_the_committee():
+    found = report("Report to Scrutiny Committee - Roads and Parks\n\n4 June 2030\n\nWinter Gritting")
+    assert (found.committee, found.title) == ("Scrutiny Committee - Roads and Parks", "Winter Gritting")

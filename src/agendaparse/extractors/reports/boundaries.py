@@ -43,7 +43,9 @@ from agendaparse.grammar.reports.recommendations import (
 _AFTER_RECOMMENDATIONS = regex.compile(r"(?:sign(?:ed|ature)\s*(?:by\s*)?|note\s*|n\.?b\.?\s*):", regex.IGNORECASE)
 _BEFORE_REASONS = regex.compile(r"For the following reason(?:s|\(s\))?:")
 _PART_OF_RECOMMENDATION = regex.compile(r"(?:either|or|and|subject\sto|conditions?|informatives?)\b", regex.IGNORECASE)
-_OPTIONS = regex.compile(r"\b(?:option|alternative|proposal|reason|conclusion)", regex.IGNORECASE)
+_OTHER_ACTIONS = regex.compile(  # headings whose paragraphs are worded like recommendations
+    r"(?i)\b(?:option|alternative|proposal|reason|conclusion|next\ssteps|timetable|implementation)"
+)
 _MAX_CAPTION_WORDS = 8
 _MAX_NAME_LINE_WORDS = 25
 _MIN_COMMENTARY_WORDS = 15
@@ -167,6 +169,8 @@ def _heads_other_table(section: ReportSection, block: Block, following: Flow) ->
     if block.text.endswith((".", ";", ",")) or not _is_finished(last) or _announces(last, block.text):
         return False
     if block.label is not None and last_clause(section) is not None:
+        return False
+    if not (last.label or last.text.endswith(".") or section.run_in or is_heading(block)):  # one more line of a list
         return False
     if "table" in words_of(last.text) or reads_as_recommendation(block.text) or starts_with_lead_in(block.text):
         return False
@@ -396,7 +400,7 @@ def _subheads_clause(section: ReportSection, heading: Block, following: Flow) ->
     if is_numbered(below) and not (below.label or "").endswith(")"):
         if _is_sub_number(below, section) and reads_as_recommendation(below.text):
             return True
-        return not _OPTIONS.search(heading.text) and _continues_clauses(section, below)
+        return not _OTHER_ACTIONS.search(heading.text) and _continues_clauses(section, below)
     if _awaits_clauses(section):
         return bool(section.items)
     clause = last_clause(section)

@@ -124,7 +124,7 @@ _STATEMENT = regex.compile(
     r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s(?:\w+ed|to)\b))\s"
 )
 _SUBJUNCTIVE = regex.compile(  # "The fee be raised", but not "The fee will be raised"
-    r"(?:(?!(?:to|that|will|shall|\w+ould|can|cannot|may|might|must)\s)\S+\s){1,8}be\s", regex.IGNORECASE
+    r"(?:(?!(?:to|that|will|shall|\w+ould|can|cannot|\w+n['’]t|may|might|must)\s)\S+\s){1,8}be\s", regex.IGNORECASE
 )
 _NARRATIVE_START = regex.compile(r"To\s|That\s(?:said|is|was|being)\b|(?:Note|Grant)\b(?!\sthe\s)")  # "To date, ..."
 _IMPERATIVE = regex.compile(  # a word before an article or a number, unless it is a preposition or the like
@@ -185,7 +185,8 @@ _CUE = regex.compile(
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
     | (?=(?:It\sis|I|We|Officers)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)     # It is recommended that
-    | (?=(?:Members|Councillors|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})    # The Parks Committee
+    | (?!(?:Members|Councillors)\sare\s(?:invited|requested)\sto\s(?!(?i:{_DECIDE})\b))   # not "to arrive early"
+      (?=(?:Members|Councillors|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})    # The Parks Committee
         \s(?:is|are)\s(?:therefore\s)?(?i:asked|recommended|invited|requested)        # ... is asked to
         \sto\b(?!\s(?:attend|bring|contact|declare)\b))
     """,

@@ -34,7 +34,9 @@ from agendaparse.grammar.reports.title_lines import (
 )
 from agendaparse.grammar.text import fold
 
-_BEFORE_SUBJECT = regex.compile(r": | [-–—] (?=\S+ \S)")  # one word after a dash may be an area
+_BEFORE_SUBJECT = regex.compile(  # a dash may also add a body's area or remit: "Scrutiny Panel - Adult Care"
+    r"(?i): | [-–—] (?=\S+ \S)(?<!\b(?:area|scrutiny|select)\b.{1,20})"
+)
 _DOTTED_DATE = regex.compile(r"\b(\d{1,2})\.(\d{1,2})\.(\d\d)\b")  # "4.5.31" is a date only after a date's label
 _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
     rf".+?{BODY_NOUN}\s+(?:meeting\s+)?date(?:\s+\d{{4}}/\d\d(?:\d\d)?)?", regex.IGNORECASE
