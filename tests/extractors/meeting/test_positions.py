@@ -142,3 +142,16 @@ def test_a_sentence_is_not_a_committee():
 def test_the_committee_of_a_report_is_read_whole(name):
     text = f"**PIER RENTS** / **{name} - 6 May 2031** / Report of: Treasurer / ## Recommendation / That rents rise."
     assert parse(text).reports[0].committee == name
+
+
+@pytest.mark.parametrize(
+    ("line", "committee"),
+    [("Wessex", PARISH), ("North Ambryshire", PARISH), ("Ann Ash", PARISH), ("Open Spaces", "Open Spaces")],
+)
+def test_a_county_or_a_person_under_a_parish_is_not_its_committee(line, committee):
+    assert parse(f"{PARISH} / {line} / {AGENDA}").meeting.committee == committee
+
+
+@pytest.mark.parametrize("paper", ["Newsletter", "Statement"])
+def test_a_paper_by_the_council_is_not_part_of_its_name(paper):
+    assert parse(f"{paper} by {PARISH} / {AGENDA}").meeting.council == PARISH

@@ -25,7 +25,7 @@ from agendaparse.grammar.meetings.names import (
 )
 from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.person import has_name_words, is_job_title
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import line_kind
@@ -35,6 +35,9 @@ MAX_NAME_LINES = 3
 _LETTERHEAD = regex.compile(
     rf"""(?ix) ^ (?: \w+ing \s (?: the | our | your | together ) \b   # a motto: "Serving the Village"
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
+)
+_SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
+    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgt]y|ery|nel))\b"
 )
 
 
@@ -94,9 +97,17 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     if _LETTERHEAD.match(text) or is_protective_marking(text):
         return True
     kind = line_kind(text)
+    is_local = council is not None and is_local_council(council.name)
     if kind == "department":
-        return council is None or not is_local_council(council.name)
-    return kind in ("council", "release", "status", "year")
+        return not is_local
+    return kind in ("council", "release", "status", "year") or (is_local and _is_proper_name(text))
+
+
+def _is_proper_name(text: str) -> bool:
+    """Whether a line may be a parish's county or clerk, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
+    if text.lower().endswith("shire"):
+        return True
+    return has_name_words(text.split(), is_expected=True) and not (_SUBJECT_WORD.search(text) or names_function(text))
 
 
 def _lines_above_date(lines: list[Block]) -> list[Block]:

@@ -294,7 +294,8 @@ def _whole_text_name(text: str) -> str | None:
 _BEFORE_NAME = regex.compile(
     rf"""
     .* \b(?:meeting|minutes?|proceedings|agenda|notice|summons|chambers?|offices    # Inaugural Meeting of Ambry Council
-           |rooms?|\p{{L}}+ed\sby|agm|working\s(?:group|party)
+           |rooms?|agm|working\s(?:group|party)
+           |(?:\p{{L}}*(?:ed|ment|ation|letter)|response)\sby                        # Statement by Ambry Council
            |{COMMITTEE_OR_CABINET}|body|clerk|members?|chair\p{{L}}*)\b              # Health Panel of Ambry Council
     (?!(?<=forum)\s(?:town|parish)\scouncil)                                        # not Ambry Forum Town Council
     (?:,|\s+(?:of|for|to|the|a|an)\b)* \s*
