@@ -157,3 +157,21 @@ def test_two_aligned_columns():
 def test_wards_beside_titled_names_need_no_header():
     found = members("Members\nCllr Ann Ash    Alder Holt\nCllr Bo Elm     Tarn Holm\nCllr Cy Oak     Quay")
     assert [member.person.name for member in found] == ["Ann Ash", "Bo Elm", "Cy Oak"]
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "First name,Surname,Ward\nAnn,Ash,Mill\nBo,Elm,Quay",
+        "Surname | Forename | Ward\nAsh | Ann | Mill\nElm | Bo | Quay",
+        "Name | Surname | Ward\nAnn | Ash | Mill\nBo | Elm | Quay",
+    ],
+)
+def test_a_name_in_two_columns(table):
+    assert described(members(f"Members\n{table}")) == [("Ann Ash", "Mill", None), ("Bo Elm", "Quay", None)]
+
+
+@pytest.mark.parametrize("label", ["Visiting members", "Also invited"])
+def test_visitors_are_not_members(label):
+    found = members(f"Members: Cllrs Ann Ash (Chair), Bo Elm, Cy Oak\n\n{label}: Cllr Di Yew")
+    assert [(member.person.name, member.role) for member in found] == THREE

@@ -14,7 +14,7 @@ from agendaparse.document.rows import TextCell, are_level, group_into_rows, in_o
 from agendaparse.extractors.membership.rows import MAX_WRAP_STEP, SAME_EDGE
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
-from agendaparse.grammar.names.columns import ColumnKind, column_kind
+from agendaparse.grammar.names.columns import ColumnKind, column_kinds
 from agendaparse.grammar.names.members import is_certain_member, is_role_or_party, members_in
 from agendaparse.grammar.names.person import is_clerk
 from agendaparse.grammar.text import join_lines
@@ -69,16 +69,17 @@ def is_header_row(row: Row) -> bool:
 
 
 def _columns_of(row: Row) -> list[_Column]:
-    if len(row) < 2 or all(column_kind(cell.text) in (None, "name") for cell in row):
+    kinds = column_kinds([cell.text for cell in row]) if len(row) > 1 else []
+    if all(kind in (None, "name") for kind in kinds):
         return []
-    columns = [_Column(cell, _kind_of(cell.text)) for cell in row]
+    columns = [_Column(cell, kind or _kind_of_label(cell.text)) for cell, kind in zip(row, kinds, strict=True)]
     return columns if any(column.kind == "name" for column in columns) else []
 
 
-def _kind_of(heading: str) -> ColumnKind | None:
-    """The kind of a column. A label such as "Councillors" or "Substitutes" heads names."""
+def _kind_of_label(heading: str) -> ColumnKind | None:
+    """A label such as "Councillors" or "Substitutes" heads names."""
     label = read_list_label(heading)
-    return column_kind(heading) or ("name" if label and not label.rest and not label.party else None)
+    return "name" if label and not label.rest and not label.party else None
 
 
 def _column_at(cell: TextCell, columns: Sequence[_Column]) -> _Column | None:
@@ -127,7 +128,7 @@ def _is_same_entry(above: Row, row: Row, columns: Sequence[_Column]) -> bool:
 
 
 def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCell:
-    """A cell of names with its ward and party, and its role after a tab."""
+    """A cell of names with its forename, ward and party, and its role after a tab."""
     own = _column_at(cell, columns)
     if own is None or own.kind != "name":
         return cell
@@ -139,6 +140,8 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
         value = join_lines([other.text for other in beside if _column_at(other, columns) is column])
         if column.kind in ("party", "ward"):
             values[column.kind] = _NO_VALUE.sub("", value) or None
+        elif column.kind == "forename":
+            texts[0] = f"{value} {cell.text}".lstrip()
         elif column.describes and (is_role_or_party(value) or is_clerk(value)):
             texts.append(value)
     text = "\t".join(texts)

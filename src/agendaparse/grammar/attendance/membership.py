@@ -31,7 +31,8 @@ _SECTION = regex.compile(
                   | (?:church|parent\s+governor|parent|diocesan|independent|lay)     # "Lay Members"
                     \s+ (?:representatives?|members?|persons?) )
     | (?P<advising> (?:(?:technical|professional|independent|legal|investment)\s+)* advis[eo]rs?
-                  | observers? | officers? | in\s+attendance )
+                  | observers? | officers? | (?:also\s+)? in\s+attendance | also\s+invited
+                  | (?:visiting|guest) \s+ (?:members?|{ANY_CLLR}) )
     | (?P<ex_officio> ex[\s\-]officio (?:\s+members?)? )
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
     """

@@ -272,7 +272,8 @@ def _separates(mark: str, tokens: Tokens, before: tuple[int, int], name: tuple[i
         return is_complete and (is_repeated or ((is_formal or style.has_commas) and classes[before[0]] in "TI"))
     if mark == "|":  # "Ann Ash | Hazel Moor" are the cells of a row
         lengths = [len(classes[start:end].lstrip("T")) for start, end in tokens.names]
-        is_row = len(lengths) <= 2 or (lengths[0] > 1 and 1 in lengths)  # "Ann Ash | Green | Quay"
+        full_names = sum(length > 1 for length in lengths)
+        is_row = len(lengths) <= 2 or (lengths[0] > 1 and full_names <= 2)  # "Ann Ash | Green | Quay"
         return is_formal or not is_row or style.has_commas
     return is_complete or (mark == "/" and is_formal)
 

@@ -11,14 +11,16 @@ from agendaparse.grammar.names.person import TITLED_NAME, PersonText, is_job_tit
 from agendaparse.grammar.names.words import ORGANISATIONS, PARTIES
 from agendaparse.grammar.text import folded_words
 
-ColumnKind = Literal["name", "ward", "party", "role", "other"]
+ColumnKind = Literal["name", "forename", "ward", "party", "role", "other"]
 
 MIN_KNOWN_PARTIES = 2  # entries from which a list is taken to print a party after each name
 
 _NOT_IN_PARTIES = ORGANISATIONS - {"alliance", "association", "citizens", "network", "uk", "union"}
 _HEADING = regex.compile(
     r"""(?ix)
-      (?: (?P<name> (?: (?:full|councillor|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:councillor|member) )
+      (?: (?P<name> (?: (?:full|councillor|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:councillor|member)
+                  | (?: sur | (?:last|family) \s* ) name )
+        | (?P<forename> (?: fore | (?:first|given) \s* ) name (?:s|\(s\))? )
         | (?P<ward> (?:electoral\s+)? (?:ward|division) (?:s|\(s\))? (?: \s+ (?:name|represented) )?
                   | (?:district\s+)? electoral \s+ area )
         | (?P<party> (?:political\s+)? (?:party|group) | (?:political|party) \s+ (?:affiliation|group) )
@@ -40,6 +42,12 @@ def column_kind(heading: str) -> ColumnKind | None:
     """What the column under a heading holds: "party" for "Political Group". None for any other text."""
     match = _HEADING.fullmatch(heading)
     return cast("ColumnKind", match.lastgroup) if match else None
+
+
+def column_kinds(headings: Sequence[str]) -> list[ColumnKind | None]:
+    """The kind of each column of a header row. Beside "Surname", "Name" heads the forenames."""
+    words = [heading.lower() for heading in headings]
+    return ["forename" if word == "name" and "surname" in words else column_kind(word) for word in words]
 
 
 def is_column_header(text: str) -> bool:

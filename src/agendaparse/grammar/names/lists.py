@@ -53,6 +53,7 @@ _PLAIN_ENTRY = regex.compile(  # "Bo Elm (Chair)", "B. C. Elm", "Elm"
     r"(?P<given>\p{Lu}\p{Ll}++ |(?:\p{Lu}\.? )*+)(?P<surname>\p{Lu}\p{Ll}++)(?P<rest>(?: \([^()]*\))?)\.?"
 )
 _RANKS = ("Principal", "Assistant", "Chief", "Lead", "Trainee")  # posts that also start the titles of others
+_OCCUPATION_ENDINGS = ("ist", "yst", "er", "or", "ant", "ent", "ect", "ian", "ive")
 _NOTE_START = regex.compile(r" (?:\(|[-–—] )")
 _LOWER_CASE_NEXT = regex.compile(r"\s+\p{Ll}")
 _EVERYDAY_SURNAMES = SURNAMES_TOO | RARE_SURNAMES
@@ -360,6 +361,8 @@ class _ListParser:
     def _is_ranked_post(self, segment: NameSegment) -> bool:
         """Whether a rank and unknown words are the last person's post: "Ann Ash, Principal Marine Ecologist"."""
         if segment.position not in _RANKS or not segment.untitled or segment.separator != ",":
+            return False
+        if segment.person is None or not segment.person.name.endswith(_OCCUPATION_ENDINGS):  # "Principal Bo Elm"
             return False
         return len(self.found) == self.clause + 1 and not (self.found[-1].position or self.found[-1].office)
 

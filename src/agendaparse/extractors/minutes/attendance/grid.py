@@ -26,7 +26,7 @@ from agendaparse.grammar.names.cells import (
     is_titled_as_chair,
     may_be_ward,
 )
-from agendaparse.grammar.names.columns import column_kind, is_column_header
+from agendaparse.grammar.names.columns import column_kind, column_kinds, is_column_header
 from agendaparse.grammar.names.job_titles import name_after_title
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role, post_kind
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC, NOBLE_HONORIFIC
@@ -89,7 +89,8 @@ class AttendanceGrid:
 
 def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> AttendanceGrid:
     """Read the rows of one section. `gives_organisations` says that the block puts organisations after names."""
-    rows = _with_offices(list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows)))
+    rows = list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows))
+    rows = _with_offices(_with_forenames(rows))
     headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
     rows, headings = _without_headings(rows)
     columns = _columns(rows)
@@ -99,6 +100,24 @@ def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> 
     return AttendanceGrid(
         _with_posts_split_off(names) if gives_organisations or _gives_posts(names) else names, headings
     )
+
+
+def _with_forenames(rows: Sequence[ListRow]) -> Sequence[ListRow]:
+    """Make one column of those headed "First name" and "Surname"."""
+    top = rows[0].spans if rows else []
+    headers = dict(zip(column_kinds([span.text for span in top]), top, strict=True))
+    if "forename" not in headers or "name" not in headers:
+        return rows
+    found = [ListRow([span for span in top if span is not headers["forename"]], rows[0].spaced)]
+    for row in rows[1:]:
+        spans = list(row.spans)
+        first = next(filter(headers["forename"].aligned_with, spans), None)
+        last = next(filter(headers["name"].aligned_with, spans), None)
+        if first is not None and last is not None and first is not last:
+            spans[spans.index(last)] = replace(last, text=f"{first.text} {last.text}", mark=first.mark or last.mark)
+            spans.remove(first)
+        found.append(ListRow(spans, row.spaced))
+    return found
 
 
 def _with_offices(rows: Sequence[ListRow]) -> list[ListRow]:

@@ -92,8 +92,8 @@ _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
 _NOT_ATTENDING = regex.compile(
-    r"""(?ix) \b (?: contact | cop(?:y|ies) | circulat\w+ | distribut\w+ | (?:sent|issued)\s+to | late(?:ness)?
-                   | move[dr] | propose[dr] | seconde[dr] ) \b"""
+    r"""(?ix) \b (?: contact | cop(?:y|ies) | circulat\w+ | distribut\w+ | (?:sent|issued)\s+to
+                   | late(?:ness)? (?!\s+apolog) | move[dr] | propose[dr] | seconde[dr] ) \b"""
 )
 _VERB = regex.compile(
     r"""(?x) \b (?: apologi[sz]ed|asked|advised|agreed|be|confirmed|declared|explained|gave|had|has|is|are|may|noted

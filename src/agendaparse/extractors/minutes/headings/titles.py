@@ -224,6 +224,8 @@ def _plain_end(text: str) -> int:
 
 def _is_inside_sentence(words: str) -> bool:
     """Whether the words between a title's dash and "Councillor" have begun a sentence: "The Ward", "County"."""
+    if any(person.raw == words.strip() for person in find_people(words)):  # the title names who reports
+        return False
     if len(words.split()) == 1 or _NEW_SENTENCE.match(f" {words}"):
         return True
     return words.rpartition(" ")[2].islower() or ends_mid_phrase(words, Ending.TITLE)
