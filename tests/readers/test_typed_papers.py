@@ -42,3 +42,10 @@ def test_a_page_of_attendance_is_not_a_paper(menu, status):
     rows = f"<tr><th>Attendee<th>Attendance<tr><td>Cllr Ann Ash<td>{status}<tr><td>Cllr Bo Elm<td>Apologies"
     (minutes,) = parse_text(f"<html>{menu}<h1>Cabinet - 7 May 2030</h1><table>{rows}</table>").minutes
     assert [entry.person.name for entry in minutes.attendance] == ["Ann Ash", "Bo Elm"]
+
+
+def test_the_header_of_a_table_of_attendees_is_nobody():
+    table = "|Attendee|Role|Attendance|\n|-|-|-|\n|Cllr Ann Ash|Chair|Present|\n|Cllr Bo Elm|Member|Apologies|"
+    text = f"# Minutes of the Canal Committee held on 7 May 2030\n\n{table}\n\n## 1. Tolls\n\nRESOLVED that they rise."
+    attendance = [(entry.person.name, entry.status) for entry in parse_text(text).minutes[0].attendance]
+    assert attendance == [("Ann Ash", "present"), ("Bo Elm", "apologies")]

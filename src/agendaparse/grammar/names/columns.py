@@ -27,7 +27,7 @@ _HEADING = regex.compile(
         | (?P<role> (?:committee\s+)? role | (?:job\s+)? title | position | post | designation | status )
         | (?P<other> organisation | representing | portfolios? | department | initials )
       ) (?: (?:\s*/\s*|\s+or\s+) \p{L}+ )? :?                                  # "Ward / Division"
-    | (?P<name> councillor | member | officer )"""
+    | (?P<name> councillor | member | officer | attendee )"""
 )
 _WARD = regex.compile(
     r"""(?x) (?i:ward|division) \s*[:–-]\s* (?P<ward> \p{Lu}.+ )                # "Ward: Mill"
