@@ -33,6 +33,7 @@ from agendaparse.layout.wording import Wording
 MIN_BODY_LINES = 2  # with more than one chunk
 TOP_LINES = 3  # of a page, among which a continued table starts
 LOOK_AHEAD = 6  # lines below a line that show how wide the table is
+SENTENCE_WORDS = 10  # in one line of a cell, from which it is running text
 PROSE_WIDTH = 0.6  # share of the table's width; a longer single chunk is running text or a group heading
 
 HeaderCounter = Callable[[Sequence[ChunkRow], int, Wording], int]
@@ -78,6 +79,9 @@ def _find_tables(
             continue
         body, columns = table
         named, columns = _match_header_in_order(header, body, wording) or (header, columns)
+        if _heads_margin(named, body, columns):
+            index += 1
+            continue
         found.append(build_table(named, body, columns, wording))
         index += len(header) + len(body)
         width_at_foot = columns.count if index >= len(rows) - 1 else 0
@@ -110,6 +114,15 @@ def _match_header_in_order(
     row = header[0] if len(header[0].chunks) >= columns.count else split_adjacent_headers(header[0], wording)
     spans_body = columns.at(row.start) == 0 and columns.at(row.end + PUSHED_CHARS) == columns.count - 1
     return ([row], columns) if len(row.chunks) == columns.count and spans_body else None
+
+
+def _heads_margin(header: Sequence[ChunkRow], body: Sequence[ChunkRow], columns: TableColumns) -> bool:
+    """Whether the body is only numbered paragraphs, and the last header, such as "Action", is beyond their text."""
+    if columns.count >= MIN_COLUMNS or not body[0].line.text[0].isdecimal():
+        return False
+    texts = [row.chunks[1] for row in body if len(row.chunks) > 1 and row.line.text[0].isdecimal()]
+    has_sentence = any(len(chunk.text.split()) >= SENTENCE_WORDS for chunk in texts)
+    return has_sentence and all(chunk.end <= header[0].chunks[-1].start for chunk in texts)
 
 
 def _candidate_body(
