@@ -50,6 +50,8 @@ def page_signals(title: list[Signal], page: PageLayout, before: PageLayout) -> l
     title = [*title, *further]
     if not title or ends_report(page) or continuity.repeats_form(before, page):
         return []
+    if continuity.has_only_running_text(before, page):
+        return [Signal.RUNNING_HEAD_CONTINUES]
     may_share_letterhead = Signal.NAME_OF_A_FORM in title
     breaks = (signal for signal in _breaks(page, before) if signal.weight > 0 or not may_share_letterhead)
     return [] if appendix_names(page) & appendix_names(before) else [*title, *breaks]

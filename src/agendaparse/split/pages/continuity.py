@@ -76,7 +76,18 @@ def repeats_form(before: PageLayout, page: PageLayout) -> bool:
 def running_text(page: PageLayout) -> set[str]:
     """The page's running heads and feet without their digits."""
     texts = (f.text for f in page.furniture if f.kind in ("running_head", "running_foot"))
-    return {letters for text in texts if (letters := "".join(filter(str.isalpha, text)))}
+    return {letters for text in texts if (letters := _letters(text))}
+
+
+def has_only_running_text(before: PageLayout, page: PageLayout) -> bool:
+    """Whether a page has no words but the running foot of the one before. In plain text, that is then its top line."""
+    running = running_text(before)
+    lines = filter(None, map(_letters, opening_texts(page)))
+    return bool(running) and all(line in running for line in lines)
+
+
+def _letters(text: str) -> str:
+    return "".join(filter(str.isalpha, text))
 
 
 def paper_shape_changes(before: PageLayout, page: PageLayout) -> bool:
@@ -105,7 +116,7 @@ def body_font(page: PageLayout) -> tuple[str, int] | None:
 
 @cached_on_page
 def _decimal_numbers(page: PageLayout) -> list[list[int]]:
-    labels = (block.label or "" for block in blocks_in(page.items))
+    labels = (block.label for block in blocks_in(page.items) if block.label and "." in block.label[:-1])
     return [list(map(int, label.strip("().:").split("."))) for label in labels if _DECIMAL_NUMBER.fullmatch(label)]
 
 
