@@ -166,10 +166,16 @@ def _opening_features(line: str, *, is_prose: bool) -> Iterator[Feature]:
     if len(heading) <= MAX_HEADING_CHARS and _starts_report_text(heading):
         yield Feature.FIRST_SECTION
     is_remark = is_prose and line.startswith("Attend") and ":" not in line  # "Attendance was poor."
-    if line[:1].isupper() and not is_remark and (starts_present_list(line) or _PRESENT_INSIDE.search(line)):
+    if not is_remark and has_present_label(line):
         yield Feature.ATTENDANCE
     elif _CHAIR_LISTED.search(line):
         yield Feature.CHAIR
+
+
+def has_present_label(text: str) -> bool:
+    """Whether a line has a label such as "Present:". Without one, it cannot have `Feature.ATTENDANCE`."""
+    line = text[:MAX_CHARS]
+    return line[:1].isupper() and (starts_present_list(line) or _PRESENT_INSIDE.search(line) is not None)
 
 
 def dates_in(features: Set[AnyFeature]) -> set[dt.date]:

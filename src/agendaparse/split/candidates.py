@@ -21,6 +21,7 @@ from agendaparse.grammar.paper_lines import (
     Features,
     Labelled,
     dates_in,
+    has_present_label,
     labels_in,
     line_features,
 )
@@ -151,9 +152,13 @@ def _bullet_features(block: Block) -> Set[AnyFeature]:
 
 def _table_features(table: Table, before: Sequence[Item]) -> Set[AnyFeature]:
     """The features of the first cells of a form, such as "Subject | Fees". Any other table is only a table."""
-    cells = {feature for block in islice(blocks_in([table]), MAX_LINES) for feature in line_features(block.text)}
+    texts = [block.text for block in islice(blocks_in([table]), MAX_LINES)]
+    is_list = _is_list(table, before)
+    if is_list and not any(map(has_present_label, texts)):
+        return {Feature.TABLE}  # most tables, whose cells then need not be read
+    cells = {feature for text in texts for feature in line_features(text)}
     needed = _OWN_LINES if len(table.rows) <= NEARBY_LINES else MAIN_LABELS | {Labelled.REFERENCE}
-    is_form = Feature.ATTENDANCE in cells or not (cells.isdisjoint(needed) or _is_list(table, before))
+    is_form = Feature.ATTENDANCE in cells or not (cells.isdisjoint(needed) or is_list)
     return cells - _NOT_IN_CELLS if is_form else {Feature.TABLE}
 
 

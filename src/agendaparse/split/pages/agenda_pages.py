@@ -182,10 +182,10 @@ def _is_supplement(cover: PageLayout) -> bool:
 def _starts_list(page: PageLayout, *, announced: bool, supplement: bool) -> bool:
     if not (announced or supplement or _gives_pages(page)):
         return False
-    titles = list(_numbered_titles(page))
+    titles = _listed_titles(page)
     if not titles or ((supplement or _has_page_range(page)) and not has_report_title_block(page)):
         return bool(titles)
-    standing = sum(map(is_standing_title, titles))
+    standing = _count_standing_titles(page)
     if not standing:
         return False
     return _gives_pages(page) or (announced and standing >= MIN_STANDING_TITLES)
@@ -203,6 +203,16 @@ def _end_of_list(page: PageLayout, following: Iterator[PageLayout]) -> int:
             break
         page = other
     return page.number
+
+
+@cached_on_page
+def _listed_titles(page: PageLayout) -> list[str]:
+    return list(_numbered_titles(page))
+
+
+@cached_on_page
+def _count_standing_titles(page: PageLayout) -> int:
+    return sum(map(is_standing_title, _listed_titles(page)))
 
 
 def _numbered_titles(page: PageLayout) -> Iterator[str]:
