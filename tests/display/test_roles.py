@@ -122,3 +122,16 @@ def test_the_objection_to_a_verb_is_printed(tmp_path: Path) -> None:
     opening = "# Minutes of Elmstow Council\n\n12 May 2031\n\nPresent: Cllr Ash, Cllr Elm\n\n## 1. Pier\n\n"
     path.write_text(f"{opening}It is shut. Members agreed that it was a pity.\n")
     assert "Objection.OPINION" in inspect(path, "--block", "a pity").stdout
+
+
+def test_a_rejected_start_is_listed_with_its_rule_and_score(tmp_path: Path) -> None:
+    report = ["Report to: Cabinet", "Date: 4 June 2035", "Subject: Lido", "Report of: Director", "# 1. Purpose"]
+    report += ["1.1 The lido needs a new pump.", "# 2. Recommendation", "2.1 That a pump be bought."]
+    cited = ["# Previous decision", "Committee: Scrutiny Committee", "Date: 3 March 2035", "Subject: Pools"]
+    path = tmp_path / "report.md"
+    path.write_text("\n\n".join([*report, *cited, "The committee asked for a survey of the pool."]))
+    for options in (["--roles", "--text"], ["--block", "previous decision"]):
+        output = " ".join(inspect(path, *options).output.split())
+        assert "no start at Committee: Scrutiny Committee: the paper above only cites this meeting; score" in output
+    path.write_text("\n\n".join(report))
+    assert "no start" not in inspect(path, "--roles", "--text").output

@@ -87,3 +87,8 @@ def test_a_report_may_repeat_its_title_block_after_a_summary(join):
     body = ["# 1. Introduction", PROSE, *report(TITLES[0])[7:]]
     assert kinds(join([*top, "# Summary", PROSE, PROSE], top + body)) == ["report"]
     assert kinds(join(*map(report, TITLES))) == ["report"] * 3
+
+
+def test_minutes_may_quote_a_whole_report_before_they_close(join):
+    end = ["RESOLVED that the changes be made.", "The meeting closed at 9.00 pm."]
+    assert kinds(join([*MAY, *report(TITLES[0]), *end])) == ["minutes"]
