@@ -7,6 +7,7 @@ from enum import StrEnum, auto
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.closing_words import closes_meeting
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any, folded_words
 
@@ -17,12 +18,14 @@ class Mark(StrEnum):
     """What a line says about its paper. The names are those of the groups in `_MARK`, which has examples."""
 
     AUTHOR = auto()
+    WRITER = auto()  # an `AUTHOR` such as "Author:" or "Prepared by". "Lead:" and "From:" may name a speaker.
     SUBJECT = auto()
     RECOMMENDATION = auto()
     DECISION = auto()
     PRESENT = auto()
     SENT = auto()
     MINUTES_HEADING = auto()
+    REPORT_TOPIC = auto()  # may also head an item, a minute or a section
     REPORT_HEADING = auto()
     ACTIONS_HEADING = auto()
     ITEM_HEADING = auto()  # "Item 3 - Harbour Plan"
@@ -44,7 +47,9 @@ _MARK = regex.compile(
         | (?:(?:report|paper)\ )?(?:prepared|written|submitted|presented|produced|compiled)\ by\b
         | (?:(?:report|paper|lead|document)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))  # Author: Ann Ash
         | by\ (?:the\ )?(?-i:\p{{Lu}})[^.]{{3,60}}$                                            # By Ann Ash, Clerk
-        | (?:(?:\w+\ )?(?:officer|director|owner)|from|by|lead|sponsor|presenter)(?:\ ?:|\ [-–]\ ) )
+        | (?:\w+\ )?(?:officer|director|owner)\ ?:                                # not "Chief Officer - Housing"
+        | (?:(?:lead|contact|responsible|report\w*)\ (?:officer|director)|officer|owner)\ [-–]\ (?=\w)
+        | (?:from|by|lead|sponsor|presenter)(?:\ ?:|\ [-–]\ ) )
     | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: | topic: )
     | (?P<recommendation>
           (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}
@@ -57,16 +62,23 @@ _MARK = regex.compile(
     | (?P<decision>
           (?:it\ was\ |the\ \w+\ |members\ )?(?:resolved|agreed|decided)(?:\ that|\ to|\ \(|{_LABEL_END})
         | (?:decision|resolution)\ ?:(?!\ (?:pending|required)) )                              # Decision: Approved
-    | (?P<present> (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END} )
+    | (?P<present>
+          (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END}
+        | (?:councillors|cllrs)\b.+\ were\ present\.?$ )
     | (?P<sent> sent\ ?: )                                                                     # Sent: Monday
     | (?P<minutes_heading>
-          (?!(?:to|that|agenda,|approv(?:e|al)|confirm(?:ation)?|matters)\b)
+          (?!agenda,|(?:to|that|approv(?:e|al)|confirm(?:ation)?|matters)\b)
           (?:[\p{{L}},&'’:–—-]+\ ){{0,8}} (?:minutes|minute\ of|(?:notes?|record)\ (?:of|from)|meeting\ notes)\b
+          (?!\ (?:will|are|were|can|taken\ by)\b)
         | (?:previous|last)\ meeting\b )
+    | (?P<report_topic>
+          (?!(?:officer|committee|cabinet|board|decision|briefing|cover)\S*\ (?:report|paper)\b)
+          (?:[\p{{L}}'’]+\ ){{1,3}} (?:reports?|(?<!background\ )paper|briefing) \W*$          # Police report
+        | reports\W*$ | (?:[\p{{L}}'’]+\ )?report\ on\b(?!:) )                                 # Report on Fees
     | (?P<report_heading>
           (?:[\p{{L}}'’]+\ ){{0,3}} (?:reports?|(?<!background\ )paper|briefing(?:\ note)?)    # Officer Report 2:
           (?:\ (?:no\.?\ |\#)?(?:[\w/]*\d|[a-z]))? {_LABEL_END}
-        | (?:[\p{{L}}'’]+\ )?report\ (?:to|on|for)\b )                                         # Report on Fees
+        | (?:[\p{{L}}'’]+\ )?report\ (?:to|on|for)\b )                                         # Report to Cabinet
     | (?P<actions_heading> actions?\ (?:sheet|log|list|tracker|points|from|arising)\b )        # Action sheet
     """,
     regex.IX,
@@ -77,6 +89,13 @@ _STEMS = (  # a cheap test before `_MARK`
     " - ", " – ",
 )  # fmt: skip
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
+_WRITER = regex.compile(r"(?:\w+ )?(?:authors?|(?:prepared|written|produced|compiled) by)\b", regex.I)
+_MINUTE_WORDING = regex.compile(
+    rf"""^recommended\ (?:that|to)\b
+    | \b(?:was|were)\ (?:noted|discussed|recommended)\b
+    | ^(?:the\ {MEETING_NOUN}|members|councillors)\ (?:considered|discussed|noted|heard)\b""",
+    regex.IX,
+)
 _NOT_IN_SUBJECT = frozenset(
     "a an the of and for on to in s report reports paper officer subject title re page pages consider receive".split()
 )
@@ -91,6 +110,8 @@ def marks_in(text: str) -> set[Mark]:
         marks.add(Mark.ITEM_HEADING)
     if line[:1].isupper() and contains_any(line.lower(), _STEMS) and (found := _MARK.match(line)):
         marks.add(Mark(found.lastgroup or ""))
+        if Mark.AUTHOR in marks and _WRITER.match(line):
+            marks.add(Mark.WRITER)
     elif line[:1].isupper() and starts_present_list(line) and not _is_remark(line):
         marks.add(Mark.PRESENT)
     elif _DECIDED.search(text):
@@ -98,6 +119,11 @@ def marks_in(text: str) -> set[Mark]:
     if closes_meeting(text):
         marks.add(Mark.CLOSE)
     return marks
+
+
+def is_worded_as_minute(text: str) -> bool:
+    """Whether a text tells what a meeting did: "The Committee considered the plan", "RECOMMENDED to Council"."""
+    return _MINUTE_WORDING.search(text) is not None
 
 
 def without_prefix(text: str) -> str:

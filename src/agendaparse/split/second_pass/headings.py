@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.paper_lines import END_FEATURES, Feature, Labelled, labels_in
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.headings import heading_kind
@@ -18,7 +19,7 @@ MAX_BLOCK_LINES = 12
 MAX_HEADING_WORDS = 40  # "Minutes of ..." may go on to the date, the time and the venue
 ATTENDANCE_LINES = 8  # from the heading of minutes, within which they list those present
 
-NAMES_REPORT = frozenset({Mark.REPORT_HEADING, Mark.ITEM_HEADING, Mark.SUBJECT})
+NAMES_REPORT = frozenset({Mark.REPORT_HEADING, Mark.REPORT_TOPIC, Mark.ITEM_HEADING, Mark.SUBJECT})
 _TEXT_MARKS = frozenset({Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE})
 _TEXT = frozenset({Feature.PROSE, Feature.TABLE, Feature.CLOSING, Feature.FIRST_SECTION, Feature.END_MATTER})
 
@@ -43,8 +44,13 @@ class Heading:
 
     @property
     def is_named(self) -> bool:
-        """Whether it says that it is a report: "Report: Fees", "Item 3", "Subject: Fees"."""
+        """Whether it may name a report: "Report: Fees", "Police report", "Item 3", "Subject: Fees"."""
         return not self.marks.isdisjoint(NAMES_REPORT)
+
+    @property
+    def is_explicit(self) -> bool:
+        """Whether it has a line that a mere subheading would not have: "Report: Fees", "Author: Ann Ash"."""
+        return Mark.REPORT_HEADING in self.marks or Mark.WRITER in self.marks
 
     def add_line(self, at: int, marks: set[Mark], entry: Entry | None) -> None:
         """Extend it to a line, if that has a mark or repeats an agenda title."""
@@ -108,15 +114,14 @@ def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> H
 
 
 def _of_actions(marks: Marks, titles: Titles, at: int) -> Heading | None:
-    """A heading such as "Action sheet", just after the close of a meeting in a pack. Lone minutes keep theirs."""
-    if (
-        titles.end
-        and Mark.ACTIONS_HEADING in marks.of[at]
-        and marks.has(Mark.CLOSE, at - TITLE_LINES, at)
-        and is_title_line(marks, at)
-    ):
-        return Heading("other", at, at + 1)
-    return None
+    """A heading such as "Action sheet", just after the close of a meeting.
+
+    Minutes published alone keep their list, unless it names its meeting as a separate paper does.
+    """
+    if Mark.ACTIONS_HEADING not in marks.of[at] or not marks.has(Mark.CLOSE, at - TITLE_LINES, at):
+        return None
+    is_separate = titles.end or find_dates(marks.items[at].text)
+    return Heading("other", at, at + 1) if is_separate and is_title_line(marks, at) else None
 
 
 def _of_report(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | None:
@@ -145,7 +150,7 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
     for at in range(first + 1, min(first + MAX_BLOCK_LINES, len(marks.items))):
         if Mark.RECOMMENDATION in heading.marks or not is_title_line(marks, at):
             break
-        if is_signature and _follows_end_matter(marks, at):
+        if is_signature and marks.lines.starts_page(at):
             return None
         found = marks.of[at]
         if Mark.MINUTES_HEADING in found and marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
@@ -168,11 +173,6 @@ def _is_title(marks: Marks, at: int, entry: Entry | None) -> bool:
     if entry is None and marks.of[at].isdisjoint(NAMES_REPORT):
         return False
     return Feature.AWAITS_VALUE not in marks.lines.features(at - 1) and not _is_label(marks, at)
-
-
-def _follows_end_matter(marks: Marks, at: int) -> bool:
-    """Whether a line starts a page, and the page before ends with a line such as "Contact: Ann Ash"."""
-    return marks.lines.starts_page(at) and not marks.lines.features(at - 1).isdisjoint(END_FEATURES)
 
 
 def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None) -> bool:

@@ -75,12 +75,13 @@ class Titles:
     """The titles on the agenda that a document starts with. The agenda is not labelled yet, so this is a rough list."""
 
     def __init__(self, marks: Marks) -> None:
-        """Find the agenda. `end` is the line after its last item, or 0 if there is no agenda."""
+        """Find the agenda. Its items are the lines from `first` to `end`, which are 0 if there is none."""
         self._marks = marks
         first = _agenda_start(marks)
         entries = [] if first is None else _unnumbered_entries(marks, first) or _numbered_entries(marks, first)
         self._entries = entries if len(entries) >= MIN_ITEMS else []
         self._words = {word for entry in self._entries for word in entry.words}
+        self.first = entries[0].line if self._entries else 0
         self.end = entries[-1].line + 1 if self._entries else 0
 
     def repeated_by(self, at: int) -> Entry | None:
@@ -121,7 +122,10 @@ def _agenda_start(marks: Marks) -> int | None:
 
 def _is_first_business(title: str) -> bool:
     """Whether a title is one such as "Apologies". "Introduction" is first in the contents of a report too."""
-    return is_standing_title(title) and heading_kind(title) in (None, "topic")
+    if not is_standing_title(title) or heading_kind(title) not in (None, "topic"):
+        return False
+    words = subject_words(title)
+    return "introduction" not in words or not words.isdisjoint({"welcome", "apologies"})
 
 
 def _numbered_titles(item: Item) -> list[tuple[Label, str]]:

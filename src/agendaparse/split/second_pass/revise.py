@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse.grammar.paper_lines import MAIN_LABELS, Feature
 from agendaparse.grammar.paper_marks import Mark
+from agendaparse.grammar.part_marks import find_marks
 from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import MAX_LINES
 from agendaparse.split.pages.first_pages import is_appendix
@@ -16,6 +17,8 @@ from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_h
 from agendaparse.split.second_pass.joins import is_email, reason_to_join
 from agendaparse.split.second_pass.marks import Marks, Titles
 from agendaparse.split.starts import Start, Veto
+
+_LETTERHEAD = frozenset({Feature.ISSUER, Feature.DATE, Feature.MINUTES})
 
 
 def revised(scan: Scan, starts: Sequence[Start]) -> list[Start]:
@@ -55,6 +58,8 @@ class _Revision:
         found_entries = {paper.entry, None}
         for at in places:
             start = self._by_marks(paper, at) if at in self._headings else self._starts[at]
+            if self._heads_agenda(at):
+                start = replace(start, veto=Veto.AGENDA_OF_FRONT_SHEET)
             if not start.veto:
                 inner = self._paper_at(at, start.kind)
                 veto = reason_to_join(self._marks, paper, inner, first_from(self._firm, at + 1, self._total))
@@ -65,12 +70,16 @@ class _Revision:
                     paper = inner
             yield start
 
+    def _heads_agenda(self, at: int) -> bool:
+        """Whether a line is one such as "Items", inside a page and just above the first item."""
+        return at + 1 == self._titles.first and not self._scan.lines.starts_page(at)
+
     def _add(self, heading: Heading) -> None:
         """Index a heading. If a start is in the same title block, they are one place."""
         at = self._start_in(heading)
         if at is None:
             at = heading.first
-        elif at > heading.first and self._is_own_title(heading, at):
+        elif self._is_own_title(heading, at) or self._is_membership(at, heading):
             page, index = self._scan.lines.places[heading.first]
             self._starts[heading.first] = replace(self._starts.pop(at), page=page.number, index=index)
             at = heading.first
@@ -101,7 +110,7 @@ class _Revision:
     def _is_text(self, at: int) -> bool:
         """Whether a line is a paper's text. "Decision required" just under "Officer report" is in its title block."""
         is_bare_label = self._marks.items[at].text.lower().endswith((" required", " requested", " sought"))
-        if is_bare_label and self._marks.has(Mark.REPORT_HEADING, at - 1, at):
+        if is_bare_label and at > 0 and self._marks.of[at - 1] & {Mark.REPORT_HEADING, Mark.REPORT_TOPIC}:
             return False
         if self._marks.of[at] & {Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE}:
             return True
@@ -114,6 +123,16 @@ class _Revision:
         above = range(heading.first, start)
         names_paper = NAMES_REPORT | {Mark.MINUTES_HEADING}
         return any(self._marks.of[at] & names_paper or self._titles.repeated_by(at) for at in above)
+
+    def _is_membership(self, start: int, heading: Heading) -> bool:
+        """Whether the lines from a start to a heading list the members, under the last item of the agenda."""
+        lines = self._scan.lines
+        if not 0 < self._titles.end <= start < self._titles.end + MAX_LINES or lines.starts_page(start):
+            return False
+        above = range(start, heading.first)
+        if any(lines.features(at) & _LETTERHEAD for at in above):
+            return False
+        return any(find_marks("membership", (lines.items[at].text for at in above)))
 
     def _by_marks(self, paper: Heading, at: int) -> Start:
         """The start at a heading. One that the first pass found only gains a kind."""
