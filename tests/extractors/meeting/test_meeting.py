@@ -241,6 +241,7 @@ def test_the_end_time_is_not_the_start_time() -> None:
         ("Annual Meeting of the Council", "annual"),
         ("EXTRAORDINARY MEETING", "extraordinary"),
         ("Ordinary Meeting", "ordinary"),
+        ("# Agenda for the Annual\n\n# Council Meeting", "annual"),
         ("Special Educational Needs Panel", None),
     ],
 )

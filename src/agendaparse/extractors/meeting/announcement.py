@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from itertools import pairwise
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, RoleName
@@ -43,6 +44,7 @@ PROSE_WORDS_PER_LINE = 8  # a block with fewer is a form, which is read line by 
 MAX_HEADING_WORDS = 12  # a longer text gives the kind of meeting only if it announces one
 KIND_SEARCH_CHARS = 300
 
+_UNFINISHED_TITLES = tuple(f" the {kind}" for kind in KINDS)  # "Agenda for the Annual", above "Council Meeting"
 _KIND = regex.compile(
     rf"""
     \b (?P<kind>{"|".join(KINDS)}) \s+                                                       # Annual
@@ -135,7 +137,10 @@ def pack_title_of(properties: Mapping[str, str]) -> PackTitle | None:
 
 
 def _kind(front: FrontMatter) -> MeetingKind | None:
-    for text in (lines[0].sources[0].text[:KIND_SEARCH_CHARS] for lines in front.blocks if is_before_items(lines[0])):
+    texts = [lines[0].sources[0].text[:KIND_SEARCH_CHARS] for lines in front.blocks if is_before_items(lines[0])]
+    for line, below in pairwise([*texts, ""]):
+        is_cut_short = line.lower().endswith(_UNFINISHED_TITLES)
+        text = f"{line} {below}" if is_cut_short else line
         match = _KIND.search(text) if len(text.split()) <= MAX_HEADING_WORDS or MEETING_WORDS.search(text) else None
         if match is not None:
             return look_up(KINDS, match["kind"])
