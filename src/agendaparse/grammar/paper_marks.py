@@ -12,6 +12,7 @@ from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import contains_any, folded_words
 
 MAX_CHARS = 200  # of a line that are read
+STEM_CHARS = 80  # at the start of a line, within which a mark has one of `_STEMS`
 
 
 class Mark(StrEnum):
@@ -37,7 +38,8 @@ _PREFIX = regex.compile(
     rf"""[-=*\#_~\[(\ ]*
     (?: (?P<item>(?:agenda\ )?item(?:\ no\.?|\ number)?:?\ \d{{1,3}}[a-z]?\b)\W*    # Item 3 -
       | (?:section|part|enclosure|{APPENDIX})\ \w{{1,3}}\ ?[-–—:.]\                 # Section 2:
-    )?""",
+    )? (?!^)  # no match costs less than an empty one
+    """,
     regex.IX,
 )
 _MARK = regex.compile(
@@ -86,8 +88,9 @@ _MARK = regex.compile(
 _STEMS = (  # a cheap test before `_MARK`
     ":", "report", "paper", "briefing", "by", "author", "title", "subject", "recommend", "asked", "invited",
     "requested", "deci", "action", "resol", "agreed", "present", "attend", "minute", "note", "record", "meeting",
-    " - ", " – ",
+    " - ", " – ", "councillors ", "cllrs",
 )  # fmt: skip
+_DECIDED_STEMS = ("ED", "was ")
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
 _WRITER = regex.compile(r"(?:\w+ )?(?:authors?|(?:prepared|written|produced|compiled) by)\b", regex.I)
 _MINUTE_WORDING = regex.compile(
@@ -104,21 +107,27 @@ _NOT_IN_SUBJECT = frozenset(
 def marks_in(text: str) -> set[Mark]:
     """The marks of a line: "Item 2 - Minutes of 4 May" gives `ITEM_HEADING` and `MINUTES_HEADING`."""
     marks = set()
-    prefix = _PREFIX.match(text)
-    line = text[prefix.end() if prefix else 0 : MAX_CHARS]
-    if prefix and prefix["item"]:
-        marks.add(Mark.ITEM_HEADING)
-    if line[:1].isupper() and contains_any(line.lower(), _STEMS) and (found := _MARK.match(line)):
-        marks.add(Mark(found.lastgroup or ""))
-        if Mark.AUTHOR in marks and _WRITER.match(line):
+    line = text[:MAX_CHARS]
+    if prefix := _PREFIX.match(line):
+        line = line[prefix.end() :]
+        if prefix["item"]:
+            marks.add(Mark.ITEM_HEADING)
+    if line[:1].isupper() and (mark := _opening_mark(line)):
+        marks.add(mark)
+        if mark is Mark.AUTHOR and _WRITER.match(line):
             marks.add(Mark.WRITER)
-    elif line[:1].isupper() and starts_present_list(line) and not _is_remark(line):
-        marks.add(Mark.PRESENT)
-    elif _DECIDED.search(text):
+    elif contains_any(text, _DECIDED_STEMS) and _DECIDED.search(text):
         marks.add(Mark.DECISION)
     if closes_meeting(text):
         marks.add(Mark.CLOSE)
     return marks
+
+
+def _opening_mark(line: str) -> Mark | None:
+    """The mark that the first words of a line give it."""
+    if contains_any(line[:STEM_CHARS].lower(), _STEMS) and (found := _MARK.match(line)):
+        return Mark(found.lastgroup or "")
+    return Mark.PRESENT if starts_present_list(line) and not _is_remark(line) else None
 
 
 def is_worded_as_minute(text: str) -> bool:

@@ -33,7 +33,7 @@ class Marks:
         """Read every line once."""
         self.lines = lines
         self.items = lines.items
-        self.of = [{mark for text in texts_of(item) for mark in marks_in(text)} for item in lines.items]
+        self.of = [_marks_of(item) for item in lines.items]
         self._lines_with = group_pairs((mark, at) for at, marks in enumerate(self.of) for mark in marks)
 
     def lines_with(self, mark: Mark) -> Sequence[int]:
@@ -52,6 +52,13 @@ class Marks:
     def numbering(self) -> Numbering:
         """Its series of numbers."""
         return Numbering(self.items)
+
+
+def _marks_of(item: Item) -> set[Mark]:
+    marks: set[Mark] = set()
+    for text in texts_of(item):
+        marks |= marks_in(text)
+    return marks
 
 
 def texts_of(item: Item) -> list[str]:
