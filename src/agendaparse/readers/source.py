@@ -9,6 +9,7 @@ import stat
 from dataclasses import dataclass, field
 from io import BufferedReader, BytesIO
 from pathlib import Path
+from textwrap import dedent
 from typing import BinaryIO
 from unicodedata import category
 
@@ -48,6 +49,7 @@ _MP4_BRANDS = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "imag
 _LINE_ENDING = regex.compile(r"\r\n?")  # Windows and classic Mac line endings
 _CONTROLS = [letter for letter in map(chr, range(0xA0)) if category(letter) == "Cc" and not letter.isspace()]
 _JSON = regex.compile(r"\{\s*\"[^\"\n]{1,200}\"\s*:|\[\s*(?:\{\s*\"|\[\s*[\"\d\[])")
+_UNINDENTED_LINE = regex.compile(r"^\S", regex.MULTILINE)
 _QUOTED = regex.compile(r"\"[^\"]*\"")
 SAMPLE = 20_000  # characters that are examined to detect CSV or code
 MIN_CODE_BRACES = 0.003  # braces per character, above which a text is code
@@ -127,6 +129,11 @@ _WINDOWS_FALLBACK = "agendaparse-windows"
 codecs.register_error(_WINDOWS_FALLBACK, _as_windows)
 
 
+def without_margin(text: str) -> str:
+    """Remove the indentation that all lines share, as in a triple-quoted string. Markdown would take it for code."""
+    return dedent(text) if _UNINDENTED_LINE.search(text) is None else text
+
+
 def identify_text(text: str) -> str:
     """Detect the format of a text: HTML, hOCR, ALTO, Markdown, plain text or an unsupported one."""
     start = text.lstrip()
@@ -140,6 +147,7 @@ def identify_text(text: str) -> str:
         return "text/csv"
     if _is_code(text[:SAMPLE]):
         return CODE
+    text = without_margin(text)
     markdown_score = sum(min(len(pattern.findall(text, overlapped=False)), 5) for pattern in _MARKDOWN)
     if start.startswith("<") and _TAG.match(start) and markdown_score < 2:
         return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"

@@ -8,7 +8,7 @@ from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers.html.error_pages import error_title
-from agendaparse.readers.source import Source, decode, decode_page
+from agendaparse.readers.source import Source, decode, decode_page, without_margin
 
 _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
 
@@ -71,7 +71,7 @@ def _read(text: str, kind: str) -> Document:
     if kind == "text/markdown":
         from agendaparse.readers.markdown.reader import read_markdown
 
-        return read_markdown(text)
+        return read_markdown(without_margin(text))
     if kind in ("text/html", "application/pdf2xml+xml"):  # `pdftohtml -xml` has the same structure as its HTML
         from agendaparse.readers.html.reader import read_html
 
