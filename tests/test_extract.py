@@ -3,6 +3,7 @@
 import inspect
 import io
 import pickle
+import textwrap
 import warnings
 
 import pytest
@@ -50,7 +51,16 @@ def test_members_need_no_heading(text):
     assert [(member.person.name, member.role) for member in members] == [("Ash", "chair"), ("Elm", "member")]
 
 
-@pytest.mark.parametrize("text", ["Ann Ash, Bo Elm and Cy Fir", "Ann Ash\nBo Elm (Green)\nCy Fir"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Ann Ash, Bo Elm and Cy Fir",
+        "Ann Ash\nBo Elm (Green)\nCy Fir",
+        "- Ann Ash\n- Bo Elm\n- Cy Fir",
+        "Ann Ash, Chair\nBo Elm, Vice Chair\nCy Fir",
+        "name,party,ward\nAnn Ash,Labour,North\nBo Elm,Green,South\nCy Fir,Labour,East",
+    ],
+)
 def test_members_need_no_titles(text):
     assert [member.person.name for member in extract_membership(text=text)] == ["Ann Ash", "Bo Elm", "Cy Fir"]
 
@@ -64,6 +74,49 @@ def test_numbered_lines_are_an_agenda_also_from_a_stream_or_a_list():
 def test_a_title_and_a_recommendation_are_a_report():
     (report,) = extract("reports", text="Harbour Plan\nRecommendation: That the plan be adopted.")
     assert (report.title, report.recommendations[0].text) == ("Harbour Plan", "That the plan be adopted.")
+
+
+@pytest.mark.parametrize(
+    ("text", "titles"),
+    [
+        ("1. Apologies", ["Apologies"]),
+        ("4. Budget (Pages 5 - 20)", ["Budget"]),
+        ("- Apologies\n- Minutes\n- Budget", ["Apologies", "Minutes", "Budget"]),
+    ],
+)
+def test_an_agenda_may_have_one_item_or_no_numbers(text, titles):
+    with warnings.catch_warnings(action="ignore", category=AgendaParseWarning):
+        assert [item.title for item in extract_agenda(text=text)] == titles
+
+
+@pytest.mark.parametrize(
+    ("text", "field"),
+    [
+        ("resolved: that the pier be let", "items"),
+        ("Apologies: Cllr Oak", "attendance"),
+        ("Cllr Ash declared a personal interest in item 4.", "items"),
+    ],
+)
+def test_one_record_is_minutes(text, field):
+    with pytest.warns(AgendaParseWarning, match="field-missing"):
+        (minutes,) = extract_minutes(text=text)
+    assert len(getattr(minutes, field)) == 1
+
+
+def test_markdown_may_be_indented():
+    text = "\n# Harbour Plan\n## Recommendations\n- That the plan be adopted.\n"
+    (report,) = extract("reports", text=textwrap.indent(text, "    "))
+    assert (report.title, len(report.recommendations)) == ("Harbour Plan", 1)
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_a_fragment_that_gives_nothing_has_a_warning(part):
+    with pytest.warns(AgendaParseWarning, match="nothing-recognised"):
+        assert extract(part, text="pier, ferry") == ()
+
+
+def test_a_paper_that_is_another_part_has_no_warning():
+    assert extract("rag_tables", text=f"Present: Cllr Ash, Cllr Elm\n{MINUTE}") == ()
 
 
 def test_a_fragment_keeps_to_the_budget_of_requests(tmp_path):
@@ -103,6 +156,13 @@ def test_a_profile_applies_to_a_fragment():
         "Pancakes\n1. Mix the flour and eggs.\n2. Heat the pan.\n3. Fry for two minutes.",
         "Cllr Ash opened the fete on Saturday with Cllr Elm.",
         "The problem with the printer was resolved to our satisfaction.",
+        "1. Apologies 2. Minutes 3. Budget",
+        "10 Harbour Street",
+        "Title: Tides\nAuthor: Ann Ash",
+        "Bug 12\nresolved: fixed in main",
+        "- Eggs\n- Flour\n- Milk",
+        "1. Introduction\nBees live in colonies.",
+        "Apologies for the delay.\nYour parcel is on its way.",
         "A good hotel.\nI recommend the soup.",
         f"Present: Cllr Ash (Chair), Cllr Elm\n{MINUTE}\n13. Parks\nResolved: That they close.",
     ],

@@ -116,7 +116,7 @@ class AgendaParseWarning(UserWarning):
     """The records that an `extract_` function returned may be wrong or incomplete.
 
     Attributes:
-        diagnostic: The diagnostic that `parse` would list, with its code and page.
+        diagnostic: The problem, with its code and page.
     """
 
     def __init__(self, message: str, diagnostic: Diagnostic | None = None) -> None:

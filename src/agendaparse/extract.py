@@ -15,6 +15,7 @@ from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
+from agendaparse.readers.source import SAMPLE, identify_text
 from agendaparse.utils.arguments import check_keywords, checks_types
 
 if TYPE_CHECKING:
@@ -141,6 +142,8 @@ def _parse_for(part: MarkedPart, source: Sources | None, text: str | None, optio
         raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}")
     file_options: dict[str, Any] = dict(options)
     check_keywords(parse, file_options, unchecked=("model",))
+    if text is not None and options.get("form") is None and identify_text(text[:SAMPLE]) == "text/csv":
+        file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
     profile = file_options.pop("profile", None)
     model_options = {name: file_options.pop(name) for name in options.keys() & ModelOptions.__optional_keys__}
     parser = FileParser(**file_options, expected=part)

@@ -14,7 +14,8 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, VICE
+from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.text import contains_any
@@ -98,9 +99,15 @@ _STATUS_CELLS = ("red", "amber", "green", "R", "A", "G", "Complete", "Completed"
 # Marks that are enough by themselves in a fragment, because other writing seldom has them.
 _FORMAL_DECISION = regex.compile(
     r"""\b(?: RESOLVED | AGREED | (?:Resolved|Agreed|^Decision)(?:\ ?[:–-]|\ t)
-      | (?i:it\ was|committee|council|members)\ (?:resolved|agreed)\ t | [Ss]econded(?:\ by|:) )""",
+      | (?i:it\ was|committee|council|members)\ (?:resolved|agreed)\ t | [Ss]econded(?:\ by|:|\ that)
+      | ^resolved:?\ [Tt]hat\b )""",
     regex.VERBOSE,
 )
+_DECLARATION = regex.compile(rf"(?i){ANY_TITLE}\b.{{1,60}} declared an? [\w -]{{0,30}}interest")
+_APOLOGIES = regex.compile(rf"(?i)apologies\b.{{0,40}}(?::| from) {ANY_TITLE}\b")
+_RUN_IN_ITEM = regex.compile(r" 2[.)] ")
+_OFFICE = regex.compile(rf"(?i){VICE}?{CHAIR}")
+_LIST_PUNCTUATION = " •*-–."
 _BETWEEN_NAMES = regex.compile(r"[,;&]| and |\([^()]*\)")
 _MEMBERS_HEADER = regex.compile(r"(?i)\W{0,3}(?:name|member|councillor)s? ?[|\t].{0,40}\b(?:party|ward|role|group)\b")
 
@@ -342,10 +349,29 @@ def may_be_fragment(part: MarkedPart, lines: Sequence[str]) -> bool:
     if part == "membership":
         return any(map(_MEMBERS_HEADER.match, lines[:1])) or _is_mostly(lines, _lists_members) or _is_only_names(lines)
     if part == "agenda":
-        return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines)
+        return any(map(_AGENDA.match, lines[:1])) or _is_list_of_titles(lines) or is_bare_agenda(lines)
     if part == "minutes":
-        return any(_FORMAL_DECISION.search(line) or _present_label(line) for line in lines)
+        return any(map(_is_minuted, lines))
     return part == "reports" and any(_is_recommendation(line) and not _REQUEST.match(line) for line in lines)
+
+
+def is_bare_agenda(lines: Sequence[str]) -> bool:
+    """Whether lines are a list with a usual item such as "Apologies", or one item that is usual or has pages."""
+    titles = [title for title in map(without_page_range, lines) if title]
+    if len(titles) == 1:
+        item = _ITEM.match(titles[0])
+        if item is None or _RUN_IN_ITEM.search(item["title"]):
+            return False
+        return bool(_USUAL_ITEM.match(item["title"])) or any(map(find_page_range, lines))
+    entries = [title.lstrip(_LIST_PUNCTUATION) for title in titles]
+    return any(map(_USUAL_ITEM.match, entries)) and not any(":" in entry or entry.endswith(".") for entry in entries)
+
+
+def _is_minuted(line: str) -> bool:
+    """Whether a line records a decision, attendance or an interest: "Cllr Ash declared a personal interest"."""
+    return bool(
+        _FORMAL_DECISION.search(line) or _present_label(line) or _APOLOGIES.match(line) or _DECLARATION.match(line)
+    )
 
 
 def _is_mostly(lines: Sequence[str], test: Callable[[str], object]) -> bool:
@@ -363,11 +389,14 @@ def _is_list_of_titles(lines: Sequence[str]) -> bool:
 
 
 def _is_only_names(lines: Sequence[str]) -> bool:
-    """Whether lines are several full names and nothing else: "Ann Ash, Bo Elm and Cy Fir"."""
-    entries = [entry.strip(" •.") for line in lines for entry in _BETWEEN_NAMES.split(line) if entry.strip()]
-    return len(entries) >= MIN_ENTRIES and all(map(name_shaped, entries))
+    """Whether lines are nothing but full names and offices: "Ann Ash, Chair; Bo Elm and Cy Fir"."""
+    entries = [
+        entry.strip(_LIST_PUNCTUATION) for line in lines for entry in _BETWEEN_NAMES.split(line) if entry.strip()
+    ]
+    return len(entries) >= MIN_ENTRIES and all(name_shaped(entry) or _OFFICE.fullmatch(entry) for entry in entries)
 
 
 def _lists_members(line: str) -> bool:
     """Whether a line is a label for members, or names councillors and is not a sentence: "Cllr Ash, Cllr Elm"."""
+    line = line[0].upper() + line[1:]
     return bool(_MEMBERS.match(line)) or any(map(_TITLED.match, _names_in(line)))

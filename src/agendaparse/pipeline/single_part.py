@@ -3,16 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import Final
 
 from agendaparse.checks.completeness.printed import lines_of
 from agendaparse.checks.quality import sections_of, warnings_in
-from agendaparse.document import DocumentLayout
-from agendaparse.grammar.part_marks import MarkedPart, may_be_fragment
+from agendaparse.document import Block, DocumentLayout
+from agendaparse.extractors.agenda import read_agenda
+from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fragment
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
 from agendaparse.models.navigation import SectionIndex
-from agendaparse.pipeline.stages import check_pack, read_papers, split_at, split_pack
+from agendaparse.pipeline.stages import SplitPack, check_pack, read_papers, split_at, split_pack
 from agendaparse.split import Place
 
 MAX_FRAGMENT_WORDS = 1000  # a longer paper shows its own kind
@@ -24,6 +26,14 @@ _KIND_OF_PART: Final[dict[MarkedPart, PaperKind]] = {
     "reports": "report",
 }
 """The kind of paper that each part is read from. RAG tables are read in any."""
+
+_NOTHING_FOUND: Final[dict[MarkedPart, str]] = {
+    "membership": "No members were found. A typical list is 'Members: Cllr Ann Ash (Chair), Cllr Bo Elm'.",
+    "agenda": "No agenda items were found. A typical agenda has a line such as '1. Apologies' for each item.",
+    "minutes": "No minutes were found. Typical minutes have lines that start with 'Present:' or 'Resolved:'.",
+    "reports": "No report was found. A typical report has a title and a line that starts with 'Recommendation:'.",
+    "rag_tables": "No RAG table was found. A typical table has a header such as 'Action | Status' above its rows.",
+}
 
 _UNREAD_TEXT: Final = frozenset(
     """content-not-read document-repaired extractor-failed files-enclosed language-unsupported no-text-layer
@@ -40,28 +50,38 @@ def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) ->
 
     `pack` is its first reading. The second uses only the rules.
     """
-    kind = _fragment_kind(pack, part)
-    if kind is None or active().kind is not None:
+    kind = _KIND_OF_PART.get(part)
+    section = _only_short_paper(pack)
+    if getattr(pack, part) or kind is None or section is None or active().kind is not None:
+        return None
+    lines = list(_lines(section))
+    if _is_plainly_another_part(pack) or not may_be_fragment(part, lines):
         return None
     split = split_pack(layout)
     kinds: dict[Place, SectionKind] = {
         paper.place: "blank" if paper.kind == "blank" else kind for paper in split.papers
     }
     split = split_at(split, kinds)._replace(diagnostics=())  # the caller has settled the split's doubts
+    if part == "agenda" and is_bare_agenda(lines):
+        split = _under_agenda_heading(split)
     fragment = check_pack(read_papers(split)).pack
     return fragment if getattr(fragment, part) else None
 
 
-def _fragment_kind(pack: AgendaPack, part: MarkedPart) -> PaperKind | None:
-    """The kind to read a document as, if it gave nothing for a part but is one short paper with that part's marks."""
-    kind = _KIND_OF_PART.get(part)
+def _only_short_paper(pack: AgendaPack) -> Section | None:
+    """The only paper of a document, if it is short enough to be a fragment."""
     papers = [section for section in pack.sections if section.kind != "blank"]
-    if getattr(pack, part) or kind is None or len(papers) != 1:
+    if len(papers) != 1 or len(papers[0].text.split()) > MAX_FRAGMENT_WORDS:
         return None
-    paper = papers[0]
-    if paper.kind == kind or len(paper.text.split()) > MAX_FRAGMENT_WORDS or _is_plainly_another_part(pack):
-        return None
-    return kind if may_be_fragment(part, list(_lines(paper))) else None
+    return papers[0]
+
+
+def _under_agenda_heading(split: SplitPack) -> SplitPack:
+    """Read the agenda as if it had its heading, which a single item and a list without numbers need."""
+    items = [item for paper in split.papers if paper.kind != "blank" for item in paper.items]
+    heading = Block(kind="heading", text="Agenda")
+    agenda = read_agenda([heading, *items])
+    return split._replace(agenda=replace(agenda, printed=items, heading=None))
 
 
 def _lines(section: Section) -> Iterator[str]:
@@ -81,7 +101,19 @@ def _is_plainly_another_part(pack: AgendaPack) -> bool:
 
 def warnings_about(pack: AgendaPack, part: MarkedPart) -> list[Diagnostic]:
     """The warnings and errors that concern one part of a pack, most serious first."""
-    return [diagnostic for diagnostic in warnings_in(pack.diagnostics) if _concerns(diagnostic, pack, part)]
+    found = [diagnostic for diagnostic in warnings_in(pack.diagnostics) if _concerns(diagnostic, pack, part)]
+    if found or getattr(pack, part) or not _is_unread_fragment(pack, part):
+        return found
+    return [Diagnostic(code="nothing-recognised", message=_NOTHING_FOUND[part], part=part)]
+
+
+def _is_unread_fragment(pack: AgendaPack, part: MarkedPart) -> bool:
+    """Whether a document that lacks a part was probably meant as one. A paper of a dated meeting may just have none."""
+    paper = _only_short_paper(pack)
+    if paper is None or (pack.meeting and pack.meeting.date):
+        return False
+    has_other_part = pack.membership or pack.agenda or pack.rag_tables or _is_plainly_another_part(pack)
+    return not has_other_part or may_be_fragment(part, list(_lines(paper)))
 
 
 def _concerns(diagnostic: Diagnostic, pack: AgendaPack, part: MarkedPart) -> bool:
