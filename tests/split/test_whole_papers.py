@@ -37,7 +37,12 @@ def items_of_reports(source):
     [
         ("Members regretted the closure of the lido.", False),
         ("The lane was closed at the ford.", False),
+        ("The fair ended at 4.30 pm.", False),
         ("The meeting closed at 8.15 pm.", True),
+        ("The session ended at 9 pm.", True),
+        ("Ended at 9.10pm", True),
+        ("The Chair closed at 9.10pm", True),
+        ("No further business.", True),
         ("The Chair closed the public part of the meeting at 8.15 pm.", True),
     ],
 )
@@ -56,6 +61,18 @@ def test_an_appendix_heading_does_not_end_a_numbered_series():
     heading = ["# Appendix 1 - Survey of the wall"]
     assert kinds(markdown(AGENDA, heading, ["# 4. Lido Hours", PROSE, "# 5. Urgent Business"])) == ["front_sheet"]
     assert kinds(markdown(report("Cemetery Wall", *heading, f"1.2 {PROSE}"))) == ["report"]
+
+
+def test_a_list_headed_items_is_an_agenda_only_for_a_meeting():
+    items = ["# Items", "1. Bench", "2. Mower"]
+    assert kinds(markdown(["# Orlemoor Parish Council", "# Asset register"], items)) == ["other"]
+    assert kinds(markdown(["# Orlemoor Parish Council", "4 June 2035"], items)) == ["front_sheet"]
+
+
+def test_a_report_may_be_only_its_title_block_and_a_rag_table():
+    table = "| Ref | Action | Status |\n|-|-|-|\n| 1 | Mend | Red |\n| 2 | Paint | Green |\n| 3 | Mow | Amber |"
+    assert kinds(markdown(["Report to: Cabinet", "Date: 4 June 2035", "Subject: Risks", table])) == ["report"]
+    assert kinds(markdown(["# Risks", table])) == ["other"]
 
 
 def test_emails_in_an_appendix_are_not_reports():

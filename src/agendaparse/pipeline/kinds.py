@@ -20,6 +20,7 @@ from agendaparse.extractors.rag_tables import has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
+from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
@@ -110,7 +111,9 @@ class KindEvidence:
         marks = (marks_in(text) for item in self.paper.items for text in texts_of(item))
         if any(found & {Mark.AUTHOR, Mark.RECOMMENDATION} for found in marks):
             return False
-        return self._has_rag_table
+        labels = {feature for block in rest for feature in line_features(block.text)}
+        has_title_block = {Labelled.COMMITTEE, Labelled.TITLE} <= labels
+        return not has_title_block and self._has_rag_table
 
     @cached_property
     def _has_rag_table(self) -> bool:

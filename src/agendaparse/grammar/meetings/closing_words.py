@@ -32,16 +32,20 @@ _BREAK = regex.compile(  # "The Committee adjourned at 7.30 pm for ten minutes"
     r"\badjourned\b.{0,60}?\b(?:for\s+(?:\w+\s+){0,3}(?:minutes|break|lunch|refreshments)|re-?convened|resumed)\b",
     regex.IGNORECASE,
 )
-_CLOSING_STEMS = ("clos", " ended", "conclu", "finish", " rose", "adjourned", "her business", "i ben")
+_CLOSING_STEMS = ("clos", "ended", "conclu", "finish", " rose", "adjourned", "her business", "i ben")
 _MEETING_ENDS = regex.compile(
     r"""
       \bmeeting\ (?:was\ |then\ |declared\ )*(?:closed|ended|concluded|finished|rose)\b(?!\ that|\ to\b)
     | (?<!\b(?:a|the|in)\ )\bclosed\ (?:the\ )?meeting\b(?!\ to\b)    # not "in a closed meeting"
     | \bclosure\ of\ (?:the\ )?meeting\b(?!\ to\b) | \bbeing\ no\ (?:further|other)\ business | cyfarfod\ i\ ben
+    | \bno\ further\ business\W*$
     """,
     regex.VERBOSE,
 )
-_MEETING_OR_NO_SUBJECT = regex.compile(rf"meeting|business|\b{MEETING_NOUN} rose|^\W*(?:time |clos|conclu|finish)")
+_MEETING_OR_NO_SUBJECT = regex.compile(
+    rf"meeting|business|session|proceedings|\b{MEETING_NOUN} rose|\bchair\w* closed at"
+    r"|^\W*(?:time |clos|conclu|ended|finish)"
+)
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
 _DEADLINE = regex.compile(r"\b(?:by|before)\s*$", regex.IGNORECASE)  # "Items for the next meeting by 3 May"

@@ -28,6 +28,7 @@ from agendaparse.grammar.numbers.heading_numbers import parse_number
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.tables.plan_columns import is_plan_title
+from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import BUILT_IN, using
 from agendaparse.split.pages.first_pages import (
     SHORT_WORDS,
@@ -105,7 +106,15 @@ def _has_headed_list(blocks: Sequence[Block]) -> bool:
         return False
     if _attendance_follows(blocks[heading : heading + MAX_BLOCKS_ABOVE]):
         return False  # the notes of a meeting may start with its agenda
-    return _starts_with_items(blocks[heading + 1 : heading + 1 + LIST_BLOCKS])
+    end = heading + 1 + LIST_BLOCKS
+    return _starts_with_items(blocks[heading + 1 : end]) and any(map(_suggests_meeting, blocks[:end]))
+
+
+def _suggests_meeting(block: Block) -> bool:
+    """Whether a block has "Agenda", "Meeting", a date or a usual item. An inventory is headed "Items" too."""
+    text = block.full_text
+    is_named = is_agenda_heading(text) or contains_any(text.lower(), ("agenda", "business", "meeting", "committee"))
+    return is_named or bool(find_dates(text)) or is_standing_title(block.text)
 
 
 def _attendance_follows(blocks: Sequence[Block]) -> bool:
