@@ -175,3 +175,13 @@ def test_the_heading_of_the_items_starts_no_paper():
 @pytest.mark.parametrize(("heading", "papers"), [("Action list", 1), ("Actions from the meeting on 7 May 2035", 2)])
 def test_lone_minutes_keep_a_list_of_actions_unless_it_names_its_meeting(heading, papers):
     assert len(kinds(MINUTES, [CLOSE, f"## {heading}", "Jo Fir will order the paint."])) == papers
+
+
+def test_a_recommendation_may_end_a_paragraph():
+    paper = ["## Tree Plan", f"{TEXT} It is recommended that the plan be adopted."]
+    assert kinds(FRONT, MINUTES, paper) == ["front_sheet", "minutes", "report"]
+
+
+def test_an_agenda_without_numbers_ends_at_the_heading_of_its_minutes():
+    front = [*TOP, "## Agenda", "Apologies", "Minutes", "Tree Plan", "Any other business"]
+    assert kinds(front, ["Minutes", "Date: 7 May 2035", "1. Gates", RESOLVED]) == ["front_sheet", "minutes"]

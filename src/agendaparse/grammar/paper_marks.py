@@ -118,6 +118,8 @@ def marks_in(text: str) -> set[Mark]:
             marks.add(Mark.WRITER)
     elif contains_any(text, _DECIDED_STEMS) and _DECIDED.search(text):
         marks.add(Mark.DECISION)
+    elif ". It is recommended that" in text:
+        marks.add(Mark.RECOMMENDATION)
     if closes_meeting(text):
         marks.add(Mark.CLOSE)
     return marks

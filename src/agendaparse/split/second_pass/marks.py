@@ -173,9 +173,11 @@ def _unnumbered_entries(marks: Marks, first: int) -> list[Entry]:
             break
         styles.add((item.bullet, item.emphasised))
         heads_paper = marks.has(Mark.PRESENT, at, at + 2) or marks.has(Mark.AUTHOR, at, at + 2)
-        if len(styles) > 1 or heads_paper:
+        words = subject_words(item.text)
+        repeats_minutes = Mark.MINUTES_HEADING in marks.of[at] and any(words <= entry.words for entry in entries)
+        if len(styles) > 1 or heads_paper or repeats_minutes:
             break
-        entries.append(Entry(at, None, subject_words(item.text)))
+        entries.append(Entry(at, None, words))
     return entries if len(entries) >= MIN_ITEMS else []
 
 
