@@ -56,7 +56,6 @@ def test_members_need_no_heading(text):
     [
         "Ann Ash, Bo Elm and Cy Fir",
         "Ann Ash\nBo Elm (Green)\nCy Fir",
-        "- Ann Ash\n- Bo Elm\n- Cy Fir",
         "Ann Ash, Chair\nBo Elm, Vice Chair\nCy Fir",
         "name,party,ward\nAnn Ash,Labour,North\nBo Elm,Green,South\nCy Fir,Labour,East",
     ],
@@ -163,6 +162,7 @@ def test_a_profile_applies_to_a_fragment():
         "- Eggs\n- Flour\n- Milk",
         "1. Introduction\nBees live in colonies.",
         "Apologies for the delay.\nYour parcel is on its way.",
+        "- Green Beans\n- Olive Oil",
         "A good hotel.\nI recommend the soup.",
         f"Present: Cllr Ash (Chair), Cllr Elm\n{MINUTE}\n13. Parks\nResolved: That they close.",
     ],
