@@ -389,7 +389,7 @@ def _is_list_of_titles(lines: Sequence[str]) -> bool:
 
 
 def _is_only_names(lines: Sequence[str]) -> bool:
-    """Whether lines are nothing but full names and offices: "Ann Ash, Chair; Bo Elm and Cy Fir". Bullets may list anything."""
+    """Whether lines are only full names and offices, without bullets: "Ann Ash, Chair; Bo Elm and Cy Fir"."""
     entries = [entry.strip(" .") for line in lines for entry in _BETWEEN_NAMES.split(line) if entry.strip()]
     return len(entries) >= MIN_ENTRIES and all(name_shaped(entry) or _OFFICE.fullmatch(entry) for entry in entries)
 
