@@ -152,6 +152,8 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
             break
         if is_signature and marks.lines.starts_page(at):
             return None
+        if not heading.marks and _is_letterhead_after_end(marks, at):
+            return None
         found = marks.of[at]
         if Mark.MINUTES_HEADING in found and marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
             return None
@@ -166,6 +168,11 @@ def _read_down(marks: Marks, titles: Titles, first: int) -> Heading | None:
             break
         heading.add_line(at, found, entry)
     return heading
+
+
+def _is_letterhead_after_end(marks: Marks, at: int) -> bool:
+    """Whether a council's name follows a line such as "Contact: Ann Ash", which then ends the paper before."""
+    return Feature.ISSUER in marks.lines.features(at) and not marks.lines.features(at - 1).isdisjoint(END_FEATURES)
 
 
 def _is_title(marks: Marks, at: int, entry: Entry | None) -> bool:
