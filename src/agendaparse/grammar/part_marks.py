@@ -7,7 +7,6 @@ They add to the wordings that the split knows (`paper_marks`), so that they can 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from functools import lru_cache
 from itertools import takewhile
 from typing import Literal, NamedTuple
 
@@ -19,6 +18,7 @@ from agendaparse.grammar.numbers.pages import find_page_range, without_page_rang
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.vocabulary import cached
 from agendaparse.utils.grouping import group_consecutive
 
 MarkedPart = Literal["membership", "agenda", "minutes", "reports", "rag_tables"]
@@ -133,7 +133,7 @@ def find_marks(part: MarkedPart, lines: Iterable[str]) -> Iterator[PartMark]:
         yield mark._replace(line=numbered[mark.line][0])
 
 
-@lru_cache(maxsize=2)  # the same lines, or their first few, are searched for each part
+@cached(maxsize=2)  # the same lines, or their first few, are searched for each part
 def _numbered_lines(lines: tuple[str, ...]) -> list[tuple[int, str]]:
     return [(index, text) for index, line in enumerate(lines) for text in _split_at_labels(line.strip()) if text]
 
