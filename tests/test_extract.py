@@ -118,7 +118,12 @@ def test_a_paper_that_is_another_part_has_no_warning():
     assert extract("rag_tables", text=f"Present: Cllr Ash, Cllr Elm\n{MINUTE}") == ()
 
 
-def test_a_fragment_keeps_to_the_budget_of_requests(tmp_path):
+def test_a_dated_report_may_lack_a_part_without_a_warning():
+    text = "Report to: Cabinet\nDate: 4 June 2030\nSubject: Harbour Plan\nReport of: Director of Place"
+    assert extract("rag_tables", text=text) == ()
+
+
+def test_a_fragment_keeps_to_the_budget_of_requests_and_reports_a_failure(tmp_path):
     requests = []
 
     def model(request):
@@ -126,7 +131,7 @@ def test_a_fragment_keeps_to_the_budget_of_requests(tmp_path):
         return "no answer"
 
     options = {"model": model, "answers": tmp_path, "max_requests": 1}
-    with warnings.catch_warnings(action="ignore", category=AgendaParseWarning):
+    with pytest.warns(AgendaParseWarning, match="model-failed"):
         items = extract_agenda(text=AGENDA, **options)
     assert (len(items), len(requests)) == (3, 1)
 

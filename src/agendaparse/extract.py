@@ -16,7 +16,7 @@ from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import Engine, Form, Ocr, SourceLike, Tables
 from agendaparse.readers.source import SAMPLE, identify_text
-from agendaparse.utils.arguments import check_keywords, checks_types
+from agendaparse.utils.arguments import check_arguments, checks_types
 
 if TYPE_CHECKING:
     from agendaparse.corrections import Corrections
@@ -141,7 +141,7 @@ def _parse_for(part: MarkedPart, source: Sources | None, text: str | None, optio
     if unknown := sorted(options.keys() - ExtractOptions.__optional_keys__):
         raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}")
     file_options: dict[str, Any] = dict(options)
-    check_keywords(parse, file_options, unchecked=("model",))
+    check_arguments(parse, file_options.items(), unchecked=("model",))
     if text is not None and options.get("form") is None and identify_text(text[:SAMPLE]) == "text/csv":
         file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
     profile = file_options.pop("profile", None)

@@ -48,7 +48,7 @@ _DOUBTFUL_TABLE: Final = frozenset({"picture-not-read", "ocr-uncertain"})
 def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) -> AgendaPack | None:
     """Read a document again as the kind of paper that has a part. None if it is no fragment of that part.
 
-    `pack` is its first reading. The second uses only the rules.
+    `pack` is its first reading. The second uses only the rules, but still reports that a model failed.
     """
     kind = _KIND_OF_PART.get(part)
     section = _only_short_paper(pack)
@@ -61,11 +61,14 @@ def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) ->
     kinds: dict[Place, SectionKind] = {
         paper.place: "blank" if paper.kind == "blank" else kind for paper in split.papers
     }
-    split = split_at(split, kinds)._replace(diagnostics=())  # the caller has settled the split's doubts
+    split = split_at(split, kinds)._replace(diagnostics=())  # the kind is no longer uncertain
     if part == "agenda" and is_bare_agenda(lines):
         split = _under_agenda_heading(split)
     fragment = check_pack(read_papers(split)).pack
-    return fragment if getattr(fragment, part) else None
+    if not getattr(fragment, part):
+        return None
+    failures = [diagnostic for diagnostic in pack.diagnostics if diagnostic.code == "model-failed"]
+    return fragment.model_copy(update={"diagnostics": (*fragment.diagnostics, *failures)})
 
 
 def _only_short_paper(pack: AgendaPack) -> Section | None:
@@ -110,10 +113,16 @@ def warnings_about(pack: AgendaPack, part: MarkedPart) -> list[Diagnostic]:
 def _is_unread_fragment(pack: AgendaPack, part: MarkedPart) -> bool:
     """Whether a document that lacks a part was probably meant as one. A paper of a dated meeting may just have none."""
     paper = _only_short_paper(pack)
-    if paper is None or (pack.meeting and pack.meeting.date):
+    if paper is None or _has_date(pack):
         return False
     has_other_part = pack.membership or pack.agenda or pack.rag_tables or _is_plainly_another_part(pack)
     return not has_other_part or may_be_fragment(part, list(_lines(paper)))
+
+
+def _has_date(pack: AgendaPack) -> bool:
+    if pack.meeting and pack.meeting.date:
+        return True
+    return any(minutes.date for minutes in pack.minutes) or any(report.date for report in pack.reports)
 
 
 def _concerns(diagnostic: Diagnostic, pack: AgendaPack, part: MarkedPart) -> bool:

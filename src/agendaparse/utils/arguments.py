@@ -41,9 +41,7 @@ def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     def decorate(function: Callable[P, T]) -> Callable[P, T]:
         @wraps(function)
         def checked(*args: P.args, **kwargs: P.kwargs) -> T:
-            for name, value in _arguments(function, args, kwargs):
-                if name not in unchecked and not _fits(value, _type_of(function, name)):
-                    raise wrong_type(function, name, value)
+            check_arguments(function, _arguments(function, args, kwargs), unchecked)
             return function(*args, **kwargs)
 
         return checked
@@ -51,9 +49,11 @@ def checks_types(*unchecked: str) -> Callable[[Callable[P, T]], Callable[P, T]]:
     return decorate
 
 
-def check_keywords(function: Callable[..., object], keywords: Mapping[str, object], unchecked: Collection[str]) -> None:
-    """Raise `UsageError` if one of some keyword arguments has the wrong type for a function, without calling it."""
-    for name, value in keywords.items():
+def check_arguments(
+    function: Callable[..., object], arguments: Iterable[tuple[str, object]], unchecked: Collection[str]
+) -> None:
+    """Raise `UsageError` if a named argument has the wrong type for a function, without calling it."""
+    for name, value in arguments:
         if name not in unchecked and not _fits(value, _type_of(inspect.unwrap(function), name)):
             raise wrong_type(function, name, value)
 
