@@ -164,5 +164,7 @@ def test_colours_outside_reports_are_stored_once(is_rag_table, colours):
     table = m.Table(columns=("Project", "Time"), rows=(("Pier", ""),), colours=((None, "red"),))
     section = m.Section(kind="other", blocks=(m.SectionBlock(kind="table", table=table),))
     rated = m.RagTable(rows=(m.RagRow(title="Pier", status="red", cells={"Project": "Pier"}),))
-    pack = m.AgendaPack(source=m.Source(sha256="0" * 64), sections=(section,), rag_tables=(rated,) * is_rag_table)
+    pack = m.AgendaPack(
+        source=m.Source(sha256="0" * 64), sections=(section,), rag_tables=(rated,) if is_rag_table else ()
+    )
     assert [row["colour"] for row in rows_of(pack)["table_cells"]] == colours

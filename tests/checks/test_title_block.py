@@ -42,7 +42,7 @@ def test_an_implausible_field_is_left_out_with_a_warning(title: str, committee: 
     (found,) = pack.reports
     assert (found.title is None, found.committee is None) == (left_out == "title", left_out == "committee")
     notes = [one.message for one in pack.diagnostics if one.code == "value-rejected"]
-    assert [f"cannot be the {left_out}" in note for note in notes] == [True] * bool(left_out)
+    assert [f"cannot be the {left_out}" in note for note in notes] == ([True] if left_out else [])
     assert pack.quality.needs_review or not left_out
 
 

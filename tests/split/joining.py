@@ -23,7 +23,11 @@ def text(*papers):
 def word(*papers):
     return docx(
         "".join(
-            p(escape(line.removeprefix("# ")), "<w:pageBreakBefore/>" * (at == 0), "<w:b/>" * line.startswith("# "))
+            p(
+                escape(line.removeprefix("# ")),
+                "<w:pageBreakBefore/>" if at == 0 else "",
+                "<w:b/>" if line.startswith("# ") else "",
+            )
             for paper in papers
             for at, line in enumerate(paper)
         )

@@ -24,7 +24,7 @@ def business(*numbers):
 def parse(*pages, **options):
     def drawn(page):
         return " ".join(
-            text(line.lstrip("# "), x=50, y=720 - 34 * at, more="/B 12 Tf" * (line[0] == "#"))
+            text(line.lstrip("# "), x=50, y=720 - 34 * at, more="/B 12 Tf" if line[0] == "#" else "")
             for at, line in enumerate(page.splitlines())
         )
 
@@ -113,4 +113,4 @@ def report(body, day, title, more=""):
 def test_an_earlier_report_that_is_attached_is_an_appendix(mention, day, kind):
     pack = parse(report("Scrutiny Panel", 20, "Call-in", mention), report("Cabinet", day, "Sale of the Pier"))
     assert [section.kind for section in pack.sections] == ["report", kind]
-    assert len(pack.reports) == 1 + (kind == "report")
+    assert len(pack.reports) == (2 if kind == "report" else 1)

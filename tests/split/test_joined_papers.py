@@ -20,7 +20,7 @@ NAMES = (
 @cache
 def paragraphs(name):
     blocks = parsed(FIXTURES / "house-styles" / name / "paper.pdf").sections[0].blocks
-    lines = ("# " * (one.kind == "heading") + line for one in blocks for line in one.full_text.splitlines())
+    lines = (f"# {line}" if one.kind == "heading" else line for one in blocks for line in one.full_text.splitlines())
     return [line.replace(" | ", " ").replace("*", "").encode("cp1252", "ignore").decode("cp1252") for line in lines]
 
 

@@ -461,7 +461,7 @@ def first_pages(*pages: PageLayout, titles: dict[str, str] | None = None) -> lis
     ],
 )
 def test_starts_in_a_pack_without_marks(texts: tuple[str, ...], is_start: bool) -> None:
-    assert first_pages(page(1, *REPORT, PROSE, PROSE), page(2, *texts)) == [1, 2][: 1 + is_start]
+    assert first_pages(page(1, *REPORT, PROSE, PROSE), page(2, *texts)) == ([1, 2] if is_start else [1])
 
 
 @pytest.mark.parametrize(("size", "expected"), [((960, 540), [1, 2]), ((1191, 842), [1])])

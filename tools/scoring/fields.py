@@ -108,7 +108,7 @@ def figure(text: str) -> str | None:
 def similarity(a: str, b: str) -> float:
     x, y = figure(a), figure(b)
     if x is not None or y is not None:  # a lost sign or decimal point is a wrong figure
-        return float(x == y)
+        return 1.0 if x == y else 0.0
     a, b = fold(a), fold(b)
     if a == b:
         return 1.0
@@ -131,7 +131,7 @@ def value_score(name: str, gold, pred) -> float:
     if gold is None:
         return float(void(pred))
     if isinstance(gold, bool):
-        return float(pred is gold)
+        return 1.0 if pred is gold else 0.0
     if name in ("person", "proposer", "seconder", "substituting_for"):
         return float(same_person(gold, pred))
     if isinstance(gold, dict):

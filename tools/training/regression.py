@@ -31,7 +31,7 @@ def fit(
     names = sorted({name for found, _ in samples for name in found})
     kinds = sorted({kind for _, kind in samples})
     x = np.array([[found.get(name, 0.0) for name in names] for found, _ in samples])
-    y = np.array([[float(kind == one) for one in kinds] for _, kind in samples])
+    y = np.array([[1.0 if kind == one else 0.0 for one in kinds] for _, kind in samples])
     share = np.array(shares)[:, None] / sum(shares)
     weights = np.zeros((len(names), len(kinds)))
     ahead = weights

@@ -109,7 +109,9 @@ def run_batch(
     listed = list(lines)
     store = open_store(out, create=True, **(storage or {}))
     uses_ocr = ocr or (ocr is None and ocr_missing() is None)
-    stored_version = version + "+ocr" * uses_ocr + (f"{PROFILED}{loaded.digest}" if loaded else "")
+    stored_version = f"{version}+ocr" if uses_ocr else version
+    if loaded:
+        stored_version += f"{PROFILED}{loaded.digest}"
     setup = Setup(
         store, stored_version, FileLimits(timeout, memory), "auto" if ocr is None else ocr, parser,
         corrections=_load_corrections(corrections),

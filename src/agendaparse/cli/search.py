@@ -85,7 +85,8 @@ def search(
         if not hits:
             report_no_matches(hits)
         if output_format != "text":
-            _write_data([*hits, *near_hits], (*_HIT_COLUMNS, *["difference"] * near), output_format, target)
+            columns = (*_HIT_COLUMNS, "difference") if near else _HIT_COLUMNS
+            _write_data([*hits, *near_hits], columns, output_format, target)
         elif hits or near_hits:
             items = [_item_text(*item, bold=target.on_terminal) for item in hits.by_item]
             others = [_item_text([hit], 0, bold=target.on_terminal) for hit in near_hits]

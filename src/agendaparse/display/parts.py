@@ -380,7 +380,9 @@ def _motion_line(motion: Motion, text: str) -> str:
     if motion.vote is not None:
         sides = (("for", motion.vote.ayes), ("against", motion.vote.noes), ("abstaining", motion.vote.abstentions))
         counted = [f"{side.count} {name}" for name, side in sides if side.count is not None]
-        result += counted or ["unanimously"] * motion.vote.unanimous
+        result += counted
+        if motion.vote.unanimous and not counted:
+            result.append("unanimously")
     text = text if len(text) <= MAX_MOTION_CHARS else f"{text[:MAX_MOTION_CHARS].rsplit(' ', 1)[0]} …"
     head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
     return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"

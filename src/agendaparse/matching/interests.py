@@ -195,12 +195,13 @@ def _full_numbers(minutes: Minutes) -> list[str]:
     numbers, parent = [], ""
     for item in minutes.items:
         key = number_key(item.number or "")
-        parent = parent if item.level else key
-        numbers.append(
-            number_key(f"{parent}{'.' * key.isdecimal()}{key}")
-            if item.level and (key.isalpha() or key.isdecimal())
-            else key
-        )
+        if not item.level:
+            parent = key
+        elif key.isdecimal():
+            key = number_key(f"{parent}.{key}")
+        elif key.isalpha():
+            key = number_key(f"{parent}{key}")
+        numbers.append(key)
     return numbers
 
 

@@ -89,7 +89,9 @@ class Key(NamedTuple):
 
     def __str__(self) -> str:
         """The key as it is in the names of files."""
-        return self.paper + (f"-part{self.part}" if self.part else "-excerpt" * self.excerpt)
+        if self.part:
+            return f"{self.paper}-part{self.part}"
+        return f"{self.paper}-excerpt" if self.excerpt else self.paper
 
 
 @dataclass(frozen=True, eq=False)

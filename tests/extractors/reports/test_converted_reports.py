@@ -91,7 +91,9 @@ def test_converted_report(markdown, expected):
     (recommendation,) = report.recommendations
     assert recommendation.text.endswith((TEXTS["motion"], TEXTS["clause"]))
     assert len(recommendation.text) < len(TEXTS["motion"]) + len("It is recommended that  ")
-    assert [paper.title for paper in report.background_papers] == [TEXTS["paper"]] * (TEXTS["paper"] in markdown)
+    assert [paper.title for paper in report.background_papers] == (
+        [TEXTS["paper"]] if TEXTS["paper"] in markdown else []
+    )
 
 
 def test_subheadings_name_the_body_that_each_recommendation_is_for():

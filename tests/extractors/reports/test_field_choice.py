@@ -13,7 +13,7 @@ BODY = "\n*2. Recommendation\n2.1 That the pier be let.\n*3. Background\n3.1 The
 def parse(head):
     """Parse a page on which "|" starts the second column and "*" sets a cell in bold."""
     cells = (
-        text(cell.lstrip("*"), 50 + 250 * column, 760 - 25 * row, "/B 10 Tf" * (cell[0] == "*"))
+        text(cell.lstrip("*"), 50 + 250 * column, 760 - 25 * row, "/B 10 Tf" if cell[0] == "*" else "")
         for row, line in enumerate((head.strip() + BODY).splitlines())
         for column, cell in enumerate(line.split("|"))
     )

@@ -15,7 +15,8 @@ def exempt(head, business):
     for entry in ["Apologies", *business.split(" | ")]:
         title, _, text = entry.partition(" > ")
         text = text or ("RESOLVED that it be noted." if head == MINUTES else "To consider a report.")
-        number += title[0] != "#"
+        if title[0] != "#":
+            number += 1
         html += f"<h2>{title[2:]}</h2>" if title[0] == "#" else f"<h3>{number}. {title}</h3><p>{text}</p>"
     pack = agendaparse.parse(f"<html><body>{html}</body></html>".encode())
     items = pack.minutes[0].items if head == MINUTES else pack.agenda

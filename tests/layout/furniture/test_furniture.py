@@ -383,7 +383,7 @@ def test_a_sentence_that_ends_the_text_of_several_pages_is_no_foot(foot, text_en
 def test_an_issuer_and_a_date_on_one_page_of_a_pack(first_line: str, is_head: bool) -> None:
     second = page([run("CABINET - 22.4.32", y=70), run(first_line, y=100)], number=2)
     layout = lay_out_pack(document(page(body(1)), second, page(body(3), number=3))).pages[1]
-    assert [one.text for one in layout.furniture] == ["CABINET - 22.4.32"] * is_head
+    assert [one.text for one in layout.furniture] == (["CABINET - 22.4.32"] if is_head else [])
 
 
 @pytest.mark.parametrize(
@@ -398,7 +398,7 @@ def test_an_issuer_and_a_date_on_one_page_of_a_pack(first_line: str, is_head: bo
 def test_a_letterhead_below_the_margin(opening: str, numbers: str, is_head: bool) -> None:
     first, second = pages(*([run(opening, y=130), *(run(n, 290, 800) for n in numbers[at : at + 1])] for at in (0, 1)))
     assert texts(first)[0] == opening
-    assert [one.text for one in furniture_of(second, "running_head")] == [opening] * is_head
+    assert [one.text for one in furniture_of(second, "running_head")] == ([opening] if is_head else [])
     assert (opening in texts(second)) != is_head
 
 

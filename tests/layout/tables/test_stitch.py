@@ -98,7 +98,7 @@ def test_a_header_with_different_merged_cells_is_still_a_repeat():
     first = part(1, [["", "", "Quarter 2"], ["Ref", "Action", "July to Sept"], ["1", "a", "b"]])
     second = part(2, [["Ref", "Action", "Quarter 2"], ["2", "c", "d"]])
     merged = [replace(cell, rowspan=2) if cell.row == 0 and cell.column < 2 else cell for cell in second.cells]
-    split = [replace(c, row=c.row + (c.row > 0)) for c in merged]
+    split = [replace(c, row=c.row + 1) if c.row > 0 else c for c in merged]
     extra = replace(second.cells[2], row=1, blocks=first.cells[5].blocks)
     second = replace(second, cells=sorted([*split, extra], key=lambda c: (c.row, c.column)))
     (stitched,) = stitch([first, second])

@@ -119,8 +119,10 @@ def check_trees(random: Random, library: ctypes.CDLL, data: bytes, count: int) -
             assert 0 <= parent <= elements
             assert LEAF <= name < len(flat.names)
             assert -1 <= alt < len(flat.alts)
-            elements += name != LEAF
-        accepted += flat is not None
+            if name != LEAF:
+                elements += 1
+        if flat is not None:
+            accepted += 1
     return accepted
 
 

@@ -128,7 +128,7 @@ DECISION = b"BT /F1 12 Tf 72 500 Td (A draft decision) Tj ET"
 )
 def test_layers_are_known_by_identity(data: bytes, is_shown: bool, engine: str) -> None:
     found = [run.text.strip() for run in read(data, engine=engine).pages[0].runs]
-    assert found == ["Committee:", "Item withdrawn", *["A draft decision"] * is_shown]
+    assert found == ["Committee:", "Item withdrawn", *(["A draft decision"] if is_shown else [])]
 
 
 @pytest.mark.parametrize(("limit", "words", "is_cut"), [(30_000, 5_000, False), (10_000, 2_000, True)])
@@ -150,4 +150,4 @@ def test_only_bookmarks_and_links_within_the_file_have_a_page(kind: str, number:
         pdf.save(out := io.BytesIO())
     document = read(out.getvalue())
     assert [entry.page for entry in document.outline] == [number]
-    assert [link.page for link in document.pages[0].links] == [1] * (number is not None)
+    assert [link.page for link in document.pages[0].links] == ([] if number is None else [1])

@@ -106,7 +106,7 @@ PRINTED += ["FoI", "NetIncome", "£50.It", "£50.00;Elmbury", "ambitious ambitio
 def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):
     scan, is_misread = page(f"{GOOD} {word} {'' if hidden else 'rneeting'}", hidden=hidden), word in MISREAD
     assert needs_ocr(scan) is is_misread
-    assert ["--ocr" in one.message for one in copier_notices([scan])] == [True] * is_misread
+    assert ["--ocr" in one.message for one in copier_notices([scan])] == ([True] if is_misread else [])
 
 
 @pytest.mark.parametrize(("lefts", "is_table"), [((50, 150, 250, 350), True), ((50, 150), False)])

@@ -330,11 +330,8 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
 def _wraps_into(title: Block, block: Block, margin: float) -> bool:
     """Whether a block is aligned under a title, and its first word would not have fitted on the title's last line."""
     left = min(title.left, title.indent)
-    if (
-        not left - MAX_HANGING_INDENT * title.position.hanging - LEFT_EDGE_TOLERANCE
-        <= block.left
-        <= left + MAX_HANGING_INDENT
-    ):
+    leftmost = left - MAX_HANGING_INDENT if title.position.hanging else left
+    if not leftmost - LEFT_EDGE_TOLERANCE <= block.left <= left + MAX_HANGING_INDENT:
         return False
     unfinished = ends_mid_phrase(title.text) or has_open_bracket(title.text)
     same_page = title.lines[-1].page == block.lines[0].page  # otherwise the spacing is no evidence

@@ -25,7 +25,9 @@ def generate(rng):
         number, body, resolutions = pattern.format(count), [NARRATIVE], []
         if len(expected) >= len(OPENING):
             clauses = [f"{label} {text}" for label, text in zip(labels, CLAUSES[: rng.randint(2, 3)], strict=False)]
-            body += [cue, *clauses, *([f"{mark}Reasons{mark}", "To balance the budget."] * has_reasons)]
+            body += [cue, *clauses]
+            if has_reasons:
+                body += [f"{mark}Reasons{mark}", "To balance the budget."]
             resolutions = [" ".join(clauses)]
         if rng.random() < share_in_tables:
             parts.append(table([number, f"{mark}{title}{mark}"], ["", "\n".join(body)], ruled=False))

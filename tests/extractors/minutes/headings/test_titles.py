@@ -116,7 +116,7 @@ def test_a_title_on_the_first_line_of_its_paragraph() -> None:
     ],
 )
 def test_a_title_ends_where_its_text_starts_even_if_it_is_a_sentence(line: str, title: str) -> None:
-    mark = "**" * line.startswith("**")
+    mark = "**" if line.startswith("**") else ""
     items = minutes_of(
         PREAMBLE, f"{mark}1. Apologies{mark}\nNone.\n{line}\nNoted.\n{mark}3. Finance{mark}\nNone."
     ).items

@@ -276,8 +276,11 @@ def _motion(
     above = _wording_above(rows, free, head.start) if may_be_above else head.start
     limit = len(rows)  # of the rows that may have its outcome
     if _closes_business(rows, head, free):
-        above = min(above, head.start - _starts_wording(rows[head.start - 1]))
-        end, limit = head.end, head.end if end > head.end else limit
+        previous = head.start - 1
+        above = min(above, previous if _starts_wording(rows[previous]) else head.start)
+        if end > head.end:
+            limit = head.end
+        end = head.end
     tokens = list(head.tokens)
     prefers_below = (
         closed and not head.first(Part.OUTCOME) and (_starts_wording(rows[head.end]) or not rows[above].caption)
