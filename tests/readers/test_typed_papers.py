@@ -49,3 +49,18 @@ def test_the_header_of_a_table_of_attendees_is_nobody():
     text = f"# Minutes of the Canal Committee held on 7 May 2030\n\n{table}\n\n## 1. Tolls\n\nRESOLVED that they rise."
     attendance = [(entry.person.name, entry.status) for entry in parse_text(text).minutes[0].attendance]
     assert attendance == [("Ann Ash", "present"), ("Bo Elm", "apologies")]
+
+
+def test_resolutions_in_a_table_within_a_minute():
+    (minutes,) = parse_text(
+        "Minutes of the Canal Committee held on 7 May 2030\n\n1. Apologies\nNone.\n\n2. Grants\n"
+        "Applicant | Amount | Decision\nRowers | £40 | RESOLVED to pay half\n"
+        "Anglers | £60 | Late. Resolved: to refuse it.\nDivers | £10 | Resolved - see above\nLetters will follow."
+    ).minutes
+    assert [found.text for found in minutes.items[1].resolutions] == ["to pay half", "to refuse it."]
+    assert minutes.items[1].tables
+
+
+def test_a_lone_markdown_heading():
+    (report,) = parse_text("## Canal Works\nAuthor: Ann Ash\nRecommendation: Mend the gates.").reports
+    assert report.title == "Canal Works"

@@ -23,6 +23,8 @@ _MARKDOWN_SYNTAX = regex.compile(
     """,
     regex.MULTILINE | regex.IGNORECASE | regex.VERBOSE,
 )
+# One "#" may also mark a footnote, so it counts only on the first line.
+_HEADING = regex.compile(r"(?m)(?:\A\s*#|^ *#{2,6}) (?P<words>[\p{Lu}\d](?: ?[^\s|])*+) *$")
 _ROW = regex.compile(r"\|.*\|")
 _RULE = regex.compile(r"\|(?: ?:?-+:? ?\|)+")
 _BAR = regex.compile(r"(?<!\\)\|")
@@ -37,6 +39,13 @@ def is_pseudo_markdown(text: str) -> bool:
     width = max((len(above) for above, _ in pairs), default=0)
     broken = sum(len(above) + 1 + len(below.split()[0]) <= SHORT_LINE_SHARE * width for above, below in pairs)
     return broken > MIN_MANUAL_BREAK_SHARE * len(pairs)
+
+
+def with_underlined_headings(text: str) -> str:
+    """Write "## Title" as a heading of plain text. One such line does not make a text Markdown."""
+    if "# " not in text:
+        return text
+    return _HEADING.sub(lambda found: f"\n{found['words']}\n{'=' * len(found['words'])}==", text)
 
 
 def as_columns(text: str) -> str:

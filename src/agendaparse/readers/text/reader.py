@@ -19,7 +19,7 @@ from agendaparse.readers.printed_lines import has_printed_lines, printed_paragra
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.member_tables import find_member_tables
-from agendaparse.readers.text.pseudo_markdown import as_columns
+from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 from agendaparse.readers.text.title_grids import find_title_grids
@@ -54,7 +54,7 @@ def read_text(text: str) -> Document:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
     """
     text, tables = _take_tables(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
-    text = as_columns(text)
+    text = with_underlined_headings(as_columns(text))
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
     parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
     breaks = iter(_BREAK.findall(text))

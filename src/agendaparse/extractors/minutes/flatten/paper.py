@@ -18,7 +18,7 @@ from agendaparse.extractors.common.repair import (
     regroup_listed_titles,
     with_number,
 )
-from agendaparse.extractors.minutes.blocks import pair, table_block, unlabel_title, working_copy
+from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, unlabel_title, working_copy
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
@@ -102,7 +102,18 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
         elif borderless or item.width == 1 or id(item) in layouts or id(item) in frames or frames_motion(item):
             yield from blocks_of_table(item, layouts.get(id(item)))
         else:
+            yield from _resolutions_in(item)
             yield table_block(item)
+
+
+def _resolutions_in(table: Table) -> Iterator[Block]:
+    """The cells of a table of data that record a decision in full: "Scouts | £200 | RESOLVED to pay half"."""
+    if table.method == "aligned":  # its cells may be parts of lines
+        return
+    for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
+        for cue in cues_in(block)[:1] if "resolved" in block.text.lower() else ():
+            if block.text[cue.end :].lstrip().lower().startswith(("to ", "that ")):  # not "Resolved - bulb replaced"
+                yield working_copy(block).excerpt(block.text[cue.start :])
 
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
