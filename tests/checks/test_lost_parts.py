@@ -88,3 +88,8 @@ def test_a_diagnostic_that_was_pickled_without_a_part_loads():
 def test_a_row_that_is_left_under_its_table(line, count):
     pack = parse_text(f"Action | Status\nGates | Red\nTowpath | Green\n{line}")
     assert [found.code for found in pack.diagnostics].count("part-unclaimed") == count
+
+
+def test_agenda_items_with_ratings_are_not_a_lost_table():
+    pack = parse_text("Agenda\n1. Apologies\n2. Gates (Red)\n3. Weir (Amber)\n4. Towpath (Green)")
+    assert list(check_parts(pack)) == []

@@ -9,6 +9,7 @@ from agendaparse.checks.completeness.printed import key_of, lines_of, without_ig
 from agendaparse.checks.completeness.tables import has_traffic_lights
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
+from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
 from agendaparse.grammar.text import contains_any
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, Section, SectionBlock
@@ -133,11 +134,21 @@ def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -
         return
     titles = {row.title for table in pack.rag_tables for row in table.rows}
     unread = [line if "\t" not in line or titles.isdisjoint(line.split("\t")) else "" for line in lines]
-    yield from (mark for mark in find_marks("rag_tables", unread) if not _is_claimed(mark, titles))
+    for mark in find_marks("rag_tables", unread):
+        if not (_is_claimed(mark, titles) or _rates_items(pack, mark)):
+            yield mark
     for index in range(1, len(lines)) if titles else ():
         is_under_table = lines[index - 1] and not unread[index - 1]
         if is_under_table and is_typed_row(unread[index]):  # a row that did not fit the columns
             yield PartMark(index, lines[index], ())
+
+
+def _rates_items(pack: AgendaPack, mark: PartMark) -> bool:
+    """Whether the first and last rated lines are whole headings of the agenda: "2. Harbour works (Red)"."""
+    headings = {key_of(f"{item.number} {item.title}") for item in pack.agenda}
+    numbers = [item.number for item in pack.agenda]
+    is_one_list = len(set(numbers)) == len(numbers)  # otherwise a table's rows may have been taken for more items
+    return is_one_list and all(key_of(without_page_range(line)) in headings for line in (mark.text, mark.entries[-1]))
 
 
 _LOST_MARKS: dict[MarkedPart, Callable[[AgendaPack, Section, Sequence[str]], Iterator[PartMark]]] = {
