@@ -112,7 +112,7 @@ class KindEvidence:
         if any(found & {Mark.AUTHOR, Mark.RECOMMENDATION} for found in marks):
             return False
         labels = {feature for block in rest for feature in line_features(block.text)}
-        has_title_block = {Labelled.COMMITTEE, Labelled.TITLE} <= labels
+        has_title_block = Labelled.COMMITTEE in labels and not labels.isdisjoint((Labelled.TITLE, Labelled.DATE))
         return not has_title_block and self._has_rag_table
 
     @cached_property

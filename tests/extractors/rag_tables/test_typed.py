@@ -256,3 +256,14 @@ def test_plain_text_has_no_bold_first_line(font, expected):
 def test_the_next_heading_may_have_the_number_after_a_list():
     text = "3. Where we are\n\n1. Gates - Red\n2. Weir - Green\n3. Path - Amber\n\n4. Finance\n\nNone."
     assert len(rated(parse(REPORT.format(text)))) == 3
+
+
+def test_a_team_after_the_title_is_the_lead():
+    (table,) = agendaparse.parse_text("Action | Team | ETA | Status\nMend the gates | Locks | June | Red").rag_tables
+    assert (table.rows[0].lead, table.rows[0].due) == ("Locks", "June")
+
+
+def test_a_short_report_to_a_meeting_is_more_than_its_table():
+    head = "Canal Works\nReport to: Audit Committee\nDate: 7 May 2030\nThe works are listed below.\n\n"
+    pack = agendaparse.parse_text(head + "\n".join(map(" | ".join, ROWS)))
+    assert (len(pack.reports), len(pack.rag_tables)) == (1, 1)

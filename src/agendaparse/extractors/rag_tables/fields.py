@@ -47,10 +47,18 @@ def assign_fields(columns: Sequence[RagColumn], ratings: Sequence[RagColumn], ro
     fields |= _indexes(names)
     others = [c for c in columns if c.role in COLOURED_FIELDS or (c not in ratings and c.index not in fields.values())]
     fields |= _other_fields([c for c in others if c not in names.values()])
+    if "lead" not in fields and (team := _responsible_team(columns, names.get("title"))) is not None:
+        fields["lead"] = team
     if "direction" not in fields and (arrows := _arrows_beside_values(columns, fields)) is not None:
         fields["direction"] = arrows
     close = _indexes(rivals | _rival_values(columns, fields, status))
     return fields, {role: n for role, n in close.items() if columns[fields[role]].declared_role != role}
+
+
+def _responsible_team(columns: Sequence[RagColumn], title: RagColumn | None) -> int | None:
+    """The column "Team" after the title, which says who does the work. Before the title, it only groups the rows."""
+    later = columns[title.index + 1 :] if title else ()
+    return next((c.index for c in later if c.header.lower() == "team" and c.is_text and not c.declared_role), None)
 
 
 def _rival_values(columns: Sequence[RagColumn], fields: Fields, status: RagColumn) -> Choices:

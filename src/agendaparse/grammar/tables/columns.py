@@ -58,6 +58,7 @@ HEADERS: dict[ColumnRole, tuple[str, ...]] = {
         "planned date", "expected completion", "date to be completed", "due by", "by", "date", "timing",
         "completion", "complete by", "date for implementation", "to be completed by", "agreed date", "original date",
         "dyddiad", "erbyn pryd", "amserlen", "dyddiad cwblhau", "review date", "revised date", "forecast date",
+        "eta",
     ),
     "lead": (
         "leads", "who", "officer", "officers", "sro", "sponsor", "lead partner", "assigned to", "managed by",
