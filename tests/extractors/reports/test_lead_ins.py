@@ -133,6 +133,8 @@ def test_the_clauses_are_not_cut_short(text: str) -> None:
         ("Recommendation - buy salt.", ["buy salt."]),
         ("The Roads and Parks Committee is invited to buy salt.", ["buy salt."]),
         ("Residents are asked to buy salt.", []),
+        ("The County Council is invited to comment.", []),
+        ("The Town Council is invited to approve it.", ["approve it."]),
         ("Councillors are invited to attend the depot.", []),
         ("Members are requested to wear boots.", []),
         ("Members are invited to approve the route.", ["approve the route."]),

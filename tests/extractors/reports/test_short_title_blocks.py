@@ -23,6 +23,7 @@ def report(head: str) -> Report:
         ("Paper B: Salt Bins", "Salt Bins"),
         ("# Annual Report: Salt Bins", "Annual Report: Salt Bins"),
         ("Salt Bins and Winter Gritting\nRoutes for 2031", "Salt Bins and Winter Gritting Routes for 2031"),
+        ("Board Meeting 7 May 2030 - Salt report\nSalt for the Winter", "Salt for the Winter"),
         ("Budget Review", "Budget Review"),
         ("OFFICER REPORT\nContact Centre Hours", "Contact Centre Hours"),
         ("Audience: Everyone\nSalt for the winter", "Salt for the winter"),

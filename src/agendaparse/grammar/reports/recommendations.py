@@ -185,7 +185,8 @@ _CUE = regex.compile(
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
     | (?=(?:It\sis|I|We|Officers)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)     # It is recommended that
-    | (?!(?:Members|Councillors)\sare\s(?:invited|requested)\sto\s(?!(?i:{_DECIDE})\b))   # not "to arrive early"
+    | (?! (?:Members|Councillors|(?:The\s)?+(?!Full\s)(?:\p{{Lu}}\S*\s){{1,3}}Council)   # which may be another council
+          \s(?:is|are)\s(?:invited|requested)\sto\s(?!(?i:{_DECIDE}|adopt)\b) )      # not "to arrive", "to comment"
       (?=(?:Members|Councillors|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})    # The Parks Committee
         \s(?:is|are)\s(?:therefore\s)?(?i:asked|recommended|invited|requested)        # ... is asked to
         \sto\b(?!\s(?:attend|bring|contact|declare)\b))
