@@ -2,8 +2,10 @@
 
 from unittest import mock
 
+import pytest
+
 import agendaparse
-from agendaparse.extractors import minutes
+from agendaparse.extractors import minutes, reports
 from agendaparse.pipeline import front, kinds, paper_items
 
 MINUTES = """# Minutes of the Harbour Committee held on 4 June 2030
@@ -32,18 +34,19 @@ def test_minutes_that_were_labelled_to_confirm_their_kind_are_not_labelled_again
 
 
 def test_a_failure_to_match_a_paper_to_its_item_is_reported(monkeypatch):
-    monkeypatch.setattr(paper_items, "_by_title_block", lambda _: 1 / 0)
+    monkeypatch.setattr(paper_items, "_by_title_block", lambda *_: 1 / 0)
     pack = agendaparse.parse_text(AGENDA + MINUTES)
     assert "extractor-failed" in [one.code for one in pack.diagnostics]
     assert len(pack.minutes[0].items) == 2
 
 
-def test_the_front_sheet_is_labelled_once_for_the_matcher_and_the_records():
+@pytest.mark.parametrize(("module", "name"), [(front, "label_front_sheet"), (reports, "label_report")])
+def test_a_paper_is_labelled_once_for_the_matcher_and_the_records(module, name):
     text = (
         "Pier Committee, 4 June 2030 at 7pm\nMembers: Cllr Ash (Chair), Cllr Elm\n\n"
         "Agenda\n1. Apologies\n2. Harbour Plan\n\n"
         "Report: Harbour Plan\nAuthor: Town Clerk\nRecommendation: That the plan be adopted."
     )
-    with mock.patch.object(front, "label_front_sheet", wraps=front.label_front_sheet) as label:
+    with mock.patch.object(module, name, wraps=getattr(module, name)) as label:
         pack = agendaparse.parse_text(text)
     assert (pack.reports[0].agenda_item, len(pack.membership), label.call_count) == ("2", 2, 1)

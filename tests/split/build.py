@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 
 from agendaparse.document import (
     Block,
@@ -19,9 +18,10 @@ from agendaparse.document import (
 from agendaparse.matching.items import ItemList
 from agendaparse.matching.papers import MeetingName
 from agendaparse.models import AgendaItem
+from agendaparse.pipeline.label import label_reports
 from agendaparse.pipeline.paper_items import match_items
 from agendaparse.pipeline.stages import context_of
-from agendaparse.split import Listing, papers, unmarked_starts
+from agendaparse.split import Listing, papers, papers_to_match, unmarked_starts
 
 BOX = Box(0, 0, 10, 10)
 REPORT = ("Flood Relief", "Report of: Parks", "Status: For Decision", "Key Decision: No", "Recommendation: to note")
@@ -79,12 +79,18 @@ def split(layout, ranges, titles=None, agenda_end=0):
     """Split a document whose agenda has these page ranges and titles."""
     items = ItemList()
     items.add_agenda([AgendaItem(number=number, title=title) for number, title in (titles or {}).items()])
-    match = partial(match_items, items=items, name=MeetingName(None, None, None), ctx=context_of(layout))
-    return papers.split(layout, unmarked_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
+    ctx = context_of(layout)
+    unmarked = unmarked_starts(layout)
+    listing = Listing(ranges, titles or {}, (), agenda_end, papers.last_list_page(layout, unmarked))
+    cut = papers.cut_papers(layout, unmarked, listing)
+    reports = label_reports(papers_to_match(cut.papers), (), ctx)
+    matches = match_items(cut.papers, reports, items, MeetingName(None, None, None), ctx)
+    return papers.link_papers(cut, listing, matches, paged=layout.paged)
 
 
 def front_paper(layout):
-    return papers.front_paper(layout, unmarked_starts(layout))
+    unmarked = unmarked_starts(layout)
+    return papers.front_paper(layout, unmarked, papers.last_list_page(layout, unmarked))
 
 
 def starts_paper(page, before):

@@ -96,6 +96,11 @@ class Dossier:
         return frozenset() if is_procedural(self.item.title) else terms_of(self.item.description)
 
     @cached_property
+    def terms(self) -> Terms:
+        """The terms of its titles and its description."""
+        return self.description.union(*self.titles)
+
+    @cached_property
     def references(self) -> frozenset[str]:
         """The decision and application numbers in the item's titles."""
         return references_in(self.item.titles)
@@ -153,6 +158,8 @@ class Scorer:
 
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
+        if paper.has_only_titles and paper.title_terms.isdisjoint(dossier.terms):
+            return {}  # most pairs in a long pack
         item = dossier.item
         clues: Clues = {"link": self._is_linked(paper, item), "item number": self._has_number(paper, item)}
         if paper.minutes is not None and paper.heading is None:

@@ -149,6 +149,18 @@ class Paper:
         return [terms for text in (*self.titles, self.name, self.folder) if (terms := subject_of(text))]
 
     @cached_property
+    def title_terms(self) -> Terms:
+        """The terms of all its titles and names."""
+        return frozenset().union(*self.subjects)
+
+    @cached_property
+    def has_only_titles(self) -> bool:
+        """Whether nothing but the words of its titles can show its item, as for most reports in a pack."""
+        is_file = self.name or self.folder or self.addresses
+        is_numbered = self.printed_number or self.references or self.numbers
+        return not (is_file or is_numbered or self.usual_items) and self.minutes is None
+
+    @cached_property
     def usual_items(self) -> list[Terms]:
         """The terms of the usual titles of the item for its kind of paper."""
         if any(section.kind == "work_plan" for section in self.sections[:1]):

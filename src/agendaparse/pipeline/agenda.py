@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import DocumentLayout
 from agendaparse.extractors.agenda import Agenda, ListedItem
@@ -12,20 +12,21 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
-from agendaparse.pipeline.front import FrontCache
 from agendaparse.pipeline.kinds import KindEvidence
-from agendaparse.split import Listing, Paper, Place, Start, first_listed_page, front_paper
+from agendaparse.split import Listing, Paper, Start, first_listed_page, front_paper, last_list_page
 
 
 @dataclass(frozen=True, slots=True)
 class AgendaIndex:
     """A labelled agenda, with its items by full number: "5b" for sub-item (b) of item 5.
 
-    `front` is the evidence on the kind of the first pages, if they may be a front sheet.
+    `front` is the evidence on the kind of the first pages, if they may be a front sheet. `list_end` is the result of
+    `last_list_page`.
     """
 
     agenda: Agenda = field(default_factory=Agenda)
     front: KindEvidence | None = None
+    list_end: int = 0
 
     @property
     def numbered(self) -> dict[str, ListedItem]:
@@ -49,17 +50,12 @@ class AgendaIndex:
             if item.pages or any(says_attached(block.text) for block in item.blocks)
         ]
 
-    def listing(self, fronts: FrontCache, ctx: Context) -> Listing:
+    @property
+    def listing(self) -> Listing:
         """What the split needs to know of it."""
-
-        def match(papers: Sequence[Paper]) -> dict[Place, str]:
-            from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
-
-            return ctx.guarded(match_papers, papers, self.agenda, fronts, ctx) or {}
-
-        return (
-            Listing(self.ranges, self.titles, self.promised, self.last_page, match) if self.agenda.listed else Listing()
-        )
+        if not self.agenda.listed:
+            return Listing(list_end=self.list_end)
+        return Listing(self.ranges, self.titles, self.promised, self.last_page, self.list_end)
 
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:
@@ -78,12 +74,13 @@ def index_agenda(layout: DocumentLayout, unmarked: Sequence[Start], ctx: Context
 
     If its page ranges show that a paper starts within those pages, only the pages before that paper are used.
     """
-    front = front_paper(layout, unmarked)
+    list_end = last_list_page(layout, unmarked)
+    front = front_paper(layout, unmarked, list_end)
     index = _index(front, ctx)
     first = first_listed_page(layout, index.ranges) if layout.paged else None
     if front is not None and first is not None and first <= front.last_page:
-        return _index(front_paper(layout, unmarked, first), ctx)
-    return index
+        index = _index(front_paper(layout, unmarked, list_end, first), ctx)
+    return replace(index, list_end=list_end)
 
 
 def _index(front: Paper | None, ctx: Context) -> AgendaIndex:

@@ -1,57 +1,35 @@
-"""Label a pack's front sheet once, for the matcher of papers and for extraction."""
+"""Label the front of a pack: its front sheet and its supplements."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from agendaparse.extractors.agenda import Agenda
-from agendaparse.extractors.meeting import FrontSheet, label_front_sheet, with_supplements
-from agendaparse.split import Paper
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet, with_supplements
+from agendaparse.models import SectionKind
+from agendaparse.split import Paper, Place
+
+_SOURCE_KINDS = ("front_sheet", "supplement_letter", "work_plan")  # a work plan may list the members
 
 
-class PackFront:
-    """The front sheet and the supplements of one split of a pack. Each is labelled when it is first needed."""
+class PackFront(NamedTuple):
+    """The agenda with its supplements, and the labelled front sheet."""
 
-    def __init__(self, papers: Sequence[Paper], agenda: Agenda, properties: Mapping[str, str]) -> None:
-        """Take the papers, the agenda that was labelled before the split, and the file's document properties."""
-        self._papers = papers
-        self._agenda = agenda
-        self._properties = properties
-        self._contents = _contents(papers)
-        self._full_agenda: Agenda | None = None
-        self._sheet: FrontSheet | None = None
-
-    def is_of(self, papers: Sequence[Paper], agenda: Agenda) -> bool:
-        """Whether it holds for these papers: none has changed its kind or its blocks."""
-        return agenda is self._agenda and _contents(papers) == self._contents
-
-    def with_supplements(self) -> Agenda:
-        """The agenda with its supplements."""
-        if self._full_agenda is None:
-            self._full_agenda = self._agenda  # if a supplement fails, the front sheet is still read
-            self._full_agenda = with_supplements(self._agenda, self._papers)
-        return self._full_agenda
-
-    def label_front_sheet(self) -> FrontSheet:
-        """The labelled front sheet."""
-        if self._sheet is None:
-            self._sheet = label_front_sheet(self._papers, self._properties, self.with_supplements())
-        return self._sheet
+    agenda: Agenda
+    sheet: FrontSheet
 
 
-class FrontCache:
-    """Keeps the last `PackFront` of a parse, because the papers seldom change after they are matched to items."""
-
-    def __init__(self) -> None:
-        """Start empty."""
-        self._last: PackFront | None = None
-
-    def get(self, papers: Sequence[Paper], agenda: Agenda, properties: Mapping[str, str]) -> PackFront:
-        """The front of a split."""
-        if self._last is None or not self._last.is_of(papers, agenda):
-            self._last = PackFront(papers, agenda, properties)
-        return self._last
+def label_front(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> PackFront:
+    """Label the front of a pack. `agenda` is the one that was labelled before the split."""
+    agenda = ctx.guarded(with_supplements, agenda, papers) or agenda
+    sheet = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda)
+    if not agenda.listed:  # the first pages may have become a front sheet only after the split
+        agenda = sheet.agenda if sheet else ctx.guarded(label_agenda, papers) or agenda
+    return PackFront(agenda, sheet or FrontSheet())
 
 
-def _contents(papers: Sequence[Paper]) -> list[tuple[str, int]]:
-    return [(paper.kind, id(paper.items)) for paper in papers if paper.kind != "blank"]
+def front_sources(papers: Sequence[Paper]) -> dict[Place, SectionKind]:
+    """The papers whose kinds decide how the front is labelled."""
+    return {paper.place: paper.kind for paper in papers if paper.kind in _SOURCE_KINDS}

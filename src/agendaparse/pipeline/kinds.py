@@ -38,6 +38,7 @@ from agendaparse.utils.readings import Choice, Reading, choose
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes import Outline
     from agendaparse.extractors.reports import ReportStructure
+    from agendaparse.pipeline.label import LabelledReport
 
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
@@ -56,9 +57,10 @@ BY_DEFAULT = "default"
 class KindEvidence:
     """The structure that one paper has as each kind, computed on demand. A failure counts as no structure."""
 
-    def __init__(self, paper: Paper, ctx: Context) -> None:
-        """Take a paper, which is left unchanged."""
+    def __init__(self, paper: Paper, ctx: Context, report: ReportStructure | None = None) -> None:
+        """Take a paper, which is left unchanged, and its structure as a report if that is known."""
         self.paper = paper
+        self._known_report = report
         self._ctx = ctx.fresh()  # a failure is reported when the paper is labelled as its final kind
 
     @property
@@ -172,7 +174,7 @@ class KindEvidence:
     def _report(self) -> ReportStructure | None:
         from agendaparse.extractors.reports import label_report  # slow to import
 
-        return self._ctx.guarded(label_report, self.paper.items)
+        return self._known_report or self._ctx.guarded(label_report, self.paper.items)
 
     @cached_property
     def _front_sheet(self) -> FrontSheet:
@@ -212,7 +214,12 @@ def _share_found(has_main_list: bool, details: Sequence[object]) -> float:
 
 
 def resolve_kinds(
-    papers: Sequence[Paper], ctx: Context, *, has_agenda: bool = True, front: KindEvidence | None = None
+    papers: Sequence[Paper],
+    ctx: Context,
+    *,
+    has_agenda: bool = True,
+    front: KindEvidence | None = None,
+    reports: Sequence[LabelledReport] = (),
 ) -> tuple[list[Paper], list[tuple[Paper, Outline]]]:
     """Return the papers with their final kinds, and report `section-uncertain` for each that could be of two, or none.
 
@@ -223,14 +230,19 @@ def resolve_kinds(
         ctx: Collects the diagnostics.
         has_agenda: Whether agenda items were found. A lone front sheet without any must name the body that meets.
         front: The evidence on the first pages, if they were classified before the split.
+        reports: The reports that are labelled already.
     """
+    known = {report.paper.place: report.structure for report in reports if _is_from_own_text(report)}
     standalone = sum(paper.kind != "blank" for paper in papers) == 1
     labelled: list[tuple[Paper, Outline]] = []
 
     def resolve(paper: Paper) -> Paper:
         if paper.resumes_minutes:
             return paper
-        evidence = front if front is not None and _is_same_paper(front.paper, paper) else KindEvidence(paper, ctx)
+        if front is not None and _is_same_paper(front.paper, paper):
+            evidence = front
+        else:
+            evidence = KindEvidence(paper, ctx, known.get(paper.place))
         kind = evidence.likeliest_kind
         message = None
         kinds = {kind}
@@ -252,6 +264,12 @@ def resolve_kinds(
         return replace(paper, kind=kind, kind_probabilities={kind: 1.0}, kind_choice=choice)
 
     return revise_papers(papers, resolve), labelled
+
+
+def _is_from_own_text(report: LabelledReport) -> bool:
+    """Whether a whole paper was labelled without a bookmark or a running head, which are no evidence of its kind."""
+    paper = report.paper
+    return report.part is paper and not (paper.bookmarked or paper.running_heads)
 
 
 def _is_same_paper(one: Paper, other: Paper) -> bool:

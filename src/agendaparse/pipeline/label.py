@@ -12,12 +12,12 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block, RoleName
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import FrontSheet, label_agenda
+from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
-from agendaparse.pipeline.front import FrontCache
-from agendaparse.pipeline.parts import FRONT_PARTS
+from agendaparse.pipeline.front import PackFront
 from agendaparse.split import Paper, cases_in, whole_paper
+from agendaparse.utils.grouping import group_pairs
 from agendaparse.utils.readings import Choice
 
 if TYPE_CHECKING:
@@ -99,35 +99,29 @@ class LabelledPack:
 
 def label_pack(
     papers: Sequence[Paper],
-    agenda: Agenda,
-    fronts: FrontCache,
+    front: PackFront,
     parts: Collection[PartName],
     ctx: Context,
-    earlier: LabelledPack | None = None,
+    earlier: Sequence[LabelledPack] = (),
 ) -> LabelledPack:
     """Label each paper according to its kind.
 
     Args:
         papers: The papers after the split.
-        agenda: The agenda, which was labelled before the split.
-        fronts: Has the front sheet, if the split needed it.
+        front: Their front sheet and agenda.
         parts: The parts of the pack that are wanted.
         ctx: Records a failure in one paper as a diagnostic.
-        earlier: The pack under another split. Minutes and reports with the same blocks keep their structure.
+        earlier: What this split or another has labelled. Minutes and reports with the same blocks keep their structure.
     """
-    needs_front = "minutes" in parts or not FRONT_PARTS.isdisjoint(parts)  # minutes inherit the meeting's names
     needs_reports = not {"reports", "rag_tables", "sections"}.isdisjoint(parts)  # the others use a report's title
-    pack_front = fronts.get(papers, agenda, ctx.properties)
-    agenda = ctx.guarded(pack_front.with_supplements) or agenda
-    front = ctx.guarded(pack_front.label_front_sheet) if needs_front else None
-    if not agenda.listed and "agenda" in parts:  # the first pages may have become a front sheet only after the split
-        agenda = front.agenda if front else ctx.guarded(label_agenda, papers) or agenda
+    known_minutes = [minutes for pack in earlier for minutes in pack.minutes]
+    known_reports = [report for pack in earlier for report in pack.reports]
     return LabelledPack(
         papers,
-        agenda,
-        front or FrontSheet(),
-        _minutes(papers, earlier.minutes if earlier else (), ctx) if "minutes" in parts else (),
-        _reports(papers, earlier.reports if earlier else (), ctx) if needs_reports else (),
+        front.agenda,
+        front.sheet,
+        _minutes(papers, known_minutes, ctx) if "minutes" in parts else (),
+        label_reports(papers, known_reports, ctx) if needs_reports else (),
     )
 
 
@@ -147,12 +141,14 @@ def _minutes(
     return [(paper, outline) for paper, outline in labelled if outline is not None]
 
 
-def _reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ctx: Context) -> list[LabelledReport]:
+def label_reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ctx: Context) -> list[LabelledReport]:
+    """Label the reports among some papers, except those whose structure is in `earlier`."""
+    children = group_pairs((paper.parent.place, paper) for paper in papers if paper.parent)
     known = {id(one.part.items): one.structure for one in earlier}
     found: list[LabelledReport] = []
     for paper in papers:
         if paper.kind == "report":
-            appendices = [other for other in papers if other.parent is paper]
+            appendices = children.get(paper.place, [])
             parts = cases_in(paper)
             labelled = (
                 ctx.guarded(_report, paper, part, appendices if part is parts[-1] else (), known.get(id(part.items)))

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence, Set
+from collections.abc import Iterable, Mapping, Sequence, Set
 from copy import copy
 from itertools import islice, takewhile
 
-from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import extract_meeting
@@ -21,52 +20,55 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.matching import papers as described
 from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
-from agendaparse.matching.items import ItemList
+from agendaparse.matching.items import Item, ItemList
 from agendaparse.models import Minutes, Report, Section
-from agendaparse.pipeline.front import FrontCache
-from agendaparse.split import Paper, Place
+from agendaparse.pipeline.front import PackFront
+from agendaparse.pipeline.label import LabelledReport
+from agendaparse.split import Paper, Place, papers_to_match
 from agendaparse.utils.grouping import group_pairs
 
-TITLE_ITEMS = 24  # blocks and tables at the start of a paper that hold its title block
 TITLE_LINES = 16  # among which a title or an application number may be printed without a label
-_WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
 
-def match_papers(papers: Sequence[Paper], agenda: Agenda, fronts: FrontCache, ctx: Context) -> dict[Place, str]:
-    """The item of each paper that has none yet, where the evidence is clear. Only title blocks are read."""
-    if not any(map(_needs_match, papers)):
-        return {}
+def match_papers(
+    papers: Sequence[Paper], front: PackFront, reports: Sequence[LabelledReport], ctx: Context
+) -> dict[Place, str]:
+    """The item of each paper that has none yet, where the evidence of its title block is clear."""
     quiet = ctx.fresh()  # the front sheet's diagnostics are reported when it is extracted
-    front = fronts.get(papers, agenda, ctx.properties).label_front_sheet()
     items = ItemList()
-    meeting = extract_meeting(front, quiet)
-    items.add_agenda(extract_agenda(front.agenda if front.agenda.listed else agenda, quiet))
+    meeting = extract_meeting(front.sheet, quiet)
+    items.add_agenda(extract_agenda(front.sheet.agenda if front.sheet.agenda.listed else front.agenda, quiet))
     name = described.MeetingName(*((meeting.council, meeting.committee, meeting.date) if meeting else (None,) * 3))
-    return match_items(papers, items, name, ctx)
+    return match_items(papers, reports, items, name, ctx)
 
 
 def match_items(
-    papers: Sequence[Paper], items: ItemList, name: described.MeetingName, ctx: Context
+    papers: Sequence[Paper],
+    reports: Sequence[LabelledReport],
+    items: ItemList,
+    name: described.MeetingName,
+    ctx: Context,
 ) -> dict[Place, str]:
     """Match papers by their title blocks, and then the rest by their first lines, to the items that are still free."""
-    unmatched = list(filter(_needs_match, papers[1:]))
-    found: dict[Place, str] = {}
-    free = items
-    for describe in (_by_title_block, _by_first_lines):
-        places = {
-            description: paper.place
-            for paper in unmatched
-            if paper.place not in found and (description := ctx.guarded(describe, paper))
-        }
-        matches = assign_papers(list(places), free, name, {}, complete=True)
-        found |= {places[paper]: match.item.number for paper, match in matches.items() if match.item.number}
-        found |= _by_exact_title(places, free)
-        free = _without(free, {*found.values(), *(paper.agenda_item for paper in papers)})
-    return found | _by_only_minutes_item(papers, found, free)
+    unmatched = papers_to_match(papers)
+    first_reports = {report.paper.place: report for report in reversed(reports)}  # a schedule has several
+    blocks = {paper.place: ctx.guarded(_by_title_block, paper, first_reports.get(paper.place)) for paper in unmatched}
+    found = _assign(blocks, items, name)
+    free = _without(items, {*found.values(), *(paper.agenda_item for paper in papers)})
+    lines = {paper.place: ctx.guarded(_by_first_lines, paper) for paper in unmatched if paper.place not in found}
+    found |= _assign(lines, free, name)
+    return found | _by_only_minutes_item(papers, found, _without(free, set(found.values())))
 
 
-def _needs_match(paper: Paper) -> bool:
-    return paper.agenda_item is None and paper.kind not in _WITHOUT_SUBJECT
+def _assign(
+    descriptions: Mapping[Place, described.Paper | None], items: ItemList, name: described.MeetingName
+) -> dict[Place, str]:
+    """Look up the exact titles first, because each other paper is scored against every item."""
+    places = {paper: place for place, paper in descriptions.items() if paper}
+    exact = _by_exact_title(places, items)
+    matches = assign_papers([paper for paper in places if paper not in exact], items, name, exact, complete=True)
+    found = exact | {paper: match.item for paper, match in matches.items()}
+    return {places[paper]: item.number for paper, item in found.items() if item.number}
 
 
 def _by_only_minutes_item(papers: Sequence[Paper], found: Mapping[Place, str], free: ItemList) -> dict[Place, str]:
@@ -78,16 +80,17 @@ def _by_only_minutes_item(papers: Sequence[Paper], found: Mapping[Place, str], f
     return {paper.place: numbers[0] for paper in minutes}
 
 
-def _by_exact_title(places: Mapping[described.Paper, Place], items: ItemList) -> dict[Place, str]:
-    """Match each report without an item number that has the very title of one item, however similar the others are."""
-    numbers = group_pairs(
-        (tuple(folded_words(item.title)), item.number) for item in items.items if item.title and item.number
+def _by_exact_title(papers: Iterable[described.Paper], items: ItemList) -> dict[described.Paper, Item]:
+    """Match each report that has the very title of one item and no other number, however similar the others are."""
+    by_title = group_pairs(
+        (tuple(folded_words(item.title)), item) for item in items.items if item.title and item.number
     )
     found = {}
-    for paper, place in places.items():
-        title = paper.reports[0].title if paper.reports and not paper.number else None
-        if title and len(same := numbers.get(tuple(folded_words(title)), [])) == 1:
-            found[place] = same[0]
+    for paper in papers:
+        title = paper.reports[0].title if paper.reports else None
+        same = by_title.get(tuple(folded_words(title)), []) if title else []
+        if len(same) == 1 and paper.number in (None, same[0].number):
+            found[paper] = same[0]
     return found
 
 
@@ -97,10 +100,8 @@ def _without(items: ItemList, numbers: Set[str | None]) -> ItemList:
     return rest
 
 
-def _by_title_block(paper: Paper) -> described.Paper:
+def _by_title_block(paper: Paper, labelled: LabelledReport | None) -> described.Paper:
     """Describe a paper by the title, numbers, body and date at its top."""
-    from agendaparse.extractors.reports import label_report  # slow to import
-
     lines = _lines(paper, TITLE_LINES if paper.kind == "report" else 2 * described.HEADING_BLOCKS)
     if paper.kind == "minutes":
         texts = list(
@@ -115,14 +116,14 @@ def _by_title_block(paper: Paper) -> described.Paper:
         return described.Paper(
             titles=lines[: described.HEADING_BLOCKS], number=paper.named_item, minutes=minutes, is_bound=True
         )
-    if paper.kind != "report":
+    if labelled is None:
         return described.Paper(
             titles=(paper.title or "", *lines[:1]),
             number=paper.named_item,
             sections=(Section(kind=paper.kind),),
             is_bound=True,
         )
-    block = label_report(paper.items[:TITLE_ITEMS], paper.running_heads).title_block
+    block = labelled.structure.title_block
     titles = (
         block.title,
         block.site,

@@ -1,4 +1,4 @@
-"""The stages after layout, on one screen: split, label and extract, check.
+"""The stages after layout, on one screen: split and match, label and extract, check.
 
 Each step returns a value and leaves its input unchanged. `pipeline/model.py` puts a merge before the last.
 """
@@ -19,9 +19,9 @@ from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.attached_reports import attach_earlier_reports
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.extract import extract_pack
-from agendaparse.pipeline.front import FrontCache
+from agendaparse.pipeline.front import PackFront, front_sources, label_front
 from agendaparse.pipeline.kinds import resolve_kinds
-from agendaparse.pipeline.label import LabelledPack, label_pack
+from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_pack, label_reports
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
 from agendaparse.split import (
@@ -29,9 +29,11 @@ from agendaparse.split import (
     Place,
     Start,
     break_pages,
+    cut_papers,
     infer_printed_pages,
+    link_papers,
+    papers_to_match,
     revise_papers,
-    split,
     unmarked_starts,
     without_own_numbers,
 )
@@ -50,9 +52,9 @@ class SplitPack(NamedTuple):
         papers: Its papers.
         parts: The parts that are wanted; None for all.
         notes: The diagnostics up to the split.
-        fronts: Keeps the labelled front sheet.
         diagnostics: Those of the split.
-        labelled: The papers that were labelled to decide their kinds.
+        labelled: The papers that were labelled to decide their items and kinds.
+        front: The front sheet, if it was labelled for that too.
     """
 
     layout: DocumentLayout
@@ -62,9 +64,17 @@ class SplitPack(NamedTuple):
     papers: Sequence[Paper]
     parts: tuple[PartName, ...] | None
     notes: Sequence[Diagnostic]
-    fronts: FrontCache
     diagnostics: Sequence[Diagnostic] = ()
     labelled: LabelledPack | None = None
+    front: PackFront | None = None
+
+
+class Matches(NamedTuple):
+    """The item of each paper that was matched by its title, and what was labelled to find it."""
+
+    items: Mapping[Place, str]
+    front: PackFront | None = None
+    reports: Sequence[LabelledReport] = ()
 
 
 class Stages(NamedTuple):
@@ -88,7 +98,7 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
     ctx = context_of(layout)
     index = index_agenda(layout, unmarked, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
-    whole = SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics), FrontCache())
+    whole = SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics))
     return split_at(whole, None)
 
 
@@ -96,8 +106,13 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
     index = pack.agenda_index
     ctx = context_of(pack.layout)
-    cut = split(pack.layout, pack.unmarked, index.listing(pack.fronts, ctx), starts)
-    papers, minutes = resolve_kinds(cut.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front)
+    listing = index.listing
+    cut = cut_papers(pack.layout, pack.unmarked, listing, starts)
+    matches = match_pack(cut.papers, index.agenda, ctx)
+    linked = link_papers(cut, listing, matches.items, paged=pack.layout.paged)
+    papers, minutes = resolve_kinds(
+        linked.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front, reports=matches.reports
+    )
     papers = attach_earlier_reports(papers, ctx)
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
@@ -106,16 +121,32 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
         logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
     has_agenda = starts is None or any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers)
     agenda = index.agenda if has_agenda else Agenda()
-    notes = [_diagnostic(note, ctx) for note in cut.notes if "sections" in (pack.parts or ALL_PARTS)]
-    labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, reports=())
-    return pack._replace(agenda=agenda, papers=papers, diagnostics=(*notes, *ctx.diagnostics), labelled=labelled)
+    notes = [_diagnostic(note, ctx) for note in linked.notes if "sections" in (pack.parts or ALL_PARTS)]
+    labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, matches.reports)
+    has_same_front = starts is None and front_sources(papers) == front_sources(cut.papers)
+    front = matches.front if has_same_front else None
+    diagnostics = (*notes, *ctx.diagnostics)
+    return pack._replace(agenda=agenda, papers=papers, diagnostics=diagnostics, labelled=labelled, front=front)
+
+
+def match_pack(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> Matches:
+    """Label the front sheet and the reports that have no item yet, and match the papers to the items."""
+    unmatched = papers_to_match(papers) if agenda.listed else []
+    if not unmatched:
+        return Matches({})
+    from agendaparse.pipeline.paper_items import match_papers  # slow to import, and not needed in a marked pack
+
+    front = label_front(papers, agenda, ctx)
+    reports = label_reports(unmatched, (), ctx.fresh())  # `read_papers` reports a failure
+    return Matches(ctx.guarded(match_papers, papers, front, reports, ctx) or {}, front, reports)
 
 
 def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
     """Label each paper and extract its records. A paper that is unchanged since `earlier` is not labelled again."""
     parts = pack.parts or ALL_PARTS
     ctx = context_of(pack.layout)
-    labelled = label_pack(pack.papers, pack.agenda, pack.fronts, parts, ctx, earlier or pack.labelled)
+    front = pack.front or label_front(pack.papers, pack.agenda, ctx)
+    labelled = label_pack(pack.papers, front, parts, ctx, [known for known in (pack.labelled, earlier) if known])
     records = extract_pack(pack.layout.source, labelled, parts, ctx).model_copy(update={"parts": pack.parts})
     uncertain = ctx.guarded(check_readings, records, labelled, ctx) or ()
     diagnostics = (*pack.notes, *pack.diagnostics, *ctx.diagnostics, *uncertain)

@@ -14,18 +14,18 @@
 `pages` has the tests of a single page that these steps share.
 """
 
-from agendaparse.split.assignment import Listing
+from agendaparse.split.assignment import Listing, papers_to_match
 from agendaparse.split.bound_minutes import whole_paper
 from agendaparse.split.cases import cases_in
 from agendaparse.split.paging import infer_printed_pages, without_own_numbers
 from agendaparse.split.paper import Paper, revise_papers
-from agendaparse.split.papers import Split, first_listed_page, front_paper, split
+from agendaparse.split.papers import Split, cut_papers, first_listed_page, front_paper, last_list_page, link_papers
 from agendaparse.split.sources import rejected_starts, unmarked_starts
 from agendaparse.split.starts import Place, Start
 from agendaparse.split.unpaged import break_pages
 
 __all__ = [
-    "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "first_listed_page", "front_paper",
-    "infer_printed_pages", "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper",
-    "without_own_numbers",
+    "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "cut_papers", "first_listed_page",
+    "front_paper", "infer_printed_pages", "last_list_page", "link_papers", "papers_to_match", "rejected_starts",
+    "revise_papers", "unmarked_starts", "whole_paper", "without_own_numbers",
 ]  # fmt: skip

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
@@ -12,6 +12,8 @@ from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.paging import Paging
 from agendaparse.split.paper import Paper
 from agendaparse.split.starts import Place
+
+_WITHOUT_SUBJECT = ("appendix", "front_sheet", "supplement_letter")
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,21 +25,35 @@ class Listing:
         titles: Its title.
         promised: The items that are said to have a paper in the pack.
         last_page: The last PDF page on which an item is printed.
-        match: Takes the papers of the pack, and gives the item that each one's title block clearly matches, by place.
+        list_end: The last PDF page that was known to list items before the agenda was labelled, or 0.
     """
 
     ranges: Mapping[str, tuple[int, int]] = field(default_factory=dict)
     titles: Mapping[str, str] = field(default_factory=dict)
     promised: Sequence[str] = ()
     last_page: int = 0
-    match: Callable[[Sequence[Paper]], Mapping[Place, str]] = lambda _: {}
+    list_end: int = 0
 
 
-def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> None:
-    """Give each paper without a marked item that of its page range, its match, its heading or else its position."""
+def papers_to_match(papers: Sequence[Paper]) -> list[Paper]:
+    """The papers after the first that have a subject of their own, and no item yet."""
     printed = [paper for paper in papers if paper.kind != "blank"]
-    later = [pair for pair in pairwise(printed) if not _lists_recipients(pair[1])]
-    _assign_by_evidence([paper for _, paper in later], printed, paging, agenda)
+    return [paper for paper in printed[1:] if paper.kind not in _WITHOUT_SUBJECT and _lacks_item(paper)]
+
+
+def assign_by_ranges(papers: Sequence[Paper], paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> None:
+    """Give each paper without a marked item that of its page range."""
+    printed = [paper for paper in papers if paper.kind != "blank"]
+    for paper in filter(_lacks_item, printed[1:] if ranges else ()):
+        paper.agenda_item = _item_by_range(paper, paging, ranges)
+
+
+def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing, matches: Mapping[Place, str]) -> None:
+    """Give each paper that is still without an item that of its match, its heading or else its position."""
+    printed = [paper for paper in papers if paper.kind != "blank"]
+    later = [(before, paper) for before, paper in pairwise(printed) if _lacks_item(paper)]
+    for _, paper in later:
+        paper.agenda_item = matches.get(paper.place) or paper.named_item
     _fill_gaps(printed, agenda)
     is_stamped = any(page.stamped_item for paper in papers for page in paper.pages) and paging.shift is not None
     for before, paper in later:
@@ -47,18 +63,8 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> No
         printed[0].agenda_item = printed[0].agenda_item or printed[1].agenda_item  # only the enclosure is stamped
 
 
-def _lists_recipients(paper: Paper) -> bool:
-    return is_distribution_list(paper.pages[0], paper.title)
-
-
-def _assign_by_evidence(papers: Sequence[Paper], pack: Sequence[Paper], paging: Paging, agenda: Listing) -> None:
-    """Assign some papers of a pack by their page ranges, else by the matcher, else by the item that heads them."""
-    for paper in papers:
-        paper.agenda_item = paper.agenda_item or _item_by_range(paper, paging, agenda.ranges)
-    unassigned = [paper for paper in papers if paper.agenda_item is None]
-    matches = agenda.match(pack) if unassigned else {}
-    for paper in unassigned:
-        paper.agenda_item = matches.get(paper.place) or paper.named_item
+def _lacks_item(paper: Paper) -> bool:
+    return paper.agenda_item is None and not is_distribution_list(paper.pages[0], paper.title)
 
 
 def _fill_gaps(papers: Sequence[Paper], agenda: Listing) -> None:

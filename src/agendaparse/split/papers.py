@@ -15,7 +15,7 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.models.section import SectionKind
-from agendaparse.split.assignment import Listing, assign_items
+from agendaparse.split.assignment import Listing, assign_by_ranges, assign_items
 from agendaparse.split.bound_minutes import resume_minutes
 from agendaparse.split.pages.agenda_pages import last_agenda_page
 from agendaparse.split.pages.first_pages import (
@@ -45,6 +45,13 @@ _MINUTES_HEADING = regex.compile(
 _FRONT_KINDS: tuple[SectionKind, ...] = ("front_sheet", "supplement_letter")
 
 
+class Cut(NamedTuple):
+    """The papers in order before they are matched to items, and the pack's page numbers."""
+
+    papers: list[Paper]
+    paging: Paging
+
+
 class Split(NamedTuple):
     """The papers in order, and diagnostics, such as a page range that disagrees with the stamps."""
 
@@ -52,15 +59,17 @@ class Split(NamedTuple):
     notes: list[Notice]
 
 
-def front_paper(layout: DocumentLayout, unmarked: Sequence[Start], before: int | None = None) -> Paper | None:
+def front_paper(
+    layout: DocumentLayout, unmarked: Sequence[Start], list_end: int, before: int | None = None
+) -> Paper | None:
     """The front sheet, or None. It is cut out first, because its agenda helps to split the rest.
 
     Args:
         layout: The document after layout.
         unmarked: The result of `unmarked_starts`.
+        list_end: The result of `last_list_page`.
         before: A PDF page that is known to be after it.
     """
-    list_end = _list_end(layout, unmarked)
     end = min(filter(None, (second_paper(layout, unmarked, list_end), (before, 0) if before else None)), default=None)
     runs = cut_pages(layout.pages, filter(None, [end]))
     pages = [page for place, run in runs.items() if end is None or place < end for page in run]
@@ -81,10 +90,10 @@ def first_listed_page(layout: DocumentLayout, ranges: Mapping[str, tuple[int, in
     return min((page for page in pages if page is not None and page > 1), default=None)
 
 
-def split(
+def cut_papers(
     layout: DocumentLayout, unmarked: Sequence[Start], agenda: Listing, given: Mapping[Place, SectionKind] | None = None
-) -> Split:
-    """Cut a document into its papers.
+) -> Cut:
+    """Cut a document into its papers, each with the item that its stamp, bookmark or page range gives it.
 
     Args:
         layout: The document after layout.
@@ -93,22 +102,28 @@ def split(
         given: The start and the kind of each paper, if a second reader has decided them.
     """
     paging = read_paging(layout.pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
-    list_end = _list_end(layout, unmarked)
     starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
-    starts = [start for start in starts if start.page == 1 or start.place > (list_end, 0)]
+    starts = [start for start in starts if start.page == 1 or start.place > (agenda.list_end, 0)]
     if given is not None:
         starts = [
             *(start for start in starts if start.place in given),
             *(Start(page, "model", index=at) for page, at in given),
         ]
-    papers = list(_papers(layout, starts, list_end))
+    papers = list(_papers(layout, starts, agenda.list_end))
     for paper in papers:
         if kind := (given or {}).get(paper.place):
             paper.set_kind(kind)
-    assign_items(papers, paging, agenda)
-    papers = resume_minutes(papers, paged=layout.paged)
-    _link_appendices(papers, paged=layout.paged)
-    return Split(papers, list(reconcile(papers, paging, agenda)))
+    assign_by_ranges(papers, paging, agenda.ranges)
+    return Cut(papers, paging)
+
+
+def link_papers(cut: Cut, agenda: Listing, matches: Mapping[Place, str], *, paged: bool) -> Split:
+    """Tie the papers to their items and the appendices to their reports. `matches` has the items found by title."""
+    papers = [replace(paper) for paper in cut.papers]  # the next steps change them
+    assign_items(papers, cut.paging, agenda, matches)
+    papers = resume_minutes(papers, paged=paged)
+    _link_appendices(papers, paged=paged)
+    return Split(papers, list(reconcile(papers, cut.paging, agenda)))
 
 
 def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> Iterator[Paper]:
@@ -131,7 +146,7 @@ def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> I
         first = first and not any(page.items for page in run)
 
 
-def _list_end(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:
+def last_list_page(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:
     """The last PDF page that is known to list agenda items before the agenda is labelled, or 0."""
     runs = cut_pages(layout.pages, [start.place for start in unmarked if start.index][:1]) if layout.paged else {}
     above = takewhile(lambda place: not place[1], runs)  # as far as the first paper that starts in mid-page

@@ -68,7 +68,9 @@ def find_starts(
     if not layout.paged:
         return list(with_agenda(unmarked, layout.pages, titles))
     printed = [*stamp_starts(layout.pages), *listed]
-    bookmarks = corrected_bookmarks(list(outline_starts(layout, titles)), layout.pages, printed)
+    bookmarks = list(outline_starts(layout, titles))
+    if bookmarks != first_bookmarks or not _item_pages(listed) <= _item_pages(bookmarks):  # else they are confirmed
+        bookmarks = corrected_bookmarks(bookmarks, layout.pages, printed)
     marked = [*bookmarks, *printed]
     if _are_complete(bookmarks, layout.pages):
         minutes = unmarked if bookmarks == first_bookmarks else _unmarked_minutes(layout, bookmarks)
@@ -80,6 +82,10 @@ def find_starts(
         return bool(start.item) and (start.page < first_paper or is_in_list)
 
     return [*marked, *(start for start in with_agenda(unmarked, layout.pages, titles) if not is_agenda_page(start))]
+
+
+def _item_pages(starts: Sequence[Start]) -> set[tuple[str | None, int]]:
+    return {(start.item, start.page) for start in starts if not start.child}
 
 
 def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: int) -> Place | None:

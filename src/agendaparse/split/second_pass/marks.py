@@ -87,7 +87,7 @@ class Titles:
         first = _agenda_start(marks)
         entries = [] if first is None else _unnumbered_entries(marks, first) or _numbered_entries(marks, first)
         self._entries = entries if len(entries) >= MIN_ITEMS else []
-        self._words = {word for entry in self._entries for word in entry.words}
+        self._with_word = group_pairs((word, at) for at, entry in enumerate(self._entries) for word in entry.words)
         self.first = entries[0].line if self._entries else 0
         self.end = entries[-1].line + 1 if self._entries else 0
 
@@ -100,13 +100,18 @@ class Titles:
             if len(text) > MAX_TITLE_CHARS or text.endswith(".") or not text[:1].isalnum():
                 continue
             words = subject_words(text)
-            if words.isdisjoint(self._words):
+            if self._with_word.keys().isdisjoint(words):
                 continue
-            alike = [entry for entry in self._entries if _is_same_subject(words, entry.words)]
+            alike = self._entries_about(words)
             is_field = Mark.AUTHOR in self._marks.of[at] and Mark.AUTHOR in marks_in(text)
             if alike and not is_field and heading_kind(text) in (None, "topic") and not is_committee(text):
                 return min(alike, key=lambda entry: len(words ^ entry.words))
         return None
+
+    def _entries_about(self, words: Set[str]) -> list[Entry]:
+        indexes = {index for word in words for index in self._with_word.get(word, ())}
+        entries = (self._entries[index] for index in sorted(indexes))
+        return [entry for entry in entries if _is_same_subject(words, entry.words)]
 
 
 def _is_same_subject(words: Set[str], title: Set[str]) -> bool:
