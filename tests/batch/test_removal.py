@@ -1,6 +1,7 @@
 """`agendaparse remove`, and the papers that `batch` finds to have gone."""
 
 import shutil
+import sys
 import zipfile
 from email.message import EmailMessage
 from itertools import count
@@ -263,7 +264,7 @@ def test_the_requests_about_an_email_go_with_it(batch, archive, has_markers):
     mail["From"] = "clerk@example.org"
     mail["To"] = "members@example.org"
     mail["Subject"] = "Minutes"
-    mail.set_content(f"Please do not forward these to {SECRET}." if has_markers else "See attached.")
+    mail.set_content(f"Please do not forward these to {SECRET}.")
     for name, text in {"june.md": WITHDRAWN, "other.md": OTHER}.items():
         mail.add_attachment(text.encode(), maintype="text", subtype="markdown", filename=name)
     batch({"june.eml": mail.as_string()}, model="manual")
@@ -271,6 +272,31 @@ def test_the_requests_about_an_email_go_with_it(batch, archive, has_markers):
     if not has_markers:
         shutil.rmtree(archive / "enclosed")
     remove_papers(archive, "june.eml")
+    assert not folders_with_secret(archive)
+
+
+@pytest.mark.extended
+def test_the_requests_about_the_attachments_of_another_old_email_stay(batch, archive):
+    for name, text in {"june.eml": WITHDRAWN, "other.eml": OTHER}.items():
+        mail = EmailMessage()
+        mail["From"] = "clerk@example.org"
+        mail["To"] = "members@example.org"
+        mail["Subject"] = "Minutes"
+        mail.set_content("See attached.")
+        mail.add_attachment(text.encode(), maintype="text", subtype="markdown", filename="minutes.md")
+        batch({name: mail.as_string()}, model="manual")
+    shutil.rmtree(archive / "enclosed")
+    remove_papers(archive, "other.eml")
+    assert "answers" in folders_with_secret(archive)
+
+
+@pytest.mark.extended
+@pytest.mark.skipif(sys.platform == "win32", reason="symbolic links need a privilege")
+def test_a_path_may_lead_through_a_symbolic_link(batch, archive, papers, tmp_path):
+    batch({"june.md": WITHDRAWN, "other.md": OTHER})
+    (tmp_path / "link").symlink_to(papers)
+    (papers / "june.md").unlink()
+    remove_papers(archive, str(tmp_path / "link" / "june.md"))
     assert not folders_with_secret(archive)
 
 

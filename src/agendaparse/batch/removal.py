@@ -7,11 +7,12 @@ that was killed is finished by giving the same names again.
 from __future__ import annotations
 
 import json
+import os
 import re
 import time
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
@@ -25,8 +26,12 @@ from agendaparse.batch.work import read_staged
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.utils.grouping import group_by
 
+if TYPE_CHECKING:
+    from agendaparse.models import AgendaPack
+
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
 _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
+_ABOUT_PAGES: Final = re.compile(r"-p\d+-\d+(?:\.|-part|-excerpt)")  # a request about a paper of a PDF
 _JOURNAL: Final = "removing.json"
 
 
@@ -149,12 +154,22 @@ def _at_location(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]
     location = location_of(name)
     if exact := [file for file in files if file.source == location]:
         return exact
+    if linked := _through_links(name, files):
+        return linked
     ending = "/" + name.replace("\\", "/")
     return [
         file
         for file in files
         if name and (file.name == name or file.source.partition("::")[0].replace("\\", "/").endswith(ending))
     ]
+
+
+def _through_links(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]:
+    """The files that a local path leads to, when it or the path that `batch` was given has a symbolic link."""
+    if "://" in name or "\0" in name:
+        return []
+    target = os.path.realpath(name)
+    return [file for file in files if os.path.isabs(file.source) and os.path.realpath(file.source) == target]
 
 
 def _with_hash(name: str, files: Sequence[ArchivedFile]) -> list[ArchivedFile]:
@@ -222,19 +237,54 @@ def _answers_about(store: Store, packs: Collection[str], files: Sequence[Archive
 
     An attachment that is also one of the archive's `files` keeps them.
     """
-    enclosed = {marker.rpartition("-")[2] for marker in _named_after(store, ENCLOSED_FOLDER, packs)}
-    for result in _results_of(store, packs):  # answers that were copied in, or stored before 0.8, have no marker
-        enclosed.update(_attachments_in(store, result))
+    enclosed = _enclosed_in(store, packs)
+    if _has_mail(store, packs, files):
+        enclosed |= _ownerless_notes(store, files)
     unshared = {prefix for prefix in enclosed if not any(file.content.startswith(prefix) for file in files)}
     return _named_after(store, ANSWERS_FOLDER, {*packs, *unshared})
 
 
-def _attachments_in(store: Store, result: str) -> list[str]:
-    """The hashes of the files that a stored result was merged from. A damaged result must not stop its own removal."""
-    try:
-        return [file.sha256 for file in read_pack(store, result).source.files]
-    except (OSError, ValueError):
-        return []
+def _enclosed_in(store: Store, packs: Collection[str]) -> set[str]:
+    """The hashes, or their starts, of the files that are known to be inside some e-mails."""
+    enclosed = {marker.rpartition("-")[2] for marker in _named_after(store, ENCLOSED_FOLDER, packs)}
+    for result in _read_results(store, packs):  # answers that were copied in, or stored before 0.8, have no marker
+        enclosed.update(file.sha256 for file in result.source.files)
+    return enclosed
+
+
+def _has_mail(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> bool:
+    """Whether one of some papers is an e-mail. One that failed has no result, so its name counts too."""
+    from agendaparse.readers.mail import MEDIA_TYPE  # slow to import for a run
+
+    if any(file.name.lower().endswith(".eml") for file in files if file.content in packs):
+        return True
+    return any(result.source.media_type == MEDIA_TYPE for result in _read_results(store, packs))
+
+
+def _ownerless_notes(store: Store, files: Sequence[ArchivedFile]) -> set[str]:
+    """The short hashes of the texts without pages that have a request, but are in no file as far as is known.
+
+    Before 0.8 nothing recorded which e-mail a covering note came from, so any of these may quote any e-mail.
+    """
+    from agendaparse.model_reader.requests import HASH_CHARS
+
+    names = [name.rpartition("/")[2] for name in store.names(ANSWERS_FOLDER)]
+    notes = {name[:HASH_CHARS] for name in names if _HASH.fullmatch(name[:HASH_CHARS])}
+    notes -= {name[:HASH_CHARS] for name in names if _ABOUT_PAGES.search(name)}
+    notes -= {file.content[:HASH_CHARS] for file in files}
+    notes -= {marker.rpartition("-")[2] for marker in store.names(ENCLOSED_FOLDER)}
+    if notes:  # reading every result is slow
+        notes -= {enclosed[:HASH_CHARS] for enclosed in _enclosed_in(store, _contents(files))}
+    return notes
+
+
+def _read_results(store: Store, packs: Collection[str]) -> Iterator[AgendaPack]:
+    """Yield the stored results of some papers. A damaged result must not stop a removal."""
+    for name in _results_of(store, packs):
+        try:
+            yield read_pack(store, name)
+        except (OSError, ValueError):
+            continue
 
 
 def _corrections_of(store: Store, packs: Collection[str]) -> tuple[str, ...]:
