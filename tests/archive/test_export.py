@@ -245,3 +245,14 @@ def test_excel_names_the_file_of_each_row_and_keeps_error_words_as_text(tmp_path
     header, row = openpyxl.load_workbook(path)["agenda_items"].rows
     cells = {name.value: (cell.value, cell.data_type) for name, cell in zip(header, row, strict=True)}
     assert (cells["title"], cells["file"]) == (("#N/A", "s"), ("pack.pdf", "s"))
+
+
+@pytest.mark.extended
+def test_new_columns_of_a_sheet_follow_the_file(tmp_path: Path) -> None:
+    openpyxl = pytest.importorskip("openpyxl")
+    (path,) = export(PackRows(example_pack()), "excel", tmp_path / "pack.xlsx")
+    book = openpyxl.load_workbook(path)
+    for name in ("members", "recommendations", "sections"):
+        header, row, *_ = book[name].values
+        index = header.index("bbox") + 1
+        assert (header[index], row[index]) == ("file", "pack.pdf")

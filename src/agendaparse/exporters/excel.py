@@ -33,6 +33,8 @@ MAX_CELL_CHARS: Final = 32_767
 TRUNCATION_MARK: Final = " […]"
 """Appended to a text that was too long for its cell."""
 
+_FIRST_AFTER_FILE: Final = {"members": "ward", "recommendations": "lead_in", "sections": "needs_review"}
+"""The first column that each table gained after its sheet was released with `file` at the end."""
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
 _LEADING_ZERO = regex.compile(r"0\d")
@@ -112,14 +114,25 @@ def _write_table(
     """Write an archive table on as many sheets as it needs."""
     written = truncated = 0
     sheet: Any = None
+    names = _column_names(table)
     for row in rows(rowset, table.name):
         if written % data_rows_per_sheet == 0:
             sheet = _new_sheet(book, table, written // data_rows_per_sheet)
-        cells = [_cell(name, row[name]) for name in table.names]
+        values = row if _needs_no_file(table) else {**row, "file": file_names.get(row["pack"])}
+        cells = [_cell(name, values[name]) for name in names]
         truncated += sum(isinstance(cell, str) and cell.endswith(TRUNCATION_MARK) for cell in cells)
-        _append(sheet, cells if _needs_no_file(table) else [*cells, _cell("file", file_names.get(row["pack"]))])
+        _append(sheet, cells)
         written += 1
     return _Summary(table.name, written, truncated, table.meaning)
+
+
+def _column_names(table: ArchiveTable) -> tuple[str, ...]:
+    """The columns of a table's sheet. `file` keeps its place when the table grows, because formulas refer to it."""
+    if _needs_no_file(table):
+        return table.names
+    following = _FIRST_AFTER_FILE.get(table.name)
+    index = table.names.index(following) if following else len(table.names)
+    return (*table.names[:index], "file", *table.names[index:])
 
 
 def _needs_no_file(table: ArchiveTable) -> bool:
@@ -130,10 +143,11 @@ def _needs_no_file(table: ArchiveTable) -> bool:
 def _new_sheet(book: Any, table: ArchiveTable, part: int) -> Any:
     sheet = book.create_sheet(table.name if not part else f"{table.name} ({part + 1})")
     sheet.freeze_panes = "A2"
-    for index, column in enumerate(table.columns):
-        wide = column.name in ("title", "text", "commentary", "message", "interest", "description")
+    names = _column_names(table)
+    for index, name in enumerate(names):
+        wide = name in ("title", "text", "commentary", "message", "interest", "description")
         sheet.column_dimensions[_column_letter(index)].width = 60 if wide else 16
-    sheet.append(list(_header_cells(sheet, table.names if _needs_no_file(table) else (*table.names, "file"))))
+    sheet.append(list(_header_cells(sheet, names)))
     return sheet
 
 
