@@ -95,6 +95,8 @@ def test_a_first_row_without_figures_is_no_header(first):
         ("The county makes payments of £60 to each warden.", False),
         ("The choir will soon request payment of the £80 promised to it.", False),
         ("It was proposed that an estimate of £900 might be paid from the hall fund.", False),
+        ("The invoice for a service plan would be £300 plus VAT p.a.", False),
+        ("The district's council tax support grant of £210 will be paid in May.", False),
         ("It was agreed to pay Ash Ltd £45 for water.", True),
         ("The Clerk was asked to pay Ash Ltd £45 for water.", True),
         ("The Clerk had paid Ash Ltd £45 for water.", True),
