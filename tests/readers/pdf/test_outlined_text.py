@@ -25,6 +25,8 @@ def drawn(widths, top=300.0, left=72.0, fill=0):
         pytest.param(drawn([300]), ["picture-not-read"], id="a path for the line"),
         pytest.param(drawn([300], fill=0x2A2A2A), ["picture-not-read"], id="a dark grey line"),
         pytest.param(drawn(LETTERS[:16]), ["picture-not-read"], id="a few words under the text"),
+        pytest.param(drawn(LETTERS[:7]), ["picture-not-read"], id="one word under the text"),
+        pytest.param(drawn(LETTERS[:7], top=192, left=30), ["picture-not-read"], id="a word before the text"),
         pytest.param(drawn([300], fill=0x3080C0), [], id="a coloured bar"),
         pytest.param(drawn([8] * 40), [], id="icons"),
         pytest.param(drawn(LETTERS[:12], left=400), [], id="a logo"),

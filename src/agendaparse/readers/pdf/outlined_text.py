@@ -17,7 +17,7 @@ MAX_GAP_PT = 12.0  # between two shapes; a letter such as "l" is a rectangle, an
 MIN_WIDTHS = 4  # different widths of the shapes in a line; icons and the points of a chart are all alike
 MIN_PATH_LENGTH = 8.0  # in heights, of a line that is drawn as one dark path
 MIN_TOTAL_LENGTH = 15.0  # in heights, of all lines: about 30 letters, which is more than most logos have
-MIN_ALIGNED_LENGTH = 8.0  # in heights, of one line that starts where real text does
+MIN_ALIGNED_LENGTH = 3.0  # in heights, of one word or line that is aligned with real text
 MAX_INDENT_PT = 2.0  # of such a line
 MARGIN_SHARE = 0.12  # of the page height, at the top and the bottom, where letterheads are
 MAX_INK_LEVEL = 0x50  # of red, green and blue in black or dark grey text
@@ -44,10 +44,19 @@ def find_outlined_text(page: Page) -> Box | None:
 
 
 def _continues_text(line: Box, page: Page) -> bool:
-    """Whether a line of a few words is aligned with real text above it, as a decision in another font is."""
+    """Whether a word or line is aligned with real text above it or beside it, as a decision in another font is."""
     if line.width < MIN_ALIGNED_LENGTH * line.height:
         return False
-    return any(run.box.bottom < line.top and abs(run.box.x0 - line.x0) <= MAX_INDENT_PT for run in page.runs)
+    return any(_is_under(line, run.box) or _is_beside(line, run.box) for run in page.runs)
+
+
+def _is_under(line: Box, text: Box) -> bool:
+    return text.bottom < line.top and abs(text.x0 - line.x0) <= MAX_INDENT_PT
+
+
+def _is_beside(line: Box, text: Box) -> bool:
+    gap = max(line.x0 - text.x1, text.x0 - line.x1)
+    return text.top < line.mid_y < text.bottom and abs(gap) <= MAX_GAP_PT
 
 
 def _is_dark(shape: Shape) -> bool:
