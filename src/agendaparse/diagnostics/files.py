@@ -55,7 +55,7 @@ ENTRIES = (
     CatalogueEntry(
         "ocr-uncertain",
         "warning",
-        "OCR's confidence is below 90 % or unknown, or a copier's text is faulty. Words may be wrong or missing.",
+        "OCR's confidence is below 90 % or unknown, or a copier's text is used. Words may be wrong or missing.",
         "Compare the result with the cited page, or parse a better scan.",
     ),
     CatalogueEntry(

@@ -141,3 +141,8 @@ def test_a_column_of_colours_is_known_by_its_header(second, is_table):
 @pytest.mark.parametrize("word", ["E1.10", "rnib.org.uk"])
 def test_one_odd_word_on_a_background_picture_is_as_printed(word):
     assert not needs_ocr(page(f"{GOOD} {word} and {word}", hidden=False))
+
+
+@pytest.mark.parametrize(("hidden", "codes"), [(True, ["ocr-uncertain"]), (False, [])])
+def test_a_copiers_text_that_looks_right_is_still_uncertain(hidden, codes):
+    assert [notice.code for notice in selection.unchecked_layer_notices([page(GOOD, hidden=hidden)], {})] == codes

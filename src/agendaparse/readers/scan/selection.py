@@ -94,6 +94,20 @@ def copier_notices(pages: Sequence[Page], faults: Mapping[int, str]) -> Iterator
             yield Notice("ocr-uncertain", message, page.number)
 
 
+def unchecked_layer_notices(pages: Sequence[Page], faults: Mapping[int, str]) -> Iterator[Notice]:
+    """Warn of each scan whose copier's text looks right. Its confidence is unknown, and 3 for 8 leaves no trace."""
+    for page in pages:
+        if page.confidence is None and page.images and page.number not in faults and _has_only_hidden_text(page):
+            message = f"PDF page {page.number} is a scan, and the copier's text on it may be misread. Try --ocr."
+            yield Notice("ocr-uncertain", message, page.number)
+
+
+def _has_only_hidden_text(page: Page) -> bool:
+    if not page.mostly_images or not any(run.hidden for run in page.runs):
+        return False
+    return sum(not run.hidden for run in page.runs) == len(page.stamps)
+
+
 def runs_without_stamps(page: Page) -> list[Run]:
     """Return the runs of a page without its stamps, which are added to scans too."""
     stamped = bool(page.stamps)
