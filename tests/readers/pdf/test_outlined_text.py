@@ -28,6 +28,7 @@ def drawn(widths, top=300.0, left=72.0, fill=0):
         pytest.param(drawn(LETTERS[:7]), ["picture-not-read"], id="one word under the text"),
         pytest.param(drawn(LETTERS[:7], top=192, left=30), ["picture-not-read"], id="a word before the text"),
         pytest.param(drawn([300], fill=0x3080C0), [], id="a coloured bar"),
+        pytest.param(drawn([66], top=192, left=2), [], id="an arrow to the text"),
         pytest.param(drawn([8] * 40), [], id="icons"),
         pytest.param(drawn(LETTERS[:12], left=400), [], id="a logo"),
         pytest.param(drawn(LETTERS, top=30), [], id="a letterhead"),

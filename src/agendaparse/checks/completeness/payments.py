@@ -81,7 +81,7 @@ _NO_PAYMENT = regex.compile(  # an amount that the words beside it make a result
                   | (?: payments | invoices | cheques ) \ (?: up\ to | over | above | under | below )
                   | (?: value | insure ) d? \ (?: \w+\  ){0,4} at
                   | by | generated | (?<! \bbe\  ) raised | been\ given | approximately ) \ £\ ?[\d,.]++
-    | £\ ?[\d,.]++ \ (?: (?: ex | inc | plus ) \w* \ vat\  )? (?: per | annually | p\.?a )\b"""
+    | £\ ?[\d,.]++ \ (?: per | annually )\b"""
 )
 _TIMES = regex.compile(  # "Friday 7 June 10.00 12.30"
     rf"(?i)\b(?:{regex.any_of(WEEKDAYS)}),? \d[^£\t.]{{0,40}}?(?:\W{{1,3}}[012]?\d\.[0-5][05]\b)+"
@@ -92,7 +92,7 @@ _OTHER_MONEY = regex.compile(
     r"""(?ix) \b(?: balances? | (?: bank | account | a/c )\b (?! \ (?: charge | fee | transfer ) ) | reserves | precept
                   | budget | quot(?:e|ation) | estimate | reclaim | refused | declined | deferred | withheld
                   | promised | pledged | council\ tax\ support
-                  | (?: per | an? )\ (?: hour | annum | year | month ) )"""
+                  | (?: per | an? )\ (?: hour | annum | year | month ) | (?-i: p\.?a )\b )"""
 )
 _LISTED_AMOUNT = regex.compile(r"^£|\d\.\d\d\W*$|£ ?[\d,.]{1,15}(?:\W*$|\t| [-–(])|\t[\d,]{1,9}\.\d\d\t")
 _PART = regex.compile(r"(?i)\([^()]{0,200}\)|\b(?:includ\w+|incl?|of which)\b[^;\t]{0,30}")

@@ -37,17 +37,19 @@ def find_outlined_text(page: Page) -> Box | None:
     if not drawings or page.confidence is not None:
         return None
     rows = group_consecutive([shape for shape in drawings if shape.box.height <= MAX_HEIGHT_PT], _follows)
-    lines = [box for box in map(_as_line, rows) if box is not None and _is_unread(box, page)]
+    lines = {box: len(row) for row in rows if (box := _as_line(row)) is not None and _is_unread(box, page)}
     length = sum(line.width / line.height for line in lines)
-    is_text = length >= MIN_TOTAL_LENGTH or any(_continues_text(line, page) for line in lines)
+    is_text = length >= MIN_TOTAL_LENGTH or any(_continues_text(line, paths, page) for line, paths in lines.items())
     return Box.around(lines) if is_text else None
 
 
-def _continues_text(line: Box, page: Page) -> bool:
+def _continues_text(line: Box, paths: int, page: Page) -> bool:
     """Whether a word or line is aligned with real text above it or beside it, as a decision in another font is."""
     if line.width < MIN_ALIGNED_LENGTH * line.height:
         return False
-    return any(_is_under(line, run.box) or _is_beside(line, run.box) for run in page.runs)
+    if paths > 1 and any(_is_beside(line, run.box) for run in page.runs):  # one path may be an arrow
+        return True
+    return any(_is_under(line, run.box) for run in page.runs)
 
 
 def _is_under(line: Box, text: Box) -> bool:
