@@ -152,6 +152,19 @@ def test_a_county_or_a_person_under_a_parish_is_not_its_committee(line, committe
     assert parse(f"{PARISH} / {line} / {AGENDA}").meeting.committee == committee
 
 
+@pytest.mark.sweep(every=5)
+@pytest.mark.parametrize(
+    ("line", "committee"), [("Ann Jones", None), ("Elmford", None), ("Disciplinary", "Disciplinary")]
+)
+def test_a_place_or_a_person_under_a_district_is_not_its_committee(line, committee):
+    assert parse(f"{DISTRICT} / {line} / {AGENDA}").meeting.committee == committee
+
+
+def test_full_in_a_letterhead_is_part_of_the_place():
+    meeting = parse(f"Full {PARISH} / A meeting of Full {PARISH} will be held. / {AGENDA}").meeting
+    assert meeting.council == meeting.committee == f"Full {PARISH}"
+
+
 @pytest.mark.parametrize("paper", ["Newsletter", "Statement"])
 def test_a_paper_by_the_council_is_not_part_of_its_name(paper):
     assert parse(f"{paper} by {PARISH} / {AGENDA}").meeting.council == PARISH

@@ -56,6 +56,8 @@ _PICTURE_WORDS = regex.compile(
 )
 _DASH = regex.compile(r"\s+[-–—]\s+")
 _MINUTES_DASH = regex.compile(r"^(?:minutes|agenda)\s+[-–—]\s+", regex.IGNORECASE)
+# In a letterhead "Full Ambry" is a parish. In a sentence the word means all the members.
+_FULL_IN_PLACE = regex.compile(r"full\s\w+(?:\s(?:and|&)\s\w+)?\sparish\scouncil", regex.IGNORECASE)
 _COUNCIL_OF = regex.compile(r"council\s+of\s+the\s", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 _CALLED_IN_WELSH = regex.compile(
@@ -192,7 +194,7 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
             yield from (NamedBody(name, "printed", [line]) for name in languages)
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
-        elif number == 0 and council_in_position(before_dash):
+        elif number == 0 and (council_in_position(before_dash) or _FULL_IN_PLACE.fullmatch(before_dash)):
             yield NamedBody(before_dash, "printed", [line])
 
 
