@@ -56,6 +56,10 @@ def test_an_entry_that_is_unlike_the_others(read):
     assert read("Cllr Ann Ward\nCllr Bo Green, Hazel Moor\nCllr Cy Fir") == ["Ann Ward", "Bo Green", "Cy Fir"]
 
 
+def test_ward_is_a_surname_if_the_other_entries_lack_the_word():
+    assert members("Cllr Ann Ash, Di Jo Ward\nCllr Bo Elm, Cy Fir") == ["Ann Ash", "Di Jo Ward", "Bo Elm", "Cy Fir"]
+
+
 def test_the_officer_who_signs_below_the_members_is_not_one():
     assert members("Ann Ash\nBo Elm\nCy Fir\nIda Yew, Chief Executive") == ["Ann Ash", "Bo Elm", "Cy Fir"]
 

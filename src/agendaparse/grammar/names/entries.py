@@ -10,7 +10,15 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people, starts_with_person
-from agendaparse.grammar.names.person import ANY_NAME, HONORIFIC, OFFICE, PARTICLE, is_plural_office, is_post_nominal
+from agendaparse.grammar.names.person import (
+    ANY_NAME,
+    HONORIFIC,
+    OFFICE,
+    PARTICLE,
+    is_plural_office,
+    is_post_nominal,
+    name_shaped,
+)
 from agendaparse.grammar.names.surnames import may_be_surname
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
@@ -82,7 +90,7 @@ def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[
     if len(described) < max(2, len(entries) / 2):
         all_titled = len(entries) > 2 and all(map(_OWN_TITLE.fullmatch, entries))
         described = [match for match in described if all_titled and not _is_list(match.group())]
-    if not described:
+    if not described or _is_ward_a_surname([match["words"] for match in described]):
         return list(found)
     kept: list[tuple[PersonText, T]] = []
     for person, source in found:
@@ -92,6 +100,12 @@ def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[
             person = replace(holder, notes=(*holder.notes, person.name))
         kept.append((person, source))
     return kept
+
+
+def _is_ward_a_surname(texts: Sequence[str]) -> bool:
+    """Whether all the texts may be people and only one ends in "Ward". A list of wards has that word in all or none."""
+    with_word = [text for text in texts if text.endswith(" Ward")]
+    return len(with_word) == 1 and len(texts) > 1 and all(map(name_shaped, texts))
 
 
 def with_whole_names(found: list[tuple[PersonText, T]], lines: Sequence[str]) -> list[tuple[PersonText, T]]:
