@@ -30,6 +30,7 @@ from agendaparse.archive.manifest import vacuum
 from agendaparse.batch.progress import Progress
 from agendaparse.cli.shell import quote
 from tests.conftest import ROOT
+from tests.docs.examples import run_examples
 
 PACKS = ROOT / "fixtures" / "packs"
 PACK = PACKS / "brackenshire-scrutiny" / "pack.pdf"
@@ -112,8 +113,9 @@ def archive(tmp_path_factory):
 
 def test_python_examples_of_readme_and_getting_started():
     with chdir(ROOT):
-        for name in ("README.md", "docs/getting-started.md"):
-            assert doctest.testfile(name, module_relative=False, encoding="utf-8", verbose=False).failed == 0
+        run_examples("README.md")
+        page = "docs/getting-started.md"
+        assert doctest.testfile(page, module_relative=False, encoding="utf-8", verbose=False).failed == 0
 
 
 def test_version_help_explain_and_schema():

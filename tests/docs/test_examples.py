@@ -13,11 +13,9 @@ import pytest
 
 from tests.cli.commands import run
 from tests.conftest import FIXTURES, ROOT
+from tests.docs.examples import EXAMPLES, PAGES, run_examples
 from tests.systems import symlink
 
-BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
-EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
 # Run by tests/batch/test_docs.py in this order, because later pages query the archive that earlier ones build.
 NEED_AN_ARCHIVE = (
     "getting-started.md", "archives.md", "queries.md", "search.md", "export.md", "archive-linking.md",
@@ -41,17 +39,7 @@ def page_case(page):
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
 def test_the_examples_of_a_page_run_in_order(page):
-    names = {}
-    for language, code in EXAMPLES[page]:
-        if language == "python":
-            exec(compile(code, page, "exec"), names)
-            continue
-        test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
-        failures = []
-        runner = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
-        runner.run(test, out=failures.append, clear_globs=False)
-        assert not failures, "".join(failures)
-        names = test.globs
+    run_examples(page)
 
 
 @pytest.mark.sweep(every=2)

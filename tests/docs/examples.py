@@ -1,0 +1,25 @@
+"""The Python examples of the README and the docs."""
+
+import doctest
+import re
+
+from tests.conftest import ROOT
+
+BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
+EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
+
+
+def run_examples(page):
+    """Run the examples of a page in order, and check the output that they show."""
+    names = {}
+    for language, code in EXAMPLES[page]:
+        if language == "python":
+            exec(compile(code, page, "exec"), names)
+            continue
+        test = doctest.DocTestParser().get_doctest(code, names, page, page, 0)
+        failures = []
+        runner = doctest.DocTestRunner(verbose=False, optionflags=doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
+        runner.run(test, out=failures.append, clear_globs=False)
+        assert not failures, "".join(failures)
+        names = test.globs
