@@ -49,7 +49,7 @@ def stored(tmp_path, monkeypatch):
 def is_loaded():
     """Use the pattern, and return whether its program came from the file."""
     assert lazy_regex.compile(*KEY).search("the color 7")["word"] == "color"
-    return KEY in precompiled._stored_programs()
+    return precompiled._digest(KEY) in precompiled._stored_programs()
 
 
 def test_a_precompiled_pattern_is_not_compiled_again(stored, monkeypatch):

@@ -14,6 +14,7 @@ import sys
 import zlib
 from collections.abc import Callable, Iterable
 from functools import cache
+from hashlib import blake2b
 from importlib import metadata
 from pathlib import Path
 from typing import Any, cast
@@ -25,15 +26,16 @@ PatternKey = tuple[str, int]
 """The text of a pattern and its flags."""
 
 _CHECKSUM_BYTES = 4
-_FILE_FORMAT = 2
+_DIGEST_BYTES = 16
+_FILE_FORMAT = 3
 
 
 def compile_pattern(key: PatternKey) -> regex.Pattern[str]:
     """Load a pattern's stored program, or compile the pattern if there is none."""
-    program = _stored_programs().get(key)
+    program = _stored_programs().get(_digest(key))
     if program is None:
         return regex.compile(*key)
-    return _constructor()(*marshal.loads(program))
+    return _constructor()(*marshal.loads(zlib.decompress(program)))
 
 
 def is_in_use() -> bool:
@@ -43,20 +45,31 @@ def is_in_use() -> bool:
 
 def write(keys: Iterable[PatternKey], path: Path) -> None:
     """Store the programs of these patterns. Only those that are not stored yet are compiled."""
-    programs = {key: marshal.dumps(_reduce(compile_pattern(key))[1]) for key in sorted(keys)}
+    programs = {_digest(key): _compressed_program(key) for key in sorted(keys)}
     data = marshal.dumps(programs)
     path.write_bytes(_checksum(data) + data)
 
 
+def _compressed_program(key: PatternKey) -> bytes:
+    _, arguments = _reduce(compile_pattern(key))
+    return zlib.compress(marshal.dumps(arguments))
+
+
+def _digest(key: PatternKey) -> bytes:
+    """A short key for a pattern, so that its text is not in memory twice."""
+    text, flags = key
+    return blake2b(f"{flags} {text}".encode(errors="surrogatepass"), digest_size=_DIGEST_BYTES).digest()
+
+
 @cache
-def _stored_programs() -> dict[PatternKey, bytes]:
-    """The programs, each still marshalled, because a paper needs less than half of them."""
+def _stored_programs() -> dict[bytes, bytes]:
+    """The programs, by digest and still compressed, because a paper needs less than half of them."""
     try:
         stored = PATH.read_bytes()
     except OSError:
         return {}
     checksum, data = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
-    programs: dict[PatternKey, bytes] = marshal.loads(data) if checksum == _checksum(data) else {}
+    programs: dict[bytes, bytes] = marshal.loads(data) if checksum == _checksum(data) else {}
     return programs
 
 
