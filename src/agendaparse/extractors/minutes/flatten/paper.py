@@ -111,7 +111,9 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
     if table.method == "aligned":  # its cells may be parts of lines
         return
     for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
-        for cue in cues_in(block)[:1] if "resolved" in block.text.lower() else ():
+        if "RESOLVED" not in block.text and "Resolved" not in block.text:  # in lower case, it may be past business
+            continue
+        for cue in cues_in(block)[:1]:
             if block.text[cue.end :].lstrip().lower().startswith(("to ", "that ")):  # not "Resolved - bulb replaced"
                 yield working_copy(block).excerpt(block.text[cue.start :])
 
