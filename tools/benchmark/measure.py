@@ -23,7 +23,7 @@ from types import ModuleType
 STAGES = {
     "read": ("read",),
     "layout": ("lay_out_pack",),
-    "split": ("index_agenda", "split", "cut_papers", "link_papers", "resolve_kinds"),
+    "split": ("index_agenda", "cut_papers", "link_papers", "resolve_kinds"),
     "label": ("label_front", "label_reports", "label_pack"),
     "extract": ("extract_pack",),
     "check": ("checked",),
