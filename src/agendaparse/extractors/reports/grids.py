@@ -35,6 +35,7 @@ _CHECKBOX = regex.compile(r"[☐☑☒□■✓✔✗✘]")
 _PARAGRAPH_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|[a-zA-Z]|[ivx]{1,5})[.)]?|[•●▪o]")
 _SIGNATURE_FIELD = regex.compile(r"[\W_]*(?:sign(?:ed|ature)|dated?|name)?[\W_]*", regex.IGNORECASE)
 _OFFICER_FIELDS = frozenset(("author", "report_author", "contact"))
+_CLOSING_LISTS = frozenset(("appendices", "background_papers"))
 _OPENING_SECTIONS = frozenset(("recommendations", "summary", "purpose", "reason"))
 
 Rows = Sequence[list[Cell]]
@@ -212,9 +213,14 @@ def _is_form(rows: Rows) -> bool:
     colons = sum(row[0].text.endswith(":") for row in split_rows)
     if len(rows) <= _MAX_FORM_ROWS and colons >= max(2, _MOST * len(split_rows)):
         return True
-    has_title = len(rows[0]) == 1 and any(label_field(row[0].text) in _OFFICER_FIELDS for row in rows[1:])
+    has_title = len(rows[0]) == 1 and any(_labels_report_detail(row[0].text) for row in rows[1:])
     fields = rows[1:] if has_title else rows
     return len(fields) >= 2 and all(map(_alternates, fields)) and not _has_header(fields)
+
+
+def _labels_report_detail(label: str) -> bool:
+    """Whether a label is about the report itself: its officers, its appendices or its background papers."""
+    return label_field(label) in _OFFICER_FIELDS or heading_kind(label) in _CLOSING_LISTS
 
 
 def _is_summary_sheet(rows: Rows) -> bool:
@@ -231,7 +237,7 @@ def _alternates(row: Sequence[Cell]) -> bool:
 
 def _frames_lists(rows: Rows) -> bool:
     """Whether the lists at the end of a report are in one frame, each under its heading."""
-    return sum(heading_kind(row[0].text) in ("appendices", "background_papers") for row in rows if len(row) == 1) > 1
+    return sum(heading_kind(row[0].text) in _CLOSING_LISTS for row in rows if len(row) == 1) > 1
 
 
 def _has_paragraph_numbers(rows: Rows) -> bool:
