@@ -83,6 +83,17 @@ def test_minutes_keep_the_reports_that_they_record(lines):
     assert kinds(FRONT, MINUTES, lines) == ["front_sheet", "minutes"]
 
 
+@pytest.mark.parametrize("label", ["Present", "Members in attendance"])
+def test_minutes_may_open_with_a_sentence_in_place_of_a_title(label):
+    opening = ["7 May 2035 - At a meeting of the Committee held at the Hall.", f"{label}: Cllrs Ann Ash and Bo Elm"]
+    assert kinds(FRONT, [*opening, "## 12. Gates", RESOLVED]) == ["front_sheet", "minutes"]
+
+
+def test_members_above_a_bare_list_of_items_are_a_front_sheet():
+    top = ["Orlemoor City Council", "Cabinet", "4 June 2035", "Chair: Councillor Ash", "Members: Councillor Elm"]
+    assert kinds([*top, *ITEMS], MINUTES) == ["front_sheet", "minutes"]
+
+
 def test_a_spoken_report_is_a_minute_until_the_meeting_closes():
     spoken = report("Clerk's Report", "Presented by Jo Fir")
     assert kinds(MINUTES, spoken) == ["minutes"]

@@ -66,6 +66,7 @@ _MARK = regex.compile(
         | (?:decision|resolution)\ ?:(?!\ (?:pending|required)) )                              # Decision: Approved
     | (?P<present>
           (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END}
+        | (?:members|councillors)\ in\ attendance{_LABEL_END}
         | (?:councillors|cllrs)\b.+\ were\ present\.?$ )
     | (?P<sent> sent\ ?: )                                                                     # Sent: Monday
     | (?P<minutes_heading>

@@ -72,7 +72,7 @@ def last_agenda_page(pages: Sequence[PageLayout]) -> int | None:
 
 
 def is_agenda(pages: Sequence[PageLayout]) -> bool:
-    """Whether the first pages are headed "Agenda" and list business, whatever the wording of the items.
+    """Whether the first pages list business, usually under "Agenda", whatever the wording of the items.
 
     The list must follow a summons. Otherwise it must be directly under the heading or have the usual items of an
     agenda, without any record of what was said.
@@ -81,7 +81,19 @@ def is_agenda(pages: Sequence[PageLayout]) -> bool:
     heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
     if heading is not None and _follows_summons(blocks, heading):
         return True
-    return _has_headed_list(blocks) or _has_standing_items(blocks, heading)
+    return _has_headed_list(blocks) or _has_standing_items(blocks, heading) or _has_bare_list(blocks)
+
+
+def _has_bare_list(blocks: Sequence[Block]) -> bool:
+    """Whether a short sheet ends with numbered titles such as "1. Apologies", with no heading and no text between."""
+    if len(blocks) > MAX_BLOCKS_ABOVE:
+        return False
+    items = list(takewhile(lambda block: block.numeral is not None, reversed(blocks)))
+    if len([item for item in items if _is_standing_item(item)]) < MIN_STANDING_TITLES:
+        return False
+    if any(is_narrative(item.text) or contains_any(item.text, (":", ".", " - ", " – ")) for item in items):
+        return False
+    return not any(map(_is_of_other_paper, blocks[: -len(items)]))
 
 
 def _has_standing_items(blocks: Sequence[Block], heading: int | None) -> bool:

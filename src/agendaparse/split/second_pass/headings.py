@@ -108,9 +108,15 @@ def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> H
     if not marks.has(Mark.DECISION, at, at + PAGE_LINES):
         return None
     for top in range(at, max(floor - 1, at - TITLE_LINES), -1):
-        if marks.lines.starts_page(top) or Feature.DATE in marks.lines.features(top):
+        if marks.lines.starts_page(top) or _dates_meeting(marks, top):
             return Heading("minutes", _letterhead(marks, top, floor), at + 1)
     return None
+
+
+def _dates_meeting(marks: Marks, at: int) -> bool:
+    """Whether a line is a dated title, or a sentence such as "At a meeting of the Panel held on 7 May 2031."."""
+    text = marks.items[at].text
+    return Feature.DATE in marks.lines.features(at) or ("At a meeting" in text and bool(find_dates(text)))
 
 
 def _of_actions(marks: Marks, titles: Titles, at: int) -> Heading | None:
