@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import agendaparse
 from agendaparse.extractors.reports.implications import equality_rows
 from tests.extractors.reports import build
 
@@ -72,3 +73,13 @@ def test_implications_in_a_table_with_follow_up_questions() -> None:
         ("Council Strategic Plan", "Mission 2."),
         ("Climate Impacts", "Does it support the Climate Plan? Yes, action 12."),
     ]
+
+
+def test_a_closing_form_with_a_title_row_lists_the_appendices() -> None:
+    fields = [("Drafted", "In May"), ("Checked", "In June"), ("Printed", "In July"), ("Appendices", "Appendix 1 - Map")]
+    rows = "".join(f"<tr><td><b>{label}</b><td>{value}" for label, value in [("Copies", "Twelve"), *fields])
+    text = (
+        "<html><p>Report to: Cabinet<p>Title: Salt<p>Report of: Clerk<h2>Recommendation</h2><p>That salt be bought."
+        f"<h2>Background</h2><p>It is cold.<table border=1><tr><td colspan=2><b>HISTORY</b>{rows}</table>"
+    )
+    assert agendaparse.parse_text(text).reports[0].appendices == ("Appendix 1 - Map",)
