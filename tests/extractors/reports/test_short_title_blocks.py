@@ -102,3 +102,9 @@ def test_a_title_block_may_be_typed_in_two_columns(separator: str) -> None:
 def test_the_date_under_a_contact_is_not_part_of_the_post() -> None:
     found = build.report("# Gritting\n# Background\nIt snows.\n# Contact\nAda Brook, Parks Officer\nDated 4 May 2031")
     assert [contact.role for contact in found.contact_officers] == ["Parks Officer"]
+
+
+def test_a_list_of_fields_in_the_body_is_not_the_title_block() -> None:
+    head = "Report: Gritting\nAuthor: Town Clerk\n\nThe work is going well this year.\n\n"
+    (found,) = parse_text(f"{head}- Title: Ice Survey\n- Author: Jo Fir\n\nRecommendation\n\nThat it be done.").reports
+    assert (found.title, found.author) == ("Gritting", "Town Clerk")

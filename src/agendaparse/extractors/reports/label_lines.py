@@ -65,9 +65,15 @@ def _remove_bullets_of_fields(top: Flow) -> None:
     start = next((index for index, block in enumerate(blocks[:_MAX_LINES_ABOVE_LIST]) if block.bullet), len(blocks))
     listed = list(takewhile(lambda block: block.bullet and ": " in block.text, blocks[start:]))
     if any(label_field(block.text.partition(":")[0]) in ("title", "author", "report_author") for block in listed):
+        if any(map(_is_sentence, blocks[1:start])):  # the list is in the body, below the title
+            return
         for block in listed:
             block.label = None
             block.kind = "paragraph"
+
+
+def _is_sentence(block: Block) -> bool:
+    return block.text.endswith(".") and ": " not in block.text and line_kind(block.text) == "subject"
 
 
 def _is_marked(block: Block) -> bool:
