@@ -39,3 +39,9 @@ def test_the_task_may_precede_its_owner() -> None:
     )
     assert [(one.owner, one.text) for one in minutes.items[0].actions] == [("Town Clerk", "The clock had stopped.")]
     assert not minutes.items[1].actions
+
+
+def test_a_long_table_of_outcomes_stays_in_its_minute() -> None:
+    rows = [[name, "Repairs by the north lodge. " * 9, "Approved"] for name in ("Gate", "Bench")]
+    minutes = minutes_of("**1. Apologies**\nNone.\n**2. Repairs**", table(["Item", "Description", "Outcome"], *rows))
+    assert [(item.title, len(item.tables)) for item in minutes.items] == [("Apologies", 0), ("Repairs", 1)]

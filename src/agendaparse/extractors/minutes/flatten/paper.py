@@ -47,7 +47,7 @@ from agendaparse.extractors.minutes.headings.minute_numbers import (
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
-from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 
@@ -84,7 +84,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     total = sum(len(block.text) for block in blocks_in(items)) or 1
     layouts = find_layout_tables([table for table in tables if table.ruled], total)
     frames = heading_boxes(tables, body) | tables_in_sequence(items, layouts)
-    is_notice = _is_notice(tables, total - _title_block_chars(items))
+    is_notice = _is_notice(tables, total - _title_block_chars(items)) and not _is_within_minute(tables[0], items)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
     for item in items:
@@ -123,6 +123,20 @@ def _is_notice(tables: Sequence[Table], total: int) -> bool:
     found = {columns for table in tables if (columns := NoticeColumns.of(table)) is not None}
     parts = [table for table in tables if any(columns.fits(table) for columns in found) or read_motions(table)]
     return bool(found) and sum(len(table.text) for table in parts) >= NOTICE_SHARE * total
+
+
+def _is_within_minute(table: Table, items: Sequence[Item]) -> bool:
+    """Whether a table of outcomes is under the last of several numbered titles, and does not continue their series."""
+    columns = NoticeColumns.of(table)
+    if columns is None or columns.numbered or "outcome" not in columns.captions[columns.decision].lower():
+        return False
+    above = blocks_in(list(takewhile(lambda item: item is not table, items)))
+    titles = [number for block in above if not is_finished(block.text) and (number := parse_number(block.full_text))]
+    if len(titles) < 2 or step_between(titles[-2], titles[-1]) != 1:
+        return False
+    numbers = (parse_lone_number(row[0].text) or parse_number(row[0].text) for row in table.rows if row)
+    first = next(filter(None, numbers), None)
+    return first is None or step_between(titles[-1], first) != 1
 
 
 def _title_block_chars(items: Sequence[Item]) -> int:
