@@ -196,3 +196,14 @@ def test_a_recommendation_may_end_a_paragraph():
 def test_an_agenda_without_numbers_ends_at_the_heading_of_its_minutes():
     front = [*TOP, "## Agenda", "Apologies", "Minutes", "Tree Plan", "Any other business"]
     assert kinds(front, ["Minutes", "Date: 7 May 2035", "1. Gates", RESOLVED]) == ["front_sheet", "minutes"]
+
+
+@pytest.mark.parametrize(("author", "reports"), [("Lead officer: Jo Fir", 1), ("Report of: Treasurer", 2)])
+def test_a_subheading_above_the_recommendation_may_repeat_an_agenda_title(author, reports):
+    assert kinds(FRONT, FULL_REPORT[:-2], report("Pitch Fees", author)).count("report") == reports
+
+
+@pytest.mark.parametrize(("last", "kind"), [("Noted.", "front_sheet"), (RESOLVED, "minutes")])
+def test_the_word_noted_alone_does_not_make_minutes_of_an_agenda(last, kind):
+    pack = agendaparse.parse_text(f"Agenda\n1. Apologies\nNoted.\n2. Minutes\n3. Tree Plan\n{last}")
+    assert [section.kind for section in pack.sections] == [kind]

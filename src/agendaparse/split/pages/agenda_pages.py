@@ -140,8 +140,13 @@ def _starts_with_items(below: Sequence[Block]) -> bool:
     """Whether the blocks below a heading are a list, or start with "Apologies", and do not tell what happened."""
     listed = [at for at, block in enumerate(below) if block.bullet or block.label or parse_number(block.text)]
     if len(listed) > 1:
-        return not any(is_narrative(block.text) for block in below[: listed[1] + 2])
+        return not any(is_narrative(block.text) for block in below[: listed[1] + 2]) or _says_only_noted(below)
     return len(below) > 1 and is_standing_title(below[0].text) and not any(is_narrative(block.text) for block in below)
+
+
+def _says_only_noted(blocks: Sequence[Block]) -> bool:
+    """Whether the word "Noted" is the only sign of minutes. It does not outweigh the heading "Agenda"."""
+    return all(block.text.rstrip(".").lower() == "noted" for block in blocks if is_narrative(block.text))
 
 
 def _is_of_other_paper(block: Block) -> bool:

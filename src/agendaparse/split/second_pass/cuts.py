@@ -195,12 +195,21 @@ def _is_next_report(site: Site) -> bool:
     if heading.entry and heading.entry == paper.entry:
         return False
     if heading.entry and Mark.AUTHOR in heading.marks:
-        return True
+        return not _is_subheading(site)
     if paper.kind != "report":
         return bool(site.titles.end) and heading.is_named and bool(site.is_whole_report or heading.entry)
     if _text(site.marks, heading) <= _text(site.marks, paper):
         return False
     return _is_headed_alike(site) or _recommends_again(site)
+
+
+def _is_subheading(site: Site) -> bool:
+    """A bare title in mid-page, between a report's "Title:" and its recommendation, and not on its template."""
+    if Mark.SUBJECT not in site.paper.marks or site.heading.is_named or site.starts_page:
+        return False
+    if site.titles.repeated_by(site.heading.first) is None:  # it has a letterhead
+        return False
+    return site.below(Mark.RECOMMENDATION) and not (site.above(Mark.RECOMMENDATION) or _has_same_author_label(site))
 
 
 def _is_headed_alike(site: Site) -> bool:
