@@ -290,6 +290,33 @@ def test_the_requests_about_the_attachments_of_another_old_email_stay(batch, arc
     assert "answers" in folders_with_secret(archive)
 
 
+def covered_minutes(note):
+    mail = EmailMessage()
+    mail["To"] = "members@example.org"
+    mail.set_content(note)
+    mail.add_attachment(OTHER.encode(), maintype="text", subtype="markdown", filename="minutes.md")
+    return mail.as_string()
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(("has_markers", "has_source"), [(True, False), (False, True), (False, False)])
+def test_the_answers_about_other_papers_outlive_an_email(batch, archive, papers, has_markers, has_source):
+    batch({"other.eml": covered_minutes("Please read these before the meeting.")}, model="manual")
+    (archive / "answers" / f"{'a' * 20}-paper1.stored.json").write_text("{}")  # copied in before its paper
+    before = every_file(archive / "answers")
+    batch({"june.eml": covered_minutes(f"Please do not forward these to {SECRET}.")}, model="manual")
+    if not has_markers:
+        shutil.rmtree(archive / "enclosed")
+    if not has_source:
+        (papers / "june.eml").unlink()
+    output = run("remove", str(archive), "june.eml", "--yes").output
+    after = every_file(archive / "answers")
+    assert before.items() <= after.items()
+    left = after.keys() - before.keys()
+    assert bool(left) == (not has_markers and not has_source)
+    assert all(path.name in output for path in left)
+
+
 @pytest.mark.extended
 @pytest.mark.skipif(sys.platform == "win32", reason="symbolic links need a privilege")
 def test_a_path_may_lead_through_a_symbolic_link(batch, archive, papers, tmp_path):

@@ -23,7 +23,7 @@ from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
-from agendaparse.errors import SourceError, UsageError
+from agendaparse.errors import AgendaParseError, SourceError, UsageError
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
@@ -46,6 +46,7 @@ class Removal:
         corrections: The stored corrections of all these, as paths in the archive.
         answers: The requests to a language model about them, and its answers, as such paths.
         kept: Files that have the content of an earlier version under another name. They are not deleted.
+        unidentified: Requests and answers that may be about one of these e-mails or another paper. They stay too.
     """
 
     papers: tuple[ArchivedFile, ...]
@@ -54,6 +55,7 @@ class Removal:
     corrections: tuple[str, ...]
     answers: tuple[str, ...]
     kept: tuple[ArchivedFile, ...]
+    unidentified: tuple[str, ...]
 
     @property
     def files(self) -> tuple[ArchivedFile, ...]:
@@ -89,6 +91,7 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         corrections=_corrections_of(store, named | earlier),
         answers=_answers_about(store, named | earlier, files),
         kept=tuple(kept),
+        unidentified=_unidentified_answers(store, named | earlier, files),
     )
 
 
@@ -235,47 +238,76 @@ def _results_of(store: Store, packs: Collection[str]) -> list[str]:
 def _answers_about(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> tuple[str, ...]:
     """The model's requests and answers. Those for an e-mail are named after its message and attachments.
 
-    An attachment that is also one of the archive's `files` keeps them.
+    A message or attachment that is also one of the archive's `files`, or in another e-mail, keeps them.
     """
-    enclosed = _enclosed_in(store, packs)
-    if _has_mail(store, packs, files):
-        enclosed |= _ownerless_notes(store, files)
+    enclosed = _enclosed_in(store, packs, files)
+    if enclosed:
+        enclosed -= _enclosed_in(store, _mails(store, files).difference(packs), files)
     unshared = {prefix for prefix in enclosed if not any(file.content.startswith(prefix) for file in files)}
     return _named_after(store, ANSWERS_FOLDER, {*packs, *unshared})
 
 
-def _enclosed_in(store: Store, packs: Collection[str]) -> set[str]:
-    """The hashes, or their starts, of the files that are known to be inside some e-mails."""
+def _enclosed_in(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> set[str]:
+    """The short hashes of the files that are known to be inside some e-mails."""
+    from agendaparse.model_reader.requests import HASH_CHARS
+
     enclosed = {marker.rpartition("-")[2] for marker in _named_after(store, ENCLOSED_FOLDER, packs)}
     for result in _read_results(store, packs):  # answers that were copied in, or stored before 0.8, have no marker
         enclosed.update(file.sha256 for file in result.source.files)
-    return enclosed
+    for file in files:
+        if file.content in packs:  # a result does not list the covering notes
+            enclosed.update(_parts_of_source(file))
+    return {sha256[:HASH_CHARS] for sha256 in enclosed}
+
+
+def _parts_of_source(file: ArchivedFile) -> list[str]:
+    """The hashes of the messages and attachments of an e-mail, if it is a local file that has not changed."""
+    from agendaparse.readers.mail import is_mail, open_mail  # slow to import for a run
+    from agendaparse.readers.source import open_source
+
+    if not os.path.isfile(file.source):
+        return []
+    try:
+        source = open_source(file.source)
+        if source.sha256 != file.pack or not is_mail(source):
+            return []
+        mail = open_mail(source)
+    except (AgendaParseError, OSError):
+        return []
+    return [part.sha256 for part in (*mail.texts, *mail.attachments)]
+
+
+def _mails(store: Store, files: Sequence[ArchivedFile]) -> set[str]:
+    """The contents that a name or a marker shows to be e-mails. Reading every result would be slow."""
+    marked = {marker.rpartition("/")[2].rpartition("-")[0] for marker in store.names(ENCLOSED_FOLDER)}
+    return {file.content for file in files if file.content in marked or file.name.lower().endswith(".eml")}
 
 
 def _has_mail(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> bool:
     """Whether one of some papers is an e-mail. One that failed has no result, so its name counts too."""
     from agendaparse.readers.mail import MEDIA_TYPE  # slow to import for a run
 
-    if any(file.name.lower().endswith(".eml") for file in files if file.content in packs):
+    if not _mails(store, files).isdisjoint(packs):
         return True
     return any(result.source.media_type == MEDIA_TYPE for result in _read_results(store, packs))
 
 
-def _ownerless_notes(store: Store, files: Sequence[ArchivedFile]) -> set[str]:
-    """The short hashes of the texts without pages that have a request, but are in no file as far as is known.
+def _unidentified_answers(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> tuple[str, ...]:
+    """The requests and answers about texts without pages that are in no known file, but may be in one of `packs`.
 
-    Before 0.8 nothing recorded which e-mail a covering note came from, so any of these may quote any e-mail.
+    Before 0.8 nothing recorded which e-mail a covering note came from, so only the source file can show that.
     """
     from agendaparse.model_reader.requests import HASH_CHARS
 
+    identified = {file.content for file in files if file.content in packs and _parts_of_source(file)}
+    if not _has_mail(store, set(packs) - identified, files):
+        return ()
     names = [name.rpartition("/")[2] for name in store.names(ANSWERS_FOLDER)]
     notes = {name[:HASH_CHARS] for name in names if _HASH.fullmatch(name[:HASH_CHARS])}
     notes -= {name[:HASH_CHARS] for name in names if _ABOUT_PAGES.search(name)}
     notes -= {file.content[:HASH_CHARS] for file in files}
-    notes -= {marker.rpartition("-")[2] for marker in store.names(ENCLOSED_FOLDER)}
-    if notes:  # reading every result is slow
-        notes -= {enclosed[:HASH_CHARS] for enclosed in _enclosed_in(store, _contents(files))}
-    return notes
+    notes -= _enclosed_in(store, _mails(store, files).union(packs), files)
+    return _named_after(store, ANSWERS_FOLDER, notes)
 
 
 def _read_results(store: Store, packs: Collection[str]) -> Iterator[AgendaPack]:

@@ -72,3 +72,6 @@ def _describe(removal: Removal) -> Iterator[str]:
         yield f"  model requests and answers: {len(removal.answers)}"
     for file in removal.kept:
         yield f"An earlier version stays, because it is also {file.source}. Name that too to remove it."
+    if removal.unidentified:
+        yield "These model requests and answers stay, because their paper is unknown. Delete any that quote the e-mail:"
+        yield from (f"  {name}" for name in removal.unidentified)
