@@ -160,6 +160,10 @@ def test_a_place_or_a_person_under_a_district_is_not_its_committee(line, committ
     assert parse(f"{DISTRICT} / {line} / {AGENDA}").meeting.committee == committee
 
 
+def test_full_is_no_part_of_a_name_that_is_also_printed_without_it():
+    assert parse(f"Full {PARISH} / A meeting of {PARISH} will be held. / {AGENDA}").meeting.council == PARISH
+
+
 def test_full_in_a_letterhead_is_part_of_the_place():
     meeting = parse(f"Full {PARISH} / A meeting of Full {PARISH} will be held. / {AGENDA}").meeting
     assert meeting.council == meeting.committee == f"Full {PARISH}"

@@ -194,8 +194,15 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
             yield from (NamedBody(name, "printed", [line]) for name in languages)
         elif is_council_name(before_dash):
             yield NamedBody(find_council_name(before_dash) or before_dash, "printed", [line])
-        elif number == 0 and (council_in_position(before_dash) or _FULL_IN_PLACE.fullmatch(before_dash)):
+        elif number == 0 and (council_in_position(before_dash) or _is_full_in_place(before_dash, front)):
             yield NamedBody(before_dash, "printed", [line])
+
+
+def _is_full_in_place(name: str, front: FrontMatter) -> bool:
+    """Whether "Full" starts the name of a parish, because no other line names the council without it."""
+    if not _FULL_IN_PLACE.fullmatch(name):
+        return False
+    return not any(find_council_name(line.text) for line in front.before_items if "full" not in line.text.lower())
 
 
 def _place_above(front: FrontMatter, index: int, kind: str) -> Block | None:
