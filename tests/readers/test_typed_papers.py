@@ -55,6 +55,7 @@ def test_resolutions_in_a_table_within_a_minute():
     (minutes,) = parse_text(
         "Minutes of the Canal Committee held on 7 May 2030\n\n1. Apologies\nNone.\n\n2. Grants\n"
         "Applicant | Amount | Decision\nRowers | £40 | RESOLVED to pay half\n"
+        "Sailors | £20 | Resolved to the club's satisfaction\n"
         "Anglers | £60 | Late. Resolved: to refuse it.\nDivers | £10 | Resolved - see above\nLetters will follow."
     ).minutes
     assert [found.text for found in minutes.items[1].resolutions] == ["to pay half", "to refuse it."]
@@ -64,3 +65,12 @@ def test_resolutions_in_a_table_within_a_minute():
 def test_a_lone_markdown_heading():
     (report,) = parse_text("## Canal Works\nAuthor: Ann Ash\nRecommendation: Mend the gates.").reports
     assert report.title == "Canal Works"
+
+
+def test_a_log_of_earlier_decisions_has_no_resolutions():
+    (minutes,) = parse_text(
+        "Minutes of the Canal Committee held on 7 May 2030\n\n1. Apologies\nNone.\n\n2. Log\n"
+        "Meeting | Decision | Progress\nMarch | Resolved to dredge | Done\nApril | Resolved to mend it | Started"
+    ).minutes
+    assert minutes.items[1].tables
+    assert not minutes.items[1].resolutions

@@ -110,11 +110,16 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
     """The cells of a table of data that record a decision in full: "Scouts | £200 | RESOLVED to pay half"."""
     if table.method == "aligned":  # its cells may be parts of lines
         return
+    headers = (cell.text.lower() for cell in table.cells if cell.row == 0)
+    if any("meeting" in header or "progress" in header for header in headers):  # a log of earlier decisions
+        return
     for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
         if "RESOLVED" not in block.text and "Resolved" not in block.text:  # in lower case, it may be past business
             continue
         for cue in cues_in(block)[:1]:
-            if block.text[cue.end :].lstrip().lower().startswith(("to ", "that ")):  # not "Resolved - bulb replaced"
+            wording = block.text[cue.end :].lstrip().lower()
+            # A fault is "Resolved - bulb replaced", and a complaint "Resolved to the tenant's satisfaction".
+            if wording.startswith(("to ", "that ")) and not wording.startswith("to the "):
                 yield working_copy(block).excerpt(block.text[cue.start :])
 
 
