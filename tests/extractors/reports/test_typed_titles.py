@@ -16,6 +16,10 @@ def report(head):
         ("Roads: Winter Review\nLead officer: Ann Ash\nSalt is low.", "Roads: Winter Review"),
         ("Circulation: General\nWinter gritting\nAuthor: Ann Ash", "Winter gritting"),
         ("Paper: Salt Contract\nAuthor: Ann Ash\nBob Elm", "Salt Contract"),
+        ("Briefing paper: Salt Contract\nAuthor: Ann Ash", "Salt Contract"),
+        ("Report for item 6: Salt Contract\nAuthor: Ann Ash", "Salt Contract"),
+        ("PART C - OFFICER REPORTS\n\nSalt Contract\nAuthor: Ann Ash", "Salt Contract"),
+        ("## 6. Reports\n### 6.1 Salt Contract\nAuthor: Ann Ash", "Salt Contract"),
         ("Review of Gritting on the Moor Roads\nKey points\nSalt is low.", "Review of Gritting on the Moor Roads"),
     ],
 )

@@ -48,7 +48,7 @@ from agendaparse.grammar.reports.recommendations import (
     reads_as_statement,
     split_recommendation_cue,
 )
-from agendaparse.grammar.reports.title_lines import line_kind, read_item_value
+from agendaparse.grammar.reports.title_lines import heads_reports, line_kind, read_item_value
 from agendaparse.grammar.text import fold
 from agendaparse.layout.page_breaks import is_footnote
 
@@ -294,7 +294,7 @@ class _Segmenter(LabelReader):
         """Whether a heading before the first section is the title, the date, the council or the like."""
         if self.found.sections:
             return False
-        if index < self.title_block_end:
+        if index < self.title_block_end or (index == 0 and heads_reports(block.text)):
             return True
         if number is not None and not self._has_item_number(index, block):
             return False

@@ -151,11 +151,13 @@ _STARTS_WITH_BODY = regex.compile(
 )
 _FORM_PREFIX = regex.compile(
     r"""
-    (?:(?:decision|cabinet|committee|board|officer(?:['’]?s)?)\s+)? (?:report|paper)    # Officer Report
-    (?:\s+(?:\d{1,2}|[A-Z]))? (?:\s?:|\s[-–—]|(?<=\d)\.) \s+                            # Report 2:
+    (?:(?:briefing|decision|cabinet|committee|board|officer(?:['’]?s)?)\s+)? (?:report|paper)    # Officer Report
+    (?:\s+(?:\d{1,2}|[A-Z]))? (?:\s?:|\s[-–—]|(?<=\d)\.) \s+                                     # Report 2:
+    | report\s(?:for|on)\s (?=(?:agenda\s)?item\s\d{1,3}(?::|\s[-–])\s)                          # Report for item 3:
     """,
     regex.IX,
 )
+_REPORTS_HEADING = regex.compile(r"(?i)(?:(?:part|section) \w{1,3}\W+)?(?:officers?['’]? )?reports:?")
 _ITEM_BEFORE_DATE = regex.compile(r"(?:agenda\s+)?item\s+(?:no\.?\s*)?\d{1,2}[a-z]?\s+", regex.IGNORECASE)
 _NEXT_LINE = regex.compile(rf"(?<=(?i:{BODY_NOUN})|20\d\d) (?=\p{{Lu}})")
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
@@ -186,6 +188,8 @@ def _administrative_kind(text: str) -> LineKind | None:
     council, _, rest = text.partition(" – ") if " – " in text else text.rpartition(" ")
     if is_generic_title(rest if is_council_name(council) else text):  # "Hillshire Council – Record of Decision"
         return "form"
+    if heads_reports(text):
+        return "form"
     if _PAPER_NUMBER.fullmatch(text):
         return "reference"
     return "year" if _YEAR.fullmatch(text) else None
@@ -202,6 +206,11 @@ def _author_kind(text: str) -> LineKind | None:
     if name is not None and (_POST.fullmatch(post or "") or starts_with_person(text) or text[1:2] == "."):
         return "author"
     return "person" if is_name(text) else None
+
+
+def heads_reports(text: str) -> bool:
+    """Whether a line is the heading above all the reports of a pack: "Part C - Officer Reports"."""
+    return _REPORTS_HEADING.fullmatch(text) is not None
 
 
 def is_department_name(text: str) -> bool:
