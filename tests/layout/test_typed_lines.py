@@ -45,3 +45,10 @@ def test_a_typed_line_does_not_run_into_the_next(paragraphs, typed):
 )
 def test_a_wrapped_line_does(paragraphs, typed):
     assert paragraphs(*typed) == [" ".join(typed)]
+
+
+@pytest.mark.parametrize(("below", "is_joined"), [("Village Hall", True), ("Village Hall Repairs", False)])
+def test_a_venue_continues_after_the_name_of_its_place(below, is_joined):
+    above = "Notes of the meeting of the harbour users held on 4 June 2031 at Ambry"
+    text = f"{above}\n{below}\n\n    {NAMES} Box all spoke about the\n    pier."
+    assert texts(lay_out(read_text(text)).pages[0])[0] == (f"{above} {below}" if is_joined else above)

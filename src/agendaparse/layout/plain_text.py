@@ -14,6 +14,7 @@ MIN_PROSE_SPACES = 6  # a line with fewer is not prose
 # The two halves of a venue: "Council / Chamber", "Village / Hall".
 _VENUE_START = re.compile(r"\b(?:Council|Committee|Board|Town|Village|Parish|Church|Civic|County|City|Shire)$")
 _VENUE_END = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
+_HELD_AT = re.compile(r"\bheld\b.{0,80} at(?: the)?(?: [A-Z][\w'’-]+){1,3}$")
 _UPPER_CASE_WORD = re.compile(r"[^\W\d_a-z]{4,}\b")
 _LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
@@ -37,7 +38,7 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     if last.text.isupper() and " " in last.text and not segment.text.isupper():  # a title in capitals
         return True
     verdict = judge_break(last.text, segment.text)
-    if verdict is Break.PHRASE or (_VENUE_START.search(last.text) and _VENUE_END.match(segment.text)):
+    if verdict is Break.PHRASE or _splits_venue(last.text, segment.text):
         return False
     character_width = last.box.width / max(printed_length(last.text), 1)
     spare = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * character_width
@@ -48,3 +49,11 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     if _LIST_INTRODUCTION.match(segment.text) or (_UPPER_CASE_WORD.match(segment.text) and not last.text.isupper()):
         return True
     return spare > 0
+
+
+def _splits_venue(above: str, below: str) -> bool:
+    """Whether a break is inside the name of a venue: "Village / Hall", "held at Ambry / Village Hall"."""
+    if _VENUE_END.match(below):
+        return _VENUE_START.search(above) is not None
+    first, _, rest = below.partition(" ")
+    return bool(_VENUE_END.fullmatch(rest.rstrip(".")) and _VENUE_START.match(first) and _HELD_AT.search(above))
