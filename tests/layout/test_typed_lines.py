@@ -52,3 +52,11 @@ def test_a_venue_continues_after_the_name_of_its_place(below, is_joined):
     above = "Notes of the meeting of the harbour users held on 4 June 2031 at Ambry"
     text = f"{above}\n{below}\n\n    {NAMES} Box all spoke about the\n    pier."
     assert texts(lay_out(read_text(text)).pages[0])[0] == (f"{above} {below}" if is_joined else above)
+
+
+def test_a_role_between_two_columns_of_names_does_not_join_their_rows():
+    rows = (
+        "Present:     Cllrs. Annabel Ashley        (Chair)          Edwina Fir",
+        "                    Bonnie Elmwood                         Flora Box",
+    )
+    assert {"Edwina Fir", "Flora Box"} <= set(texts(lay_out(read_text("\n".join(rows))).pages[0]))
