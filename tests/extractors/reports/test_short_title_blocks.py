@@ -108,3 +108,9 @@ def test_a_list_of_fields_in_the_body_is_not_the_title_block() -> None:
     head = "Report: Gritting\nAuthor: Town Clerk\n\nThe work is going well this year.\n\n"
     (found,) = parse_text(f"{head}- Title: Ice Survey\n- Author: Jo Fir\n\nRecommendation\n\nThat it be done.").reports
     assert (found.title, found.author) == ("Gritting", "Town Clerk")
+
+
+@pytest.mark.parametrize(("meeting", "date"), [("Board", "2030-05-07"), ("Cabinet", "2030-05-01")])
+def test_a_running_head_gives_the_date_of_its_own_meeting(meeting: str, date: str) -> None:
+    head = f"{meeting} Meeting 7 May 2030 - Salt report\n# Salt for the Winter\n1 May 2030\nReport to: Harbour Board"
+    assert str(report(head).date) == date

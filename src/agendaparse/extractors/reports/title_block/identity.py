@@ -12,7 +12,7 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
-from agendaparse.extractors.reports.title_block.unlabelled import choose_lines, full_title
+from agendaparse.extractors.reports.title_block.unlabelled import choose_lines, full_title, is_running_head
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.field_types import FieldChooser
@@ -172,7 +172,11 @@ def _may_address_body(entry: LabelledValue) -> bool:
 
 
 def _unlabelled_date(lines: Sequence[Block], committee: str | None) -> dt.date | None:
-    """The date after the name of the committee, or on a line of its own unless the line above labels it."""
+    """The date in a running head, after the committee's name, or on its own line unless the line above labels it."""
+    if lines and is_running_head(lines[0]):
+        meeting, date = body_and_date(lines[0].text)
+        if fold(committee or meeting).endswith(fold(meeting)):  # "Board" for "Harbour Board"
+            return date
     for above, text in pairwise(["", *(line.text for line in lines)]):
         body, date = read_meeting_line(text)
         if date is not None and not _is_other_label(above) and (body is None or fold(body) == fold(committee or "")):

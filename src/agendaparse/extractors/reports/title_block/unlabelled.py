@@ -163,14 +163,14 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
         score += _NAMED_BONUS
     elif not is_heading(line) and (_may_be_field(line) or is_opening_heading(line.text) or line.text.endswith(".")):
         score -= _FIELD_PENALTY
-    if _is_running_head(line):
+    if is_running_head(line):
         score -= _FIELD_PENALTY
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
 
 
-def _is_running_head(line: Block) -> bool:
+def is_running_head(line: Block) -> bool:
     """Whether a plain first line names a meeting and a paper: "Board Meeting 4 May 2031 - Skate park"."""
     meeting, dash, _ = line.text.partition(" - ")
     if not dash or line.position.row > 1 or is_heading(line):
@@ -229,7 +229,7 @@ def _is_title_case(text: str) -> bool:
 
 def _continues_title(above: Block, line: Block) -> bool:
     if not above.lines:
-        return _wraps_in_plain_text(above, line) and not _is_running_head(above)
+        return _wraps_in_plain_text(above, line) and not is_running_head(above)
     is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
     if not is_next or line.emphasis != above.emphasis:
         return False
