@@ -42,3 +42,33 @@ def test_a_board_is_not_the_council_that_its_papers_mention() -> None:
     meeting = read_meeting([sheet], context())
     assert meeting is not None
     assert (meeting.council, meeting.committee) == (None, "BOARD")
+
+
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "Ambry Council\nYou are summoned to the Pier Committee on 6 May 2031.",
+        "Ambry Council\nYou are requested to attend the Pier Committee meeting on 6 May 2031.",
+        "Ambry Council\nNotice is given that the Pier Committee will meet on 6 May 2031.",
+        "Ambry Council\nAgenda pack for the Pier Committee",
+        "Agenda Pack: Pier Committee\nAuthority: Ambry Council",
+        "Ambry Council\nPier Committee | Ambry Council",
+        "Ambry Council - Pier Committee Meeting Details",
+        "Ambry Council\nMeeting of the Pier Committee\n# PART A - OPEN COMMITTEE",
+    ],
+)
+def test_the_words_around_a_committee_are_not_its_name(heading: str) -> None:
+    meeting = read_meeting([paper_of(f"{heading}\n1. Apologies\n2. Minutes\n3. Ferry")], context())
+    assert meeting is not None
+    assert (meeting.council, meeting.committee) == ("Ambry Council", "Pier Committee")
+
+
+@pytest.mark.parametrize("board", ["Ambry Internal Drainage Board", "Ambry Integration Joint Board"])
+def test_a_statutory_board_publishes_the_agenda_of_its_committee(board: str) -> None:
+    sheet = paper_of(
+        f"{board}\nPier Committee\n6 May 2031\nCorn Exchange\n# Members\n| Mr A Ash | Chair | Growers |\n"
+        "| Cllr B Elm | Member | Wold District Council |\n# Agenda\n1. Apologies\n2. Minutes\n3. Ferry"
+    )
+    meeting = read_meeting([sheet], context())
+    assert meeting is not None
+    assert (meeting.council, meeting.committee, meeting.venue) == (board, "Pier Committee", "Corn Exchange")

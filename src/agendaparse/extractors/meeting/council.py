@@ -55,7 +55,7 @@ _PICTURE_WORDS = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _DASH = regex.compile(r"\s+[-–—]\s+")
-_MINUTES_DASH = regex.compile(r"^(?:minutes|agenda)\s+[-–—]\s+", regex.IGNORECASE)
+_BEFORE_COUNCIL = regex.compile(r"^(?:(?:minutes|agenda)\s+[-–—]|(?:authority|council):)\s+", regex.IGNORECASE)
 # In a letterhead "Full Ambry" is a parish. In a sentence the word means all the members.
 _FULL_IN_PLACE = regex.compile(r"full\s\w+(?:\s(?:and|&)\s\w+)?\sparish\scouncil", regex.IGNORECASE)
 _COUNCIL_OF = regex.compile(r"council\s+of\s+the\s", regex.IGNORECASE)
@@ -142,7 +142,10 @@ def _names_in_titles(front: FrontMatter) -> Iterator[NamedBody]:
     titles = [
         (one.text, one.lines)
         for one in statements_of(front)
-        if one.before_items and len(one.text) < MAX_TITLE_CHARS and not front.lists_member(one.lines[0])
+        if one.before_items
+        and len(one.text) < MAX_TITLE_CHARS
+        and not front.lists_member(one.lines[0])
+        and not _represents(front, one.lines[0])
     ]
     letterhead = [(line.text.strip(" .,:"), [line]) for line in front.before_items[:LETTERHEAD_LINES]]
     summons = [(text, lines) for text, lines in titles if any(bodies_that_meet(text))]
@@ -184,7 +187,7 @@ def _named_councils(front: FrontMatter) -> Iterator[NamedBody]:
     """Lines that are the name of a council; bilingual front sheets print it in both languages."""
     for number, line in enumerate(front.before_items):
         text = line.text.strip(" .,:")
-        before_dash = _DASH.split(_MINUTES_DASH.sub("", text), maxsplit=1)[0]  # "Ashby Council - Planning Committee"
+        before_dash = _DASH.split(_BEFORE_COUNCIL.sub("", text), maxsplit=1)[0]  # "Ashby Council - Planning Committee"
         if is_link(line) or _represents(front, line):
             continue
         if is_council_kind(text):
@@ -217,8 +220,11 @@ def _place_above(front: FrontMatter, index: int, kind: str) -> Block | None:
 
 def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
-    before = front.left_of(line) if "council" in line.text.lower() else None
-    return before is not None and front.lists_member(before)
+    if "council" not in line.text.lower():
+        return False
+    in_row = (one for one in front.lines if one is not line and line.position.shares_row(one.position))
+    before = [front.left_of(line), *(one for one in in_row if one.position.column < line.position.column)]
+    return any(one is not None and front.lists_member(one) for one in before)
 
 
 def bilingual_name_lines(front: FrontMatter) -> list[Block]:

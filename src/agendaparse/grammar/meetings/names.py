@@ -34,7 +34,7 @@ MAX_FUNCTION_WORDS = 9
 
 _LABEL_WORDS = (
     r"(?:(?:minutes|agenda|notes)\s+(?:of|for)|meeting(?:\s+(?:title|name|of))?|committee(?:\s+name)?|body|title"
-    r"|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
+    r"|agenda\s+pack(?=:\s*\S)|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
 )
 BODY_LABEL = regex.compile(
     rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:[:\-–]+\s*|$)|notice\s+of\s+meeting:?\s+", regex.IGNORECASE
@@ -45,7 +45,7 @@ _MEETING_OF = regex.compile(
     rf"""(?x) \b
     (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
        | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
-           | decisions | proceedings ) \s+ (?: \( [^()]{{3,60}} \) \s+ )?                  # "meeting (via Zoom) of"
+           | decisions | proceedings | agenda\spack ) \s+ (?: \( [^()]{{3,60}} \) \s+ )?   # "meeting (via Zoom) of"
          (?: of | for | ex\p{{L}}+ \s+ (?: of | from ) )                # "Minutes extract from"
        | decisions \s+ (?: taken | made ) \s+ by
     ) \s+
@@ -90,6 +90,11 @@ _BODY_MET = regex.compile(
     r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+"
     r"(?:(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)|(?:held|will\s+hold)\s+(?:an?|its)\s+(?:\p{L}+\s+){0,2}meeting)\b"
 )
+_CALLED = regex.compile(  # "You are summoned to the Pier Committee on", "Notice is given that the Cabinet will meet"
+    rf"""(?x) \b (?i: summoned \s to | (?:summoned|requested|required) \s to \s attend | given \s that ) \s (?i:the) \s
+    (?P<body> (?: (?!(?i:meeting))[^.;:] ){{0,90}}? (?i:{COMMITTEE_OR_EXECUTIVE}) )
+    \s (?i: meeting | on | at | to\sbe\sheld | will\smeet ) \b"""
+)
 _WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd yn"
     r"\b(?i:[cg]yfarfod)\s+(?:o['’]r\s+|yr?\s+)?(?P<body>\p{Lu}[^.;:,]{2,90}?)"
     r"(?=\s+(?i:a\s+gyn\p{L}+|yn|ar|am|nos|ddydd)\b|\s*[,.;:(]|\s*$)"
@@ -110,15 +115,15 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
         (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
                | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
                | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
-            (?: (?:agenda|meeting) (?:\s+(?:pack|papers))? | minutes | summons | notice\s+of\s+meeting | supplement
-              | (?<=regular\s)session )
+            (?: (?:agenda|meeting) (?:\s+(?:pack|papers|details))? | minutes | summons | notice\s+of\s+meeting
+              | supplement | (?<=regular\s)session )
           | (?:held\s+)? in\s+public | public | open | draft )
     )+ \s* $
     """,
     regex.IGNORECASE,
 )
 _KIND_AFTER_DASH = regex.compile(r"\s[-–—]\s\p{L}+\smeeting$", regex.IGNORECASE)
-_SUFFIX_ENDS = tuple("agenda pack papers minutes meeting summons supplement session public open draft".split())
+_SUFFIX_ENDS = tuple("agenda pack papers details minutes meeting summons supplement session public open draft".split())
 _MEETING_KIND = regex.compile(
     r"""(?x)
       ^ (?: annual | ordinary | extra(?:-?ordinary)? | special | emergency | budget | regular | inaugural ) \s+
@@ -138,7 +143,8 @@ _OTHER_POST = regex.compile(  # unlike `OFFICER`, these may be in the name of a 
     r"|\bexecutive\s+(?:director|officer|member)\b",
     regex.IGNORECASE,
 )
-_PARTS = regex.compile(r"\s+[-–—]\s+|\s*[,|]\s*(?=\p{Lu}\p{L}*day\b)|\s*[–—]\s*")
+_PARTS = regex.compile(r"\s+[-–—|]\s+|\s*[,|]\s*(?=\p{Lu}\p{L}*day\b)|\s*[–—]\s*")
+_OPEN_PART = regex.compile(r"(?i)part\s\w{1,3}\W+(?:open|closed)\s\w+$")  # of an agenda: "Part A - Open Council"
 _LOCAL_KIND = regex.compile(
     r"\b(?:parish|town|township|community|village|cymuned|tref|neighbourhood)\b", regex.IGNORECASE
 )
@@ -161,7 +167,7 @@ _GENERIC_BODIES = {*COMMITTEE_NOUNS, "sub committee"} - {"board", "commission", 
 
 def bodies_that_meet(text: str) -> Iterator[str]:
     """The words after "meeting of", "minutes of" and the like. They are not checked to be the name of a body."""
-    sentences = (_AT_MEETING, _BODY_MET, _WELSH_MEETING)
+    sentences = (_AT_MEETING, _BODY_MET, _CALLED, _WELSH_MEETING)
     for match in (*_MEETING_OF.finditer(text, overlapped=True), *(m for one in sentences for m in one.finditer(text))):
         name = match["body"]
         if not is_committee(name):
@@ -235,7 +241,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         text: The heading.
         english: Whether the English name is wanted where it has both a Welsh and an English one.
     """
-    if not may_name_body(text):
+    if not may_name_body(text) or _OPEN_PART.match(text):
         return None
     text = text.strip(" .,:-–")
     if (shortened := without_document_suffix(text)) != text:
@@ -251,7 +257,7 @@ def body_in_heading(text: str, *, english: bool = False) -> str | None:
         head = without_document_suffix(body_words(text, LEAP_YEAR))
         head = text[: len(head) + 4] if fold(text).startswith(fold(f"the {head}")) else head  # "The Cabinet"
         return head if is_committee(head) else None
-    body, _, owner = text.rpartition(", ")
+    body, _, owner = text.rpartition(" | " if " | " in text else ", ")
     if is_council_name(owner) and not is_council_name(text):
         text = body
     return text if is_committee(text) else _only_body_among(_PARTS.split(text))
@@ -291,7 +297,7 @@ def without_owner(name: str, council: str) -> str:
     if name == council or not all(word in name.casefold() for word in lower_case_words(council)[:1]):
         return name  # without compiling a pattern
     owner = regex.sub(r"['’]s\b", "(?:['’]?s)?", regex.escape(council))
-    pattern = rf"\s+of\s+(?:the\s+)?{owner}$|^(?:the\s+)?{owner}(?:['’]s?|\s*[-–—:,])?\s+"
+    pattern = rf"\s+of\s+(?:the\s+)?{owner}$|^(?:the\s+)?{owner}(?:['’]s?|\s*[-–—:,|])?\s+"
     rest = regex.sub(pattern, "", name, flags=regex.IGNORECASE)
     if rest == name:
         return name

@@ -14,7 +14,7 @@ PLACE_WORDS: tuple[str, ...] = (
     "parlour", "zoom", "teams", "virtual", "online", "remote", "remotely", "neuadd", "siambr", "ystafell", "canolfan",
     "swyddfa", "swyddfeydd", "village hall", "town hall", "city hall", "county hall", "shire hall", "civic", "hub",
     "complex", "auditorium", "drive", "way", "hill", "quay", "terrace", "place", "park", "gardens", "yard", "mill",
-    "lodge", "village green",
+    "lodge", "village green", "corn exchange",
     "memorial", "campus", "vestry", "scout", "legion", "manor", "castle", "abbey", "rectory", "tower", "ysgol", "capel",
 )  # fmt: skip
 """Words of a place where a council meets."""
