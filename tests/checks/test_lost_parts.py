@@ -27,6 +27,7 @@ MARKED = [
     ("reports", "Compiled by Ann Ash\nOfficers recommend new gates."),
     ("reports", "Director | Ann Ash\n2.1 Action required | Mend the gates"),
     ("minutes", "Trustees attending: Ann Ash, Bo Elm"),
+    ("rag_tables", "[RED] Lock gates\n[AMBER] Towpath\n[GREEN] Swing bridge"),
     ("rag_tables", "L1 Gates Amber\nL2 Towpath Green\nL3 Bridge Red"),
     ("rag_tables", "Job Status Gates Red Towpath Green"),
 ]
@@ -36,6 +37,7 @@ UNMARKED = [
     "Members:\nAll are welcome at Top Lock, Mill Lane",
     "1. The gates leak.\n2. The path floods.",
     "Status\nRed: work has stopped\nAmber: work is slow\nGreen: all is well",
+    "[RED] Off track\n[AMBER] At risk\n[GREEN] On track",
     "Key to ratings\nRED\nStopped\nAMBER\nSlow\nGREEN\nFine",
     "Of nine locks, four are Green, three are Amber, and two are Red.",
     "Ann Ash, Green\nBo Elm, Green\nCy Oak, Green",

@@ -16,7 +16,7 @@ from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, VICE
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.paper_marks import Mark, marks_in
-from agendaparse.grammar.tables.status_keys import KEY_HEADING
+from agendaparse.grammar.tables.status_keys import KEY_HEADING, defined_status
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 from agendaparse.utils.grouping import group_consecutive
@@ -327,6 +327,8 @@ def is_typed_row(line: str) -> bool:
 
 def _is_key(rows: Sequence[str]) -> bool:
     """Whether most lines start with another status, which they explain or count: "Red: a month late"."""
+    if all(row.startswith("[") and not defined_status(row.partition("] ")[2]) for row in rows):
+        return False  # tags: "[RED] Lock gates"
     pairs = (row for row in rows if row.count("\t") < 2 and not _STATUS.fullmatch(row))
     starts = [found.group() for row in pairs if (found := _STATUS.search(row)) and found.start() <= MAX_LABEL_CHARS]
     return len(set(starts)) == len(starts) > len(rows) / 2
