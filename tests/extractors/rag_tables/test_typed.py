@@ -267,3 +267,14 @@ def test_a_short_report_to_a_meeting_is_more_than_its_table():
     head = "Canal Works\nReport to: Audit Committee\nDate: 7 May 2030\nThe works are listed below.\n\n"
     pack = agendaparse.parse_text(head + "\n".join(map(" | ".join, ROWS)))
     assert (len(pack.reports), len(pack.rag_tables)) == (1, 1)
+
+
+def test_rows_that_are_worded_like_labels_stay_out_of_the_recommendation():
+    pack = parse(REPORT.format("Item | Status | Notes\nBudget | Red | Spent\nSchedule | Green | Early"))
+    assert [one.text for one in pack.reports[0].recommendations] == ["That the works be noted."]
+
+
+@pytest.mark.parametrize("form", ["text", "pdf"])
+def test_a_caption_ends_a_recommendation_without_a_full_stop(form):
+    pack = parse(REPORT.replace("noted.", "noted").format("Tracker:\n" + typed("{} | {} | {}")), form)
+    assert [one.text for one in pack.reports[0].recommendations] == ["That the works be noted"]

@@ -166,7 +166,7 @@ def _heads_other_table(section: ReportSection, block: Block, following: Flow) ->
     if not following or not isinstance(following[0], Table) or block.bullet or block.word_count > _MAX_CAPTION_WORDS:
         return False
     last = section.blocks[-1]
-    if block.text.endswith((".", ";", ",")) or not _is_finished(last) or _announces(last, block.text):
+    if block.text.endswith((".", ";", ",")) or not _ends_above(section, block) or _announces(last, block.text):
         return False
     if block.label is not None and last_clause(section) is not None:
         return False
@@ -175,6 +175,15 @@ def _heads_other_table(section: ReportSection, block: Block, following: Flow) ->
     if "table" in words_of(last.text) or reads_as_recommendation(block.text) or starts_with_lead_in(block.text):
         return False
     return not _clauses_resume(section, following)
+
+
+def _ends_above(section: ReportSection, caption: Block) -> bool:
+    """Whether the last clause has ended. "Recommendation: Buy salt" needs no full stop above "Action log:"."""
+    last = section.blocks[-1]
+    if _is_finished(last):
+        return True
+    is_label = caption.text[:1].isupper() and caption.text.endswith(":")
+    return section.run_in and is_label and last.text[-1:].isalnum() and not ends_mid_phrase(last.text)
 
 
 def _is_next_margin_heading(section: ReportSection, block: Block, following: Flow) -> bool:

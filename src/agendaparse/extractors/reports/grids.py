@@ -16,6 +16,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.contacts import find_details, find_emails
 from agendaparse.grammar.reports.headings import heading_kind, is_implication_kind
 from agendaparse.grammar.reports.labels import label_field, read_label
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import FIGURE
 from agendaparse.grammar.text import fold
 
@@ -62,7 +63,7 @@ def _grid_kind(table: Table) -> GridKind | None:
     if _lists_contents(rows):
         return None
     if _is_label_grid(rows):
-        return "labels"
+        return None if _rates_rows(rows) else "labels"
     if _has_paragraph_numbers(rows):
         return "text"
     if list_kind(table) is not None:
@@ -82,7 +83,7 @@ def grid_kind_at_top(table: Table) -> GridKind | None:
     rows = filled_rows(table.rows)
     if any("£" in cell.text and FIGURE.fullmatch(cell.text) for row in rows for cell in row):
         return None
-    if min(len(rows), len(rows[0]) if rows else 0) > 2 and _has_header(rows):
+    if _rates_rows(rows) or (min(len(rows), len(rows[0]) if rows else 0) > 2 and _has_header(rows)):
         return None
     if 2 * sum(_starts_with_label(row) or _may_start_with_label(row) for row in rows) >= len(rows):
         return "labels"
@@ -166,6 +167,11 @@ def _is_label_grid(rows: Rows) -> bool:
     labels_above = len(header) > 2 >= len(rows) and all(label_field(text) not in (None, "other") for text in header)
     labels_inside = any(len(row) > 1 and all(map(_is_label_with_value, row)) for row in rows)
     return labels_inside or (labels_above and not names_columns(header))
+
+
+def _rates_rows(rows: Rows) -> bool:
+    """Whether every row below the first has a RAG status. Its subject may be worded like a label: "Budget | Red"."""
+    return len(rows) > 2 and all(any(fold(cell.text) in GRADES for cell in row) for row in rows[1:])
 
 
 def _is_label_with_value(cell: Cell) -> bool:
