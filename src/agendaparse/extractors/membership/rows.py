@@ -11,7 +11,7 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, is_next_row
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.attendance.membership import fields_as_entries, read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
@@ -39,7 +39,10 @@ _SEPARATOR = regex.compile(r"[,;]\s|\s(?:and|&)\s")
 def rows_of_lines(lines: Sequence[Block]) -> list[list[TextCell]]:
     """The rows from top to bottom, each from left to right. Punctuation and numbers between columns are dropped."""
     printed = [segment for row in group_into_rows(_placed(lines)) for segment in _without_markup(row)]
-    segments = (replace(segment, text=_LIST_NUMBER.sub("", segment.text)) for segment in _join_wrapped(printed))
+    segments = (
+        replace(segment, text=fields_as_entries(_LIST_NUMBER.sub("", segment.text)))
+        for segment in _join_wrapped(printed)
+    )
     return group_into_rows(segment for segment in segments if any(map(str.isalpha, segment.text)))
 
 

@@ -102,6 +102,8 @@ _CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
 _CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s+){{0,4}}(?:\(|[-–]\s)?(?i:{CHAIR})\b")  # "Ann Ash (Chair), Bo Elm"
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
+_NAME_AND_ROLE = regex.compile(r"(?i)^name:\s([^:,;]{3,60})[,;]?\srole:\s([^:,;]{3,40})$")
+_CHAIR_BEFORE_VICE = regex.compile(rf"(?i)^({CHAIR}:\s[^:,;]{{3,60}}?)\s(?={VICE}{CHAIR}:)")
 MAX_LABEL_CHARS = 80
 
 
@@ -209,6 +211,13 @@ def _label_by_words(text: str) -> MembershipLabel | None:
     if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):
         return MembershipLabel("member", rest.strip(" -–"), office=office_in(head))
     return None
+
+
+def fields_as_entries(text: str) -> str:
+    """A line of two fields as a list would print it: "Name: Ann Ash, Role: Chair", "Chair: Ash Vice-Chair: Elm"."""
+    if text.count(":") != 2:
+        return text
+    return _CHAIR_BEFORE_VICE.sub(r"\1; ", _NAME_AND_ROLE.sub(r"\1 (\2)", text))
 
 
 def is_party(text: str) -> bool:
