@@ -70,7 +70,7 @@ class _Evidence:
         votes = self.marks(bookmark, number)
         if title and is_titled:
             votes += 1
-        if votes and page.items and score(page_signals([], page, before)) >= THRESHOLD:
+        if votes and page.items and score(page_signals(page, before)) >= THRESHOLD:
             votes += 1
         return votes
 

@@ -192,10 +192,9 @@ def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[
         if is_padded or _has_pack_numbers(here):
             is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
             return [Signal.FIRST_PAGE_OF_ITS_KIND] if is_start else []
-    title = title_signals(here.features)
-    if title and TITLE_ONLY.issuperset(title) and _is_second_page(here, before):
+    if _is_second_page(here, before) and (title := title_signals(here.features)) and TITLE_ONLY.issuperset(title):
         return [*title, Signal.PAGE_NUMBER_CONTINUES]
-    signals = page_signals(title, page, before)
+    signals = page_signals(page, before, lambda: title_signals(here.features))
     if not here.scan.paged:
         signals = [
             signal for signal in signals if signal not in (Signal.PAPER_SIZE_CHANGES, Signal.PAPER_SHAPE_CHANGES)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
@@ -30,20 +30,21 @@ from agendaparse.split.pages.last_pages import ends_paper
 from agendaparse.split.signals import Signal
 
 
-def page_signals(title: list[Signal], page: PageLayout, before: PageLayout) -> list[Signal]:
+def page_signals(page: PageLayout, before: PageLayout, read_title: Callable[[], list[Signal]] = list) -> list[Signal]:
     """The signals of a candidate at the top of a page.
 
     Args:
-        title: The signals of its title block.
         page: The page.
         before: The last page before it that is not empty.
+        read_title: Returns the signals of its title block, which many pages are judged without.
     """
     if signal := _decisive_signal(page, before):
         return [signal]
     if is_first_page(page, before):
-        return [Signal.FIRST_PAGE_OF_ITS_KIND, *_objections(title, page, before)]
+        return [Signal.FIRST_PAGE_OF_ITS_KIND, *_objections(read_title(), page, before)]
     if not before.items or continuity.starts_inside_text(page):
         return []
+    title = read_title()
     further = [Signal.SALUTATION] if is_enclosed_letter(page) else []
     if title and Signal.REPORT_LABELS not in title and title_labels(page) >= FEW_LABELS:
         further.append(Signal.REPORT_LABELS)
@@ -97,8 +98,8 @@ def is_first_page(page: PageLayout, before: PageLayout) -> bool:
     }
     if is_motion_form(page):
         return True
-    appended = is_appendix([page], None)
-    if not (appended or any(heads.values())):
+    starts_appendix = is_appendix([page], None) and _is_new_appendix(page, before)
+    if not (starts_appendix or any(heads.values())):
         return False  # most pages, which are spared the classifier
     kind = page_kind(page)
     if kind == "work_plan" and not heads[kind]:  # without a plan's title, the labels of a report are a report's
@@ -107,7 +108,7 @@ def is_first_page(page: PageLayout, before: PageLayout) -> bool:
         return True  # a report of another body's meeting reads like minutes
     if kind == "other" and heads["report"] and is_addressed_report(page):
         return True  # the text on a report's first page may read like that of any document
-    return heads[kind] if kind in heads else appended and _is_new_appendix(page, before)
+    return heads.get(kind, starts_appendix)
 
 
 def _heads_recommendations(page: PageLayout) -> bool:
