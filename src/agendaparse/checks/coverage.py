@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
+from itertools import filterfalse
 from typing import NamedTuple
 
 from agendaparse.document import Block, Role, RoleName
@@ -174,7 +175,7 @@ class RecordIndex:
 
     def _may_hold_values(self, words: list[str]) -> bool:
         """Whether a text could pass without its dates, times and lead-ins. This is much cheaper than finding them."""
-        remaining = [word for word in words if not _is_part_of_value(word)]
+        remaining = list(filterfalse(_is_part_of_value, words))
         unknown = len(remaining) - sum(map(self._words.__contains__, remaining))
         if not unknown:
             return True

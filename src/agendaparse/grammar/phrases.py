@@ -14,13 +14,14 @@ T = TypeVar("T")
 
 _TOKEN = re.compile(r"\w+|[^\w\s,'/&).-]|\.(?=\s)|(?<=\s)-(?=\s)")
 _SENTENCE_MARKS = frozenset(".:")
-_CONJUNCTION = re.compile(r"[&/]")
 
 
 @lru_cache(maxsize=1024)  # a line is tried as a label and as a heading
 def words_of(text: str) -> tuple[str, ...]:
     """Split a text into lower-case, singular words and separating punctuation. "&" and "/" become "and"."""
-    return tuple(map(_singular, _TOKEN.findall(_CONJUNCTION.sub(" and ", fold(text)))))
+    spelt_out = fold(text).replace("&", " and ").replace("/", " and ")
+    has_only_words = spelt_out.replace(" ", "").isalnum()  # splitting is much faster than the pattern
+    return tuple(map(_singular, spelt_out.split() if has_only_words else _TOKEN.findall(spelt_out)))
 
 
 @lru_cache(maxsize=4096)
@@ -55,8 +56,10 @@ class Phrases(Generic[T]):
         """Return the meaning of a phrase that `words_of` has split, or None."""
         if not words or words[0] == "and" or (len(words) == 1 and words[0] not in self._standalone):
             return None
-        rules = self._rules_by_first_word.get(words[0], ())
-        return next((meaning for meaning, rule in rules if self._fits(rule, words)), None)
+        for meaning, rule in self._rules_by_first_word.get(words[0], ()):
+            if self._fits(rule, words):
+                return meaning
+        return None
 
     def _fits(self, rule: _Rule, words: tuple[str, ...]) -> bool:
         if rule.required[0].isdisjoint(words):

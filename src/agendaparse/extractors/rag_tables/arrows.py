@@ -18,6 +18,8 @@ Points = tuple[tuple[float, float], ...]
 
 def arrow_of(drawings: Sequence[Shape]) -> Arrow | None:
     """Where the arrow among these drawings points; None if there is none, or if two disagree."""
+    if not drawings:  # most cells
+        return None
     outlines = (shape.points for shape in drawings if len(shape.points) >= 3 and shape.kind == "drawing")
     found = {arrow for points in outlines if (arrow := _points_to(points)) is not None}
     return found.pop() if len(found) == 1 else None

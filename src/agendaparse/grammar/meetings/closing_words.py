@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE, SIGNATURE
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
-from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.meetings.times import find_meeting_times, may_have_time
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_date
 
@@ -66,7 +66,7 @@ def start_time(text: str) -> dt.time | None:
 
 def end_time(text: str) -> TimeText | None:
     """Return the time after words such as "The meeting closed at". An adjournment for a break is not the end."""
-    closed = CONCLUDED.search(text) if MAY_CONCLUDE.search(text.lower()) else None
+    closed = CONCLUDED.search(text) if may_have_time(text) and MAY_CONCLUDE.search(text.lower()) else None
     ended = _ENDED.search(text, closed.end()) if closed is not None else None
     if closed is None or (ended is None and _BREAK.search(text)):
         return None
@@ -87,7 +87,7 @@ def closes_meeting(text: str) -> bool:
         return False
     if _MEETING_ENDS.search(lower):
         return _BREAK.search(text) is None
-    return _MEETING_OR_NO_SUBJECT.search(lower) is not None and end_time(text) is not None
+    return may_have_time(text) and _MEETING_OR_NO_SUBJECT.search(lower) is not None and end_time(text) is not None
 
 
 def time_above_signature(texts: Sequence[str]) -> dt.time | None:

@@ -42,6 +42,11 @@ _IN_ANY_TIME = (*"0123456789", "clock", "half", "quarter", "noon", "mid", "hanne
 _AMBIGUOUS = regex.compile(r"(?!0\d:)[\d.:]+(?:\s*o\b.*)?$")  # without "am" or "pm", and without a leading zero
 
 
+def may_have_time(text: str) -> bool:
+    """A cheap test before `find_meeting_times`."""
+    return contains_any(text.lower(), _IN_ANY_TIME)
+
+
 def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
     """Find the times in a heading, in printed order: those of `find_times`, "at 7.30", "8 o'clock" and "at 1930" too.
 
@@ -49,7 +54,7 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
         text: Any text.
         earliest: The earliest plausible hour. An earlier one without "am" is taken to be after noon.
     """
-    if not contains_any(text.lower(), _IN_ANY_TIME):
+    if not may_have_time(text):
         return []
     found = find_times(text)
     taken = [(time.start, time.end) for time in found] + [(date.start, date.end) for date in find_dates(text)]

@@ -174,7 +174,7 @@ def _label_words(text: str) -> tuple[str, ...]:
         stripped = _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)).rstrip(_TRAILING_PUNCTUATION)
     opening = _QUESTION_OPENING.match(stripped)
     stripped = stripped[opening.end() :] if opening is not None else stripped
-    return tuple(word for word in words_of(stripped) if word not in _JOINING)
+    return tuple([word for word in words_of(stripped) if word not in _JOINING])
 
 
 _KNOWN = WordList("report_labels", {word: field for field, words in LABELS.items() for word in words}, key=_label_words)

@@ -176,6 +176,16 @@ def line_kind(text: str) -> LineKind:
     return _administrative_kind(text) or _author_kind(text) or "subject"
 
 
+def is_status_line(text: str) -> bool:
+    """Whether the kind of a line is "status". This spares other lines the search for names and dates."""
+    may_be_status = _STATUS.fullmatch(text) is not None or _has_tick_box(text)
+    return may_be_status and line_kind(text) == "status"
+
+
+def _has_tick_box(text: str) -> bool:
+    return "☒" in text or "☐" in text
+
+
 def _administrative_kind(text: str) -> LineKind | None:
     if is_release_status(text):
         return "release"
@@ -183,7 +193,7 @@ def _administrative_kind(text: str) -> LineKind | None:
         return "status"
     if item_stamp(text) is not None or not any(map(str.isalpha, text)):
         return "item"
-    if "☒" in text or "☐" in text:
+    if _has_tick_box(text):
         return "status"
     council, _, rest = text.partition(" – ") if " – " in text else text.rpartition(" ")
     if is_generic_title(rest if is_council_name(council) else text):  # "Hillshire Council – Record of Decision"

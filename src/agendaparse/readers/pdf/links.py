@@ -23,7 +23,7 @@ def read_links(document: c.FPDF_DOCUMENT, page: c.FPDF_PAGE, matrix: Matrix) -> 
         action = c.FPDFLink_GetAction(link)
         if action and c.FPDFAction_GetType(action) == c.PDFACTION_URI:
             size = c.FPDFAction_GetURIPath(document, action, None, 0)
-            buffer = ctypes.create_string_buffer(size)
+            buffer = ctypes.create_string_buffer(1 << size.bit_length())  # ctypes makes a type for each size
             c.FPDFAction_GetURIPath(document, action, buffer, size)
             yield Link(box, uri=buffer.value.decode("utf-8", "replace"))
         elif (number := page_of(document, c.FPDFLink_GetDest(document, link), action)) is not None:

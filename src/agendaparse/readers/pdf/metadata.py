@@ -71,6 +71,6 @@ def read_utf16(call: Callable[[Any, int], int]) -> str:
     size = call(None, 0)
     if size <= 2:
         return ""
-    buffer = (ctypes.c_ushort * ((size + 1) // 2))()
+    buffer = (ctypes.c_ushort * (1 << size.bit_length()))()  # ctypes makes a type for each size
     call(buffer, size)
     return bytes(buffer)[: size - 2].decode("utf-16-le", "replace")

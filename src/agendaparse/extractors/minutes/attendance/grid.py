@@ -376,7 +376,7 @@ def gives_organisations(rows: Sequence[ListRow]) -> bool:
 def _gives_posts(cells: Sequence[GridCell]) -> bool:
     """Whether most lines of a list have the form "Name, Post"."""
     texts = [cell.span.text for cell in cells]
-    with_posts = sum(is_one_person(text) and _POST_SEPARATOR.search(text) is not None for text in texts)
+    with_posts = sum(1 for text in texts if _POST_SEPARATOR.search(text) and is_one_person(text))
     with_posts += sum(map(_has_post_and_organisation, texts)) if with_posts else 0
     return 2 * with_posts >= len(cells) and with_posts > 1
 

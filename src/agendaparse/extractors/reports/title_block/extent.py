@@ -7,7 +7,7 @@ from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numb
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
-from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.reports.title_lines import is_status_line, line_kind
 from agendaparse.grammar.tables.columns import FIGURE
 
 MAX_BLOCKS = 70
@@ -103,7 +103,7 @@ def _heads_text_beside(flow: Flow, index: int) -> bool:
 def is_status_banner(flow: Flow, index: int) -> bool:
     """Whether a line such as "Action required" is above the labels of the title block, and so heads no section."""
     following = flow[index + 1 : index + 1 + _LABEL_LOOKAHEAD]
-    return line_kind(flow[index].text) == "status" and len(_MAIN_FIELDS.intersection(map(_label_field, following))) > 1
+    return is_status_line(flow[index].text) and len(_MAIN_FIELDS.intersection(map(_label_field, following))) > 1
 
 
 def _is_section_heading(flow: Flow, index: int) -> bool:
