@@ -211,7 +211,7 @@ def _next_title_line(report: Report, blocks: Blocks) -> str | None:
     """A short line under the title, in the same style, that no other field holds."""
     title = key_of(report.title)
     headings = (part.heading for part in report.content)
-    fields = (*report.header, *report.header.values(), report.author, report.committee, *headings)
+    fields = (report.title, *report.header, *report.header.values(), report.author, report.committee, *headings)
     for block, below in pairwise(block for block in blocks[:TITLE_BLOCK_LINES] if block.text):
         same_style = (below.kind, below.level, below.label) == (block.kind, block.level, None)
         if same_style and len(below.text) in TITLE_LINE_CHARS and key_of(block.text).endswith(title):
