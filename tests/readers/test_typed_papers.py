@@ -74,3 +74,11 @@ def test_a_log_of_earlier_decisions_has_no_resolutions():
     ).minutes
     assert minutes.items[1].tables
     assert not minutes.items[1].resolutions
+
+
+def test_the_decisions_of_this_meeting_are_not_a_log():
+    (minutes,) = parse_text(
+        "Minutes of the Canal Committee held on 7 May 2030\n\n1. Apologies\nNone.\n\n2. Grants\n"
+        "Applicant | Amount | Decision of meeting\nRowers | £40 | RESOLVED to pay half\nDivers | £9 | RESOLVED to pay"
+    ).minutes
+    assert [found.text for found in minutes.items[1].resolutions] == ["to pay half", "to pay"]

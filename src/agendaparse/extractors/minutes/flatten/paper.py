@@ -110,8 +110,7 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
     """The cells of a table of data that record a decision in full: "Scouts | £200 | RESOLVED to pay half"."""
     if table.method == "aligned":  # its cells may be parts of lines
         return
-    headers = (cell.text.lower() for cell in table.cells if cell.row == 0)
-    if any("meeting" in header or "progress" in header for header in headers):  # a log of earlier decisions
+    if any(_heads_log(cell.text) for cell in table.cells if cell.row == 0):
         return
     for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
         if "RESOLVED" not in block.text and "Resolved" not in block.text:  # in lower case, it may be past business
@@ -121,6 +120,14 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
             # A fault is "Resolved - bulb replaced", and a complaint "Resolved to the tenant's satisfaction".
             if wording.startswith(("to ", "that ")) and not wording.startswith("to the "):
                 yield working_copy(block).excerpt(block.text[cue.start :])
+
+
+def _heads_log(header: str) -> bool:
+    """Whether a column belongs to a log of earlier decisions: "Date of meeting", but not "Decision of meeting"."""
+    words = set(header.lower().split())
+    if "decision" in words and words <= {"decision", "of", "at", "the", "this", "meeting"}:
+        return False
+    return "meeting" in header.lower() or "progress" in header.lower()
 
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
