@@ -91,8 +91,8 @@ _BODY_MET = regex.compile(
     r"(?:(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)|(?:held|will\s+hold)\s+(?:an?|its)\s+(?:\p{L}+\s+){0,2}meeting)\b"
 )
 _CALLED = regex.compile(  # "You are summoned to the Pier Committee on", "Notice is given that the Cabinet will meet"
-    rf"""(?x) \b (?i: summoned \s to | (?:summoned|requested|required) \s to \s attend | given \s that ) \s (?i:the) \s
-    (?P<body> (?: (?!(?i:meeting))[^.;:] ){{0,90}}? (?i:{COMMITTEE_OR_EXECUTIVE}) )
+    rf"""(?x) \b (?i: summoned \s to | (?:summoned|requested) \s to \s attend | given \s that ) \s (?i:the) \s
+    (?P<body> (?: (?!(?i:meeting|\bfor\s(?:the|an?)\s))[^.;:] ){{0,90}}? (?i:{COMMITTEE_OR_EXECUTIVE}) )
     \s (?i: meeting | on | at | to\sbe\sheld | will\smeet ) \b"""
 )
 _WELSH_MEETING = regex.compile(  # "cyfarfod o'r Pwyllgor Cynllunio a gynhaliwyd yn"
@@ -115,8 +115,8 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
         (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
                | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
                | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
-            (?: (?:agenda|meeting) (?:\s+(?:pack|papers|details))? | minutes | summons | notice\s+of\s+meeting
-              | supplement | (?<=regular\s)session )
+            (?: (?:agenda|meeting) (?:\s+(?:pack|papers|(?<!^council\smeeting\s)details))? | minutes | summons
+              | notice\s+of\s+meeting | supplement | (?<=regular\s)session )
           | (?:held\s+)? in\s+public | public | open | draft )
     )+ \s* $
     """,

@@ -34,7 +34,7 @@ _OF_CORPORATION = regex.compile(  # "Council of the Town of Ambry"
 _ORGANISATION = r"""
     (?P<name> (?:\p{Lu}[\p{L}’'.-]*,?\s+ (?:(?:and|of|the|&)\s+){0,2}){1,8}?
       (?i: trust | (?:health|care|police(?:\s+services?)?)\s+board | commissioning\s+group | school\s+district | college
-         | (?:internal\s+drainage|(?:integration|valuation)\s+joint)\s+board
+         | (?:internal\s+drainage|integration\s+joint)\s+board
          | university(?!\s+(?:health|hospitals?|college)\b)
          | county | township | corporation | agency | association | society | limited | ltd | inc | plc | cic | ips )
     ) \b (?!\s+(?i:trust|limited|ltd|inc)\b) \.?
