@@ -274,11 +274,14 @@ def _starts_next_row(segment: Segment, paragraph: OpenParagraph, started: Sequen
 def _is_next_row_of_names(segment: Segment, paragraph: OpenParagraph, started: Sequence[OpenParagraph]) -> bool:
     """Whether a segment is the next name in the second of two columns beside one label."""
     neighbour = paragraph.neighbour
-    if neighbour is not None and neighbour.segments[0].text.startswith("("):  # "(Chair)" is not a column
-        neighbour = neighbour.neighbour
     if neighbour is None or neighbour is paragraph.row_label:
         return False
-    if not any(other.segments[0].box.overlap_x(neighbour.segments[0].box) > 0 for other in started):
+    name = neighbour.neighbour if neighbour.segments[0].text.startswith("(") else None  # "(Chair)" is not a column
+    if name is not None and name is not paragraph.row_label:
+        has_next_row = any(other.segments[0].box.overlap_x(name.segments[0].box) > 0 for other in started)
+    else:
+        has_next_row = any(_same_edge(other.left, neighbour.left) for other in started)
+    if not has_next_row:
         return False
     is_open = judge_break(paragraph.segments[-1].text, segment.text) >= Break.PAUSE
     return not is_open and _NAME_START.match(segment.text) is not None
