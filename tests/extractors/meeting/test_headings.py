@@ -52,6 +52,7 @@ def test_a_board_is_not_the_council_that_its_papers_mention() -> None:
         "Ambry Council\nNotice is given that the Pier Committee will meet on 6 May 2031.",
         "Ambry Council\nPier Committee\n\nYou are summoned to the Town Hall for the Pier Committee on 6 May 2031.",
         "Ambry Council\n\nCouncil Meeting Details\n\nPier Committee",
+        "Ambry Council\nPier Committee\n\nYou are summoned to the Extraordinary Pier Committee meeting on 6 May 2031.",
         "Ambry Council\nAgenda pack for the Pier Committee",
         "Agenda Pack: Pier Committee\nAuthority: Ambry Council",
         "Ambry Council\nPier Committee | Ambry Council",

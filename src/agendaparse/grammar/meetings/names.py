@@ -45,7 +45,8 @@ _MEETING_OF = regex.compile(
     rf"""(?x) \b
     (?i: (?: minutes? | notes ) \s+ of \s+ (?: an?\s+ | the\s+ )? meeting (?! \s+ of \b )
        | (?: meeting | minutes? | notes | sitting | hearing | session | section | assembly | attend | agenda | summons
-           | decisions | proceedings | agenda\spack ) \s+ (?: \( [^()]{{3,60}} \) \s+ )?   # "meeting (via Zoom) of"
+           | decisions | proceedings | agenda\spack(?=\sfor\sthe\s) )
+         \s+ (?: \( [^()]{{3,60}} \) \s+ )?                             # "meeting (via Zoom) of"
          (?: of | for | ex\p{{L}}+ \s+ (?: of | from ) )                # "Minutes extract from"
        | decisions \s+ (?: taken | made ) \s+ by
     ) \s+
@@ -92,6 +93,7 @@ _BODY_MET = regex.compile(
 )
 _CALLED = regex.compile(  # "You are summoned to the Pier Committee on", "Notice is given that the Cabinet will meet"
     rf"""(?x) \b (?i: summoned \s to | (?:summoned|requested) \s to \s attend | given \s that ) \s (?i:the) \s
+    (?! (?i: annual | ordinary | extra | special | emergency ) )           # the heading has the name without its kind
     (?P<body> (?: (?!(?i:meeting|\bfor\s(?:the|an?)\s))[^.;:] ){{0,90}}? (?i:{COMMITTEE_OR_EXECUTIVE}) )
     \s (?i: meeting | on | at | to\sbe\sheld | will\smeet ) \b"""
 )
