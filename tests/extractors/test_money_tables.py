@@ -171,8 +171,8 @@ def test_the_labels_of_a_chart_are_not_pounds():
     assert pounds(parse(REPORT, "<p>Reserves (£000)<p>30,000</p>", chart)) == []
 
 
-@pytest.mark.parametrize(("label", "tables"), [("Appendices", 1), ("Report author", 0)])
-def test_a_titled_grid_is_a_form_only_if_it_names_an_officer(label, tables):
+@pytest.mark.parametrize(("label", "tables"), [("Status", 1), ("Appendices", 0), ("Report author", 0)])
+def test_a_titled_grid_is_a_form_only_if_it_is_about_the_report(label, tables):
     rows = "".join(f"<tr><td><b>{name}</b><td>Ann Ash" for name in ("First draft", "Site visit", "Last draft", label))
     pack = parse(REPORT, f"<p>Dues rose.<table border=1><tr><th colspan=2>Progress so far{rows}</table>")
     assert len(pack.reports[0].tables) == tables
