@@ -152,12 +152,9 @@ def test_a_county_or_a_person_under_a_parish_is_not_its_committee(line, committe
     assert parse(f"{PARISH} / {line} / {AGENDA}").meeting.committee == committee
 
 
-@pytest.mark.sweep(every=5)
-@pytest.mark.parametrize(
-    ("line", "committee"), [("Ann Jones", None), ("Elmford", None), ("Disciplinary", "Disciplinary")]
-)
-def test_a_place_or_a_person_under_a_district_is_not_its_committee(line, committee):
-    assert parse(f"{DISTRICT} / {line} / {AGENDA}").meeting.committee == committee
+@pytest.mark.parametrize("line", ["Harbour Users", "Climate Change"])
+def test_a_districts_committee_may_be_shaped_like_a_person(line):
+    assert parse(f"{DISTRICT} / {line} / {AGENDA}").meeting.committee == line
 
 
 def test_full_is_no_part_of_a_name_that_is_also_printed_without_it():

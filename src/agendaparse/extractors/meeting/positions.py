@@ -25,7 +25,7 @@ from agendaparse.grammar.meetings.names import (
 )
 from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.person import has_name_words, is_job_title, name_shaped
+from agendaparse.grammar.names.person import has_name_words, is_job_title
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import line_kind
@@ -37,7 +37,7 @@ _LETTERHEAD = regex.compile(
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
 _SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
-    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgt]y|ery|\p{L}{4}[ao]ry|nel))\b"
+    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgt]y|ery|nel))\b"
 )
 
 
@@ -100,13 +100,11 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     is_local = council is not None and is_local_council(council.name)
     if kind == "department":
         return not is_local
-    if not is_local and name_shaped(text):  # "Ann Jones"; a parish has committees such as "Burial Grounds"
-        return True
-    return kind in ("council", "release", "status", "year") or _is_proper_name(text)
+    return kind in ("council", "release", "status", "year") or (is_local and _is_proper_name(text))
 
 
 def _is_proper_name(text: str) -> bool:
-    """Whether a line may be a place or a person, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
+    """Whether a line may be a parish's county or clerk, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
     if text.lower().endswith("shire"):
         return True
     return has_name_words(text.split(), is_expected=True) and not (_SUBJECT_WORD.search(text) or names_function(text))
