@@ -94,6 +94,11 @@ def test_members_above_a_bare_list_of_items_are_a_front_sheet():
     assert kinds([*top, *ITEMS], MINUTES) == ["front_sheet", "minutes"]
 
 
+def test_the_head_of_a_later_page_starts_no_report():
+    second_page = ["## Staff Report - Trees - page 2", TEXT, RECOMMENDATION]
+    assert kinds(FRONT, report("Report: Tree Plan"), second_page) == ["front_sheet", "report"]
+
+
 def test_a_spoken_report_is_a_minute_until_the_meeting_closes():
     spoken = report("Clerk's Report", "Presented by Jo Fir")
     assert kinds(MINUTES, spoken) == ["minutes"]

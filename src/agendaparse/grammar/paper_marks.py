@@ -93,6 +93,7 @@ _STEMS = (  # a cheap test before `_MARK`
 )  # fmt: skip
 _DECIDED_STEMS = ("ED", "was ")
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
+_LATER_PAGE = regex.compile(r"[-–—,|] page (?!1\b)\d{1,3}(?: of \d{1,3})?$", regex.I)  # ends a running head
 _WRITER = regex.compile(r"(?:\w+ )?(?:authors?|(?:prepared|written|produced|compiled) by)\b", regex.I)
 _MINUTE_WORDING = regex.compile(
     rf"""^recommended\ (?:that|to)\b
@@ -129,7 +130,8 @@ def marks_in(text: str) -> set[Mark]:
 def _opening_mark(line: str) -> Mark | None:
     """The mark that the first words of a line give it."""
     if contains_any(line[:STEM_CHARS].lower(), _STEMS) and (found := _MARK.match(line)):
-        return Mark(found.lastgroup or "")
+        mark = Mark(found.lastgroup or "")
+        return None if mark is Mark.REPORT_HEADING and _LATER_PAGE.search(line) else mark
     return Mark.PRESENT if starts_present_list(line) and not _is_remark(line) else None
 
 
