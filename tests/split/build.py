@@ -80,17 +80,16 @@ def split(layout, ranges, titles=None, agenda_end=0):
     items = ItemList()
     items.add_agenda([AgendaItem(number=number, title=title) for number, title in (titles or {}).items()])
     ctx = context_of(layout)
-    unmarked = unmarked_starts(layout)
-    listing = Listing(ranges, titles or {}, (), agenda_end, papers.last_list_page(layout, unmarked))
-    cut = papers.cut_papers(layout, unmarked, listing)
-    reports = label_reports(papers_to_match(cut.papers), (), ctx)
-    matches = match_items(cut.papers, reports, items, MeetingName(None, None, None), ctx)
-    return papers.link_papers(cut, listing, matches, paged=layout.paged)
+
+    def match(found):
+        reports = label_reports(papers_to_match(found), (), ctx)
+        return match_items(found, reports, items, MeetingName(None, None, None), ctx)
+
+    return papers.split(layout, unmarked_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
 
 
 def front_paper(layout):
-    unmarked = unmarked_starts(layout)
-    return papers.front_paper(layout, unmarked, papers.last_list_page(layout, unmarked))
+    return papers.front_paper(layout, unmarked_starts(layout))
 
 
 def starts_paper(page, before):

@@ -55,7 +55,7 @@ class AgendaIndex:
         """What the split needs to know of it."""
         if not self.agenda.listed:
             return Listing(list_end=self.list_end)
-        return Listing(self.ranges, self.titles, self.promised, self.last_page, self.list_end)
+        return Listing(self.ranges, self.titles, self.promised, self.last_page, list_end=self.list_end)
 
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:
@@ -75,11 +75,11 @@ def index_agenda(layout: DocumentLayout, unmarked: Sequence[Start], ctx: Context
     If its page ranges show that a paper starts within those pages, only the pages before that paper are used.
     """
     list_end = last_list_page(layout, unmarked)
-    front = front_paper(layout, unmarked, list_end)
+    front = front_paper(layout, unmarked, list_end=list_end)
     index = _index(front, ctx)
     first = first_listed_page(layout, index.ranges) if layout.paged else None
     if front is not None and first is not None and first <= front.last_page:
-        index = _index(front_paper(layout, unmarked, list_end, first), ctx)
+        index = _index(front_paper(layout, unmarked, first, list_end=list_end), ctx)
     return replace(index, list_end=list_end)
 
 

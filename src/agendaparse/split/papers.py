@@ -60,16 +60,18 @@ class Split(NamedTuple):
 
 
 def front_paper(
-    layout: DocumentLayout, unmarked: Sequence[Start], list_end: int, before: int | None = None
+    layout: DocumentLayout, unmarked: Sequence[Start], before: int | None = None, *, list_end: int | None = None
 ) -> Paper | None:
     """The front sheet, or None. It is cut out first, because its agenda helps to split the rest.
 
     Args:
         layout: The document after layout.
         unmarked: The result of `unmarked_starts`.
-        list_end: The result of `last_list_page`.
         before: A PDF page that is known to be after it.
+        list_end: The result of `last_list_page`, if the caller has it.
     """
+    if list_end is None:
+        list_end = last_list_page(layout, unmarked)
     end = min(filter(None, (second_paper(layout, unmarked, list_end), (before, 0) if before else None)), default=None)
     runs = cut_pages(layout.pages, filter(None, [end]))
     pages = [page for place, run in runs.items() if end is None or place < end for page in run]
@@ -88,6 +90,16 @@ def first_listed_page(layout: DocumentLayout, ranges: Mapping[str, tuple[int, in
     paging = read_paging(layout.pages, ranges)
     pages = (paging.pdf_page(first) for first, _ in ranges.values())
     return min((page for page in pages if page is not None and page > 1), default=None)
+
+
+def split(
+    layout: DocumentLayout, unmarked: Sequence[Start], agenda: Listing, given: Mapping[Place, SectionKind] | None = None
+) -> Split:
+    """Run `cut_papers` and `link_papers` in one call, with `agenda.match` between them."""
+    agenda = replace(agenda, list_end=last_list_page(layout, unmarked))
+    cut = cut_papers(layout, unmarked, agenda, given)
+    matches = agenda.match([paper for paper in cut.papers if paper.kind != "blank"])
+    return link_papers(cut, agenda, matches, paged=layout.paged)
 
 
 def cut_papers(
