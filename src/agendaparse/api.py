@@ -21,7 +21,7 @@ from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.parts import checked_parts, only_parts, parse_front
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.single_part import read_fragment
-from agendaparse.pipeline.stages import Stages, run_stages
+from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, read_papers, run_stages, split_pack
 from agendaparse.readers import (
     Engine,
     Form,
@@ -218,10 +218,11 @@ class FileParser:
         return _layout_of(document, table_reader)
 
     def _parse_layout(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
-        pack = read_layout(layout, reader, self.parts).pack
+        split = split_pack(layout)
+        pack = _read_split(split, reader, self.parts).pack
         if self.expected is None:
             return pack
-        return read_fragment(layout, pack, self.expected) or pack
+        return read_fragment(split, pack, self.expected) or pack
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:
@@ -236,11 +237,15 @@ def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) ->
 
 def read_layout(layout: DocumentLayout, reader: ModelReader | None, parts: Sequence[PartName] | None = None) -> Stages:
     """Parse all of a document after layout. A model, if there is one, is asked about the papers that `parts` needs."""
+    return _read_split(split_pack(layout), reader, parts)
+
+
+def _read_split(split: SplitPack, reader: ModelReader | None, parts: Sequence[PartName] | None) -> Stages:
     if reader is None:
-        return run_stages(layout)
+        return check_pack(read_papers(split))
     from agendaparse.pipeline.model import run_with_model
 
-    return run_with_model(layout, reader, parts)
+    return run_with_model(split, reader, parts)
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:

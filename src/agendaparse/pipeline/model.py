@@ -31,7 +31,7 @@ from agendaparse.model_reader.requests import (
 )
 from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
-from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at, split_pack
+from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at
 from agendaparse.split import Paper, Place, whole_paper
 
 _KINDS_OF_PART: dict[PartName, tuple[SectionKind, ...]] = {"minutes": ("minutes",), "reports": ("report",)}
@@ -79,9 +79,9 @@ class _Answered(NamedTuple):
     text: NumberedText
 
 
-def run_with_model(layout: DocumentLayout, reader: ModelReader, parts: Collection[PartName] | None) -> Stages:
+def run_with_model(split: SplitPack, reader: ModelReader, parts: Collection[PartName] | None) -> Stages:
     """Parse a whole document with both readers. `parts` only limits the papers that the model is asked about."""
-    rules = _Rules.of(split_pack(layout))
+    rules = _Rules.of(split)
     withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
 
     starts = _ask_for_starts(reader, rules, withheld)

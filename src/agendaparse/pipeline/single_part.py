@@ -8,13 +8,13 @@ from typing import Final
 
 from agendaparse.checks.completeness.printed import lines_of
 from agendaparse.checks.quality import sections_of, warnings_in
-from agendaparse.document import Block, DocumentLayout
+from agendaparse.document import Block
 from agendaparse.extractors.agenda import read_agenda
 from agendaparse.grammar.part_marks import MarkedPart, is_bare_agenda, may_be_fragment
 from agendaparse.grammar.vocabulary import PaperKind, active
 from agendaparse.models import AgendaPack, Diagnostic, Section, SectionKind
 from agendaparse.models.navigation import SectionIndex
-from agendaparse.pipeline.stages import SplitPack, check_pack, read_papers, split_at, split_pack
+from agendaparse.pipeline.stages import SplitPack, check_pack, read_papers, split_at
 from agendaparse.split import Place
 
 MAX_FRAGMENT_WORDS = 1000  # a longer paper shows its own kind
@@ -45,10 +45,10 @@ _DOUBTFUL_TABLE: Final = frozenset({"picture-not-read", "ocr-uncertain"})
 """The codes that concern RAG tables even in a paper where none was found."""
 
 
-def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) -> AgendaPack | None:
+def read_fragment(split: SplitPack, pack: AgendaPack, part: MarkedPart) -> AgendaPack | None:
     """Read a document again as the kind of paper that has a part. None if it is no fragment of that part.
 
-    `pack` is its first reading. The second uses only the rules, but still reports that a model failed.
+    `split` and `pack` are its first reading. The second uses only the rules, but still reports that a model failed.
     """
     kind = _KIND_OF_PART.get(part)
     section = _only_short_paper(pack)
@@ -57,7 +57,6 @@ def read_fragment(layout: DocumentLayout, pack: AgendaPack, part: MarkedPart) ->
     lines = list(_lines(section))
     if _is_plainly_another_part(pack) or not may_be_fragment(part, lines):
         return None
-    split = split_pack(layout)
     kinds: dict[Place, SectionKind] = {
         paper.place: "blank" if paper.kind == "blank" else kind for paper in split.papers
     }
