@@ -4,13 +4,19 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
+from agendaparse.document import PageLayout
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import fold
 from agendaparse.split import Paper
+from agendaparse.split.pages.page_cache import cached_on_page
+
+if TYPE_CHECKING:
+    from agendaparse.extractors.reports.structure import TitleBlock
 
 _ATTACHED = regex.compile(rf"\b(?:{APPENDIX}|attached|appended|enclosed)\b", regex.IGNORECASE)
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
@@ -34,13 +40,14 @@ def attach_earlier_reports(papers: Sequence[Paper], ctx: Context) -> list[Paper]
 
 def _attaches(cover: Paper, paper: Paper) -> bool:
     """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee."""
-    from agendaparse.extractors.reports import label_report  # slow to import
-
     mentions = [fold(item.text) for item in cover.items if _ATTACHED.search(item.text)]
     if not mentions:
         return False
-    new, old = (label_report(one.pages[0].items, one.running_heads).title_block for one in (cover, paper))
-    if new.date is None or old.date is None or old.date >= new.date:
+    old = _title_block(paper.pages[0])
+    if old.date is None:
+        return False
+    new = _title_block(cover.pages[0])
+    if new.date is None or old.date >= new.date:
         return False
     other_body = fold(old.committee) if old.committee and old.committee != new.committee else None
     return any(
@@ -50,3 +57,11 @@ def _attaches(cover: Paper, paper: Paper) -> bool:
         or _EARLIER_REPORT.search(text)
         for text in mentions
     )
+
+
+@cached_on_page
+def _title_block(page: PageLayout) -> TitleBlock:
+    """The title block on a report's first page. A report is compared with the one before it and with those after."""
+    from agendaparse.extractors.reports import label_report  # slow to import
+
+    return label_report(page.items, [furniture.text for furniture in page.furniture]).title_block
