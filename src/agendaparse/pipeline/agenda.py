@@ -77,7 +77,8 @@ def index_agenda(layout: DocumentLayout, unmarked: Sequence[Start], ctx: Context
     list_end = last_list_page(layout, unmarked)
     front = front_paper(layout, unmarked, list_end=list_end)
     index = _index(front, ctx)
-    first = first_listed_page(layout, index.ranges) if layout.paged else None
+    ranges = index.ranges
+    first = first_listed_page(layout, ranges) if layout.paged and ranges else None
     if front is not None and first is not None and first <= front.last_page:
         index = _index(front_paper(layout, unmarked, first, list_end=list_end), ctx)
     return replace(index, list_end=list_end)

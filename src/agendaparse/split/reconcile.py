@@ -30,13 +30,13 @@ def _missing_papers(papers: Sequence[Paper], agenda: Listing) -> Iterator[Notice
 
     A meeting's web page only links to its papers, although it may hold its own minutes.
     """
-    if papers and any(block.tag == "Item" for block in papers[0].blocks):
-        return
     main = [paper for paper in papers if paper.kind in ("report", "minutes")]
+    if not (main and agenda.promised) or any(block.tag == "Item" for block in papers[0].blocks):
+        return
     found = {number_key(paper.agenda_item) for paper in papers if paper.agenda_item}
     found |= {key.rstrip(ascii_lowercase).partition(".")[0] for key in found}  # a sub-item's paper is its item's too
     hint = " It may be a paper that has no item." if any(paper.agenda_item is None for paper in main) else ""
-    for number in agenda.promised if main else ():
+    for number in agenda.promised:
         if number_key(number) not in found:
             item = f"item {number} ({agenda.titles[number]})"
             yield Notice("paper-missing", f"The agenda lists a paper for {item}, but none was found.{hint}", 1)
@@ -46,7 +46,7 @@ def _minutes_in_report(paper: Paper) -> Notice | None:
     """Report a list of those present that decisions follow, far down in a report that nothing marks."""
     blocks = list(paper.blocks)[OPENING_BLOCKS:] if paper.kind == "report" and not paper.bookmarked else []
     for at, block in enumerate(blocks):
-        is_list = starts_present_list(block.text) and ":" in block.text
+        is_list = ":" in block.text and starts_present_list(block.text)
         if is_list and any(Mark.DECISION in marks_in(below.text) for below in blocks[at : at + OPENING_BLOCKS]):
             message = "Another paper may start here: there is a list of those present inside the report."
             return Notice("section-uncertain", message, *block.where[0])

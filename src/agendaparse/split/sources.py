@@ -21,7 +21,7 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
-from agendaparse.split.second_pass.revise import revised
+from agendaparse.split.second_pass.revise import accepted_starts, revised
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
 
@@ -32,10 +32,10 @@ def unmarked_starts(layout: DocumentLayout) -> list[Start]:
     In a fully marked pack, the text is searched only for bound-in minutes.
     """
     if not layout.paged:
-        return list(_with_marks_in_text(_accepted_starts(layout), layout.pages))
+        return list(_with_marks_in_text(_starts_in_text(layout), layout.pages))
     bookmarks = corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
     is_marked = _are_complete(bookmarks, layout.pages)
-    return [*bookmarks, *(_unmarked_minutes(layout, bookmarks) if is_marked else _accepted_starts(layout))]
+    return [*bookmarks, *(_unmarked_minutes(layout, bookmarks) if is_marked else _starts_in_text(layout))]
 
 
 def rejected_starts(layout: DocumentLayout) -> list[Start]:
@@ -43,9 +43,9 @@ def rejected_starts(layout: DocumentLayout) -> list[Start]:
     return [start for start in revised(*first_pass(layout)) if start.veto]
 
 
-def _accepted_starts(layout: DocumentLayout) -> list[Start]:
+def _starts_in_text(layout: DocumentLayout) -> list[Start]:
     """The starts that the text itself shows, without the publisher's marks."""
-    return [start for start in revised(*first_pass(layout)) if not start.veto]
+    return accepted_starts(*first_pass(layout))
 
 
 def find_starts(
@@ -68,7 +68,7 @@ def find_starts(
     if not layout.paged:
         return list(with_agenda(unmarked, layout.pages, titles))
     printed = [*stamp_starts(layout.pages), *listed]
-    bookmarks = list(outline_starts(layout, titles))
+    bookmarks = list(outline_starts(layout, titles))  # with the titles, "Fees" and "05a" get their items
     if bookmarks != first_bookmarks or not _item_pages(listed) <= _item_pages(bookmarks):  # else they are confirmed
         bookmarks = corrected_bookmarks(bookmarks, layout.pages, printed)
     marked = [*bookmarks, *printed]
@@ -179,7 +179,7 @@ def _unmarked_minutes(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Ite
         if run[0].number < first_item or looks_like_minutes(run[0]):
             later = {page.number for page in run[1:] if any(map(starts_present_list, opening_texts(page)))}
             tops = {p.number for p in run if p.number in later and (heads_further_minutes(p) or looks_like_minutes(p))}
-            for start in _accepted_starts(replace(layout, pages=run)) if later else ():
+            for start in _starts_in_text(replace(layout, pages=run)) if later else ():
                 if Signal.ATTENDANCE in start.signals if start.index else start.page in tops:
                     yield start
 

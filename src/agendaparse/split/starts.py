@@ -106,8 +106,10 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     """
     entries = [entry for entry in layout.source.outline if entry.page is not None]
     top = [entry for entry in entries if entry.level == 0]
+    if not top:
+        return
     known = {fold(title): item for item, title in (titles or {}).items()}
-    if not top or not _is_pack_outline(top, layout, known):
+    if not _is_pack_outline(top, layout, known):
         return
     yield from _bookmark_starts(entries, known, {number_key(item) for item in titles or ()})
 

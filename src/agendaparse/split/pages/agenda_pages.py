@@ -78,10 +78,17 @@ def is_agenda(pages: Sequence[PageLayout]) -> bool:
     agenda, without any record of what was said.
     """
     blocks = [block for page in pages[:SUMMONS_PAGES] for block in blocks_in(page.items)]
-    heading = next((index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text)), None)
+    heading = None
+    if any(map(_has_agenda_heading, pages[:SUMMONS_PAGES])):
+        heading = next(index for index, block in enumerate(blocks) if is_agenda_heading(block.full_text))
     if heading is not None and _follows_summons(blocks, heading):
         return True
     return _has_headed_list(blocks) or _has_standing_items(blocks, heading) or _has_bare_list(blocks)
+
+
+@cached_on_page
+def _has_agenda_heading(page: PageLayout) -> bool:
+    return any(is_agenda_heading(block.full_text) for block in blocks_in(page.items))
 
 
 def _has_bare_list(blocks: Sequence[Block]) -> bool:

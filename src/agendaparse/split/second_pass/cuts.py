@@ -53,6 +53,13 @@ class Site(NamedTuple):
         return Mark.AUTHOR in self.heading.marks and self.below(Mark.RECOMMENDATION)
 
 
+def may_be_cut(marks: Marks, titles: Titles) -> bool:
+    """A cheap test before `objection_to`. Without an agenda, only a list of actions or a whole report is cut off."""
+    if titles.end or marks.lines_with(Mark.ACTIONS_HEADING):
+        return True
+    return bool(marks.lines_with(Mark.AUTHOR) and marks.lines_with(Mark.RECOMMENDATION))
+
+
 def objection_to(site: Site) -> Veto | None:
     """Why a heading starts no paper; None if it starts one."""
     if site.heading.kind == "other":

@@ -12,7 +12,7 @@ from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import MAX_LINES
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.scan import Opening, Scan, first_from
-from agendaparse.split.second_pass.cuts import Site, objection_to
+from agendaparse.split.second_pass.cuts import Site, may_be_cut, objection_to
 from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_headings
 from agendaparse.split.second_pass.joins import is_email, reason_to_join
 from agendaparse.split.second_pass.marks import Marks, Titles
@@ -21,11 +21,22 @@ from agendaparse.split.starts import Start, Veto
 _LETTERHEAD = frozenset({Feature.ISSUER, Feature.DATE, Feature.MINUTES})
 
 
+def accepted_starts(scan: Scan, starts: Sequence[Start]) -> list[Start]:
+    """The starts of `revised` that have no veto. In most single papers, no heading needs to be read for this."""
+    accepted = [start for start in starts if not start.veto]
+    marks = Marks(scan.lines)
+    titles = Titles(marks)
+    if not accepted and not may_be_cut(marks, titles):
+        return []
+    return [start for start in _Revision(scan, accepted, marks, titles).starts() if not start.veto]
+
+
 def revised(scan: Scan, starts: Sequence[Start]) -> list[Start]:
     """The starts of the first pass, with those that the marks add. One that is rejected has a veto."""
     accepted = [start for start in starts if not start.veto]
     judged = {start.place: start for start in starts if start.veto}
-    for start in _Revision(scan, accepted).starts():
+    marks = Marks(scan.lines)
+    for start in _Revision(scan, accepted, marks, Titles(marks)).starts():
         if start.veto is not Veto.LOW_SCORE:  # a heading with too few marks is no likely start
             judged[start.place] = start
     return [judged[place] for place in sorted(judged)]
@@ -34,10 +45,10 @@ def revised(scan: Scan, starts: Sequence[Start]) -> list[Start]:
 class _Revision:
     """The starts and the headings of a document, by their lines."""
 
-    def __init__(self, scan: Scan, starts: Sequence[Start]) -> None:
+    def __init__(self, scan: Scan, starts: Sequence[Start], marks: Marks, titles: Titles) -> None:
         self._scan = scan
-        self._marks = Marks(scan.lines)
-        self._titles = Titles(self._marks)
+        self._marks = marks
+        self._titles = titles
         self._total = len(scan.lines.items)
         tops = {page.number: at for at, (page, index) in enumerate(scan.lines.places) if not index}
         self._starts = {tops[start.page] + start.index: start for start in starts}
