@@ -212,3 +212,12 @@ def test_a_subheading_above_the_recommendation_may_repeat_an_agenda_title(author
 def test_the_word_noted_alone_does_not_make_minutes_of_an_agenda(last, kind):
     pack = agendaparse.parse_text(f"Agenda\n1. Apologies\nNoted.\n2. Minutes\n3. Tree Plan\n{last}")
     assert [section.kind for section in pack.sections] == [kind]
+
+
+@pytest.mark.parametrize("contact", ["Contact: Jo Fir", "Email: jo@example.org"])
+def test_a_signature_that_repeats_an_agenda_title_stays_above_the_next_letterhead(contact):
+    signed = [*report("Tree Plan"), "Tree Plan Manager", contact]
+    following = [TOP[0], "Report of: Town Clerk", "Title: Pitch Fees", TEXT, RECOMMENDATION]
+    _, first, second = parse(FRONT, signed, following).sections
+    assert first.text.endswith(contact)
+    assert second.text.startswith("Orlemoor Town Council")
