@@ -106,7 +106,8 @@ PRINTED += ["FoI", "NetIncome", "£50.It", "£50.00;Elmbury", "ambitious ambitio
 def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):
     scan, is_misread = page(f"{GOOD} {word} {'' if hidden else 'rneeting'}", hidden=hidden), word in MISREAD
     assert needs_ocr(scan) is is_misread
-    assert ["--ocr" in one.message for one in copier_notices([scan])] == ([True] if is_misread else [])
+    faults = [notice.message for notice in copier_notices([scan]) if "has misread words" in notice.message]
+    assert ["--ocr" in message for message in faults] == ([True] if is_misread else [])
 
 
 @pytest.mark.parametrize(("lefts", "is_table"), [((50, 150, 250, 350), True), ((50, 150), False)])
@@ -127,7 +128,9 @@ def test_a_stamp_does_not_hide_letters_drawn_as_shapes(top, is_stamp):
 def test_a_copiers_misreading_is_reported_in_a_page_that_a_pack_embeds():
     scan = page(f"{GOOD} RES0LVED", hidden=True)
     scan.runs = [replace(run, in_xobject=True) for run in scan.runs]
-    assert [one.code for one in copier_notices([scan])] == ["ocr-uncertain"]
+    [notice] = copier_notices([scan])
+    assert notice.code == "ocr-uncertain"
+    assert "has misread words" in notice.message
 
 
 @pytest.mark.parametrize(("second", "is_table"), [("Status", True), ("RAG", True), ("Status of the pier", False)])
@@ -145,4 +148,4 @@ def test_one_odd_word_on_a_background_picture_is_as_printed(word):
 
 @pytest.mark.parametrize(("hidden", "codes"), [(True, ["ocr-uncertain"]), (False, [])])
 def test_a_copiers_text_that_looks_right_is_still_uncertain(hidden, codes):
-    assert [notice.code for notice in selection.unchecked_layer_notices([page(GOOD, hidden=hidden)], {})] == codes
+    assert [notice.code for notice in copier_notices([page(GOOD, hidden=hidden)])] == codes

@@ -42,7 +42,6 @@ from agendaparse.readers.scan.selection import (
     needs_ocr,
     picture_not_read,
     runs_without_stamps,
-    unchecked_layer_notices,
 )
 from agendaparse.readers.source import Source
 
@@ -90,7 +89,6 @@ def read_pdf(
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
         notes += copier_notices(read, faults)
-        notes += unchecked_layer_notices(read, faults)
         notes += outlined_text_notices(read)
         for page in read:
             close_gaps(page)

@@ -87,17 +87,16 @@ def _has_table(runs: Sequence[Run]) -> bool:
 
 
 def copier_notices(pages: Sequence[Page], faults: Mapping[int, str]) -> Iterator[Notice]:
-    """Warn of each scan whose faulty text layer OCR did not replace."""
-    for page in pages:
-        if page.confidence is None and (fault := faults.get(page.number)):
+    """Warn of each scan whose copier's text OCR did not replace, starting with those that have a fault."""
+    without_ocr = [page for page in pages if page.confidence is None]
+    for page in without_ocr:
+        if fault := faults.get(page.number):
             message = f"The copier's text on PDF page {page.number} {fault}. Try --ocr, which reads the scan again."
             yield Notice("ocr-uncertain", message, page.number)
 
-
-def unchecked_layer_notices(pages: Sequence[Page], faults: Mapping[int, str]) -> Iterator[Notice]:
-    """Warn of each scan whose copier's text looks right. Its confidence is unknown, and 3 for 8 leaves no trace."""
-    for page in pages:
-        if page.confidence is None and page.images and page.number not in faults and _has_only_hidden_text(page):
+    # Text that looks right is uncertain too: its confidence is unknown, and 3 for 8 leaves no trace.
+    for page in without_ocr:
+        if page.images and page.number not in faults and _has_only_hidden_text(page):
             message = f"PDF page {page.number} is a scan, and the copier's text on it may be misread. Try --ocr."
             yield Notice("ocr-uncertain", message, page.number)
 
