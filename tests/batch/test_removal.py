@@ -5,6 +5,7 @@ import sys
 import zipfile
 from email.message import EmailMessage
 from itertools import count
+from unittest.mock import Mock
 
 import pyarrow.parquet as pq
 import pytest
@@ -14,8 +15,10 @@ from agendaparse import UsageError, remove_papers
 from agendaparse.archive.query.search import index_file
 from agendaparse.archive.storage import lock
 from agendaparse.archive.storage.folder import Store, decompress, open_store
+from agendaparse.batch import traces
 from agendaparse.batch.jobs import Job, Setup
 from agendaparse.batch.progress import Progress
+from agendaparse.batch.removal import plan_removal
 from agendaparse.batch.work import parse_job
 from agendaparse.corrections import Change, Corrections
 from tests.archive.linking.test_editions import add, rows_of
@@ -315,6 +318,29 @@ def test_the_answers_about_other_papers_outlive_an_email(batch, archive, papers,
     left = after.keys() - before.keys()
     assert bool(left) == (not has_markers and not has_source)
     assert all(path.name in output for path in left)
+
+
+@pytest.mark.extended
+def test_a_plan_reads_each_email_and_result_once(batch, archive, papers, monkeypatch):
+    batch({f"{month}.eml": covered_minutes(f"These are for {month}.") for month in ("may", "june", "july")})
+    (papers / "june.eml").unlink()
+    monkeypatch.setattr(traces, "open_mail", Mock(wraps=traces.open_mail))
+    monkeypatch.setattr(traces, "read_pack", Mock(wraps=traces.read_pack))
+    plan_removal(open_store(archive), ["may.eml", "june.eml"])
+    assert traces.open_mail.call_count == 2
+    assert traces.read_pack.call_count == 3
+
+
+@pytest.mark.extended
+def test_an_answer_about_pages_is_not_about_a_covering_note(batch, archive, papers):
+    batch({"june.eml": covered_minutes("Please read these.")})
+    (papers / "june.eml").unlink()
+    store = open_store(archive)
+    keys = ["paper1", "p1-1-starts", "p1-2", "p1-20-part2", "p1-20-excerpt"]
+    paths = [f"answers/{index:020}-{key}.stored.json" for index, key in enumerate(keys)]
+    for path in paths:
+        store.write(path, b"{}")
+    assert list(plan_removal(store, ["june.eml"]).unidentified) == paths[:2]
 
 
 @pytest.mark.extended

@@ -10,28 +10,22 @@ import json
 import os
 import re
 import time
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from agendaparse.archive.removal import remove_rows
 from agendaparse.archive.storage.corrections import corrections_name
-from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store, staged_name
+from agendaparse.archive.storage.folder import Store, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import load_catalogue
-from agendaparse.archive.storage.migrations import read_pack
-from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
-from agendaparse.errors import AgendaParseError, SourceError, UsageError
+from agendaparse.errors import SourceError, UsageError
 from agendaparse.utils.grouping import group_by
-
-if TYPE_CHECKING:
-    from agendaparse.models import AgendaPack
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
 _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
-_ABOUT_PAGES: Final = re.compile(r"-p\d+-\d+(?:\.|-part|-excerpt)")  # a request about a paper of a PDF
 _JOURNAL: Final = "removing.json"
 
 
@@ -69,6 +63,8 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     Raises:
         UsageError: A name fits no paper, or several.
     """
+    from agendaparse.batch.traces import Traces  # a run without a model does not import the model reader
+
     if not names:
         raise UsageError("No paper was named.", remedy="Give the path, name or hash of each paper to remove.")
     files = _known_files(store)
@@ -84,14 +80,15 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     named = _contents(papers)
     others = [file for file in latest if file.content not in named]
     earlier, kept = _earlier_versions(_contents(by_location), files, others)
+    traces = Traces(store, named | earlier, files)
     return Removal(
         papers=tuple(papers),
         copies=tuple(file for file in files if file.content in named and file not in papers),
         earlier_versions=tuple(file for file in files if file.content in earlier and file.content not in named),
         corrections=_corrections_of(store, named | earlier),
-        answers=_answers_about(store, named | earlier, files),
+        answers=traces.answers(),
         kept=tuple(kept),
-        unidentified=_unidentified_answers(store, named | earlier, files),
+        unidentified=traces.unidentified_answers(),
     )
 
 
@@ -103,6 +100,7 @@ def carry_out(store: Store, removal: Removal) -> None:
         SourceError: The archive cannot be written.
     """
     from agendaparse.archive.query.search.index_file import remove_indexes  # slow to import for a run
+    from agendaparse.batch.traces import Traces
 
     contents = _contents(removal.files)
     with locked(store) as run:
@@ -114,9 +112,9 @@ def carry_out(store: Store, removal: Removal) -> None:
             for file in files:
                 store.remove(staged_name(file.id))
             remove_rows(store, contents, [file.id for file in files], run)
-            answers = _answers_about(store, contents, known)  # deleted first, because the markers and results list them
-            markers = _named_after(store, ENCLOSED_FOLDER, contents)
-            for name in (*answers, *markers, *_results_of(store, contents), *_corrections_of(store, contents)):
+            traces = Traces(store, contents, known)  # a run may have added answers since the plan
+            # The answers are deleted first, because the markers and results list them.
+            for name in (*traces.answers(), *traces.markers(), *traces.results(), *_corrections_of(store, contents)):
                 store.remove(name)
             remove_indexes(store)
         except OSError as error:
@@ -229,103 +227,5 @@ def _was_moved(file: ArchivedFile) -> bool:
     return file.status == "duplicate" and is_gone(file.source)
 
 
-def _results_of(store: Store, packs: Collection[str]) -> list[str]:
-    """The stored JSON of some papers, from any parser version."""
-    folders = sorted({f"packs/{pack[:2]}" for pack in packs})
-    return [name for folder in folders for name in _named_after(store, folder, packs)]
-
-
-def _answers_about(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> tuple[str, ...]:
-    """The model's requests and answers. Those for an e-mail are named after its message and attachments.
-
-    A message or attachment that is also one of the archive's `files`, or in another e-mail, keeps them.
-    """
-    enclosed = _enclosed_in(store, packs, files)
-    if enclosed:
-        enclosed -= _enclosed_in(store, _mails(store, files).difference(packs), files)
-    unshared = {prefix for prefix in enclosed if not any(file.content.startswith(prefix) for file in files)}
-    return _named_after(store, ANSWERS_FOLDER, {*packs, *unshared})
-
-
-def _enclosed_in(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> set[str]:
-    """The short hashes of the files that are known to be inside some e-mails."""
-    from agendaparse.model_reader.requests import HASH_CHARS
-
-    enclosed = {marker.rpartition("-")[2] for marker in _named_after(store, ENCLOSED_FOLDER, packs)}
-    for result in _read_results(store, packs):  # answers that were copied in, or stored before 0.8, have no marker
-        enclosed.update(file.sha256 for file in result.source.files)
-    for file in files:
-        if file.content in packs:  # a result does not list the covering notes
-            enclosed.update(_parts_of_source(file))
-    return {sha256[:HASH_CHARS] for sha256 in enclosed}
-
-
-def _parts_of_source(file: ArchivedFile) -> list[str]:
-    """The hashes of the messages and attachments of an e-mail, if it is a local file that has not changed."""
-    from agendaparse.readers.mail import is_mail, open_mail  # slow to import for a run
-    from agendaparse.readers.source import open_source
-
-    if not os.path.isfile(file.source):
-        return []
-    try:
-        source = open_source(file.source)
-        if source.sha256 != file.pack or not is_mail(source):
-            return []
-        mail = open_mail(source)
-    except (AgendaParseError, OSError):
-        return []
-    return [part.sha256 for part in (*mail.texts, *mail.attachments)]
-
-
-def _mails(store: Store, files: Sequence[ArchivedFile]) -> set[str]:
-    """The contents that a name or a marker shows to be e-mails. Reading every result would be slow."""
-    marked = {marker.rpartition("/")[2].rpartition("-")[0] for marker in store.names(ENCLOSED_FOLDER)}
-    return {file.content for file in files if file.content in marked or file.name.lower().endswith(".eml")}
-
-
-def _has_mail(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> bool:
-    """Whether one of some papers is an e-mail. One that failed has no result, so its name counts too."""
-    from agendaparse.readers.mail import MEDIA_TYPE  # slow to import for a run
-
-    if not _mails(store, files).isdisjoint(packs):
-        return True
-    return any(result.source.media_type == MEDIA_TYPE for result in _read_results(store, packs))
-
-
-def _unidentified_answers(store: Store, packs: Collection[str], files: Sequence[ArchivedFile]) -> tuple[str, ...]:
-    """The requests and answers about texts without pages that are in no known file, but may be in one of `packs`.
-
-    Before 0.8 nothing recorded which e-mail a covering note came from, so only the source file can show that.
-    """
-    from agendaparse.model_reader.requests import HASH_CHARS
-
-    identified = {file.content for file in files if file.content in packs and _parts_of_source(file)}
-    if not _has_mail(store, set(packs) - identified, files):
-        return ()
-    names = [name.rpartition("/")[2] for name in store.names(ANSWERS_FOLDER)]
-    notes = {name[:HASH_CHARS] for name in names if _HASH.fullmatch(name[:HASH_CHARS])}
-    notes -= {name[:HASH_CHARS] for name in names if _ABOUT_PAGES.search(name)}
-    notes -= {file.content[:HASH_CHARS] for file in files}
-    notes -= _enclosed_in(store, _mails(store, files).union(packs), files)
-    return _named_after(store, ANSWERS_FOLDER, notes)
-
-
-def _read_results(store: Store, packs: Collection[str]) -> Iterator[AgendaPack]:
-    """Yield the stored results of some papers. A damaged result must not stop a removal."""
-    for name in _results_of(store, packs):
-        try:
-            yield read_pack(store, name)
-        except (OSError, ValueError):
-            continue
-
-
 def _corrections_of(store: Store, packs: Collection[str]) -> tuple[str, ...]:
     return tuple(filter(store.exists, map(corrections_name, sorted(packs))))
-
-
-def _named_after(store: Store, folder: str, packs: Collection[str]) -> tuple[str, ...]:
-    """The files in a folder whose names start with the hash of one of some papers."""
-    from agendaparse.model_reader.requests import HASH_CHARS  # a run without a model does not import the model reader
-
-    prefixes = tuple(f"{folder}/{pack[:HASH_CHARS]}" for pack in packs)
-    return tuple(name for name in store.names(folder) if name.startswith(prefixes))
