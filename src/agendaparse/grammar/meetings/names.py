@@ -91,9 +91,10 @@ _BODY_MET = regex.compile(
     r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+"
     r"(?:(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)|(?:held|will\s+hold)\s+(?:an?|its)\s+(?:\p{L}+\s+){0,2}meeting)\b"
 )
+_USUAL_KIND = r"annual|ordinary|extra(?:-?ordinary)?|special|emergency"  # of meeting
 _CALLED = regex.compile(  # "You are summoned to the Pier Committee on", "Notice is given that the Cabinet will meet"
     rf"""(?x) \b (?i: summoned \s to | (?:summoned|requested) \s to \s attend | given \s that ) \s (?i:the) \s
-    (?! (?i: annual | ordinary | extra | special | emergency ) )           # the heading has the name without its kind
+    (?! (?i:{_USUAL_KIND}) )   # the heading has the name without its kind
     (?P<body> (?: (?!(?i:meeting|\bfor\s(?:the|an?)\s))[^.;:] ){{0,90}}? (?i:{COMMITTEE_OR_EXECUTIVE}) )
     \s (?i: meeting | on | at | to\sbe\sheld | will\smeet ) \b"""
 )
@@ -127,12 +128,12 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
 _KIND_AFTER_DASH = regex.compile(r"\s[-–—]\s\p{L}+\smeeting$", regex.IGNORECASE)
 _SUFFIX_ENDS = tuple("agenda pack papers details minutes meeting summons supplement session public open draft".split())
 _MEETING_KIND = regex.compile(
-    r"""(?x)
-      ^ (?: annual | ordinary | extra(?:-?ordinary)? | special | emergency | budget | regular | inaugural ) \s+
+    rf"""(?x)
+      ^ (?: {_USUAL_KIND} | budget | regular | inaugural ) \s+
         (?= .* \b (?: council | whole ) $ )
     | ^ (?: open | public | regular | special ) \s+ (?= (?: trust\s+ )? board \b | council $ )   # "Open Board"
-    | ^ (?: [\p{L} -]{3,30} \s meeting | special | extraordinary ) (?:,|\s[-–]) \s   # "Special Meeting, Cabinet"
-    | ^ \p{L}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                  # "Monthly Meeting of Council"
+    | ^ (?: [\p{{L}} -]{{3,30}} \s meeting | special | extraordinary ) (?:,|\s[-–]) \s   # "Special Meeting, Cabinet"
+    | ^ \p{{L}}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                # "Monthly Meeting of Council"
     | \s* \( (?: councillors? | cllrs? ) \b .* $                      # "Cabinet (Councillors Ash (Chair) and Elm)"
     | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
     """,
