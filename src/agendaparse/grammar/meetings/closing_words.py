@@ -66,7 +66,11 @@ def start_time(text: str) -> dt.time | None:
 
 def end_time(text: str) -> TimeText | None:
     """Return the time after words such as "The meeting closed at". An adjournment for a break is not the end."""
-    closed = CONCLUDED.search(text) if may_have_time(text) and MAY_CONCLUDE.search(text.lower()) else None
+    return _time_after_closing_words(text) if may_have_time(text) else None
+
+
+def _time_after_closing_words(text: str) -> TimeText | None:
+    closed = CONCLUDED.search(text) if MAY_CONCLUDE.search(text.lower()) else None
     ended = _ENDED.search(text, closed.end()) if closed is not None else None
     if closed is None or (ended is None and _BREAK.search(text)):
         return None
@@ -87,7 +91,9 @@ def closes_meeting(text: str) -> bool:
         return False
     if _MEETING_ENDS.search(lower):
         return _BREAK.search(text) is None
-    return may_have_time(text) and _MEETING_OR_NO_SUBJECT.search(lower) is not None and end_time(text) is not None
+    if not may_have_time(text) or _MEETING_OR_NO_SUBJECT.search(lower) is None:
+        return False
+    return _time_after_closing_words(text) is not None
 
 
 def time_above_signature(texts: Sequence[str]) -> dt.time | None:
