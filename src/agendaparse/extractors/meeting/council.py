@@ -222,9 +222,12 @@ def _represents(front: FrontMatter, line: Block) -> bool:
     """Whether a line is beside a member, and names the council that they sit for."""
     if "council" not in line.text.lower():
         return False
-    in_row = (one for one in front.lines if one is not line and line.position.shares_row(one.position))
-    before = [front.left_of(line), *(one for one in in_row if one.position.column < line.position.column)]
-    return any(one is not None and front.lists_member(one) for one in before)
+    members = front.member_lines
+    in_row = (member for member in members if line.position.shares_row(member.position))
+    if any(member.position.column < line.position.column for member in in_row):
+        return True
+    beside = next((member for member in members if member.is_left_of(line)), None)
+    return beside is not None and beside is front.left_of(line)
 
 
 def bilingual_name_lines(front: FrontMatter) -> list[Block]:

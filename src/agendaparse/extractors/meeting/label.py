@@ -83,7 +83,7 @@ def label_front_sheet(
     front = front_matter(pages, items, agenda, letter=sheets[0].kind == "supplement_letter")
     pack_text = (block for paper in papers for block in blocks_in(paper.items))
     members = _membership(front, papers)  # first, so that a member's own council is not taken for this one
-    front.member_blocks = frozenset(id(block) for member in members for block in member.line.sources)
+    front.set_membership(block for member in members for block in member.line.sources)
     found = find_announcement(front, properties, pack_text)
     if found is None:
         return FrontSheet(agenda, None, with_roles(members, None, None))

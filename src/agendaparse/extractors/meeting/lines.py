@@ -52,6 +52,7 @@ class FrontMatter:
         statements: A cache for `statements_of`.
         column_order: Its lines in the order a reader takes them, one column after the other.
         member_blocks: The identities of the blocks that list members.
+        member_lines: The lines of those blocks.
     """
 
     lines: list[Block] = field(default_factory=list)
@@ -61,6 +62,7 @@ class FrontMatter:
     statements: list[FrontStatement] | None = None
     column_order: Sequence[Block] = ()
     member_blocks: frozenset[int] = frozenset()
+    member_lines: Sequence[Block] = ()
 
     @property
     def before_items(self) -> list[Block]:
@@ -111,9 +113,14 @@ class FrontMatter:
             list(lines) for _, lines in groupby(self.column_order or self.lines, key=lambda line: id(line.sources[0]))
         )
 
+    def set_membership(self, blocks: Iterable[Block]) -> None:
+        """Record which blocks list members."""
+        self.member_blocks = frozenset(map(id, blocks))
+        self.member_lines = [line for line in self.lines if self.lists_member(line)]
+
     def lists_member(self, line: Block) -> bool:
         """Whether a line is in the membership, where other councils are named beside their representatives."""
-        return any(id(block) in self.member_blocks for block in (line, *line.sources))
+        return not self.member_blocks.isdisjoint(map(id, (line, *line.sources)))
 
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""
