@@ -351,6 +351,20 @@ def announces_decision(text: str) -> bool:
     return len(text) < MAX_BODY_NAME_CHARS and _BODY_ONLY.fullmatch(text) is not None
 
 
+def has_capitalised_resolved(text: str) -> bool:
+    """Return whether a text has "Resolved" or "RESOLVED". In lower case, the word may report past business."""
+    return "RESOLVED" in text or "Resolved" in text
+
+
+def starts_resolution(wording: str) -> bool:
+    """Return whether the words after "Resolved" are those of a decision: "to pay half", "that the pier be let".
+
+    A fault is "Resolved - bulb replaced", and a complaint "Resolved to the tenant's satisfaction".
+    """
+    lower = wording.lstrip().lower()
+    return lower.startswith(("to ", "that ")) and not lower.startswith("to the ")
+
+
 def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     """Return the offset at which a decision ends inside the paragraph of its cue.
 

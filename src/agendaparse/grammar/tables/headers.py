@@ -27,6 +27,7 @@ _COMMON_HEADER = regex.compile(
 )
 """Headers of tables that are neither RAG tables nor work plans."""
 _AGENDA_HEADER = regex.compile(r"pages?(?:\s+no\.?)?|contacts?(?:\s+officers?)?", regex.IGNORECASE)
+_OWN_DECISION_WORDS = frozenset({"decision", "of", "at", "the", "this", "meeting"})
 
 
 def may_be_header(text: str) -> bool:
@@ -44,3 +45,12 @@ def is_usual_header(text: str) -> bool:
 def is_agenda_header(text: str) -> bool:
     """Whether a text heads a column beside the items of an agenda: "Pages", "Contact Officer"."""
     return _AGENDA_HEADER.fullmatch(text) is not None
+
+
+def is_decision_log_header(text: str) -> bool:
+    """Whether a text heads a column in a log of earlier decisions: "Date of meeting", but not "Decision of meeting"."""
+    lower = text.lower()
+    words = set(lower.split())
+    if "decision" in words and words <= _OWN_DECISION_WORDS:
+        return False
+    return "meeting" in lower or "progress" in lower

@@ -47,8 +47,10 @@ from agendaparse.extractors.minutes.headings.minute_numbers import (
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
+from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import is_finished
+from agendaparse.grammar.tables.headers import is_decision_log_header
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 
 SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
@@ -110,24 +112,12 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
     """The cells of a table of data that record a decision in full: "Scouts | £200 | RESOLVED to pay half"."""
     if table.method == "aligned":  # its cells may be parts of lines
         return
-    if any(_heads_log(cell.text) for cell in table.cells if cell.row == 0):
+    if any(is_decision_log_header(cell.text) for cell in table.cells if cell.row == 0):
         return
     for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
-        if "RESOLVED" not in block.text and "Resolved" not in block.text:  # in lower case, it may be past business
-            continue
-        for cue in cues_in(block)[:1]:
-            wording = block.text[cue.end :].lstrip().lower()
-            # A fault is "Resolved - bulb replaced", and a complaint "Resolved to the tenant's satisfaction".
-            if wording.startswith(("to ", "that ")) and not wording.startswith("to the "):
-                yield working_copy(block).excerpt(block.text[cue.start :])
-
-
-def _heads_log(header: str) -> bool:
-    """Whether a column belongs to a log of earlier decisions: "Date of meeting", but not "Decision of meeting"."""
-    words = set(header.lower().split())
-    if "decision" in words and words <= {"decision", "of", "at", "the", "this", "meeting"}:
-        return False
-    return "meeting" in header.lower() or "progress" in header.lower()
+        cues = cues_in(block) if has_capitalised_resolved(block.text) else ()
+        if cues and starts_resolution(block.text[cues[0].end :]):
+            yield working_copy(block).excerpt(block.text[cues[0].start :])
 
 
 def _is_notice(tables: Sequence[Table], total: int) -> bool:
