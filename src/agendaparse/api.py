@@ -155,15 +155,15 @@ def parse_text(
 class FileParser:
     """Parses files with the options of `parse`. `expected` is the part that an `extract_` function asks for."""
 
-    password: str | None = field(default=None, repr=False)
-    engine: Engine = "auto"
-    ocr: Ocr = "auto"
-    pages: range | None = None
-    progress: Progress | None = None
-    form: Form | None = None
-    tables: Tables = "auto"
-    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None
-    parts: tuple[PartName, ...] | None = None
+    password: str | None = field(repr=False)
+    engine: Engine
+    ocr: Ocr
+    pages: range | None
+    progress: Progress | None
+    form: Form | None
+    tables: Tables
+    corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None
+    parts: tuple[PartName, ...] | None
     expected: MarkedPart | None = None
 
     def parse_all(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import os
 import warnings
 from collections.abc import Mapping, Sequence
@@ -27,6 +28,7 @@ Sources = SourceLike | Sequence[SourceLike]
 
 _CALLER = 4  # the stack level of the user's call: above `_parse_for`, the public function and its type check
 _MAX_QUOTED_CHARS = 200
+_PARSE_DEFAULTS: Mapping[str, Any] = inspect.unwrap(parse).__kwdefaults__
 
 
 class ExtractOptions(TypedDict, total=False):
@@ -140,12 +142,12 @@ def _parse_for(part: MarkedPart, source: Sources | None, text: str | None, optio
     function = f"extract_{part}"
     if unknown := sorted(options.keys() - ExtractOptions.__optional_keys__):
         raise TypeError(f"{function}() got an unexpected keyword argument {unknown[0]!r}")
-    file_options: dict[str, Any] = dict(options)
-    check_arguments(parse, file_options.items(), unchecked=("model",))
+    check_arguments(parse, options.items(), unchecked=("model",))
+    file_options: dict[str, Any] = {**_PARSE_DEFAULTS, **options}
     if text is not None and options.get("form") is None and identify_text(text[:SAMPLE]) == "text/csv":
         file_options["form"] = "text"  # a CSV file is no paper, but a fragment may be a table typed with commas
-    profile = file_options.pop("profile", None)
-    model_options = {name: file_options.pop(name) for name in options.keys() & ModelOptions.__optional_keys__}
+    profile = file_options.pop("profile")
+    model_options = {name: file_options.pop(name) for name in ModelOptions.__optional_keys__}
     parser = FileParser(**file_options, expected=part)
     pack = parser.parse_all(_source_of(function, source, text), profile, cast("ModelOptions", model_options))
     for diagnostic in warnings_about(pack, part):
