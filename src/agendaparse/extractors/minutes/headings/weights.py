@@ -26,26 +26,18 @@ class Trees:
         """Take the trees as they are stored."""
         self.features, self.roots = features, roots
         self._values = itemgetter(*features)
-        self._nodes = list(map(_uniform, roots))
 
     def probability(self, features: Mapping[str, float]) -> float:
         """The probability that a candidate with these features is a heading."""
         row = list(map(float, self._values(features)))  # floats are the fastest to compare
         total = 0.0
-        for root in self._nodes:
-            feature, value, lower, upper = root
-            while upper is not None:
-                feature, value, lower, upper = lower if row[feature] <= value else upper
-            total += value
+        for root in self.roots:
+            node = root
+            while type(node) is list:
+                feature, threshold, lower, upper = node
+                node = lower if row[feature] <= threshold else upper
+            total += node
         return round(1 / (1 + exp(-total)), DECIMALS)
-
-
-def _uniform(node: Any) -> tuple[int, float, Any, Any]:
-    """A tree whose leaves have the shape of its other nodes, with their value for a threshold and no branches."""
-    if not isinstance(node, list):
-        return 0, node, None, None
-    feature, threshold, lower, upper = node
-    return feature, threshold, _uniform(lower), _uniform(upper)
 
 
 class Weights(NamedTuple):
