@@ -197,8 +197,10 @@ class Block:
 
     def is_left_of(self, other: Block) -> bool:
         """Whether another block starts to the right of its first line."""
-        a, b = self.first_line_box, other.first_line_box
-        return a is not None and b is not None and self.lines[0].page == other.lines[0].page and a.is_left_of(b)
+        if not (self.lines and other.lines):
+            return False
+        left, right = self.lines[0], other.lines[0]
+        return left.page == right.page and left.box.is_left_of(right.box)
 
     def copy(self, position: Position = STANDALONE) -> Block:
         """Return a copy to label. The original is unchanged, so that its paper can be labelled as another kind."""

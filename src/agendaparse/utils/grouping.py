@@ -15,7 +15,10 @@ T = TypeVar("T")
 
 def group_by(things: Iterable[T], key: Callable[[T], K]) -> defaultdict[K, list[T]]:
     """Group things by a function, keeping their order."""
-    return group_pairs((key(thing), thing) for thing in things)
+    groups = defaultdict(list)
+    for thing in things:
+        groups[key(thing)].append(thing)
+    return groups
 
 
 def group_pairs(pairs: Iterable[tuple[K, T]]) -> defaultdict[K, list[T]]:

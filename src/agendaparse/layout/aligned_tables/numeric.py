@@ -45,7 +45,9 @@ _TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
 
 def find_numeric_tables(lines: Sequence[Line]) -> list[FoundTable]:
     """The tables of numbers among the lines of a page that are in no grid, from top to bottom."""
-    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS or not any(map(could_have_number, lines)):
+    if len(lines) < MIN_ROWS or not any(map(could_have_number, lines)):
+        return []
+    if sum(_DIGIT.search(line.text) is not None for line in lines) < MIN_ROWS:
         return []
     rows = chunk_lines(lines)
     found: list[FoundTable] = []

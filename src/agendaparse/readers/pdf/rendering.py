@@ -84,8 +84,9 @@ class Raster:
 
     def is_black(self, box: Box) -> bool:
         """Whether a box is on the page and all its pixels are black."""
-        pixels = b"".join(self.rows(box))
-        return bool(pixels) and not any(pixels[channel::4].translate(None, _BLACK_VALUES) for channel in range(3))
+        rows = self.rows(box)
+        first = next(rows, b"")
+        return bool(first) and _are_black(first) and _are_black(b"".join(rows))
 
     def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
         x0, top, x1, bottom = (edge * self._scale for edge in box)
@@ -102,3 +103,7 @@ class Raster:
             return ctypes.string_at(c.FPDFBitmap_GetBuffer(bitmap), 4 * self._width * self._height)
         finally:
             c.FPDFBitmap_Destroy(bitmap)
+
+
+def _are_black(pixels: bytes) -> bool:
+    return not any(pixels[channel::4].translate(None, _BLACK_VALUES) for channel in range(3))
