@@ -148,8 +148,9 @@ class RecordIndex:
         self._words: set[str] = set()
         for text in self._texts:
             words = lower_case_words(text)
-            self._pairs.update(_pairs_of(words))
             self._words.update(words)
+            if len(words) > 1:
+                self._pairs.update(_pairs_of(words))
 
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
         """Return the texts that no record holds."""

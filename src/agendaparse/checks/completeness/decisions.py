@@ -194,6 +194,8 @@ def _check_clauses(item: MinuteItem, texts: Sequence[str], after: dict[tuple[str
 
 def _not_held(item: MinuteItem, texts: Sequence[str]) -> list[str]:
     """The paragraphs that do not end in a resolution's words."""
+    if not texts:
+        return []
     held = key_of(" ".join(one.text for one in item.resolutions))
     return [text for text in texts if key_of(text)[-COMPARED_CHARS:] not in held]
 

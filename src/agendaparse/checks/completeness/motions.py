@@ -108,7 +108,8 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         yield from _check_missing_movers(item, texts)
         yield from _check_missing_outcomes(item, texts)
         yield from _check_self_seconded(item)
-        if finding := _check_counts(item, texts) or _check_voters(item, texts, surnames):
+        voting = [text for text in texts if contains_any(text.lower(), _VOTE_WORDS)]
+        if finding := _check_counts(item, voting) or _check_voters(item, texts, voting, surnames):
             yield finding
 
 
@@ -119,7 +120,7 @@ def _check_totals(minutes: Minutes, lines: Sequence[str]) -> Iterator[Diagnostic
     for code, what, cues, records in (
         ("motion-unclaimed", "a seconder", sum(map(_count_seconders, lines)), "seconder"),
         ("motion-unclaimed", "an outcome", count_cues(_ANY_CARRIED, lines, ("carried", "motion")), "outcome"),
-        ("vote-unclaimed", "a vote", count_cues(_ANY_AYES, lines, ("yea", "aye", "favo")), "vote"),
+        ("vote-unclaimed", "a vote", sum(1 for line in lines if _ANY_AYES.match(line)), "vote"),
     ):
         found = sum(getattr(motion, records) is not None for motion in motions)
         explained = found + (without_motion if records == "outcome" else 0)  # "Carried" after a resolution
@@ -202,24 +203,30 @@ def _is_declared(text: str) -> bool:
     return contains_any(text.lower(), ("carried", "lost", "defeated")) and is_outcome_line(text)
 
 
-def _check_counts(item: MinuteItem, texts: Sequence[str]) -> Diagnostic | None:
-    """Compare the printed counts with the votes: their number, and then their values."""
-    voting = [text for text in texts if contains_any(text.lower(), _VOTE_WORDS)]
+def _check_counts(item: MinuteItem, voting: Sequence[str]) -> Diagnostic | None:
+    """Compare the counts in the paragraphs about voting with the votes: their number, and then their values."""
+    if not voting:
+        return None
     counts = {side.count or len(side.people) for side in _sides(item) if side.count is not None or side.people}
     votes = sum(motion.vote is not None for motion in item.motions) if counts else 0
     cues = sum(map(bool, map((_VOTES_AGAINST if counts else _COUNTED_VOTE).search, voting)))
-    tallies = (match.groups() for text in voting for match in _TALLY.finditer(text))
-    printed = {parse_int(number) for numbers in tallies for number in numbers if number}
-    if cues > votes or (counts and printed - counts - {0}):
+    if cues > votes or (counts and _printed_counts(voting) - counts - {0}):
         return unclaimed("vote-unclaimed", item, "a count of votes", cues, votes)
     return None
 
 
-def _check_voters(item: MinuteItem, texts: Sequence[str], surnames: AbstractSet[str]) -> Diagnostic | None:
+def _printed_counts(texts: Sequence[str]) -> set[int | None]:
+    tallies = (match.groups() for text in texts for match in _TALLY.finditer(text))
+    return {parse_int(number) for numbers in tallies for number in numbers if number}
+
+
+def _check_voters(
+    item: MinuteItem, texts: Sequence[str], voting: Sequence[str], surnames: AbstractSet[str]
+) -> Diagnostic | None:
     """Report a named vote without names, names without the printed count, and listed members who are on no side."""
     sides = _sides(item)
     voters = {word for side in sides for person in side.people for word in words_in(person.name.lower())}
-    announced = 0 if voters else count_cues(_NAMED_VOTE, texts, _VOTE_WORDS)
+    announced = 0 if voters else sum(1 for text in voting if _NAMED_VOTE.search(text))
     cues = announced or _count_missed_voters(item, texts, surnames, voters)
     is_uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
     if cues or is_uncounted:

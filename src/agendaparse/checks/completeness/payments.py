@@ -213,9 +213,9 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
     """Yield each sentence, line or row whose amounts must be accounted for."""
     openings = tuple(filter(None, titles))
     for item in group_consecutive(blocks, lambda _, block: block.text not in titles):
-        if any(block.table is not None or has_money(block.text) for block in item):
+        if relevant := _up_to_last_amount(item):
             scope = _Scope(item[0].text)
-            for block in item:
+            for block in relevant:
                 if block is not item[0] and _starts_item(block, openings):
                     scope.start_item(max(filter(block.text.startswith, openings), key=len))
                 scope.start_block(block)
@@ -224,9 +224,17 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
                         yield _Candidate(block, text, is_row and (scope.is_payments or block.table is not None))
 
 
+def _up_to_last_amount(blocks: Blocks) -> Blocks:
+    """The blocks up to the last that is a table or has an amount."""
+    for index in reversed(range(len(blocks))):
+        if blocks[index].table is not None or has_money(blocks[index].text):
+            return blocks[: index + 1]
+    return []
+
+
 def _starts_item(block: SectionBlock, titles: tuple[str, ...]) -> bool:
     """Whether a paragraph has the number and title of an item: "7. Paths – …". A part, "7.1" or "a)", does not."""
-    return _ITEM_NUMBER.fullmatch(block.label or "") is not None and block.text.startswith(titles)
+    return block.text.startswith(titles) and _ITEM_NUMBER.fullmatch(block.label or "") is not None
 
 
 class _Scope:
@@ -283,7 +291,8 @@ class _Scope:
 
     def _read_words(self, text: str) -> None:
         is_heading = _is_heading(text)
-        self._is_finance |= is_heading and is_about_finance(text)  # perhaps of an item that was not found
+        if is_heading and not self._is_finance:
+            self._is_finance = is_about_finance(text)  # perhaps of an item that was not found
         leads_in = is_heading or introduces_list(text)
         subject = subject_under(text, self._title) if leads_in or may_introduce_payments(text) else None
         if split_header(text)[0]:

@@ -82,6 +82,4 @@ def key_of(text: str | None) -> str:
 
 def count_cues(pattern: regex.Pattern[str], texts: Sequence[str], words: Sequence[str]) -> int:
     """The number of texts that match. For speed, only texts with one of the lower-case words are tried."""
-    if not contains_any(" ".join(texts).lower(), words):
-        return 0
-    return sum(contains_any(text.lower(), words) and pattern.search(text) is not None for text in texts)
+    return sum(1 for text in texts if contains_any(text.lower(), words) and pattern.search(text))

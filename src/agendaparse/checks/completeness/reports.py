@@ -245,8 +245,10 @@ def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | Non
     for pair in (pair for pair in pairwise(blocks if held else ()) if _are_consecutive_entries(*pair)):
         for kept, lost in permutations(pair):
             start = kept.text[:COMPARED_CHARS]
+            if key_of(start) not in held:
+                continue
             name = attached_name(lost.text)  # without any "Yes" that ticks it off
-            if name and key_of(start) in held and key_of(name[:COMPARED_CHARS]) not in held:
+            if name and key_of(name[:COMPARED_CHARS]) not in held:
                 is_restated = sum(one.text.startswith(start) for one in blocks) > 1  # so this may be another list
                 if not (is_restated or _INTRODUCES.search(lost.text[-8:])):
                     return lost

@@ -446,9 +446,15 @@ class _MoneyColumns:
         """Whether a scale would make half the figures larger than any council has: "£1,200,000" under "£m"."""
         if scale == "£bn":  # national figures
             return False
-        amounts = (read_amount(text, scale) for text in self._numbers[column])
-        too_large = sum(abs(amount.pounds or 0) >= MAX_COUNCIL_POUNDS for amount in amounts if amount)
-        return too_large > 0 and 2 * too_large >= len(self._numbers[column])
+        numbers = self._numbers[column]
+        plausible = 0
+        for text in numbers:
+            amount = read_amount(text, scale)
+            if not amount or abs(amount.pounds or 0) < MAX_COUNCIL_POUNDS:
+                plausible += 1
+            if 2 * plausible > len(numbers):
+                return False
+        return bool(numbers)
 
     def _is_foreign(self, column: int) -> bool:
         """Whether a column is in another currency, whose sign may be on its first figure only."""
