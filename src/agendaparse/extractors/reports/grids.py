@@ -126,9 +126,12 @@ def _starts_data_below_labels(table: Table, index: int) -> bool:
 
 def _titled_tables(table: Table) -> list[Table] | None:
     """The tables in one grid, if each has a title row and repeats the header; otherwise None."""
-    texts = [tuple(fold(cell.text) for cell in row if cell.text) for row in table.rows]
-    header = next((row for row in texts[1:4] if len(row) > 1), ())
-    starts = [i - 1 for i in range(1, len(texts)) if header and texts[i] == header and len(texts[i - 1]) == 1]
+    texts = [[cell.text for cell in row if cell.text] for row in table.rows]
+    titles = [index for index, row in enumerate(texts[:-1]) if len(row) == 1]
+    if len(titles) < 2:
+        return None
+    header = next((list(map(fold, row)) for row in texts[1:4] if len(row) > 1), None)
+    starts = [index for index in titles if list(map(fold, texts[index + 1])) == header]
     if len(starts) < 2:
         return None
     bounds = [*([0] if starts[0] else []), *starts, len(texts)]
@@ -213,7 +216,7 @@ def _is_contact_grid(rows: Rows) -> bool:
 
 def _is_form(rows: Rows) -> bool:
     """Whether a table has tick boxes, or labels and values in turn, distinguished by colons, bold type or shading."""
-    if any(_CHECKBOX.search(cell.text) for row in rows for cell in row):
+    if any(_CHECKBOX.search(cell.text) for row in rows for cell in row if not cell.text.isascii()):
         return len(rows) <= _MAX_CHECKBOX_ROWS
     split_rows = [row for row in rows if len(row) > 1]
     colons = sum(row[0].text.endswith(":") for row in split_rows)

@@ -40,14 +40,16 @@ def mark_plain_headings(flow: Flow) -> None:
     rows = list(rows_of([item for item in flow if isinstance(item, Block)]))
     triples = zip(rows, rows[1:], rows[2:], strict=False)
     lines = [_ShortLine(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+    if not lines:
+        return
     headings = [row[0] for row in rows if is_heading(row[0])]
-    usual = [block for block in headings if known_heading(block) is not None and not is_numbered(block)]
+    usual = [block for block in headings if not is_numbered(block) and known_heading(block) is not None]
     mostly_plain = 2 * sum(map(_is_plain, usual)) > len(usual)
     edges = {block.number_left or 0.0 for block in headings}
 
     found = _numbered_headings([line for line in lines if is_numbered(line.block)], flow)
     for line in lines:
-        is_topic = section_kind_of(line.above) == "implications" and section_kind_of(line.block) == "topic"
+        is_topic = section_kind_of(line.block) == "topic" and section_kind_of(line.above) == "implications"
         is_italic = _is_italic_heading(line) and any(_starts_at(line.block, edge) for edge in edges)
         if is_topic or is_italic or (mostly_plain and _separates_paragraphs(line)):
             found.append(line.block)

@@ -102,9 +102,11 @@ class LabelReader:
         """Read any other label, with its value after it, beside it, or in a few words below it."""
         if block.bullet or block.position.grid == "labels" or block.word_count > _MAX_WORDS:
             return False
-        beside = self._blocks_after(index, lambda one: _is_beside(one, block))
         label = read_key_decision_line(block.text) or read_label(block.text)
-        if label is None and self.in_title_block and beside and known_heading(block) is None:
+        if label is None and not self.in_title_block:
+            return False
+        beside = self._blocks_after(index, lambda one: _is_beside(one, block))
+        if label is None and beside and known_heading(block) is None:
             label = read_unknown_label(block.text)
         if label is None or label.field == "purpose":
             return False

@@ -136,10 +136,8 @@ def _passage_numbers(sections: Sequence[ReportSection]) -> dict[int, int]:
 
 def _is_status(section: ReportSection) -> bool:
     """Whether a section only says what kind of decision is wanted: "Action required: Approve"."""
-    return (
-        line_kind(section.title or "") == "status"
-        and sum(block.word_count for block in section.blocks) <= _MAX_STATUS_WORDS
-    )
+    is_brief = sum(block.word_count for block in section.blocks) <= _MAX_STATUS_WORDS
+    return is_brief and line_kind(section.title or "") == "status"
 
 
 def _starts_with_name(text: str, name: str) -> bool:

@@ -46,7 +46,7 @@ def starts_signature(block: Block, below: Block | Table | None) -> bool:
     """Whether a block is a name with a senior officer's job title on its next line or in the block below."""
     lines = [line.text for line in block.lines] or [block.text]
     name, *posts = [*lines, *([below.text] if isinstance(below, Block) else [])]
-    return block.label is None and bool(posts) and line_kind(posts[0]) == "post" and is_name(name)
+    return block.label is None and bool(posts) and is_name(name) and line_kind(posts[0]) == "post"
 
 
 def _under_dotted_lines(flow: Flow, lines: Sequence[Block]) -> Iterator[ReportSignature]:

@@ -101,6 +101,8 @@ def _with_values(pairs: Sequence[_Pair], fragments: Sequence[Fragment]) -> list[
 
 def _label_line_count(chain: Sequence[Fragment], fragments: Sequence[Fragment]) -> int:
     """How many lines of a column, from the first, are one label; 1 if they are none."""
+    if len(chain) == 1:
+        return 1
     first = chain[0]
     complete = line_kind(first.text) in _NEVER_LABELS
     if fold(first.text) in ("yes", "no") or (complete and _right_of(first, fragments) is None):
@@ -198,20 +200,22 @@ def _wraps_after_colon(fragment: Fragment, fragments: Sequence[Fragment]) -> boo
 
 def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelStyle, *, known: bool) -> bool:
     """Whether a fragment without a colon is a label in a style."""
-    kind = line_kind(fragment.text)
-    if style == "colon" or kind in _NEVER_LABELS or not fragment.text[:2].isalpha():
+    if style == "colon" or not fragment.text[:2].isalpha():
         return False
-    right = _right_of(fragment, fragments)
+    kind = line_kind(fragment.text)
+    if kind in _NEVER_LABELS:
+        return False
     short = len(fragment.text.split()) <= _MAX_LABEL_WORDS or opening_field(fragment.text) is not None
     if style == "left column":
         return (known or short) and _is_in_left_column(fragment, fragments)
     if style == "wording":
-        return known and right is not None
+        return known and _right_of(fragment, fragments) is not None
     if not fragment.starts_bold:
         return False
     in_row = [one for one in fragments if one.is_left_of(fragment) or fragment.is_left_of(one)]
     if known:
         return kind not in ("form", "status") or bool(in_row)  # "Report" on its own names the form
+    right = _right_of(fragment, fragments)
     if right is not None and not right.starts_bold:
         return short
     return short and any(one.bold and label_field(one.text) for one in in_row) and _has_plain_below(fragment, fragments)
