@@ -98,9 +98,7 @@ class Context:
         """Return the cached locations of a thing. A paragraph is cited by every record read from it."""
         entry = self._locations_by_id.get(id(thing))
         if entry is None:
-            locations: list[Location] = []
-            _collect(thing, None, locations)
-            entry = self._locations_by_id[id(thing)] = thing, _by_page(locations)
+            entry = self._locations_by_id[id(thing)] = thing, _locations_of(thing)
         return entry[1]
 
     def cite_box(self, page: int | None, box: Box | None = None) -> Where:
@@ -134,6 +132,15 @@ class Context:
         """Report the fields that a `FieldChooser` left empty."""
         for field, text in rejected.items():
             self.add_diagnostic("value-rejected", f"{text!r} cannot be the {field}, so the field is empty.", *things)
+
+
+def _locations_of(thing: Citable) -> list[Location]:
+    """The bounding box of a thing on each of its pages."""
+    if isinstance(thing, Block) and thing.lines:
+        return thing.where
+    locations: list[Location] = []
+    _collect(thing, None, locations)
+    return _by_page(locations)
 
 
 def _by_page(locations: list[Location]) -> list[Location]:

@@ -249,7 +249,10 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
     first = next((n for n, row in enumerate(rows[:MAX_HEADER_ROWS]) if sum(bool(cell.text) for cell in row) > 1), 0)
     if count <= first < len(rows) - 1 and (_names_columns(rows[first]) or _heads_money(rows[first:])):
         count = first + 1
-    count = max(count, _count_rows_above_numbers(rows), _count_rows_to_units(rows))
+    count = max(count, _count_rows_to_units(rows))
+    above_numbers = _count_rows_above_numbers(rows)
+    if above_numbers > count and _has_many_numbers(rows[above_numbers:]):
+        count = above_numbers
     while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
         count -= 1  # the heading of the first group, unless it is a caption above the column headers
     return count
@@ -304,13 +307,14 @@ def _names_years_or_units(row: Sequence[Cell]) -> bool:
 
 
 def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
-    """How many rows of words are above the first row of numbers, in a table that has many numbers; else 0."""
+    """How many rows of words are above the first row of numbers; 0 if that row is not near the top."""
     for count, row in enumerate(rows[: MAX_HEADER_ROWS + 2]):
         filled = [cell for cell in row if cell.text]
         dated = count > 0 and bool(row) and _DATE.fullmatch(row[0].text) is not None  # a payment without its amount
-        starts_body = count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count)
-        if dated or starts_body or _has_figure(filled):
-            return count if count and _has_many_numbers(rows[count:]) else 0
+        if dated or _has_figure(filled):
+            return count
+        if count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count):
+            return count
         if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(row)):
             return 0
     return 0
@@ -328,11 +332,13 @@ def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:
 
 def _starts_body(row: Sequence[Cell], above: Sequence[Cell]) -> bool:
     """Whether a labelled row without figures is data: it has "Free" or "n/a", or is plain below a complete header."""
-    if len(row) < 2 or row[0].column > 0 or any(names_unit(cell.text) or is_period(cell.text) for cell in row[1:]):
+    if len(row) < 2 or row[0].column > 0:
         return False
-    if any(_NO_FIGURE.fullmatch(cell.text) for cell in row[1:]):
-        return True
-    return _is_complete_header(above) and not any(cell.bold or cell.header for cell in row[1:])
+    values = row[1:]
+    is_plain = _is_complete_header(above) and not any(cell.bold or cell.header for cell in values)
+    if not is_plain and not any(_NO_FIGURE.fullmatch(cell.text) for cell in values):
+        return False
+    return not any(names_unit(cell.text) or is_period(cell.text) for cell in values)
 
 
 def _is_complete_header(row: Sequence[Cell]) -> bool:
@@ -358,7 +364,7 @@ def _has_many_numbers(rows: Sequence[Sequence[Cell]]) -> bool:
 
 
 def _has_figure(row: Sequence[Cell]) -> bool:
-    return any(_is_numeric(cell) and has_digits(cell.text) for cell in row)
+    return any(has_digits(cell.text) and _is_numeric(cell) for cell in row)
 
 
 def _is_numeric(cell: Cell) -> bool:

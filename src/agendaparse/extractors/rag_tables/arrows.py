@@ -28,7 +28,8 @@ def arrow_of(drawings: Sequence[Shape]) -> Arrow | None:
 @lru_cache(maxsize=512)
 def _points_to(points: Points) -> Arrow | None:
     """Where an outline points: towards its narrow end."""
-    box = Box.around(Box(x, y, x, y) for x, y in points)
+    xs, ys = zip(*points, strict=True)
+    box = Box(min(xs), min(ys), max(xs), max(ys))
     if box.width > max(SMALLEST, FLAT * box.height):  # on its side, or a bar for no change
         return "level"
     down, across = _taper(points), _taper(tuple((y, x) for x, y in points))
@@ -53,6 +54,6 @@ def _width(points: Points, level: float) -> float:
     crossings = [
         x0 + (x1 - x0) * (level - y0) / (y1 - y0)
         for (x0, y0), (x1, y1) in zip(points, [*points[1:], points[0]], strict=True)
-        if min(y0, y1) <= level < max(y0, y1)
+        if y0 <= level < y1 or y1 <= level < y0
     ]
     return max(crossings) - min(crossings) if crossings else 0.0

@@ -81,14 +81,18 @@ def _as_row(box: BoxRows, unnamed: dict[ColumnRole, Cell], labelled: dict[str, C
 
 
 def _unfold_scorecard(table: Table) -> Unfolded | None:
-    starts = [number for number in range(2) if _starts_box(table, number)][:1]  # the first row may be a heading
-    if not starts or (starts[0] and not is_heading_row(table.rows[0])):
+    if not (_starts_box(table, 0) or (is_heading_row(table.rows[0]) and _starts_box(table, 1))):
         return None
     starts = [number for number in range(len(table.rows)) if _starts_box(table, number)]
-    boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
-    labelled = [dict(_labelled_values(box)) for box in boxes]
-    if len(table.rows) > MAX_ROWS * len(starts) or min(map(len, labelled)) < 2:
+    if len(table.rows) > MAX_ROWS * len(starts):
         return None
+    boxes = [table.rows[start:end] for start, end in pairwise([*starts, len(table.rows)])]
+    labelled = []
+    for box in boxes:
+        values = dict(_labelled_values(box))
+        if len(values) < 2:
+            return None
+        labelled.append(values)
     if not any(column_role(name) in ("actual", "period", "status") for one in labelled for name in one):
         return None
     return join_boxes(
@@ -198,7 +202,7 @@ def _has_labelled_status(rows: BoxRows) -> bool:
     """Whether a status is beside its usual label, or a coloured value beside any label in a table without headers."""
     pairs = [pair for row in rows if len(row) % 2 == 0 for pair in zip(row[::2], row[1::2], strict=True)]
     pairs = [(label, value) for label, value in pairs if len(label.text) <= MAX_LABEL]
-    if any(column_role(label.text) == "status" and read_cell(value) for label, value in pairs):
+    if any(read_cell(value) and column_role(label.text) == "status" for label, value in pairs):
         return True
     if not any(fill_status(value) in GRADES and value.fill != label.fill for label, value in pairs):
         return False

@@ -57,7 +57,10 @@ def unrated_tables(papers: Sequence[Paper], found: Iterable[LabelledRagTable]) -
     """The tables of traffic lights that are in none of the RAG tables found, each with the reason."""
     used = _used_blocks(found)
     for paper in papers:
-        if tables := [table for table in _coloured_tables(paper) if used.isdisjoint(_block_ids(table)) and table.text]:
+        unused = [item for item in paper.items if isinstance(item, Table)]
+        if used:
+            unused = [table for table in unused if used.isdisjoint(_block_ids(table))]
+        if tables := [table for table in unused if has_traffic_lights(table) and table.text]:
             from agendaparse.extractors.rag_tables.unrated import with_reasons
 
             yield from with_reasons(tables)

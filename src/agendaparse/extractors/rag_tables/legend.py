@@ -115,9 +115,12 @@ def _shades(entries: Sequence[_Entry]) -> dict[int, Status]:
     """The status of each fill whose colour has several. A shade of green is green unless it is a stage of progress."""
     meanings: list[tuple[int, Status]] = []
     for entry in entries:
-        defined, grade = defined_status(entry.definition), COLOUR_WORDS.get(entry.colour or "")
+        if entry.fill is None:
+            continue
+        defined = defined_status(entry.definition)
+        grade = COLOUR_WORDS.get(entry.colour or "")
         status = defined if defined in _STAGES or grade not in GRADES else grade
-        if entry.fill is not None and status is not None:
+        if status is not None:
             meanings.append((entry.fill, status))
     shades = _unambiguous(meanings)
     plain = _unambiguous((plain_name(fill), status) for fill, status in shades.items())

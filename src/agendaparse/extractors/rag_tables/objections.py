@@ -197,11 +197,11 @@ def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
     if status.variety < 2:
         return False
     distinct = [c for c in others if len({*c.texts}) > REPEATING * len(rows)]
-    wording = (c for c in (status, *others) if c.role != "target")
-    is_defined = any(_DEFINES.search(c.header) or c.mostly(_BOUND.match) for c in wording)
     tasks = [c for c in distinct if c.role == "title" and not _DESCRIBES.search(c.header)]
     if _has_outcomes(others, distinct) or (tasks and _tracks_progress(status, others)):
         return False
+    wording = (c for c in (status, *others) if c.role != "target")
+    is_defined = any(_DEFINES.search(c.header) or c.mostly(_BOUND.match) for c in wording)
     is_named = any(_SUBJECT.search(c.header) for c in distinct) or (bool(tasks) and not is_defined)
     groupings = _subjects(status, [c for c in others if c not in distinct], rows, in_threes=is_defined and not is_named)
     return any(_are_bands(one, is_defined=is_defined, is_named=is_named) for one in groupings)
@@ -209,8 +209,10 @@ def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
 
 def _has_outcomes(others: Sequence[RagColumn], distinct: Sequence[RagColumn]) -> bool:
     """Whether rows have owners, dates or measured results, which bands do not."""
+    if any(c.role in ("lead", "due") for c in others):
+        return True
     has_results = any(c.is_result and c.is_numeric and not c.mostly(_BOUND.match) for c in distinct)
-    return has_results or any(c.role in ("lead", "due") or c.holds_times for c in others)
+    return has_results or any(c.holds_times for c in others)
 
 
 def _subjects(

@@ -78,9 +78,11 @@ def _role_by_content(column: RagColumn) -> ColumnRole | None:
 
 def _holds_directions(column: RagColumn) -> bool:
     """Whether a column has directions of travel. Under an unknown header, arrows may only show which way is good."""
-    if column.holds_arrows and not column.is_numeric:
+    if column.is_numeric:
+        return False
+    if column.holds_arrows:
         return column.role in ("direction", "previous", "previous_status", "period", "actual")
-    if column.is_prose or column.is_numeric:
+    if column.is_prose:
         return False
     are_named = column.mostly(lambda text: read_direction(text.removeprefix("Not "), of_risk=True))
     return are_named and any(map(read_direction, column.texts))

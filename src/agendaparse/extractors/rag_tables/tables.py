@@ -230,10 +230,11 @@ def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
 
 def _is_heading(block: Block) -> bool:
     """Whether a block is a heading, by its tag, its style or the word "Table"."""
-    if not block.text or len(block.text.split()) > MAX_HEADING:
+    if not block.text:
         return False
     strong = (block.bold or block.underlined) and block.kind == "paragraph" and not block.text.endswith((".", ";", ","))
-    return block.kind == "heading" or strong or _CAPTION.match(block.text) is not None
+    is_marked = block.kind == "heading" or strong or _CAPTION.match(block.text) is not None
+    return is_marked and len(block.text.split()) <= MAX_HEADING
 
 
 def _is_front_matter(text: str) -> bool:

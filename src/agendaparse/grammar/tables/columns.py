@@ -251,7 +251,7 @@ def column_role(header: str) -> ColumnRole | None:
     for role, pattern in _KEYWORDS if any(map(str.isalpha, words)) else ():
         if pattern.search(unbracketed or words):
             return role
-    if is_period(words) and len(words.split()) <= 12:
+    if len(words.split()) <= 12 and is_period(words):
         return "period"
     return None
 

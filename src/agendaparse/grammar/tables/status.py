@@ -357,12 +357,12 @@ def read_arrow(text: str, font: str = "") -> Arrow | None:
         return None
     if arrows:
         return next(iter(arrows - {"level"}), "level") if len(text) < 30 else None
+    symbol = text.strip()
+    if not 0 < len(symbol) < 3:
+        return None
     name = font.replace("-", "").replace(" ", "").casefold()
     drawn = next((glyphs for key, glyphs in WINGDINGS.items() if name.startswith(key)), {})
-    symbol = text.strip()
-    return next(
-        (arrow for arrow, letters in drawn.items() if symbol and symbol[0] in letters and len(symbol) < 3), None
-    )
+    return next((arrow for arrow, letters in drawn.items() if symbol[0] in letters), None)
 
 
 def status_described(text: str) -> Status | None:
