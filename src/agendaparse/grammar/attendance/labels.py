@@ -255,7 +255,7 @@ def names_a_status(label: str) -> bool:
     return _has_word(label) or LABEL_WORDS.match_added(label) is not None
 
 
-@cached(maxsize=2048)
+@cached(maxsize=512)
 def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
     """Read a label that has no colon and runs into its names: "Also present were Cllrs Elm and Fir"."""
     if not (words := _leading_label_words(text)):

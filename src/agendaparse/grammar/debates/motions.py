@@ -213,7 +213,7 @@ def has_move(text: str) -> bool:
     return any(move.proposer or move.seconder for move in find_moves(text))
 
 
-@lru_cache(maxsize=2048)
+@lru_cache(maxsize=1024)
 def mentions_move(text: str) -> bool:
     """Return whether a paragraph has a cue that is likely to be about a motion, whoever it names."""
     return any(_is_likely(cue, text) for cue in find_move_cues(text))

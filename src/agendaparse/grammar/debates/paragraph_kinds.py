@@ -127,7 +127,7 @@ def starts_with_deciding_verb(text: str) -> bool:
     return starts_with_past_form(_OPENING_ADVERB.sub("", text[:MAIN_VERB_WINDOW]))
 
 
-@lru_cache(maxsize=2048)
+@lru_cache(maxsize=512)
 def is_narrative(text: str) -> bool:
     """Return whether a paragraph reports what happened: "The Chair thanked officers"."""
     return _PAST_TENSE.search(text, 0, MAIN_VERB_WINDOW) is not None and not is_operative(text)

@@ -242,7 +242,7 @@ def _supporters(question: str, count: str | None) -> SideText:
     return SideText("ayes", parse_number(count) if count else None, reference=reference_in(question))
 
 
-@lru_cache(maxsize=2048)  # roles, declarations and the debate all test the same text
+@lru_cache(maxsize=512)  # roles, declarations and the debate all test the same text
 def _starts_like_heading(text: str) -> bool:
     return _SIDE_WORD.search(text[:HEADING_WINDOW].lower()) is not None
 

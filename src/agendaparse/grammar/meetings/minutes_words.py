@@ -165,7 +165,7 @@ def has_standing_words(title: str) -> bool:
     return _STANDING_ITEMS.search(title.lower()) is not None
 
 
-@lru_cache(maxsize=2048)
+@lru_cache(maxsize=512)
 def item_reference(text: str) -> str | None:
     """Return the number of the agenda item that a text refers to, or None."""
     match = ITEM_REFERENCE.search(text) if contains_any(text.lower(), ("item", "agenda")) else None

@@ -139,7 +139,7 @@ _NAME_REST = regex.compile(  # what follows an initial: "J.", "Ash, ...", "Ash a
 )
 
 
-@cached(maxsize=4096)  # the same labels recur, and every reading of an outline asks for the same headings
+@cached(maxsize=1024)  # the same labels recur, and every reading of an outline asks for the same headings
 def read_number(text: str) -> Label | None:
     """Parse the number or letter that a text starts with, in any form and whatever follows it."""
     if (example := match_unusual_number(text)) is not None:
@@ -161,7 +161,7 @@ def _kind_of(value: str) -> str:
     return "number" if _PLAIN.fullmatch(value) else "decimal" if _DECIMAL.fullmatch(value) else "reference"
 
 
-@cached(maxsize=2048)  # layout and the extractors read the same lines
+@cached(maxsize=1024)  # layout and the extractors read the same lines
 def parse_label(line: str, previous: Label | None = None) -> Label | None:
     """Parse the label that a line starts with.
 

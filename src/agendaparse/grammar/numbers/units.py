@@ -88,7 +88,7 @@ def without_scale(header: str) -> str:
     return _BARE_SCALES.sub("", header).strip(" ()") if scales_in(header) else header
 
 
-@lru_cache(maxsize=4096)  # each rule for a header asks about the same cells
+@lru_cache(maxsize=512)  # each rule for a header asks about the same cells
 def names_unit(text: str) -> bool:
     """Whether a cell, or a line beside a table, only gives the unit of its numbers: "All figures in £m"."""
     return _UNIT_LINE.fullmatch(text) is not None

@@ -87,7 +87,7 @@ def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] =
     return len({label for text in texts for label in _labels_at_start(text)}.difference(besides))
 
 
-@lru_cache(maxsize=4096)  # several tests read the top of each page
+@lru_cache(maxsize=512)  # several tests read the top of each page
 def _labels_at_start(text: str) -> tuple[regex.Pattern[str], ...]:
     if not ANY_REPORT_LABEL.match(text):  # one pattern rules out most texts
         return ()

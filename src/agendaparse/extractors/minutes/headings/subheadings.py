@@ -35,7 +35,7 @@ _CLAUSE_START = regex.compile(r"\W*(?:$|(?i:that|to)\b)")
 _THAT_CLAUSE = regex.compile(r"that\s+\w", regex.IGNORECASE)
 
 
-@cached(maxsize=2048)  # every reading of the outline asks about the same titles
+@cached(maxsize=512)  # every reading of the outline asks about the same titles
 def labels_decision(text: str) -> bool:
     """Whether a text labels a part of the record of a decision: "Decision taken by", "Reasons for the decision"."""
     text = text.rstrip(" :")
