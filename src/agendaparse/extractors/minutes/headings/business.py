@@ -135,7 +135,7 @@ def names_movers(block: Block) -> bool:
     """Whether a block starts a motion with its mover: "Moved by Councillor Ash", "Councillors Ash / Elm"."""
     if block.table is not None:
         return False
-    if _MOVERS_FIRST.match(block.text) and mentions_move(block.text):
+    if mentions_move(block.text) and _MOVERS_FIRST.match(block.text):
         return True
     parts = parts_of(block.text)
     is_pair = Part.SLASH in parts and (Part.CUE in parts or starts_with_person(block.text.partition("/")[0]))
@@ -167,7 +167,9 @@ def _lists_of_attendees(blocks: Sequence[Block], first_business: int) -> Iterato
 
 def _is_caption(block: Block) -> bool:
     """Whether a block is only the caption or the serial number of a motion: "COUNCIL RESOLUTION 2031/10"."""
-    parts = parts_of(block.text) if block.emphasised and block.label is None else frozenset()
+    if block.label is not None or not block.emphasised:
+        return False
+    parts = parts_of(block.text)
     return Part.NAME not in parts and (Part.CUE in parts or {Part.CAPTION, Part.SERIAL} <= parts)
 
 
@@ -262,8 +264,11 @@ def _clauses(counts: Sequence[tuple[int, int]], lead: int, stop: int) -> list[in
 
 def _advice_captions(blocks: Sequence[Block]) -> set[int]:
     """The captions such as "Officer's Recommendation" that are above the wording of a recommendation."""
-    above = ((index, block) for index, (block, below) in enumerate(pairwise(blocks)) if _WORDING.match(below.text))
-    return {index for index, block in above if block.label is None and parts_of(block.text) == {Part.ADVICE}}
+    return {
+        index
+        for index, (block, below) in enumerate(pairwise(blocks))
+        if block.label is None and parts_of(block.text) == {Part.ADVICE} and starts_wording(below)
+    }
 
 
 def _recurring_labels(blocks: Sequence[Block]) -> set[int]:
@@ -284,7 +289,8 @@ def _recurring_leads(blocks: Sequence[Block]) -> list[int]:
     """The unnumbered paragraphs that start with the same label as several others: "Due: May", "Action 2: Write"."""
     found: dict[str, list[int]] = defaultdict(list)
     for index, block in enumerate(blocks):
-        if block.label is None and block.number is None and (lead := _LEAD_LABEL.match(block.text)):
+        may_have_lead = block.label is None and block.number is None and ":" in block.text
+        if may_have_lead and (lead := _LEAD_LABEL.match(block.text)):
             found[lead["words"].lower()].append(index)
     return [index for same in found.values() if len(same) >= MIN_LABEL_REPEATS for index in same if blocks[index].lead]
 

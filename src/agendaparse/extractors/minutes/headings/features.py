@@ -10,11 +10,11 @@ from __future__ import annotations
 import re
 from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict
-from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, partial
 from itertools import accumulate, compress, pairwise
-from operator import itemgetter
+from operator import attrgetter, itemgetter
 from statistics import median
 
 from agendaparse.document import Block, RoleName
@@ -78,6 +78,7 @@ class Candidate:
         features: What the trees see of it.
         words: The keys of its words and its neighbours' words, each with its place: "first apologies".
         style: What it shares with the blocks that are set exactly like it.
+        emphasis: What it shares with those that have the same emphasis and shape of number.
         chain: The position of the first number of the chain that counts up through it; its own if there is none.
     """
 
@@ -85,6 +86,7 @@ class Candidate:
     features: Features
     words: tuple[str, ...]
     style: Hashable
+    emphasis: Hashable
     chain: int
 
 
@@ -92,7 +94,8 @@ def find_candidates(blocks: Sequence[Block], business: Business) -> list[Candida
     """Describe each block that may head an item. The blocks have the roles that do not depend on the headings."""
     body = body_style(blocks)
     margin = _text_margin(blocks)
-    headings = [_as_heading(block, at, is_ruled_out=at in business.not_headings) for at, block in enumerate(blocks)]
+    ruled_out = business.not_headings.keys() | {at for at, block in enumerate(blocks) if _has_other_role(block)}
+    headings = [_as_heading(block, at, is_ruled_out=at in ruled_out) for at, block in enumerate(blocks)]
     styles = [_style_key(block, one) for block, one in zip(blocks, headings, strict=True)]
     first_words = [next(iter(words_in(block.text[:20])), "") for block in blocks]
     looks = [_look(block, one, body, margin, business) for block, one in zip(blocks, headings, strict=True)]
@@ -100,7 +103,7 @@ def find_candidates(blocks: Sequence[Block], business: Business) -> list[Candida
     nothing = dict.fromkeys(_OF_NEIGHBOURS, -1.0)
     candidates = []
     for index, (block, heading) in enumerate(zip(blocks, headings, strict=True)):
-        if index in business.not_headings or not _may_be_heading(block, heading):
+        if index in ruled_out or not _may_be_heading(block, heading):
             continue
         features = {**looks[index], **_wording(block, heading), **_numbering(block, heading.number)}
         for side, at in (("above", index - 1), ("below", index + 1)):
@@ -124,11 +127,19 @@ def find_candidates(blocks: Sequence[Block], business: Business) -> list[Candida
             "no text": features["run-in length"] < 2 and features["below: emphasis"] != 0,
         }
         words = _words(heading.title or block.text, first_words[before], first_words[after])
-        candidates.append(Candidate(heading, features, words, styles[index], index))
+        emphasis = heading.shape, features["number parts"], heading.emphasis
+        candidates.append(Candidate(heading, features, words, styles[index], emphasis, index))
     _add_positions(candidates, blocks, business)
     _add_chains(candidates)
     _add_groups(candidates, blocks, business)
     return candidates
+
+
+def _has_other_role(block: Block) -> bool:
+    """Whether a block is a table, or has a role that no heading has."""
+    if block.table is not None or block.has_role(*_NOT_HEADINGS):
+        return True
+    return block.number is None and block.has_role(RoleName.PARAGRAPH)  # it starts with a name, or is among payments
 
 
 def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandidate:
@@ -142,7 +153,7 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
         block = block.copy(block.position)
         set_heading_number(block, number)
     number, emphasis = block.number, emphasis_of(block)
-    title = "" if is_ruled_out or block.has_role(*_NOT_HEADINGS) else block.text[: title_end(block, emphasis)]
+    title = "" if is_ruled_out else block.text[: title_end(block, emphasis)]
     bold = "bold" in emphasis
     underlined = "underlined" in emphasis
     capitals = "capitals" in emphasis
@@ -152,9 +163,7 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
 
 def _may_be_heading(block: Block, heading: HeadingCandidate) -> bool:
     """The cheap filter: a heading has a number, or starts with something like a title."""
-    if block.table is not None or block.has_role(*_NOT_HEADINGS):
-        return False
-    if block.has_role(RoleName.PARAGRAPH):  # it starts with a name, or is among payments
+    if block.has_role(RoleName.PARAGRAPH):
         return block.number is not None
     if block.emphasised or (heading.number is not None and (heading.number.style or block.position.hanging)):
         return True
@@ -190,6 +199,7 @@ def _gaps(blocks: Sequence[Block]) -> list[float]:
 def _look(block: Block, heading: HeadingCandidate, body: BlockStyle, margin: float, business: Business) -> Features:
     """How a block is set. Its neighbours see some of this too."""
     style = heading.style
+    size = block.size
     return {
         "emphasis": len(style.emphasis),
         "bold": style.bold,
@@ -198,7 +208,7 @@ def _look(block: Block, heading: HeadingCandidate, body: BlockStyle, margin: flo
         "italic": block.italic and not body.italic,
         "run-in": bool(block.lead),
         "set as heading": block.kind == "heading",
-        "size": block.size - body.size if block.size else 0,
+        "size": size - body.size if size else 0,
         "coloured": block.style is not None and block.style.colour != body.colour,
         "left": round((heading.left - margin) / 6) if block.table is None else 0,
         "centred": block.centred,
@@ -255,7 +265,7 @@ def _words(title: str, above: str, below: str) -> tuple[str, ...]:
     """The keys for the first and last word of a title, the first words of its neighbours, and each of its words."""
     words = words_in(title[:OPENING_CHARS]) or [""]
     places = (f"first {words[0]}", f"last {words[-1]}", f"above {above}", f"below {below}")
-    return (*places, *(f"in {word}" for word in words[:MAX_TITLE_WORDS]))
+    return (*places, *[f"in {word}" for word in words[:MAX_TITLE_WORDS]])
 
 
 def words_in(text: str) -> list[str]:
@@ -266,7 +276,7 @@ def words_in(text: str) -> list[str]:
 def add_word_features(candidates: Sequence[Candidate], odds: WordOdds) -> None:
     """Add what the words of each candidate suggest, and those of the candidates in its style."""
     for one in candidates:
-        first, last, above, below, *inside = (odds.get(key, 0.0) for key in one.words)
+        first, last, above, below, *inside = [odds.get(key, 0.0) for key in one.words]
         one.features |= {
             "first word": first,
             "last word": last,
@@ -277,10 +287,11 @@ def add_word_features(candidates: Sequence[Candidate], odds: WordOdds) -> None:
             "mean word": round(sum(inside) / len(inside), 2),
         }
     for name, groups in _groupings(candidates).items():
+        feature = f"{name}: words"
         for group in groups:
             mean = _mean(one.features["first word"] + one.features["mean word"] for one in group)
             for one in group:
-                one.features[f"{name}: words"] = mean
+                one.features[feature] = mean
 
 
 def _add_positions(candidates: Sequence[Candidate], blocks: Sequence[Block], business: Business) -> None:
@@ -356,12 +367,7 @@ def _step(before: HeadingCandidate | None, after: HeadingCandidate | None) -> in
 
 def _groupings(candidates: Sequence[Candidate]) -> dict[str, Iterable[list[Candidate]]]:
     """The candidates grouped by their exact style, by their emphasis and shape of number, and by their chain."""
-    keys: dict[str, Callable[[Candidate], Hashable]] = {
-        "style": lambda one: one.style,
-        "emphasis": lambda one: (one.heading.shape, one.features["number parts"], one.heading.emphasis),
-        "chain": lambda one: one.chain,
-    }
-    return {name: group_by(candidates, key).values() for name, key in keys.items()}
+    return {name: group_by(candidates, attrgetter(name)).values() for name in ("style", "emphasis", "chain")}
 
 
 def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], business: Business) -> None:

@@ -36,7 +36,7 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
 """Verbs that no title has."""
 _PUNCTUATED_TITLE = regex.compile(
     r"""
-      (?= [^.:;…–—-]*+ [.:…–—-] . )                                                     # a quick test for the next line
+      (?= [^.:;…–—-]{0,111}+ \s*+ [.:…–—-] . )                                          # a quick test for the next line
       (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
     | (?P<title>\p{Lu}[^.:;]{2,110}+) [:.]?$                                            # Finance.
     """,
@@ -63,7 +63,7 @@ _UPPER_CASE_TITLE = regex.compile(
 _FIRST_STOP = regex.compile(r"[.:](?<=\p{L}{5}\.|:)\s\K")  # which is not that of an abbreviation
 _NEW_SENTENCE = regex.compile(  # "Recruitment The council thanked ...", "AOCB No other business was raised."
     rf"""
-    (?=\s[\p{{Lu}}•(ia]) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&|Honorary) | [:;(–—-] )
+    (?=\s(?:[\p{{Lu}}•(]|[ia][.)])) (?<! \b(?:of|for|to|from|and|by|at|in|on|the|with|&|Honorary) | [:;(–—-] )
     \s (?= (?: The|There|This|These|It|An?|No|None|Nothing | (?!Dr|Miss)(?P<member>{ANY_TITLE}) )\b  # "Near Miss"
          | (?P<list> • | i\. | \(?[ai]\) )\s )""",
     regex.VERBOSE,
@@ -96,9 +96,10 @@ def emphasis_of(block: Block) -> frozenset[str]:
     in_upper_case = (block.capitals and len(block.text) >= MIN_CAPITALS_CHARS) or (
         not is_bold and _upper_case_end(block.text) > 0
     )
+    if not (is_bold or block.underlined or in_upper_case):
+        return frozenset(("marked",) if block.kind == "heading" else ())
     kinds = {"bold": is_bold, "underlined": block.underlined, "capitals": in_upper_case}
-    found = frozenset(kind for kind, present in kinds.items() if present)
-    return found or frozenset(("marked",) if block.kind == "heading" else ())
+    return frozenset(kind for kind, present in kinds.items() if present)
 
 
 def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
@@ -110,7 +111,7 @@ def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
         end = _lead_end(block) or (0 if block.bold else _upper_case_end(text)) or _emphasised_end(text)
     else:
         end = _line_break_end(block) or _plain_end(text) or (len(block.lead) if block.number else 0)
-    colon_dash = _COLON_DASH.search(text, 0, end)
+    colon_dash = _COLON_DASH.search(text, 0, end) if ":" in text else None
     return end if colon_dash is None else colon_dash.start()
 
 
