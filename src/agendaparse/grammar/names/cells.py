@@ -167,8 +167,9 @@ def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bo
     """
     if (by_wording := _continues_by_wording(above, below)) is not None:
         return by_wording
-    is_whole = had_room or ends_with_member(above) or (forename_last(above) and forename_last(below))
-    if is_whole or above.endswith((".", ":", ";")) or is_titled(below) or below.endswith(":"):
+    if had_room or above.endswith((".", ":", ";")) or below.endswith(":") or is_titled(below):
+        return False
+    if ends_with_member(above) or (forename_last(above) and forename_last(below)):
         return False
     if is_prose(above) or _NEXT_FIRST_NAME.search(above):
         return (is_prose(below) and above.endswith(",")) or _continues_list(above, below)

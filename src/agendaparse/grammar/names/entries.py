@@ -53,13 +53,23 @@ def read_entry(text: str, *, is_certain: bool = True) -> list[PersonText]:
         text: The line. A tab separates a name from the cell beside it.
         is_certain: Whether it is known to start with a name, so that a surname alone or "Rose Hill" is one.
     """
-    inverted = [surname_first(part) for part in ([text] if surname_first(text) else _AFTER_INITIALS.split(text))]
-    if all(inverted):
-        return [person for found in filter(None, inverted) for person in read_inverted(found)]
+    if inverted := _inverted_entries(text):
+        return [person for found in inverted for person in read_inverted(found)]
     people = people_listed(text)
     if not is_certain or (people and (people[0].start == 0 or starts_with_person(people[0].raw))):
         return people
     return read_as_members(separate_post(text)) or people
+
+
+def _inverted_entries(text: str) -> list[regex.Match[str]]:
+    """The entries of a line such as "Ash, A. and Elm, B."; none unless all have the surname first."""
+    if (whole := surname_first(text)) is not None:
+        return [whole]
+    parts = _AFTER_INITIALS.split(text) if "," in text else [text]
+    if len(parts) == 1:
+        return []
+    found = [entry for entry in map(surname_first, parts) if entry is not None]
+    return found if len(found) == len(parts) else []
 
 
 def read_as_members(text: str, office: str | None = None) -> list[PersonText]:
@@ -86,6 +96,8 @@ def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[
         lines: The lines of the list.
     """
     entries = _ENTRY_BREAK.split("\n".join(lines))
+    if len(entries) == 1:
+        return list(found)
     described = [match for match in map(_DESCRIBED.fullmatch, entries) if match]
     if len(described) < max(2, len(entries) / 2):
         all_titled = len(entries) > 2 and all(map(_OWN_TITLE.fullmatch, entries))

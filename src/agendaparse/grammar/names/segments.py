@@ -415,7 +415,7 @@ def read_trailing(person: PersonText, rest: str) -> tuple[PersonText, int, bool,
 
 def _with_initials(person: PersonText, rest: str) -> tuple[PersonText, int]:
     """Add the initials that follow a surname ("Brown, G") to the name. Also return the characters used."""
-    initials = initials_after_surname(f"x{rest}", 1)
+    initials = initials_after_surname(f"x{rest}", 1) if rest.startswith(",") else None
     if not initials:
         return person, 0
     printed = initials if initials.count(".") > 1 else initials.rstrip(".")

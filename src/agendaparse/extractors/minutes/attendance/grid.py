@@ -91,9 +91,10 @@ def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> 
     """Read the rows of one section. `gives_organisations` says that the block puts organisations after names."""
     rows = list(takewhile(lambda row: not _BUSINESS_HEADER.fullmatch(row.text), rows))
     rows = _with_offices(_with_forenames(rows))
-    headers = [span for span in rows[0].spans if is_column_header(span.text)] if rows else []
+    top = rows[0].spans if rows else []
     rows, headings = _without_headings(rows)
     columns = _columns(rows)
+    headers = [span for span in top if is_column_header(span.text)] if columns else []
     cells = _join_wrapped(rows, columns)
     described = _description_columns(cells, columns, headers)
     names = _in_reading_order(_attach_posts(cells, described))
@@ -104,7 +105,9 @@ def read_grid(rows: Sequence[ListRow], *, gives_organisations: bool = False) -> 
 
 def _with_forenames(rows: Sequence[ListRow]) -> Sequence[ListRow]:
     """Make one column of those headed "First name" and "Surname"."""
-    top = rows[0].spans if rows else []
+    if not rows or len(rows[0].spans) < 2:
+        return rows
+    top = rows[0].spans
     headers = dict(zip(column_kinds([span.text for span in top]), top, strict=True))
     if "forename" not in headers or "name" not in headers:
         return rows
@@ -122,6 +125,7 @@ def _with_forenames(rows: Sequence[ListRow]) -> Sequence[ListRow]:
 
 def _with_offices(rows: Sequence[ListRow]) -> list[ListRow]:
     """Join an office that has a cell of its own, or a ditto mark that repeats one, to the name after it."""
+    has_dittos = any(span.text in _DITTOS for row in rows for span in row.spans)
     office = ""
     found: list[ListRow] = []
     for row in rows:
@@ -140,7 +144,7 @@ def _with_offices(rows: Sequence[ListRow]) -> list[ListRow]:
                 if spans and not is_name_cell(span.text):  # "Ann Ash-" before her post
                     spans[-1] = replace(spans[-1], text=spans[-1].text.rstrip(" -–"))
                 spans.append(replace(span, text=office or "Councillor") if span.text in _DITTOS else span)
-            titled = TITLED_NAME.match(spans[-1].text)
+            titled = TITLED_NAME.match(spans[-1].text) if has_dittos else None
             office = titled["office"] if titled is not None and titled["office"] else office
         found.append(ListRow(spans, row.spaced))
     return found
@@ -158,7 +162,7 @@ def _without_headings(rows: Sequence[ListRow]) -> tuple[list[ListRow], list[str]
     headings: list[str] = []
     for row in rows:
         kept: list[ListSpan] = []
-        is_header = all(is_column_header(span.text) for span in row.spans) and (len(row.spans) > 1 or row is rows[0])
+        is_header = (len(row.spans) > 1 or row is rows[0]) and all(is_column_header(span.text) for span in row.spans)
         for span in row.spans:
             describes_name = bool(kept) and len(row.spans) == 2 and not span.bold  # "Ann Ash" | "Labour Group"
             is_heading = id(span) in group_headings or (span.bold and is_column_header(span.text))

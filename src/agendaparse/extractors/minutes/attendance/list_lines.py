@@ -194,12 +194,12 @@ def _is_wrapped_label(above: str, below: str) -> bool:
 
 def _completes_label(start: str, end: str) -> bool:
     """Whether two texts are one label of which the first is unfinished: "Officers in", "Attendance"."""
-    return _LAST_PHRASE.match(start) is not None and is_label(end) and is_label(f"{start} {end}")
+    return is_label(end) and _LAST_PHRASE.match(start) is not None and is_label(f"{start} {end}")
 
 
 def _wrapped_label_start(above: str, below: str) -> regex.Match[str] | None:
     """Match the start of a label whose end is on the next line: "Bo Elm, Members of the" / "Public: Cy Fir"."""
-    start = _LAST_PHRASE.search(above) if _BEFORE_COLON.match(below) else None
+    start = _LAST_PHRASE.search(above) if ":" in below and _BEFORE_COLON.match(below) else None
     label = attendance_label(f"{start['words']} {below}") if start is not None else None
     return start if start is not None and label is not None and label[1] > len(start["words"]) + 1 else None
 
@@ -242,7 +242,7 @@ def is_surname_alone(text: str) -> bool:
 
 def is_unknown_label(text: str) -> bool:
     """Whether a text starts with a label that names neither a kind of person ("Clerk:", "Labour:") nor a status."""
-    label = _BEFORE_COLON.match(text)
+    label = _BEFORE_COLON.match(text) if ":" in text else None
     if label is None:
         return False
     words = label["words"]

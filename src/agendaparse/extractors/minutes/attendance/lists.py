@@ -221,15 +221,15 @@ class _ListReader:
     def _read_sentences(self, line: ListLine) -> bool:
         """Read a line as sentences on attendance, if it is one and not an entry of the open list."""
         current = self._list
-        is_excusing = current is not None and current.kind == "apologies" and not (current.skipped or line.is_names)
-        is_excusing = is_excusing and starts_with_name(line.text)
-        if not (is_excusing or MENTIONS_ATTENDANCE.search(line.text)) or parse_role(line.text):
-            return False
         if current is not None and line.is_names:
             is_first = current.kind == "present" and current.is_empty  # "The Mayor, Cllr Ash, in the Chair"
             is_described = line.is_entry and ("\t" in line.text or line.text.endswith(")") or line.status is not None)
             if is_first or is_described or (current.kind == "substitutes" and not line.is_entry):
                 return False
+        is_excusing = current is not None and current.kind == "apologies" and not (current.skipped or line.is_names)
+        is_excusing = is_excusing and starts_with_name(line.text)
+        if not (is_excusing or MENTIONS_ATTENDANCE.search(line.text)) or parse_role(line.text):
+            return False
         self._flush()  # keeps the printed order
         if not read_sentences(line.block, self._roster, apologies_expected=is_excusing):
             return False

@@ -44,6 +44,7 @@ from agendaparse.grammar.names.entries import read_entry
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.person import OFFICE_ALONE
 from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
+from agendaparse.utils.grouping import group_by
 from agendaparse.utils.readings import Choice, Reading, choose
 
 MAX_BLOCKS = 250  # a longer preamble is running text whose headings were not found; only its paragraphs are read
@@ -93,11 +94,9 @@ def choose_attendance(
     """
     proposed = list(_proposals(blocks, tables, in_item=in_item))
     non_names = {text for reading in proposed for text in reading.non_names}
-    readings: list[AttendanceReading] = []
-    for reading in proposed:
-        if all(_wording(reading) != _wording(other) for other in readings):
-            read_lists(reading.lines, reading.roster, kind)
-            readings.append(reading)
+    readings = [alike[0] for alike in group_by(proposed, _wording).values()]
+    for reading in readings:
+        read_lists(reading.lines, reading.roster, kind)
     others = OtherWords.of(non_names, readings[0].roster)
     choice = choose(
         (Reading(one.name, one, score_reading(one.lines, one.roster, others)) for one in readings),
@@ -111,8 +110,8 @@ def choose_attendance(
     return choice
 
 
-def _wording(reading: AttendanceReading) -> list[tuple[str, bool, AttendanceKind | None]]:
-    return [(line.text, line.is_entry, line.status) for line in reading.lines]
+def _wording(reading: AttendanceReading) -> tuple[tuple[str, bool, AttendanceKind | None], ...]:
+    return tuple((line.text, line.is_entry, line.status) for line in reading.lines)
 
 
 def _proposals(blocks: Sequence[Block], tables: Sequence[Table], *, in_item: bool) -> Iterator[AttendanceReading]:
@@ -223,12 +222,15 @@ def _with_civic_titles(cells: Sequence[GridCell]) -> list[GridCell]:
         above = found[-1] if found else None
         title = above.span.text if above is not None and not above.posts else ""
         is_title = is_titled_as_chair(title) and (OFFICE_ALONE.fullmatch(title) or _is_post_alone(title))
-        follows_name = len(found) > 1 and not found[-2].posts and not is_titled_as_chair(found[-2].span.text)
-        if above is not None and is_title and not follows_name and len(people_listed(cell.span.text)) == 1:
+        if above is not None and is_title and not _last_follows_name(found) and len(people_listed(cell.span.text)) == 1:
             found[-1] = replace(cell, posts=[above, *cell.posts])
         else:
             found.append(cell)
     return found
+
+
+def _last_follows_name(cells: Sequence[GridCell]) -> bool:
+    return len(cells) > 1 and not cells[-2].posts and not is_titled_as_chair(cells[-2].span.text)
 
 
 def _is_post_alone(text: str) -> bool:
