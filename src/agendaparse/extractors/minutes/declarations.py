@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
+from functools import cached_property
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.minutes.flatten.paper import blocks_of_table
@@ -92,12 +93,10 @@ def label_declarations(title: str | None, body: Sequence[Block], names: Sequence
     is_titled = DECLARATIONS_TITLE.search(title or "") is not None
     is_headed = False  # by a subheading, as in an item on procedural business
     for block in body:
-        if (
-            len(block.text) <= MAX_SUBHEADING_CHARS
-            and not is_finished(block.text)
-            and not starts_with_person(block.text)
-        ):
-            is_headed = DECLARATIONS_TITLE.match(block.text) is not None
+        if len(block.text) <= MAX_SUBHEADING_CHARS and not is_finished(block.text):
+            heads_interests = DECLARATIONS_TITLE.match(block.text) is not None
+            if heads_interests != is_headed and not starts_with_person(block.text):
+                is_headed = heads_interests
         if is_titled or is_headed:
             reader.read_listed(block)
         else:
@@ -117,8 +116,12 @@ class _Reader:
         self._heading: Statement | None = None  # "Item 5 - Allotments"
         self._owner: tuple[Statement, Sources] | None = None  # "Cllr Ash:", whose interests are listed below
         self._expects_entries = APOLOGIES_TITLE.search(title) is None  # until "None" or the heading of other business
-        # Interests of any class are declared under a title that names only the statutory, pecuniary one.
-        self._titled = InterestDetails("personal" if find_classes(title) == ["personal"] else None)
+        self._title = title
+
+    @cached_property
+    def _titled(self) -> InterestDetails:
+        """The class that the title gives. Any class is declared under one that names only the pecuniary class."""
+        return InterestDetails("personal" if find_classes(self._title) == ["personal"] else None)
 
     def read_formal(self, block: Block) -> None:
         """Read a block of ordinary business, in which only "declared an interest" and its sequel count."""

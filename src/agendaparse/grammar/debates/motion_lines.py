@@ -98,9 +98,11 @@ _TOKEN = regex.compile(
 )
 _END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
 _TAIL_START = regex.compile(
-    r"""  (?<=[.;”"]) \s+ (?=[(“"‘]?\p{Lu})                                   # "... be let. (Ash/Elm)"
+    r"""(?<!\s) (?=\s++[(“"‘]?\p{Lu})
+      (?: (?<=[.;”"]) \s++                                                  # "... be let. (Ash/Elm)"
         | (?<=[\p{Ll}\d)]) \s+ (?=(?:CARRIED|LOST|DEFEATED)\b)              # "... be let CARRIED"
-        | (?<=[\p{L}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment)) \s+ (?=(?:Carried|Lost|Defeated)\b)""",
+        | (?<=[\p{L}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment)) \s+ (?=(?:Carried|Lost|Defeated)\b)
+      )""",
     regex.VERBOSE,
 )
 _MOVER_ONLY = regex.compile(

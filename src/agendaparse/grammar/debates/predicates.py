@@ -49,8 +49,8 @@ _LEMMAS = {verb + ending: verb for verb in _ALL_PAST_FORMS.values() for ending i
 _LEMMAS |= {"ratifies": "ratify", "calls on": "call on"}
 del _LEMMAS["vote"], _LEMMAS["votes"]  # nouns
 _IDIOMS = ("agreement", "favour")  # "were in agreement" is read as "agreed"
-_WORD = re.compile(r"(?:[Cc][Oo]-)?[A-Za-z]{4,}")
-_WORD_OR_PHRASAL_VERB = re.compile(r"set up\b|call(?:s|ed)? on\b|(?:[Cc][Oo]-)?[A-Za-z]{3,}")
+_WORD = re.compile(r"[A-Za-z]{4,}|[Cc][Oo]-[A-Za-z]{4,}")
+_WORD_OR_PHRASAL_VERB = re.compile(r"set up\b|call(?:s|ed)? on\b|[A-Za-z]{3,}|[Cc][Oo]-[A-Za-z]{3,}")
 
 _ADVERB = r"""
     (?: (?!july|assembly|family|supply|reply)(?-i:\p{Ll}{2,14}ly) | unanimously | duly | then | also | therefore
@@ -214,11 +214,14 @@ def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicat
     lemmas = _PAST_FORMS if past_only else _LEMMAS
     found = []
     for word in (_WORD if past_only else _WORD_OR_PHRASAL_VERB).finditer(sentence):
-        printed, start = word[0].lower(), word.start()
-        if printed in _IDIOMS and sentence[start - 4 : start].lower() == " in ":
-            found.append(_analyse(sentence, printed, start - 3, word.end()))
-        elif printed in lemmas and printed not in _IDIOMS:
-            found.append(_analyse(sentence, printed, start, word.end()))
+        printed = word[0].lower()
+        if printed not in lemmas:
+            continue
+        start, end = word.span()
+        if printed not in _IDIOMS:
+            found.append(_analyse(sentence, printed, start, end))
+        elif sentence[start - 4 : start].lower() == " in ":
+            found.append(_analyse(sentence, printed, start - 3, end))
     return tuple(found)
 
 

@@ -269,7 +269,7 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
 def _results_in(text: str) -> tuple[VoteResult, ...]:
     if not contains_any(text.lower(), _STEMS):
         return ()
-    text = _QUOTED_OUTCOME.sub(r"\g<outcome>  ", text)  # of the same length, so that offsets stay
+    text = _QUOTED_OUTCOME.sub(lambda quoted: quoted["outcome"] + "  ", text)  # the spaces keep the offsets
     results = (
         _parse_clause(clause, start + offset)
         for start, sentence in sentences(text)

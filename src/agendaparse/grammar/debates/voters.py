@@ -60,7 +60,8 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     if officers:
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
     expected = trailing if count is None else count
-    people, parts = _run_together(text, attending) or _listed(text.strip(), attending), _short_parts(text)
+    people = _run_together(text, attending) or _listed(text.strip(), attending)
+    parts = _short_parts(text) if expected or not people else []
     if not people and 2 * sum(is_known(one.name, attending) for one in parts) > len(parts):
         people = parts
     readings = (people, parts, _with_commas_restored(people, attending)) if expected else ()
@@ -138,7 +139,8 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     has_ward = text.endswith(" Ward") and text.count(",") == 1 and people[:1] == certain
     if len(certain) == 1 and (certain[0].office or has_ward) and _attends(certain[0], attending):
         return certain  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
-    confirmed = sum(is_confirmed(replace(one, position=None)) or is_known(one.name, attending) for one in people)
+    without_posts = (person if person.position is None else replace(person, position=None) for person in people)
+    confirmed = sum(is_confirmed(person) or is_known(person.name, attending) for person in without_posts)
     return people if 2 * confirmed > len(people) else []
 
 

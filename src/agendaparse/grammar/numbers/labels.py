@@ -147,7 +147,8 @@ def read_number(text: str) -> Label | None:
     match = NUMBER.match(text)
     if match is None:
         return None
-    value, style = _INNER_PUNCTUATION.sub("", match["value"]), "(" if match["open"] else match["stop"] or ""
+    value = match["value"] if match["value"].isalnum() else _INNER_PUNCTUATION.sub("", match["value"])
+    style = "(" if match["open"] else match["stop"] or ""
     kind = "letter" if match["letter"] else "roman" if match["roman"] else _kind_of(value)
     if kind == "roman" and not roman_value(value.rstrip("AB")):
         if len(set(value)) > 1:
@@ -158,7 +159,9 @@ def read_number(text: str) -> Label | None:
 
 
 def _kind_of(value: str) -> str:
-    return "number" if _PLAIN.fullmatch(value) else "decimal" if _DECIMAL.fullmatch(value) else "reference"
+    if value.isdecimal() or _PLAIN.fullmatch(value):
+        return "number"
+    return "decimal" if _DECIMAL.fullmatch(value) else "reference"
 
 
 @cached(maxsize=1024)  # layout and the extractors read the same lines
@@ -257,6 +260,9 @@ def _analyse(kind: str, value: str, span: int) -> tuple[str, tuple[int, ...], fl
         parts = (inserted,) if kind == "letter" else (rank, inserted) if inserted else (rank,)
         return "A" if kind == "letter" else "I", parts, parts[0] + sum(parts[1:]) / 100
     value = _RANGE_SEPARATOR.split(value)[0].rstrip(".") if span > 1 else value
+    if value.isdecimal():
+        count = parse_int(value) or 0
+        return "#", (count,), float(count)
     subdivision = _SUBDIVISION.search(value)
     stem = value[: subdivision.start()] if subdivision else value.removesuffix(".0")
     integers = integers_in(stem)

@@ -52,7 +52,8 @@ def inside_quotations(body: Sequence[Block]) -> set[int]:
     index = 0
     while index < len(body):
         end = quotation_end(body, index)
-        found.update(range(index + 1, end + 1))
+        if end > index:
+            found.update(range(index + 1, end + 1))
         index = end + 1
     return found
 

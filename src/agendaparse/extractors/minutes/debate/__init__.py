@@ -47,7 +47,10 @@ def label_debate(
         set_out: The motions that are set out as blocks.
         context: The body that met.
     """
+    events = EventReader(body, paragraphs, decisions, attending, set_out, context).read(heading)
+    if not events:
+        return []
     debate = Debate(simple_majority=not any(names_special_majority(block.text) for block in body))
-    for event in join_ballots(EventReader(body, paragraphs, decisions, attending, set_out, context).read(heading)):
+    for event in join_ballots(events):
         debate.apply(event)
     return debate.finish()

@@ -189,6 +189,8 @@ def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText
         if side is not None:
             _add_side(roll, replace(side, names=name.text), name, attending)
             end = at
+    if end == start:
+        return None
     is_list = sum(len(one.votes.voters) for one in roll.sides) >= MIN_VOTERS_CALLED
     event = roll.to_event(body[start:end]) if is_list else None
     return RollCall(event, end) if event is not None else None

@@ -40,8 +40,9 @@ def _joined(before: Block, block: Block) -> Block:
 
 def _completes_reference(before: Block, block: Block) -> bool:
     """Whether a number on a line of its own is the end of a sentence: "... attended for agenda item" above "6.1"."""
-    is_number = block.table is None and block.full_text.strip(".").replace(".", "").isdecimal()
-    return is_number and not block.emphasised and before.table is None and before.text.endswith(_BEFORE_NUMBER)
+    if before.table is not None or not before.text.endswith(_BEFORE_NUMBER):
+        return False
+    return block.table is None and not block.emphasised and block.full_text.replace(".", "").isdecimal()
 
 
 def _lacks_verb(before: Block, block: Block) -> bool:

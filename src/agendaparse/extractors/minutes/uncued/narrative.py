@@ -88,7 +88,9 @@ def _sentences(item: OutlineItem) -> Iterator[tuple[Decision, Evidence]]:
     skipped.update(index for cued in item.decisions for index in range(cued.start + 1, cued.end))
     wording = " ".join(motion.text or "" for motion in item.motions)
     for index, block in enumerate(body):
-        if index in skipped or block.table is not None or starts_quotation(block) or is_standalone_cue(block):
+        if index in skipped or block.table is not None or starts_quotation(block):
+            continue
+        if not has_past_form(block.text) or is_standalone_cue(block):
             continue
         for start, end, evidence in _unclaimed_sentences(item, index, wording):
             text = block.text[start:end]
