@@ -136,7 +136,7 @@ class Block:
             return self.table.where if self.table is not None else [(page, None) for page in self.pages]
         if len(self.lines) == 1:
             return [(self.lines[0].page, self.lines[0].box)]
-        return boxes_by_page((line.page, line.box) for line in self.lines)
+        return boxes_by_page([(line.page, line.box) for line in self.lines])
 
     @property
     def first_page(self) -> int | None:
