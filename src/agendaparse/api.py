@@ -20,7 +20,6 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.parts import checked_parts, only_parts, parse_front
 from agendaparse.pipeline.profile import using_profile
-from agendaparse.pipeline.single_part import read_fragment
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, read_papers, run_stages, split_pack
 from agendaparse.readers import (
     Engine,
@@ -222,6 +221,8 @@ class FileParser:
         pack = _read_split(split, reader, self.parts).pack
         if self.expected is None:
             return pack
+        from agendaparse.pipeline.single_part import read_fragment
+
         return read_fragment(split, pack, self.expected) or pack
 
 

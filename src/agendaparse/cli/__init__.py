@@ -5,8 +5,6 @@ Each command imports what it needs when it runs, so that `--version` and `--help
 
 from __future__ import annotations
 
-import atexit
-import gc
 import runpy
 import sys
 from pathlib import Path
@@ -18,8 +16,6 @@ from agendaparse import __version__
 from agendaparse.cli import archive, batch, check, explain, inspect, parse, remove, review, search, timeline
 from agendaparse.cli.shell import ON_WINDOWS, LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
-
-ALLOCATIONS_PER_COLLECTION = 200_000  # more than the imports for one paper leave
 
 app = typer.Typer(
     name="agendaparse",
@@ -54,12 +50,6 @@ def _version(requested: bool) -> None:
         raise typer.Exit
 
 
-def _freeze_imported_objects() -> None:
-    """Keep the cycle collector from scanning the imported modules, which is a third of the time for a short paper."""
-    gc.set_threshold(ALLOCATIONS_PER_COLLECTION)
-    atexit.register(gc.freeze)  # the operating system frees the memory
-
-
 @app.callback()
 def main(
     _: Annotated[
@@ -67,7 +57,6 @@ def main(
     ] = False,
 ) -> None:
     """Turn UK council agenda packs into typed, cited data."""
-    _freeze_imported_objects()
     # JSON is UTF-8 whatever the terminal's own encoding is, and CSV has its own line endings.
     for stream in (sys.stdout, sys.stderr):
         if hasattr(stream, "reconfigure"):

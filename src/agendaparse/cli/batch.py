@@ -15,7 +15,6 @@ from agendaparse.cli.shell import quote
 from agendaparse.display.console import escape_controls
 from agendaparse.errors import NOTHING_READ
 from agendaparse.pipeline.model_options import ModelOptions
-from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
 from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:
@@ -117,6 +116,8 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield describe_unmatched(summary.unmatched_entries)
     if summary.pictured:
         papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
+        from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
+
         remedy = how_to_install_ocr() if ocr_missing() else "Run again without --no-ocr."
         yield f"{papers} scanned pages that need OCR. {remedy}"
     if summary.not_held:

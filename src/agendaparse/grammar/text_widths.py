@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 
-from pdfminer.fontmetrics import FONT_METRICS
-
 from agendaparse.grammar import lazy_regex as regex
 
 # A pattern for font names, the standard font with the same proportions, and the width relative to it.
@@ -34,6 +32,8 @@ GRID_FONT = "(grid)"
 
 @lru_cache(maxsize=1024)
 def _metrics(font: str, bold: bool) -> tuple[dict[str, int], float]:
+    from pdfminer.fontmetrics import FONT_METRICS  # slow to import
+
     base, scale = next((base, scale) for name, base, scale in _FONT_FAMILIES if name.search(font))
     return FONT_METRICS[(_BOLD if bold else _REGULAR)[base]][1], scale / 1000
 
