@@ -115,9 +115,8 @@ _MEETING_SENTENCE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _MINUTES = regex.compile(r"\b(?:Minutes?|MINUTES?)\b")
-_PRESENT_INSIDE = regex.compile(
-    r"\b(?:Present|PRESENT|Attendees) ?:|^(?i:(?:\w+ ){1,2}(?:present|in attendance)|roll call)\W*$"
-)
+_PRESENT_INSIDE = regex.compile(r"\b(?:Present|PRESENT|Attendees) ?:")
+_PRESENT_HEADING = regex.compile(r"(?i:(?:\w+ ){1,2}(?:present|in attendance)|roll call)\W*$")
 _CHAIR_LISTED = regex.compile(rf"\((?:in the )?{CHAIR}\)|\bin the chair\b|^{CHAIR}[ :–-]+(?-i:\p{{Lu}})", regex.I)
 _MINUTE_NUMBER = regex.compile(r"^\d\d[./]\d\d[./]\d\d (?=\p{Lu})")  # "31.05.04 Allotments" has no date
 _CONTACT = regex.compile(r"\w@\w|\b0\d{2,4} ?\d{3,4} ?\d{3}")
@@ -175,7 +174,11 @@ def _opening_features(line: str, *, is_prose: bool) -> Iterator[Feature]:
 def has_present_label(text: str) -> bool:
     """Whether a line has a label such as "Present:". Without one, it cannot have `Feature.ATTENDANCE`."""
     line = text[:MAX_CHARS]
-    return line[:1].isupper() and (starts_present_list(line) or _PRESENT_INSIDE.search(line) is not None)
+    if not line[:1].isupper():
+        return False
+    if starts_present_list(line) or _PRESENT_HEADING.match(line):
+        return True
+    return ":" in line and _PRESENT_INSIDE.search(line) is not None
 
 
 def dates_in(features: Set[AnyFeature]) -> set[dt.date]:

@@ -70,7 +70,7 @@ def is_finished(text: str) -> bool:
 
 def ends_clause(text: str) -> bool:
     """Return whether a text ends in a full stop, a colon or a semicolon."""
-    return _CLAUSE_END.match(text) is not None
+    return not text[-1:].isalnum() and _CLAUSE_END.match(text) is not None
 
 
 def ends_in_abbreviation(text: str) -> bool:

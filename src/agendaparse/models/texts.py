@@ -16,9 +16,9 @@ def texts_in(value: object) -> Iterator[str]:
         current = stack.pop()
         if isinstance(current, str):
             yield current
+        elif isinstance(current, tuple):
+            stack += reversed(current)
         elif isinstance(current, BaseModel):
             stack += [child for name, child in reversed(current.__dict__.items()) if child and name not in _NOT_TEXT]
         elif isinstance(current, dict):
             stack += [part for key, child in reversed(current.items()) for part in (child, key)]
-        elif isinstance(current, tuple):
-            stack += reversed(current)

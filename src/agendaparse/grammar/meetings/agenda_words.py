@@ -55,7 +55,7 @@ EITHER: frozenset[str] = frozenset(["item", "agenda item", "items"])
 """Headings of either the number or the title, depending on the cells below them."""
 
 
-_MAX_HEADING_CHARS = 60  # of the heading of an agenda or a supplement, and of a signatory's job title
+_MAX_HEADING_CHARS = 60  # of the heading of an agenda, a column or a supplement, and of a signatory's job title
 _MAX_STANDING_TITLE_CHARS = 140
 _MAX_CHARS_BESIDE_DATE = 12  # on the line that dates the agenda
 _LATE_PAPERS = regex.compile(
@@ -193,6 +193,8 @@ _KEY_LEGEND = regex.compile(r" \(?[k*] ?[=-]? ?key decisions?\)?$")  # "Item No 
 
 def is_column_heading(text: str) -> str | None:
     """The column a text is the heading of: "number", "title", "pages", "contact", "other" or "either"."""
+    if len(text.strip(" .:")) > _MAX_HEADING_CHARS:
+        return None
     folded = _KEY_LEGEND.sub("", fold(text)).strip(" .:")
     if folded in EITHER:
         return "either"

@@ -42,10 +42,8 @@ _MEETING_ENDS = regex.compile(
     """,
     regex.VERBOSE,
 )
-_MEETING_OR_NO_SUBJECT = regex.compile(
-    rf"meeting|business|session|proceedings|\b{MEETING_NOUN} rose|\bchair\w* closed at"
-    r"|^\W*(?:time |clos|conclu|ended|finish)"
-)
+_MEETING_AS_SUBJECT = regex.compile(rf"meeting|business|session|proceedings|\b{MEETING_NOUN} rose|\bchair\w* closed at")
+_NO_SUBJECT = regex.compile(r"\W*(?:time |clos|conclu|ended|finish)")
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
 _DEADLINE = regex.compile(r"\b(?:by|before)\s*$", regex.IGNORECASE)  # "Items for the next meeting by 3 May"
@@ -91,7 +89,7 @@ def closes_meeting(text: str) -> bool:
         return False
     if _MEETING_ENDS.search(lower):
         return _BREAK.search(text) is None
-    if not may_have_time(text) or _MEETING_OR_NO_SUBJECT.search(lower) is None:
+    if not may_have_time(text) or not (_NO_SUBJECT.match(lower) or _MEETING_AS_SUBJECT.search(lower)):
         return False
     return _time_after_closing_words(text) is not None
 

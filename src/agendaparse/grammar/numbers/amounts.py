@@ -49,7 +49,9 @@ def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """
     if not any(map(str.isdecimal, text)):
         return None
-    match = _AMOUNT.fullmatch(text.strip()) or _AMOUNT.fullmatch(_retyped(text))
+    match = _AMOUNT.fullmatch(text.strip())
+    if not match and (retyped := _retyped(text)) != text.strip():
+        match = _AMOUNT.fullmatch(retyped)
     if not match or bool(match["open"]) != bool(match["close"]):
         return None
     number = parse_float(match["number"].replace(",", ""))

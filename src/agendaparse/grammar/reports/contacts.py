@@ -81,6 +81,8 @@ def find_telephones(text: str) -> list[ContactDetail]:
 
 def find_emails(text: str) -> list[ContactDetail]:
     """Find e-mail addresses; those broken over lines are found after `text.join_lines`."""
+    if "@" not in text:
+        return []
     return [
         ContactDetail(m.group().rstrip(".-"), m.start(), m.start() + len(m.group().rstrip(".-")))
         for m in _EMAIL.finditer(text)

@@ -248,7 +248,8 @@ def read_heading(text: str) -> HeadingText | None:
         return None
     if tidied.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
-    plain = _PLURAL.sub("", tidied.replace("’", "'")).rstrip("? ")
+    singular = _PLURAL.sub("", tidied) if "(" in tidied or "/" in tidied else tidied
+    plain = singular.replace("’", "'").rstrip("? ")
     addressed = _ADDRESSED.fullmatch(plain)
     if addressed is not None and _KINDS.read(words_of(addressed["head"])) == "recommendations":
         return None if text.endswith(".") else HeadingText("recommendations", addressed["to"].strip())
@@ -289,7 +290,7 @@ def split_run_in(text: str) -> tuple[str, str] | None:
 
     Returns None if the words before the first colon or dash are not a known heading.
     """
-    match = _RUN_IN.match(text)
+    match = _RUN_IN.match(text) if contains_any(text, ":-–—") else None
     if match is None or not _LAW.sub("", match["head"]).strip(" :()"):
         return None  # the Act is cited before the heading of the list that it requires
     found = read_heading(match["head"])

@@ -325,7 +325,9 @@ def _label_starts(text: str, minimum: int) -> list[int]:
 @lru_cache(maxsize=512)  # each reading of a title block has the same lines
 def is_release_status(text: str) -> bool:
     """Whether a text only says who may read the paper: "Unrestricted", "FOR GENERAL RELEASE"."""
-    text = _REMARK.sub("", text).strip(" .:*()[]")
+    if text.rstrip().endswith((")", "]")):
+        text = _REMARK.sub("", text)
+    text = text.strip(" .:*()[]")
     return len(text) < _MAX_RELEASE_CHARS and _RELEASE.fullmatch(text) is not None
 
 
