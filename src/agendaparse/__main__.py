@@ -13,9 +13,9 @@ def main() -> None:
     gc.set_threshold(ALLOCATIONS_PER_COLLECTION)
     atexit.register(gc.freeze)  # the operating system frees the memory
 
-    from agendaparse.cli import app
+    from agendaparse.cli import run
 
-    app(prog_name="agendaparse")
+    run()
 
 
 if __name__ == "__main__":

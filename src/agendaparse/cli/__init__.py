@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import runpy
 import sys
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from typing import Annotated
 
@@ -17,16 +18,10 @@ from agendaparse.cli import archive, batch, check, explain, inspect, parse, remo
 from agendaparse.cli.shell import ON_WINDOWS, LiteralGroup, PathCommand
 from agendaparse.version import PARSER_VERSION
 
-app = typer.Typer(
-    name="agendaparse",
-    cls=LiteralGroup,
-    help="Turn UK council agenda packs into typed, cited data.",
-    epilog="Start with: agendaparse parse pack.pdf --format summary",
-    no_args_is_help=True,
-    rich_markup_mode=None,  # plain help starts faster and is easier to copy from
-    pretty_exceptions_enable=False,
-    context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
-)
+_COMMANDS: tuple[Callable[..., None], ...] = (
+    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, remove.remove, check.check,
+    archive.query, search.search, timeline.timeline, archive.export, explain.schema, explain.explain,
+)  # fmt: skip
 
 
 def _has_c_reader() -> bool:
@@ -50,7 +45,6 @@ def _version(requested: bool) -> None:
         raise typer.Exit
 
 
-@app.callback()
 def main(
     _: Annotated[
         bool, typer.Option("--version", callback=_version, is_eager=True, help="Print the version and exit.")
@@ -63,8 +57,28 @@ def main(
             stream.reconfigure(encoding="utf-8", errors="backslashreplace", newline="")
 
 
-for command in (
-    parse.parse, parse.sections, inspect.inspect, review.review, review.score, batch.batch, remove.remove, check.check,
-    archive.query, search.search, timeline.timeline, archive.export, explain.schema, explain.explain,
-):  # fmt: skip
-    app.command(cls=PathCommand)(command)
+def _app_with(commands: Iterable[Callable[..., None]]) -> typer.Typer:
+    program = typer.Typer(
+        name="agendaparse",
+        cls=LiteralGroup,
+        help="Turn UK council agenda packs into typed, cited data.",
+        epilog="Start with: agendaparse parse pack.pdf --format summary",
+        no_args_is_help=True,
+        rich_markup_mode=None,  # plain help starts faster and is easier to copy from
+        pretty_exceptions_enable=False,
+        context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 100},
+    )
+    program.callback()(main)
+    for command in commands:
+        program.command(cls=PathCommand)(command)
+    return program
+
+
+app = _app_with(_COMMANDS)
+
+
+def run() -> None:
+    """Run the command line. Typer builds the options of every command that it has, so it gets only the one named."""
+    named = [command for command in _COMMANDS if command.__name__ in sys.argv[1:2]]
+    program = _app_with(named) if named else app
+    program(prog_name="agendaparse")
