@@ -297,7 +297,9 @@ def _is_one_heading(lines: Sequence[Block]) -> bool:
 
 def _is_address(text: str) -> bool:
     """Whether a line has several places, such as a room and a street. "Castle, Ambry and Elm" may start a name."""
-    return sum(map(is_place, text.split(","))) > 1 and not contains_any(text.lower(), (" and", "&"))
+    if "," not in text or contains_any(text.lower(), (" and", "&")):
+        return False
+    return sum(map(is_place, text.split(","))) > 1
 
 
 def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:

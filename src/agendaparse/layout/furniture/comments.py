@@ -36,7 +36,7 @@ def _margin_edge(page: Page) -> float | None:
     counts, because "Deleted:" may also start a cell of a table.
     """
     leftmost = COMMENT_MARGIN_SHARE * page.width
-    labels = [run for run in page.runs if run.text.startswith(_LABELS) and run.box.x0 > leftmost]
+    labels = [run for run in page.runs if run.box.x0 > leftmost and run.text.startswith(_LABELS)]
     comments = [run.box for run in labels if _COMMENT.match(run.text)]
     balloons = comments or [run.box for run in labels if _CHANGE.match(run.text)]
     if not balloons:
