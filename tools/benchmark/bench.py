@@ -140,7 +140,7 @@ def comparison_table(trees: Sequence[Tree]) -> str:
 
     def ratio(name: str, other: Tree) -> str:
         ratios = [a["parse"] / b["parse"] for a, b in zip(ours.runs[name], other.runs[name], strict=True)]
-        return f"{median(ratios):.2f} × ({min(ratios):.2f} to {max(ratios):.2f})"
+        return f"{median(ratios):.3f} × ({min(ratios):.3f} to {max(ratios):.3f})"
 
     rows = ([name, *(ratio(name, other) for other in others)] for name in ours.runs)
     return table(["files", *(f"parse ÷ {other.name}" for other in others)], rows)

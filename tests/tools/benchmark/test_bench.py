@@ -45,7 +45,7 @@ def test_a_ratio_is_the_median_of_the_ratios_within_runs():
 def test_versions_that_ran_together_are_compared_within_each_run():
     ours, other = (bench.Tree(name, bench.ROOT, instructions=False) for name in ("ours", "old"))
     ours.runs["all"], other.runs["all"] = ([{"parse": cost} for cost in costs] for costs in ([9, 20, 4], [10, 25, 4]))
-    assert bench.comparison_table([ours, other]).splitlines()[2] == "| all | 0.90 × (0.80 to 1.00) |"
+    assert bench.comparison_table([ours, other]).splitlines()[2] == "| all | 0.900 × (0.800 to 1.000) |"
 
 
 def test_a_peer_is_given_as_a_multiple_of_our_cost():
