@@ -42,7 +42,9 @@ _MEETING_ENDS = regex.compile(
     """,
     regex.VERBOSE,
 )
-_MEETING_AS_SUBJECT = regex.compile(rf"meeting|business|session|proceedings|\b{MEETING_NOUN} rose|\bchair\w* closed at")
+_MEETING_AS_SUBJECT = regex.compile(
+    rf"meeting|business|session|proceedings|\b(?i:{MEETING_NOUN}) rose|\bchair\w* closed at"
+)
 _NO_SUBJECT = regex.compile(r"\W*(?:time |clos|conclu|ended|finish)")
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
