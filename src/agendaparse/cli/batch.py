@@ -115,9 +115,9 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     if summary.unmatched_entries:
         yield describe_unmatched(summary.unmatched_entries)
     if summary.pictured:
-        papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
 
+        papers = "1 paper has" if summary.pictured == 1 else f"{summary.pictured} papers have"
         remedy = how_to_install_ocr() if ocr_missing() else "Run again without --no-ocr."
         yield f"{papers} scanned pages that need OCR. {remedy}"
     if summary.not_held:

@@ -302,11 +302,11 @@ def _is_status_header(line: str) -> bool:
 
 def _statuses_in(line: str) -> list[str]:
     """The statuses of a row, or of several rows that ran together. An earlier rating does not count."""
-    has_one = "\t" in line or line.endswith(".")  # one row of a table, or a sentence that counts ratings
-    if (has_one and len(line) > MAX_ROW_CHARS) or not _may_have_status(line) or "Previous:" in line:
+    has_one_status = "\t" in line or line.endswith(".")  # one row of a table, or a sentence that counts ratings
+    if (has_one_status and len(line) > MAX_ROW_CHARS) or not _may_have_status(line) or "Previous:" in line:
         return []
     statuses: list[str] = _STATUS.findall(line)
-    if has_one:
+    if has_one_status:
         statuses = statuses[:1]
     return statuses if len(line) <= MAX_ROW_CHARS * len(statuses) else []
 

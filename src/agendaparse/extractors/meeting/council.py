@@ -227,7 +227,7 @@ def _represents(front: FrontMatter, line: Block) -> bool:
     if any(member.position.column < line.position.column for member in in_row):
         return True
     beside = next((member for member in members if member.is_left_of(line)), None)
-    return beside is not None and beside is front.left_of(line)
+    return beside is not None and beside is front.left_of(line)  # this scans every line, so it comes last
 
 
 def bilingual_name_lines(front: FrontMatter) -> list[Block]:

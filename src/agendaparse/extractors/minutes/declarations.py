@@ -120,7 +120,7 @@ class _Reader:
 
     @cached_property
     def _titled(self) -> InterestDetails:
-        """The class that the title gives. Any class is declared under one that names only the pecuniary class."""
+        """The class that the title gives. "Pecuniary interests" gives none, because it heads those of every class."""
         return InterestDetails("personal" if find_classes(self._title) == ["personal"] else None)
 
     def read_formal(self, block: Block) -> None:

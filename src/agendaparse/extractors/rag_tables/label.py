@@ -66,10 +66,6 @@ def unrated_tables(papers: Sequence[Paper], found: Iterable[LabelledRagTable]) -
             yield from with_reasons(tables)
 
 
-def _coloured_tables(paper: Paper) -> Iterator[Table]:
-    return (item for item in paper.items if isinstance(item, Table) and has_traffic_lights(item))
-
-
 def _used_blocks(found: Iterable[LabelledRagTable]) -> set[int]:
     return {block for one in found for part in one.sources if isinstance(part, Table) for block in _block_ids(part)}
 
@@ -118,8 +114,9 @@ def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
 
 def _may_have_grades(paper: Paper) -> bool:
     """A quick test that spares most minutes and front sheets the search for RAG tables."""
-    texts = (cell.text for item in paper.items if isinstance(item, Table) for cell in item.cells)
-    return bool(ADDED_HEADERS.added) or any(_coloured_tables(paper)) or any(map(rag_grade, texts))
+    tables = [item for item in paper.items if isinstance(item, Table)]
+    texts = (cell.text for table in tables for cell in table.cells)
+    return bool(ADDED_HEADERS.added) or any(map(has_traffic_lights, tables)) or any(map(rag_grade, texts))
 
 
 def _is_graded(structure: RagStructure) -> bool:

@@ -49,7 +49,7 @@ _LEMMAS = {verb + ending: verb for verb in _ALL_PAST_FORMS.values() for ending i
 _LEMMAS |= {"ratifies": "ratify", "calls on": "call on"}
 del _LEMMAS["vote"], _LEMMAS["votes"]  # nouns
 _IDIOMS = ("agreement", "favour")  # "were in agreement" is read as "agreed"
-_WORD = re.compile(r"[A-Za-z]{4,}|[Cc][Oo]-[A-Za-z]{4,}")
+_WORD = re.compile(r"[A-Za-z]{4,}|[Cc][Oo]-[A-Za-z]{4,}")  # twice as fast as with an optional prefix
 _WORD_OR_PHRASAL_VERB = re.compile(r"set up\b|call(?:s|ed)? on\b|[A-Za-z]{3,}|[Cc][Oo]-[A-Za-z]{3,}")
 
 _ADVERB = r"""

@@ -61,7 +61,7 @@ def may_be_cut(marks: Marks, titles: Titles) -> bool:
 
 
 def objection_to(site: Site) -> Veto | None:
-    """Why a heading starts no paper; None if it starts one."""
+    """Why a heading starts no paper; None if it starts one. `may_be_cut` must allow whatever this accepts."""
     if site.heading.kind == "other":
         return None
     if site.heading.kind == "minutes":

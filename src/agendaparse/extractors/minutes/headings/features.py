@@ -163,8 +163,8 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
 
 def _may_be_heading(block: Block, heading: HeadingCandidate) -> bool:
     """The cheap filter: a heading has a number, or starts with something like a title."""
-    if block.has_role(RoleName.PARAGRAPH):
-        return block.number is not None
+    if block.has_role(RoleName.PARAGRAPH):  # it has a number, or `_has_other_role` would have ruled it out
+        return True
     if block.emphasised or (heading.number is not None and (heading.number.style or block.position.hanging)):
         return True
     text = block.text[heading.number.end :] if heading.number and not block.label else block.text
