@@ -26,8 +26,7 @@ from agendaparse.grammar.paper_marks import Mark, marks_in
         ("The work was carried out.", set()),
         ("Attendance was poor.", set()),
         ("The meeting closed at 9 pm.", {Mark.CLOSE}),
-        ("The Committee rose at 9.15 pm.", {Mark.CLOSE}),
-        ("Calls to the Council rose after 9.15 pm.", set()),
+        ("The Committee rose at 1.00 pm for lunch.", set()),
     ],
 )
 def test_marks_of_a_line(text, marks):

@@ -8,7 +8,6 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE, SIGNATURE
-from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.meetings.times import find_meeting_times, may_have_time
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_date
@@ -42,9 +41,7 @@ _MEETING_ENDS = regex.compile(
     """,
     regex.VERBOSE,
 )
-_MEETING_AS_SUBJECT = regex.compile(
-    rf"meeting|business|session|proceedings|\b(?i:{MEETING_NOUN}) rose|\bchair\w* closed at"
-)
+_MEETING_AS_SUBJECT = regex.compile(r"meeting|business|session|proceedings|\bchair\w* closed at")
 _NO_SUBJECT = regex.compile(r"\W*(?:time |clos|conclu|ended|finish)")
 _AT = regex.compile(r"\W*(?:at\s+)?", regex.IGNORECASE)  # "At 9.15 pm the Chair closed the meeting"
 _NEXT = regex.compile(r"\bnext\s+(?:\p{L}+\s+)?meeting\b", regex.IGNORECASE)
