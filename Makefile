@@ -24,10 +24,11 @@ UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
 
-# ARGS goes to pytest: `ARGS=--explore` gives the property tests new random examples.
+# ARGS goes to pytest.
 test: lint types tests
 
 # The tests that `make test` leaves out. tests/markers.py explains which they are.
+# `ARGS=--explore` gives the property tests new random examples.
 test-more: $(VENV)/installed-dev
 	$(PYTEST) -m "extended or $(NEEDS_MORE)" $(ARGS)
 

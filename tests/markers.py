@@ -5,6 +5,7 @@
     @pytest.mark.extended        a slow or exhaustive test, or a test of another tool, runs in `make test-more`
     @pytest.mark.sweep(every=5)  `make test` runs the first case and every fifth after it, and the rest are `extended`
 
+Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
 Plain `pytest tests/extractors` runs all of a folder's tests and cases, and CI runs both targets.
 
 The other markers come from a test's fixtures and parameters. A test that finds real papers in another way needs
@@ -17,6 +18,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
+from hypothesis import is_hypothesis_test
 
 from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
@@ -28,6 +30,8 @@ NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
 def add_markers(item: pytest.Item) -> None:
     for fixture in MARKER_OF_FIXTURE.keys() & set(getattr(item, "fixturenames", ())):
         item.add_marker(MARKER_OF_FIXTURE[fixture])
+    if is_hypothesis_test(item.function):
+        item.add_marker("extended")
     parameters = list(item.callspec.params.values()) if hasattr(item, "callspec") else []
     if is_real_paper(parameters) or _has_no_cases(item):
         item.add_marker("real_papers")

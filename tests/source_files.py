@@ -20,8 +20,8 @@ def source_trees() -> dict[str, ast.Module]:
 @cache
 def module_names() -> set[str]:
     """The dotted name of every module and package."""
-    paths = (f"agendaparse/{path}".removesuffix(".py").removesuffix("/__init__") for path in source_trees())
-    return {path.replace("/", ".") for path in paths}
+    paths = (path.relative_to(PACKAGE.parent).with_suffix("") for path in PACKAGE.rglob("*.py"))
+    return {".".join(path.parts).removesuffix(".__init__") for path in paths}
 
 
 def existing_modules(*names: str) -> set[str]:

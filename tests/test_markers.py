@@ -11,12 +11,16 @@ from tests.conftest import ROOT
 TESTS = """
 import types
 import pytest
+from hypothesis import given, strategies
 from tests.folders import REAL_PAPERS
 
 @pytest.fixture
 def browser(): ...
 def test_page(browser): ...
 def test_pack(shared_packs): ...
+
+@given(strategies.booleans())
+def test_property(value): ...
 
 REAL = REAL_PAPERS / "a.pdf"
 @pytest.mark.parametrize("paper", ["invented", REAL, [types.SimpleNamespace(path=REAL)]])
@@ -41,6 +45,6 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     output = subprocess.check_output(
         [*command, "-m", "real_papers or browser or extended"], cwd=ROOT, env=environment, text=True
     )
-    assert "4 passed, 5 skipped, 3 deselected" in output
+    assert "5 passed, 5 skipped, 3 deselected" in output
     assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
     assert "\nOnly invented papers were used" in output

@@ -148,7 +148,6 @@ def test_a_number_out_of_sequence_is_shown_as_printed() -> None:
     assert html == "<ol><li>North</li></ol><ul><li>7. South</li></ul>"
 
 
-@pytest.mark.extended
 @given(st.text("ab1 #-+*_~`|<>[]()!&;\\.=$:", min_size=1, max_size=14).map(lambda text: " ".join(text.split()) or "a"))
 @example("~~gone~~")
 @example("---")

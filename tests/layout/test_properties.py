@@ -5,7 +5,6 @@ from __future__ import annotations
 import unicodedata
 from collections import Counter
 
-import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -116,7 +115,6 @@ def test_every_character_is_in_exactly_one_block(drawn: list[Run]) -> None:
     assert not in_text - expected
 
 
-@pytest.mark.extended
 @given(UPRIGHT_RUNS)
 @settings(max_examples=100)
 def test_columns_lose_no_line(drawn: list[Run]) -> None:
@@ -124,7 +122,6 @@ def test_columns_lose_no_line(drawn: list[Run]) -> None:
     assert characters_in_runs(runs_of(blocks_in_columns(find_columns(lines_of(drawn, 1)), 1))) == expected
 
 
-@pytest.mark.extended
 @given(DOCUMENTS)
 @settings(max_examples=150)
 def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
@@ -134,7 +131,6 @@ def test_untagged_layout_keeps_every_character(pages: list[Page]) -> None:
         assert page_layout.blank is not bool(page_layout.items)
 
 
-@pytest.mark.extended
 @given(DOCUMENTS, st.lists(trees(4), max_size=3))
 @settings(max_examples=200)
 def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag]) -> None:
@@ -144,7 +140,6 @@ def test_tagged_layout_duplicates_no_character(pages: list[Page], tags: list[Tag
     assert not found - printed
 
 
-@pytest.mark.extended
 @given(DOCUMENTS)
 @settings(max_examples=50)
 def test_items_have_positions_on_their_own_page(pages: list[Page]) -> None:

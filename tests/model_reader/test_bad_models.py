@@ -109,7 +109,6 @@ def damaged(draw, value):
     return draw(st.one_of(POINTERS, st.integers(), st.just(""))) if draw(st.integers(0, 11)) == 11 else value
 
 
-@pytest.mark.extended
 @settings(max_examples=120)
 @given(st.one_of(damaged(MINUTES_ANSWER), values(SCHEMA)), st.sampled_from([MINUTES, " ".join(WORDS)]))
 def test_no_answer_yields_text_that_is_not_printed(answer, paper):

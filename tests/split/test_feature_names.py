@@ -1,6 +1,7 @@
 """A misspelt feature would break a rule that few papers reach, or silently switch it off."""
 
 import ast
+from functools import cache
 
 import pytest
 
@@ -8,11 +9,13 @@ from agendaparse.grammar.paper_lines import Feature, Labelled
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Veto
-from tests.source_files import source_nodes
+from tests.source_files import PACKAGE
 
 
+@cache
 def nodes_in_split(kind):
-    return [node for path, node in source_nodes(kind) if path.startswith("split/")]
+    trees = (ast.parse(path.read_bytes()) for path in PACKAGE.glob("split/**/*.py"))
+    return [node for tree in trees for node in ast.walk(tree) if isinstance(node, kind)]
 
 
 @pytest.mark.parametrize("enum", [Feature, Labelled, Mark, Signal, Veto])

@@ -323,7 +323,6 @@ def pages(draw: st.DrawFn) -> list[PageLayout]:
     return built
 
 
-@pytest.mark.extended
 @given(pages(), OUTLINES, ANY_RANGES)
 @settings(max_examples=300)
 def test_every_page_is_in_exactly_one_paper(

@@ -109,7 +109,6 @@ blocks = st.one_of(
 )
 
 
-@pytest.mark.extended
 @given(st.lists(blocks, max_size=8), st.integers(1, 120))
 def test_no_chunk_is_too_long_and_every_character_is_kept_once(blocks, limit):
     pack = pack_of(*blocks)

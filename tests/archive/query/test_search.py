@@ -98,7 +98,6 @@ def test_nothing_to_search_for(archive: Archive, words: str) -> None:
         archive.search(words)
 
 
-@pytest.mark.extended
 @settings(max_examples=40)
 @given(words=st.text(alphabet="ab \"'*-+:^(){}NEAROT\u00e9ŵ,£1._|½\0", max_size=25))
 def test_any_text_is_a_valid_query(archive: Archive, words: str) -> None:

@@ -252,7 +252,6 @@ CELLS = [
 ]
 
 
-@pytest.mark.extended
 @seed(1)
 @settings(max_examples=300, deadline=None)
 @given(

@@ -259,7 +259,6 @@ def scorecards(draw):
     return [[draw(st.sampled_from(headers)), *draw(st.sampled_from(cells))] for headers, cells in options]
 
 
-@pytest.mark.extended
 @seed(1)
 @settings(max_examples=40)
 @given(scorecards(), st.sampled_from(["Zorb", "Local wording"]))

@@ -1,6 +1,5 @@
 """Lettered clauses inside one paragraph."""
 
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -16,7 +15,6 @@ def test_clauses_in_one_paragraph():
     assert split_clauses("(b) that it be so and (c) that it be not") == []
 
 
-@pytest.mark.extended
 @given(st.lists(st.text("abcdefg hij", min_size=3, max_size=30).map(str.strip).filter(bool), min_size=2, max_size=12))
 def test_generated_clauses_are_read_back(clauses):
     text = " ".join(f"({chr(97 + i)}) {clause}" for i, clause in enumerate(clauses))
