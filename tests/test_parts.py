@@ -16,7 +16,7 @@ from tests.corpus import parsed, shared_pdfs
 PACK = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize("part", ALL_PARTS)
 def test_a_part_has_the_values_of_a_full_parse_and_the_others_are_empty(part):
     pack, full = agendaparse.parse(PACK, parts=[part]), parsed(PACK)
@@ -54,6 +54,7 @@ def test_parts_must_exist(parts, message):
         agendaparse.parse(PACK, parts=parts)
 
 
+@pytest.mark.extended
 def test_the_command_takes_a_list_of_parts():
     result = CliRunner().invoke(app, ["parse", str(PACK), "--parts", "rag-tables,agenda"])
     found = json.loads(result.stdout)

@@ -30,6 +30,7 @@ def minutes(date, **outcomes):
     return m.Minutes(council="Elmbury Borough Council", committee="Planning Committee", date=date, items=(item,))
 
 
+@pytest.mark.extended
 def test_the_documented_query_finds_each_refusal_once(tmp_path):
     pytest.importorskip("duckdb")
     decided = minutes(dt.date(2025, 3, 4), A="refused", B="granted")

@@ -39,6 +39,7 @@ def read_by_model(tmp_path):
     return archive.sql("select count(*) from sections where list_contains(model_parts, 'items')").fetchall()[0][0]
 
 
+@pytest.mark.extended
 def test_a_budget_stops_the_requests_and_the_next_run_resumes(run, tmp_path):
     with chat_server() as server:
         first = run(server, max_requests=3)
@@ -50,6 +51,7 @@ def test_a_budget_stops_the_requests_and_the_next_run_resumes(run, tmp_path):
     assert len(server.seen) == PAPERS
 
 
+@pytest.mark.extended
 def test_the_archive_keeps_its_answers(run, tmp_path):
     assert run().parsed == PAPERS
     with chat_server() as server:

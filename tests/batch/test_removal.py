@@ -115,7 +115,7 @@ def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     assert batch().parsed == 1
 
 
-@pytest.mark.sweep(every=9)
+@pytest.mark.extended
 @pytest.mark.parametrize("source", MEETINGS)
 def test_the_archive_is_as_if_it_never_had_the_paper(source, archive, tmp_path):
     add(archive, MEETINGS)
@@ -136,6 +136,7 @@ def test_the_last_paper_leaves_an_empty_archive(tmp_path, monkeypatch):
     assert not index.exists()
 
 
+@pytest.mark.extended
 def test_nothing_changes_without_one_paper_for_each_name_and_consent(archive):
     add(archive, MEETINGS)
     before = every_file(archive)
@@ -153,6 +154,7 @@ def test_nothing_changes_without_one_paper_for_each_name_and_consent(archive):
         remove_papers(archive, "draft.md")
 
 
+@pytest.mark.extended
 def test_a_hash_removes_only_the_version_that_was_saved_over(batch, archive):
     batch({"june.md": WITHDRAWN})
     batch({"june.md": DRAFT})
@@ -242,6 +244,7 @@ def test_batch_names_an_interrupted_removal(batch, archive, papers, monkeypatch)
     assert "a removal was interrupted" in run("batch", papers, "--out", archive, "--no-ocr").output
 
 
+@pytest.mark.extended
 @pytest.mark.usefixtures("shared_workers")
 def test_batch_names_the_papers_that_have_gone_and_keeps_them(batch, archive, papers):
     with zipfile.ZipFile(papers / "old.zip", "w") as packed:

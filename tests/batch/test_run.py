@@ -76,6 +76,7 @@ def test_a_run_adds_files_and_rewrites_none(run, papers, tmp_path):
     assert len(table(open_store(out), "agenda_items")) == 8
 
 
+@pytest.mark.extended
 def test_since_run_selects_the_papers_of_the_last_run(run, papers, tmp_path):
     run(papers, tmp_path)
     (papers / "new.pdf").write_text("Item of tonight")
@@ -130,6 +131,7 @@ def test_a_copy_is_a_duplicate_in_this_run_or_a_later_one(run, papers, tmp_path)
     assert len(table(open_store(tmp_path / "archive"), "agenda_items")) == 7
 
 
+@pytest.mark.extended
 def test_an_older_version_is_parsed_again_in_place_of_the_old(run, papers, tmp_path):
     run(papers, tmp_path, version="1.0")
     old = content(tmp_path / "archive")
@@ -145,6 +147,7 @@ def test_an_older_version_is_parsed_again_in_place_of_the_old(run, papers, tmp_p
     assert run(papers, tmp_path, version="1.0").parsed == 0
 
 
+@pytest.mark.extended
 def test_redo_parses_everything_and_keeps_every_row_once(run, papers, tmp_path):
     run(papers, tmp_path)
     before = content(tmp_path / "archive")
@@ -186,6 +189,7 @@ def test_files_that_misbehave_are_recorded_and_stop_nothing(run, papers, tmp_pat
     assert run(papers, tmp_path, parser=MISBEHAVING).skipped == 11
 
 
+@pytest.mark.extended
 def test_retry_parses_failed_files_again(run, papers, tmp_path):
     (papers / "odd.pdf").write_text("fail")
     run(papers, tmp_path, parser=MISBEHAVING)

@@ -86,6 +86,7 @@ def test_closing_an_engine_leaves_the_children_of_another_running():
         assert engine.submit(child_pid).result() == pid
 
 
+@pytest.mark.extended
 def test_a_child_builds_tables_without_importing_pandas():
     with contextlib.closing(Supervisor(preload=("agendaparse.batch.arrow_setup",))) as supervisor:
         assert not supervisor.call(arrow_imports_pandas, None, budget=LIMITS)

@@ -54,6 +54,7 @@ def test_corrections_stay_until_they_are_removed():
     assert "1 unchanged" in batch()
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("options", "title"), [(["--corrections", "saved.json"], "Precept"), (["--reset-corrections"], "Budget")]
 )
@@ -168,6 +169,7 @@ def test_a_stored_duplicate_is_parsed_if_the_run_is_not_given_its_original(paper
     assert locations() == {"papers/agenda.md": "parsed", "backup/agenda.md": "duplicate"}
 
 
+@pytest.mark.extended
 def test_the_content_that_a_file_has_now_is_preferred(papers):
     for amount in ("£500", "£900", "£500"):
         (papers / "minutes.md").write_text(minutes({"Grant": f"{amount} be paid"}), "utf8")
@@ -178,6 +180,7 @@ def test_the_content_that_a_file_has_now_is_preferred(papers):
         )
 
 
+@pytest.mark.extended
 def test_batch_and_check_report_conflicting_editions_and_meetings_that_were_not_held(papers):
     (papers / "a.md").write_text(minutes({"Grant": "£500 be paid"}), "utf8")
     (papers / "b.md").write_text(minutes({"Grant": "£900 be paid"}), "utf8")

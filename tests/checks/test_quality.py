@@ -105,6 +105,7 @@ def test_a_stored_result_of_an_earlier_release_is_not_assessed():
     assert AgendaPack.from_json((ROOT / "tests" / "versions" / "pack-1.0.json").read_bytes()).quality is None
 
 
+@pytest.mark.extended
 def test_every_section_of_a_pack_is_assessed():
     pack = parsed(FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf")
     assert all(section.quality is not None for section in pack.sections)

@@ -96,6 +96,7 @@ def test_a_bug_in_one_file_does_not_stop_the_others(monkeypatch: pytest.MonkeyPa
     assert "report it" in result.stderr
 
 
+@pytest.mark.extended
 def test_the_password_comes_from_an_option_or_the_environment(locked: Path) -> None:
     assert run("parse", locked, "--password", "wrong").exit_code == 5
     assert run("parse", locked, "--password", "sesame").exit_code == 0
@@ -203,6 +204,7 @@ RESOLVED: That the clock be repaired.
 """
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("command", "options"),
     [("parse", ()), ("sections", ("--json",)), ("inspect", ("--text",)), ("export", ("--to", "sqlite"))],

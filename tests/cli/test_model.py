@@ -24,6 +24,7 @@ def invoke(*arguments):
     return CliRunner().invoke(app, [*arguments, "--answers", "answers"])
 
 
+@pytest.mark.extended
 def test_the_files_of_a_command_share_one_budget(papers, monkeypatch):
     with chat_server() as server:
         monkeypatch.setenv("AGENDAPARSE_MODEL_URL", server.url)

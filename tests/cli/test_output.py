@@ -88,6 +88,7 @@ def test_a_named_output_is_replaced_but_an_input_never_is(papers: list[Path], tm
     assert "Ashwick" in (tmp_path / "note-2.txt").read_text("utf8")
 
 
+@pytest.mark.extended
 def test_a_dash_is_standard_output(papers: list[Path], archive: Path) -> None:
     for command in (
         ["parse", papers[0]],
@@ -101,6 +102,7 @@ def test_a_dash_is_standard_output(papers: list[Path], archive: Path) -> None:
     assert run("export", papers[0], "-f", "sqlite", "-o", "-").exit_code == 2
 
 
+@pytest.mark.extended
 def test_sections_of_several_files_in_every_format(papers: list[Path], tmp_path: Path) -> None:
     assert run("sections", *papers).stdout.count("Sections of minutes") == 3
     assert run("sections", *papers, "--json").exit_code == 2
@@ -113,6 +115,7 @@ def test_sections_of_several_files_in_every_format(papers: list[Path], tmp_path:
     assert (len(written), sum(map(len, written))) == (3, len(lines) + 3)
 
 
+@pytest.mark.extended
 def test_query_results_and_hits_in_every_format(archive: Path, tmp_path: Path) -> None:
     for command, name in (
         (["query", archive, "select name, pages from files order by name"], "answer"),

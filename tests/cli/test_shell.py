@@ -117,7 +117,7 @@ def test_redirected_csv_has_no_blank_rows():
     assert output.count(b"\r") == output.count(b"\n") == 2
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "command",
     [
@@ -138,6 +138,7 @@ def test_bom_is_written_once_and_only_on_request(command, tmp_path):
     assert "only to CSV" in run(*command, "-f", "json", "--bom").stderr
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("options", [(), ("--bom",)])
 def test_bom_applies_to_every_exported_file(options, tmp_path):
     files = run("export", "archive", "--to", "csv", "-o", tmp_path, *options).stdout.splitlines()

@@ -68,6 +68,7 @@ def test_the_reading_that_was_used_comes_first_with_its_margin() -> None:
     assert describe_choice("kind", choose([Reading("work_plan", "work_plan", 1)])).endswith("(used, unopposed)")
 
 
+@pytest.mark.extended
 def test_a_block_is_explained_by_its_words_or_number(roles: Roles) -> None:
     explanation = roles.explain(None, "declarations of interest")
     assert "agenda[2].title" in explanation

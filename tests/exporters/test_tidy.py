@@ -37,6 +37,7 @@ def test_a_table_keeps_its_rows_and_loses_its_ids(packs, tables, name):
     assert [column for column in frame if any(key in str(list(frame[column])) for key in ids)] == []
 
 
+@pytest.mark.extended
 def test_dates_compare_with_text_and_resample(packs):
     frame = packs[0].to_frame("decisions", tidy=True)
     assert list(frame.columns[:2]) == ["title", "text"]
@@ -92,6 +93,7 @@ def test_where_takes_a_date_as_text(tables):
         table.where(meeting_date="1/7/2031")
 
 
+@pytest.mark.extended
 def test_a_minute_book_is_loaded_once_for_all_its_meetings(monkeypatch):
     minutes = """# Minutes of a meeting of the Pier Committee held on {} May 2031
 Present: Councillors Ash and Elm

@@ -15,7 +15,7 @@ def pack():
     return parsed(FIXTURES / "packs/brackenshire-scrutiny/pack.pdf")
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize("field", sorted(AgendaPack.model_fields.keys() - {"schema_version", "parts"}))
 def test_each_field_has_a_flat_frame(pack, field):
     frame, value = pack.to_frame(field), getattr(pack, field)

@@ -154,6 +154,7 @@ def with_item(title, text):
     return agendaparse.parse_text(f"{head}\n\n## 1. {title}\n\n{text}\n\n## 2. Pond\n\nThe pond was full.\n")
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("text", "kinds", "items"),
     [

@@ -33,7 +33,7 @@ def pounds(pack):
 COSTS = table("Site|Cost", "Quay|4.5", "Slip|2")
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize("paper", [REPORT, APPENDIX, MINUTES], ids=["report", "appendix", "minutes"])
 @pytest.mark.parametrize(
     "around",
@@ -87,6 +87,7 @@ def test_a_first_row_without_figures_is_no_header(first):
     assert found.columns == ("Boat", "Fee")
 
 
+@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("sentence", "is_flagged"),
     [
@@ -106,6 +107,7 @@ def test_only_a_payment_is_unclaimed(sentence, is_flagged):
     assert ("payments-unclaimed" in parse(MINUTES, "<p>", sentence).quality.reasons) == is_flagged
 
 
+@pytest.mark.extended
 def test_a_workbook_has_numbers_for_amounts_and_text_for_references(tmp_path):
     openpyxl = pytest.importorskip("openpyxl")
     pack = parse(REPORT, table("Ref|Site|Fee|Works", "2.10|Quay|£4.50|£1.2m", "2.11|Slip|£3.00|£500k"))
@@ -115,6 +117,7 @@ def test_a_workbook_has_numbers_for_amounts_and_text_for_references(tmp_path):
     assert sheet["C2"].number_format == '"£"#,##0.00'
 
 
+@pytest.mark.extended
 def test_a_workbook_has_pounds_if_the_rows_have_different_scales(tmp_path):
     openpyxl = pytest.importorskip("openpyxl")
     (path,) = write_excel(PackRows(parse(REPORT, table("Site|£000", "Quay|4", "Slip (£m)|2"))), tmp_path / "pack.xlsx")

@@ -80,7 +80,7 @@ PLACES = {
 }
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.extended
 @pytest.mark.parametrize("place", PLACES)
 def test_name_is_read_whole(place):
     paper, people = PLACES[place]

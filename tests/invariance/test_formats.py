@@ -37,7 +37,7 @@ def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
     assert comparable(found, form, NOT_COMPARED) == comparable(original, form, NOT_COMPARED)
 
 
-@pytest.mark.sweep(every=14)
+@pytest.mark.extended
 @pytest.mark.parametrize("name", sorted({*names()} - GRAPHICAL_PACKS))
 def test_plain_text_gives_most_facts(name: str) -> None:
     found = agendaparse.parse(write_form(pdf_of(name), "text"))

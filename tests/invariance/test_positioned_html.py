@@ -32,7 +32,7 @@ def converted(file: Path, form: str) -> bytes:
         return subprocess.run([*COMMANDS[form], copy], capture_output=True, check=True).stdout
 
 
-@pytest.mark.sweep(every=6)
+@pytest.mark.extended
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", TABLES)
 def test_packs_with_tables_give_most_facts(name: str, form: str) -> None:

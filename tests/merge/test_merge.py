@@ -69,6 +69,7 @@ def test_all_evidence_names_its_file(full_pack: AgendaPack, merged: AgendaPack) 
     assert not any(where.file for item in full_pack.agenda for where in item.where)
 
 
+@pytest.mark.extended
 def test_a_paper_in_the_pack_and_in_its_own_file_is_kept_once(pack_bytes: bytes, full_pack: AgendaPack) -> None:
     merged = agendaparse.parse([pack_bytes, *parts(pack_bytes, full_pack)[1:]])
     assert len(merged.reports) == len(full_pack.reports)

@@ -36,7 +36,7 @@ def assert_unharmed(answer, folder):
     return pack
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "path",
     [

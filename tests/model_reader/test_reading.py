@@ -83,6 +83,7 @@ def test_another_kind_drops_the_records_of_the_first(tmp_path):
     assert "kind" in pack.sections[0].model.parts
 
 
+@pytest.mark.extended
 def test_long_minutes_go_in_overlapping_windows(tmp_path):
     filler = "The Clerk spoke about the hedge at some length. " * 20
     body = "".join(f"## {n}. Topic {n}\n\n{filler}\n\nUpshot: plan {n} is adopted.\n\n" for n in range(4, 60))

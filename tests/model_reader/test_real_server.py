@@ -47,6 +47,7 @@ def test_a_value_that_is_not_printed_fails(check, monkeypatch):
         check(MINUTES_ANSWER)
 
 
+@pytest.mark.extended
 def test_a_fault_in_the_protocol_fails(check):
     with pytest.raises(AssertionError, match="HTTP 418"):
         check(error(418, "Teapot"))

@@ -79,7 +79,7 @@ def test_a_redirect_is_not_followed(ask):
     assert other.seen == []
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize("refused", [{"response_format"}, {"temperature"}, {"response_format", "temperature"}])
 def test_options_that_the_server_refuses_are_dropped(ask, refused):
     with chat_server(
@@ -89,7 +89,7 @@ def test_options_that_the_server_refuses_are_dropped(ask, refused):
     assert set(server.seen[-1][1]) == {"model", "messages", "max_tokens", "response_format", "temperature"} - refused
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize("message", ["max_tokens must be at most 8192", "maxOutputTokens is too high", "Bad request"])
 def test_a_limit_that_is_too_high_costs_no_other_option(ask, message):
     with chat_server(lambda body: error(400, message) if 16_000 in body.values() else answering(body)) as server:
@@ -118,7 +118,7 @@ def test_a_passing_error_is_retried(ask, status):
         assert ask(server).sections[0].model.parts
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("response", "requests", "advice"),
     [
@@ -152,6 +152,7 @@ def test_a_failure_leaves_the_rules_result(ask, response, requests, advice):
     assert advice in failure(pack)
 
 
+@pytest.mark.extended
 def test_a_timeout_and_a_closed_port(ask, monkeypatch):
     monkeypatch.setenv("AGENDAPARSE_MODEL_TIMEOUT", "0.05")
     monkeypatch.setattr(client, "RETRIES", 0)
@@ -162,7 +163,7 @@ def test_a_timeout_and_a_closed_port(ask, monkeypatch):
     assert "cannot be reached" in failure(ask(server))
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("response", "message"),
     [
@@ -180,7 +181,7 @@ def test_an_error_that_every_request_would_get_is_raised(ask, response, message)
     assert KEY not in str(raised.value)
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize("finish", ["length", "error", "content_filter", "abort", None])
 def test_an_interrupted_reply_is_not_stored(ask, finish):
     with chat_server(lambda body: completion('{"kind": "minutes", "items": [{"ti', finish)) as server:
@@ -189,6 +190,7 @@ def test_an_interrupted_reply_is_not_stored(ask, finish):
         assert ask(server).sections[0].model.parts
 
 
+@pytest.mark.extended
 def test_an_answer_to_a_request_that_was_cut_is_not_stored(ask):
     with chat_server(lambda body: completion('{"kind": "minutes"}', prompt_tokens=2_050)) as server:
         with pytest.MonkeyPatch.context() as patch:
@@ -230,6 +232,7 @@ def test_the_delay_of_a_rate_limit(body, headers, seconds):
     assert Failure.of(429, body, headers).delay == seconds
 
 
+@pytest.mark.extended
 def test_a_rate_limit_is_waited_for(ask):
     limit = 429, {}, [{"error": {"code": 429, "details": [{"retryDelay": "0.01s"}]}}]
     with chat_server(lambda body: limit if len(server.seen) < 5 else answering(body)) as server:
@@ -265,6 +268,7 @@ def test_the_timeout_ends_a_reply_that_keeps_sending_spaces(ask, monkeypatch):
         assert "did not reply in time" in failure(ask(server))
 
 
+@pytest.mark.extended
 def test_a_query_stays_after_the_route(ask):
     with chat_server() as server:
         server.url += "?api-version=2031-01-01"
@@ -272,7 +276,7 @@ def test_a_query_stays_after_the_route(ask):
     assert server.path == "/v1/chat/completions?api-version=2031-01-01"
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("variables", "sent"),
     [
@@ -289,6 +293,7 @@ def test_the_temperature_and_the_limit(ask, monkeypatch, variables, sent):
     assert {name: value for name, value in server.seen[0][1].items() if type(value) in (int, float)} == sent
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("message", "limits"),
     [
@@ -335,13 +340,14 @@ def test_an_endless_reply_is_stopped_and_not_stored(ask):
         assert ask(server).sections[0].model.parts
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("field", ["reasoning", "reasoning_content"])
 def test_endless_reasoning_is_stopped(ask, field):
     with chat_server(lambda body: streamed(itertools.repeat("Wait, let me check the chair. "), field)) as server:
         assert "repeated itself" in failure(ask(server))
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "ending",
     [
@@ -374,7 +380,7 @@ def test_a_whole_answer_needs_no_finish_reason(ask, form, ending):
     assert len(server.seen) == 1
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("headers", "body"),
     [
@@ -392,7 +398,7 @@ def test_a_failure_with_status_200_is_retried(ask, headers, body):
     assert len(server.seen) == 2
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("opening", ["<think>", ""])  # a template may put the tag in the prompt
 def test_json_in_reasoning_that_was_cut_off_is_not_stored(ask, opening):
     with chat_server(lambda body: completion(opening + 'Perhaps {"kind": "minutes"}, but', "length")) as server:
@@ -401,6 +407,7 @@ def test_json_in_reasoning_that_was_cut_off_is_not_stored(ask, opening):
         assert ask(server).sections[0].model.parts
 
 
+@pytest.mark.extended
 def test_a_server_that_is_loading_is_waited_for(ask):
     with chat_server(lambda body: error(503, "Loading model") if len(server.seen) < 6 else answering(body)) as server:
         assert ask(server).sections[0].model.parts
@@ -429,6 +436,7 @@ def test_a_reply_without_a_finish_reason_is_complete_when_its_json_is(before, fi
     assert Reply(f"<think>{answer}", finish=finish).is_interrupted
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("kind", [b"ping", b"error"])
 def test_an_event_with_a_message_may_only_report_progress(ask, kind):
     events = b'data: {"type": "%s", "message": "busy"}\n\n' % kind

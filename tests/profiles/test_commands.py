@@ -58,6 +58,7 @@ def test_a_mistake_is_reported_once_and_nothing_is_written(command, tmp_path):
     assert not (tmp_path / "archive").exists()
 
 
+@pytest.mark.extended
 def test_batch_parses_again_when_the_profile_changes():
     assert batch("a.md", None) == (1, [])
     assert batch("a.md", ORDAINED) == (1, ["resolved"] * 2)

@@ -80,7 +80,7 @@ def test_a_profile_overrides_the_built_in_meaning_of_a_label():
     check(text, {"attendance": {"absent": ["Reserves"]}}, lambda pack: attendance(pack)[-1], ("Di Oak", "absent"))
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     "printed",
     [

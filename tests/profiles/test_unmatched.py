@@ -48,6 +48,7 @@ def test_a_command_reports_what_matches_in_none_of_its_papers(command, folder):
     )
 
 
+@pytest.mark.extended
 def test_a_partial_parse_reports_nothing(folder):
     assert CliRunner().invoke(app, "parse a.md --parts agenda --profile council.toml").stderr == ""
 

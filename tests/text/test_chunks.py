@@ -122,6 +122,7 @@ def test_the_length_must_be_positive():
         pack_of().chunks(0)
 
 
+@pytest.mark.extended
 def test_the_command_line_writes_json_lines_and_markdown(tmp_path):
     def run(*arguments):
         return run_command("parse", str(PACK), *arguments)

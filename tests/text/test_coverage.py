@@ -11,7 +11,7 @@ from tests.corpus import all_pdfs, name_of
 from tools.benchmark.text_coverage import compare, measure, words
 
 
-@pytest.mark.sweep(every=13)
+@pytest.mark.extended
 @pytest.mark.skipif(shutil.which("pdftotext") is None, reason="Poppler is not installed")
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_all_words_are_there_once(path):

@@ -93,6 +93,7 @@ def test_rates_leave_out_a_list_that_was_not_read(archive):
     assert "Attended 0 of 5 meetings; 1 left out" in oak._repr_html_()
 
 
+@pytest.mark.extended
 def test_control_characters_in_a_file_name_are_escaped(tmp_path):
     unread = paper("June", 3, "4 May", lost=["Ann Ash", "Bo Elm", "Cy Hall"])
     unread = unread.model_copy(update={"source": unread.source.model_copy(update={"name": "a\x1bb.md"})})
@@ -100,13 +101,14 @@ def test_control_characters_in_a_file_name_are_escaped(tmp_path):
         assert "a\\u001bb.md" in run("check", opened.store.url).stdout
 
 
+@pytest.mark.extended
 def test_results_without_links_to_their_votes_are_to_be_parsed_again(tmp_path):
     with archive_of(tmp_path, [paper("May", 1, "4 April")], "0.3.0.5") as old:
         assert "stored before JSON 1.4: 1." in str(agendaparse.check(old))
     assert "stored before JSON 1.4: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("council", "is_inferred", "codes"),
     [
@@ -143,7 +145,7 @@ def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):
     assert "stored before JSON 1.5: 1." in str(agendaparse.check(ROOT / "tests/versions/pack-1.0.json"))
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("status", ["also_present", "officer"])
 def test_visits_count_where_apologies_do(tmp_path, status):
     listed = [(small.CABINET, status), (small.CABINET, status), (small.CABINET, "apologies"), (small.SCRUTINY, status)]

@@ -26,7 +26,7 @@ def saved(tmp_path_factory):
     return unpack(STORED, tmp_path_factory.mktemp("saved"))
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize("name", PACKS)
 def test_each_report_is_listed_once_with_its_own_correction(saved, name):
     parsed = agendaparse.parse(saved / "packs" / name)

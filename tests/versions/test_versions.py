@@ -115,6 +115,7 @@ def test_an_archive_takes_the_new_format_with_its_first_new_chunk(first: Path) -
         assert len(list(archive.packs())) == 3
 
 
+@pytest.mark.extended
 def test_a_later_format_is_refused_by_every_entry_point(tmp_path: Path) -> None:
     small.write(tmp_path)
     archive = agendaparse.open_archive(tmp_path)
@@ -125,6 +126,7 @@ def test_a_later_format_is_refused_by_every_entry_point(tmp_path: Path) -> None:
             entry_point()
 
 
+@pytest.mark.extended
 def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None:
     store = open_store(tmp_path, create=True)
     small.add(store, "c1", small.packs()[:3], failed=True)

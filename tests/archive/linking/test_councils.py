@@ -13,6 +13,7 @@ def column(archive, name):
     return {row["source"].removeprefix("/srv/"): row[name] for row in archive.tables.files.rows()}
 
 
+@pytest.mark.extended
 def test_links_and_paper_numbers_lead_to_their_own_papers(tmp_path):
     link = '<a class="mgAiTitleLnk" href="documents/s1/Minutes.pdf">Minutes</a>'
     papers = {
@@ -26,6 +27,7 @@ def test_links_and_paper_numbers_lead_to_their_own_papers(tmp_path):
     assert column(archive, "council")["b/minutes.md"] is None
 
 
+@pytest.mark.extended
 def test_the_given_council_does_not_replace_a_printed_one(tmp_path):
     papers = {
         "a/page.html": saved_page(("Apologies", ""), ("Quay", "")),

@@ -74,6 +74,7 @@ def test_a_committee_that_meets_twice_on_one_day(query, tmp_path):
         assert [len(meeting.documents) for meeting in found] == [3, 2]
 
 
+@pytest.mark.extended
 def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):
     rows = query(
         {"/a.md": agenda("Pier Lease", "Ferry"), "/b.md": agenda("Pier Lease", time="2 pm", top="REVISED AGENDA")}
@@ -82,7 +83,7 @@ def test_an_agenda_that_is_revised_with_another_time_is_one_meeting(query):
     assert rows("select title from agenda_items") == ["Apologies", "Ferry", "Pier Lease"]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("sums", [("£500", "£5,000"), ("£5,000", "£500")])
 def test_the_file_that_replaced_another_is_preferred(tmp_path, sums):
     for amount in sums:

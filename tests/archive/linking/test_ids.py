@@ -137,6 +137,7 @@ def test_the_council_comes_from_the_other_papers(archive):
     assert column(archive, "files", "name", "council_from")["x.md"] == "pack"
 
 
+@pytest.mark.extended
 def test_an_agenda_takes_the_council_of_its_minutes_but_not_of_other_meetings(tmp_path):
     nameless = AGENDA.replace("# Elmbury District Council\n", "")
     papers = {"/a/1.md": nameless, "/a/2.md": CABINET, "/b/1.md": nameless.replace("4 June", "11 June")}
@@ -162,6 +163,7 @@ def test_people_are_resolved_within_their_meeting(archive):
     assert {person.id for person in archive.person("Mr Bond")} == {key for key in names if names[key] == "Mr T Bond"}
 
 
+@pytest.mark.extended
 def test_a_profile_joins_spellings_and_the_archive_remembers_it(tmp_path):
     linked(tmp_path, {"/a.md": CABINET}).close()
     store = open_store(tmp_path)
@@ -172,6 +174,7 @@ def test_a_profile_joins_spellings_and_the_archive_remembers_it(tmp_path):
         assert "the profile says so" in str([*map(str, person.evidence)])
 
 
+@pytest.mark.extended
 def test_the_timeline_of_a_hit_in_an_appendix(archive):
     timeline = archive.timeline(archive.search("buttresses")[0])
     assert [(event.date.month, event.kind, event.outcome, event.citation.file) for event in timeline.events] == [
@@ -189,6 +192,7 @@ def test_the_timeline_of_a_hit_in_an_appendix(archive):
     assert list(timeline.to_pandas()["kind"])[-1] == "item"
 
 
+@pytest.mark.extended
 def test_the_timeline_on_the_command_line(archive):
     assert "  decision (resolved): that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
     assert "mention only" in run("timeline", archive.store.url, "cracked").stdout  # a word of the report's text
@@ -197,7 +201,7 @@ def test_the_timeline_on_the_command_line(archive):
     assert "no match" in run("timeline", archive.store.url, "zebra").stderr
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("step", [1, -1])
 def test_the_same_files_give_the_same_ids_in_any_order(archive, tmp_path, step):
     for source in list(PAPERS)[::step]:
@@ -218,6 +222,7 @@ def test_adding_a_meeting_loads_only_the_files_of_its_meetings(tmp_path, monkeyp
     assert before <= set(load_catalogue(store).chunks)
 
 
+@pytest.mark.extended
 def test_an_archive_of_the_first_release_is_linked_without_its_files(tmp_path):
     with tarfile.open(ROOT / "tests/versions/format-1.tar.xz") as packed:
         packed.extraction_filter = getattr(tarfile, "data_filter", None)
@@ -228,7 +233,7 @@ def test_an_archive_of_the_first_release_is_linked_without_its_files(tmp_path):
             assert len(archive.tables[table]) > len(archive.tables[table].where(**{name: None})) == 0
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("is_read", [False, True])
 def test_a_run_deletes_the_chunks_that_linking_replaced_unless_they_are_read(tmp_path, is_read):
     store = open_store(tmp_path, create=True)

@@ -119,6 +119,7 @@ def test_a_paper_published_alone_gets_the_meeting_that_lists_it(tmp_path: Path) 
     assert load_catalogue(store).chunks == before
 
 
+@pytest.mark.extended
 def test_a_report_published_alone_is_found_by_its_meeting(tmp_path: Path) -> None:
     store = open_store(tmp_path / "archive", create=True)
     write_papers(

@@ -86,6 +86,7 @@ def test_each_basis_is_listed_once(tmp_path, version):
     ]
 
 
+@pytest.mark.extended
 def test_resolutions_that_were_stored_without_a_basis_have_a_cue(tmp_path):
     decisions(tmp_path, "0.4.0.6", [(LAMPS, 6)], [(PIER, None)])
     part = tmp_path / part_name("resolutions", "c1")

@@ -14,7 +14,7 @@ PACK = agenda("Minutes", "Pier", "Lido") + MINUTES + report("Pier", "it be sold"
 FLAGGED = Quality(needs_review=True, reasons=["unclaimed-text"])
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("flagged", [1, 3])
 def test_only_the_rows_of_the_flagged_paper_are_flagged(tmp_path, flagged):
     pack = agendaparse.parse(PACK.encode())

@@ -96,6 +96,7 @@ def named(people: list[ArchivedPerson]) -> list[tuple[str | None, tuple[str, ...
     return [(person.council, person.spellings) for person in people]
 
 
+@pytest.mark.extended
 def test_people_of_an_archive(archive: Archive) -> None:
     assert named(archive.person("Teal")) == [
         (small.ELMBURY, ("Robert Teal", "Teal")), (small.ASHWICK, ("J. Teal",)),

@@ -81,6 +81,7 @@ def test_sql_reads_nothing_else_and_writes_nothing(archive: Archive, statement: 
         archive.sql(statement)
 
 
+@pytest.mark.extended
 def test_a_misspelt_table_gets_a_suggestion(folder: str) -> None:
     with agendaparse.open_archive(folder) as opened, pytest.raises(UsageError, match='Did you mean "resolutions"'):
         opened.sql("select * from resolution")
@@ -100,7 +101,7 @@ def test_every_table_is_available_to_the_first_query(folder: str) -> None:
             assert opened.sql("select count(*) from rag_rows where status = $s", {"s": "green"}).fetchall() == [(6,)]
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.extended
 @pytest.mark.parametrize("name", ["council=Elsewhere/ref=7", "packs [2031] *", "it's"])
 def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive, tmp_path: Path, name: str) -> None:
     small.write(tmp_path / name)
@@ -109,6 +110,7 @@ def test_special_characters_in_the_archive_path_have_no_effect(archive: Archive,
         assert opened.sql(query).fetchall() == archive.sql(query).fetchall()
 
 
+@pytest.mark.extended
 def test_sql_does_not_read_other_scratch_files(folder: str) -> None:
     with tempfile.NamedTemporaryFile("w", suffix=".csv") as other:
         other.write("a\n1\n")
@@ -201,6 +203,7 @@ def test_a_history_crosses_quarters_rewordings_and_editions(archive: Archive) ->
         archive.rag_history()
 
 
+@pytest.mark.extended
 def test_two_actions_with_one_reference_stay_separate(tmp_path: object) -> None:
     store = small.write(f"{tmp_path}/archive")
     other = small.rag(dt.date(2031, 3, 4), "blue", title="Sell the town hall")
@@ -222,6 +225,7 @@ def test_packs_are_loaded_in_full(archive: Archive) -> None:
         archive.pack("0" * 64)
 
 
+@pytest.mark.extended
 def test_later_commits_are_seen_after_refresh(tmp_path: object) -> None:
     store = small.write(f"{tmp_path}/archive")
     with agendaparse.open_archive(store.url) as opened:

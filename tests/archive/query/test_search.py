@@ -69,7 +69,7 @@ def test_filters_and_operators(archive: Archive, words: str, options: dict[str, 
     assert len(archive.search(words, **options)) == number
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize(
     ("council", "queries"),
     [
@@ -104,6 +104,7 @@ def test_any_text_is_a_valid_query(archive: Archive, words: str) -> None:
     assert all(hit.highlights for hit in archive.search(f"oak {words}", limit=1))
 
 
+@pytest.mark.extended
 def test_the_index_adds_new_chunks_and_drops_replaced_ones(tmp_path: Path) -> None:
     store = small.write(tmp_path / "archive")
     with agendaparse.open_archive(store.url) as opened:

@@ -54,6 +54,7 @@ def test_warnings(lists, why):
     assert all(why in text for text in warnings)
 
 
+@pytest.mark.extended
 def test_the_table_and_the_person_have_the_warning(tmp_path):
     with linked(tmp_path, PAPERS) as archive:
         (stored,) = archive.tables.persons.where(name="Ann Ash").rows()

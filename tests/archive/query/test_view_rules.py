@@ -64,6 +64,7 @@ def test_a_title_with_exactly_the_lowest_score_matches(monkeypatch):
     assert plans._on_date(plans._Entry(item, "Cabinet"), [item]) is item
 
 
+@pytest.mark.extended
 def test_an_item_is_deferred_unless_its_decision_first_settles_it(tmp_path):
     cases = {
         "Quay": ("that the map be formally adopted and the poll be deferred", False),
@@ -79,6 +80,7 @@ def test_an_item_is_deferred_unless_its_decision_first_settles_it(tmp_path):
     assert found == {title for title, (_, is_deferred) in cases.items() if is_deferred}
 
 
+@pytest.mark.extended
 def test_a_recommendation_keeps_its_lead_in(tmp_path):
     head = report("Quay Sale").partition("Recommendation")[0]
     papers = {"report.md": f"{head}Recommendation\n\nCabinet is asked to note:\n\nThe price.\n"}

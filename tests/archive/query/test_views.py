@@ -209,6 +209,7 @@ def test_the_decision_of_one_member_counts_once_on_its_own_date(archive):
     assert not len(archive.meeting("Elmbury", "Cabinet", "2030-06-04").tables.decisions.where(basis="record"))
 
 
+@pytest.mark.extended
 def test_the_released_recipes_still_run(archive):
     recipes = Path(__file__).with_name("released_recipes.sql").read_text("utf8").split(";")
     answers = [archive.sql(recipe).fetchall() for recipe in recipes]
@@ -221,6 +222,7 @@ def test_averages_are_not_payments(header, expected):
     assert sum(cell.payment for row in cells for cell in row) == expected
 
 
+@pytest.mark.extended
 def test_a_list_in_two_papers_counts_once_and_a_row_that_only_one_has_is_doubtful(tmp_path):
     papers = {
         "june/minutes.md": minutes(("Finance", PAID.replace("Signs", "Signs, by BACS"))),

@@ -116,6 +116,7 @@ def links_of(store):
                    bytes.fromhex(row["to_pack"]).strip(b"\0").decode()) for row in rows)  # fmt: skip
 
 
+@pytest.mark.extended
 def test_documents_of_one_meeting_are_linked(store):
     published = dt.date(2031, 3, 20)
     write_packs(store, pack("first", published=published), pack("second", published=published + dt.timedelta(3)))
@@ -133,6 +134,7 @@ def test_documents_of_one_meeting_are_linked(store):
     assert load_catalogue(store).chunks == chunks  # nothing new, nothing written
 
 
+@pytest.mark.extended
 def test_stale_links_are_replaced(store):
     published = dt.date(2031, 3, 20)
     write_packs(store, pack("first", published=published), pack("third", published=published + dt.timedelta(6)))

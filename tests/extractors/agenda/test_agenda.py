@@ -44,7 +44,7 @@ def test_house_styles(name: str) -> None:
     assert found == sheet.expected["agenda"]
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.extended
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
 def test_fixtures(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8")).get("agenda", [])
@@ -251,6 +251,7 @@ def test_only_a_supplement_may_leave_numbers_out(text: str, reported: bool) -> N
     assert [note.code for note in ctx.diagnostics] == (["agenda-number-gap"] if reported else [])
 
 
+@pytest.mark.extended
 def test_every_item_cites_its_source() -> None:
     for name in sheet_names():
         sheet = read_sheet(name)

@@ -78,7 +78,7 @@ def test_disagreeing_totals(file: str) -> None:
     assert codes(pack) == ["status-conflict", "status-from-wrong-column"]
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("file", ["pack.pdf", "pack-untagged.pdf"])
 def test_tables_that_run_over_many_pages(file: str) -> None:
     pack = fixture_pack("marshfold-plan", file)

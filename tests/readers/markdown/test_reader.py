@@ -355,7 +355,7 @@ def test_read_from_bytes() -> None:
     assert (document.media_type, document.paged, len(document.items)) == ("text/markdown", False, 2)
 
 
-@pytest.mark.sweep(every=4)
+@pytest.mark.extended
 @pytest.mark.parametrize("unit", ["\t", "|", "<div>", "* ", "[", "<table>", "a\tb\n", "# \f"])
 def test_work_grows_linearly_with_hostile_text(unit: str) -> None:
     def calls(repeats: int) -> int:

@@ -127,7 +127,7 @@ class CrashingEngine(FailingEngine):
         raise IndexError("index 250 is out of bounds")
 
 
-@pytest.mark.sweep(every=2)
+@pytest.mark.extended
 @pytest.mark.parametrize("engine", [FailingEngine(), CrashingEngine()])
 def test_an_engine_failure_loses_only_its_page(engine: FailingEngine) -> None:
     data = image_only(untagged("wickmere-parish"), dpi=60)

@@ -89,7 +89,7 @@ def slips(style, seed):
         yield clean, "".join(map(str.__add__, gaps, entries)), touched
 
 
-@pytest.mark.sweep(every=17)
+@pytest.mark.extended
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("reader", READERS)
 def test_the_other_entries_do_not_change(reader, style):
@@ -112,7 +112,7 @@ LINE_READERS = {
 }
 
 
-@pytest.mark.sweep(every=5)
+@pytest.mark.extended
 @pytest.mark.parametrize("form", ["{} {}", "Councillor {} {}"])
 @pytest.mark.parametrize("reader", LINE_READERS)
 def test_the_other_lines_of_a_list_do_not_change(reader, form):
