@@ -52,8 +52,9 @@ lint: $(VENV)/installed-test
 types: $(VENV)/installed-test
 	$(BIN)/mypy
 
+# One process, because workers would repeat a fifth of this short run. With idle cores, `ARGS=-n2` ends sooner.
 tests: $(VENV)/installed-test
-	$(PYTEST) -m "not (timing or extended or $(NEEDS_MORE))" $(ARGS)
+	$(BIN)/pytest --quiet -m "not (timing or extended or $(NEEDS_MORE))" $(ARGS)
 
 # Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
 constraints:

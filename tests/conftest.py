@@ -40,15 +40,6 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     return True if config.option.quick and collection_path in {ROOT / "tests" / name for name in NOT_QUICK} else None
 
 
-@pytest.hookimpl(wrapper=True)
-def pytest_make_collect_report(collector: pytest.Collector):
-    """Let one worker compile a module and its imports, so that the others only load the bytecode."""
-    if not isinstance(collector, pytest.Module):
-        return (yield)
-    with run_cache.one_at_a_time(("collect", collector.nodeid)):
-        return (yield)
-
-
 def pytest_itemcollected(item: pytest.Item) -> None:
     add_markers(item)
 
