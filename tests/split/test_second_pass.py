@@ -31,7 +31,7 @@ def kinds(*papers):
     return [section.kind for section in parse(*papers).sections]
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("before", [[FRONT], [FRONT, MINUTES], [FRONT, report("Tree Plan")]])
 @pytest.mark.parametrize(
     "paper",
