@@ -8,6 +8,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Item
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.values import has_digits
 from agendaparse.layout.block_builder import make_block
 
 MAX_FOOTNOTES = 12  # on one page
@@ -41,13 +42,12 @@ def _is_footnote_above(item: Item, block: Block) -> bool:
 
 def is_footnote(block: Block, text_size: int = 0) -> bool:
     """Whether a block starts with a superscript number, or with any mark in type smaller than `text_size`."""
-    if text_size and 0 < block.size <= FOOTNOTE_SIZE_RATIO * text_size:
-        printed = f"{block.label} {block.text[:4]}" if block.label else block.text
-        if _FOOTNOTE_MARK.match(printed):
-            return True
+    printed = f"{block.label} {block.text[:4]}" if block.label else block.text
+    if 0 < block.size <= FOOTNOTE_SIZE_RATIO * text_size and _FOOTNOTE_MARK.match(printed):
+        return True
     if not block.lines:
         return _SUPERSCRIPT_NUMBER.match(block.text) is not None
-    if not block.lines[0].text[:1].isdigit():
+    if not has_digits(block.lines[0].text[:1]):
         return False
     runs = [run for run in block.lines[0].runs if run.text.strip()][:2]
     return len(runs) > 1 and (runs[0].superscript or runs[0].style.size <= MARK_SIZE_RATIO * runs[1].style.size)
