@@ -24,7 +24,7 @@ from tests.gate.papers import fixture_papers, papers
 from tools.benchmark.bench import source_of
 
 # The releases that could save corrections.
-RELEASES = ("a1d3603f", "e9fddbec", "f527a7e5", "f4686c3a", "ff13bfae", "89fe0001", "54b998b6")
+RELEASES = ("a1d3603f", "e9fddbec", "f527a7e5", "f4686c3a", "ff13bfae", "89fe0001", "54b998b6", "fdd18554")
 ITEM = "minutes[0].items[0]"
 MAIN_FIELDS = {
     "agenda[0]": "title", "membership[0]": "person", "minutes[0].attendance[0]": "person", ITEM: "title",
