@@ -8,7 +8,7 @@ from typing import get_args
 from agendaparse import models as m
 
 HERE = (m.Where(page=3, label="1", bbox=(72, 90.5, 523.27, 104.125)),)
-OVER = (*HERE, m.Where(page=4, label="2", bbox=(72, 72, 523.27, 120), file="front.pdf"))
+OVER = (*HERE, m.Where(page=4, label="2", bbox=(72, 72, 523.27, 120), file="front.pdf", lines=(7, 9)))
 BLOCKS = (
     m.SectionBlock(kind="heading", level=1, label="1.", text="Reserves", where=HERE),
     m.SectionBlock(

@@ -36,7 +36,7 @@ def check_counted_pages(papers: Iterable[Paper], ctx: Context) -> None:
         start = counted[-1].pdf_page + 1
         if found:
             message = f"The page numbers run to {total}, but {' and '.join(found)}."
-            where = (ctx.cite_box(counted[0].pdf_page),)
+            where = ctx.cite_page(counted[0].pdf_page)
             ctx.diagnostics.append(
                 Diagnostic(code="pages-out-of-count", message=message, where=where, counts={"pages": total})
             )

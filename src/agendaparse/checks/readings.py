@@ -41,7 +41,7 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
     )
     if unheaded >= (1 if found else MIN_UNHEADED_PARAGRAPHS):
         message = "No headings were found for most of the business of the minutes, so it is returned as one item."
-        return [Diagnostic(code="items-unreadable", message=message, where=(ctx.cite_box(paper.first_page),))]
+        return [Diagnostic(code="items-unreadable", message=message, where=ctx.cite_page(paper.first_page))]
     if not found or confidence >= MIN_CONFIDENCE:
         return []
     worst_first = sorted(candidates, key=lambda one: -one.error_probability)
@@ -70,7 +70,7 @@ def check_outline(choice: Choice[Sequence[HeadingCandidate]] | None, paper: Pape
         return []
     kind = paper.kind.replace("_", " ")
     best = choice.best
-    where = (ctx.cite_box(paper.first_page),)
+    where = ctx.cite_page(paper.first_page)
     used = len(best.value)
     if best.objection:
         message = f"No items are returned for the {kind}. The best outline was rejected because {best.objection}."
@@ -106,7 +106,7 @@ def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) ->
 
     A tie is no warning, because the borders and tags behind the reading that was used then decide.
     """
-    where = (ctx.cite_box(paper.first_page),)
+    where = ctx.cite_page(paper.first_page)
     if choice.runner_up is None or choice.margin is None or choice.margin >= 0:
         return []
     values = zip(("title", "committee", "date"), choice.best.value.values, choice.runner_up.value.values, strict=True)
@@ -130,7 +130,7 @@ def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagn
         Diagnostic(
             code=code,
             message=f"{finding}: {', '.join(names[:NAMES_SHOWN])}{' …' if len(names) > NAMES_SHOWN else ''}",
-            where=(ctx.cite_box(paper.first_page),),
+            where=ctx.cite_page(paper.first_page),
             counts={unit: len(names)},
         )
         for code, finding, unit, names in findings

@@ -15,7 +15,7 @@ from agendaparse.document.blocks import (
     Segment,
     Table,
 )
-from agendaparse.document.content import Image, Link, Run, Shape, Style
+from agendaparse.document.content import Image, Link, Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.layout import DocumentLayout, PageLayout
 from agendaparse.document.notice import Notice
@@ -49,6 +49,7 @@ __all__ = [
     "Run",
     "Segment",
     "Shape",
+    "SourceLine",
     "Spans",
     "Style",
     "Table",

@@ -6,9 +6,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, fields, replace
 from functools import cached_property, lru_cache
 from operator import attrgetter
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, TypeVar
 
-from agendaparse.document.content import Run, Shape, Style
+from agendaparse.document.content import Run, Shape, SourceLine, Style
 from agendaparse.document.geometry import Box
 from agendaparse.document.position import STANDALONE, Position
 from agendaparse.document.role import Role, RoleName
@@ -91,6 +91,7 @@ class Block:
         pages: The PDF pages it is on; (None,) for sources without pages.
         tag: Its type in the structure tree, or None if it was found from geometry alone.
         links: The targets of its hyperlinks.
+        source_lines: The lines of a text file that it was read from, if it has no `lines`; see `source_lines_of`.
         role: Its function in its paper; None on layout's own blocks.
         sources: The blocks of the page that it was copied from.
         number: Its parsed label; None for a bullet.
@@ -120,6 +121,7 @@ class Block:
     pages: tuple[int | None, ...] = (None,)
     tag: str | None = None
     links: tuple[str, ...] = ()
+    source_lines: tuple[SourceLine, ...] = field(default=(), compare=False, repr=False)
     role: Role | None = None
     sources: tuple[Block, ...] = field(default=(), compare=False, repr=False)
     number: Label | None = field(default=None, compare=False)
@@ -345,6 +347,7 @@ class Furniture:
     box: Box
     rotation: int = 0
     value: str | None = None
+    source_lines: tuple[SourceLine, ...] = field(default=(), compare=False, repr=False)
 
 
 @lru_cache(maxsize=256)
@@ -353,8 +356,13 @@ def is_bullet(label: str) -> bool:
     return label == "o" or not any(c.isalnum() for c in label)
 
 
-def lines_with(lines: Sequence[Line], text: str) -> Sequence[Line]:
+AnyLine = TypeVar("AnyLine", Line, SourceLine)
+
+
+def lines_with(lines: Sequence[AnyLine], text: str) -> Sequence[AnyLine]:
     """Return the fewest consecutive lines that contain `text`, or all lines if it is not found."""
+    if len(lines) < 2:
+        return lines
     wanted = _alphanumeric_only(text)
     texts = [_alphanumeric_only(line.text) for line in lines]
     at = "".join(texts).find(wanted)

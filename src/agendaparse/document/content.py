@@ -23,6 +23,13 @@ class Style(NamedTuple):
     fill: int | None = None
 
 
+class SourceLine(NamedTuple):
+    """The number of a line in a text file, from 1, and the words that a run or block has from it."""
+
+    number: int
+    text: str
+
+
 @dataclass(slots=True)
 class Run:
     """Consecutive characters in one style and direction.
@@ -42,6 +49,7 @@ class Run:
         link: The target of its hyperlink, once layout has matched links to runs.
         hidden: Whether it is drawn in invisible mode or clipped away, like the OCR layer of a scan.
         starts_column: Whether it is known to start a column, however narrow the gap before it.
+        source_lines: The lines of a text file that it was read from.
     """
 
     text: str
@@ -58,6 +66,7 @@ class Run:
     hidden: bool = False
     link: str | None = None
     starts_column: bool = False
+    source_lines: tuple[SourceLine, ...] = ()
 
 
 @dataclass(slots=True)
@@ -92,6 +101,7 @@ class Image:
     mcid: int | None = None
     colour: int | None = None
     outline: tuple[tuple[float, float], ...] = ()
+    source_lines: tuple[SourceLine, ...] = field(default=(), compare=False, repr=False)
 
 
 @dataclass(slots=True)

@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights, read_header, table_text, visible_text
@@ -117,6 +118,7 @@ def _merged(main: Block, blocks: Sequence[Block], label: str | None, text: str) 
         label=label,
         text=text,
         lines=[line for block in blocks for line in block.lines],
+        source_lines=source_lines_of(blocks),
         pages=tuple(dict.fromkeys(page for block in blocks for page in block.pages)),
     )
 
@@ -168,14 +170,14 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
         level=None if block.kind == "paragraph" else max(block.level, 1),
         label=label,
         text=block.text,
-        where=ctx.cite_each(block.where),
+        where=ctx.cite_lines(block) or ctx.cite_each(block.where),
     )
     return with_page_breaks(record, [(block.text, [block])]) if ctx.paged and len(record.where) > 1 else record
 
 
 def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
-    where = ctx.cite_each(table_locations(grid))
+    where = ctx.cite_lines(grid) or ctx.cite_each(table_locations(grid))
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
     header = read_header(grid)

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Item
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.values import has_digits
@@ -85,7 +86,9 @@ def _last_line_is_full(block: Block) -> bool:
 def join_blocks(above: Block, below: Block) -> Block:
     """One paragraph from two halves."""
     if not above.lines or not below.lines:
-        return replace(above, text=f"{above.text} {below.text}".strip(), pages=(*above.pages, *below.pages))
+        text = f"{above.text} {below.text}".strip()
+        source_lines = source_lines_of([above, below])
+        return replace(above, text=text, pages=(*above.pages, *below.pages), source_lines=source_lines)
     kind, level = above.kind, above.level
     if kind == "heading" != below.kind:
         kind, level = "paragraph" if above.label is None else "list_item", 0

@@ -19,6 +19,7 @@ from agendaparse.document import (
     Run,
     Table,
 )
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
@@ -281,4 +282,4 @@ def _without_position(item: Item) -> Item:
 
 
 def _block_without_position(block: Block) -> Block:
-    return replace(block, lines=[], pages=(None,))
+    return replace(block, lines=[], pages=(None,), source_lines=source_lines_of([block]))

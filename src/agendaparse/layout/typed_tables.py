@@ -10,6 +10,7 @@ from itertools import groupby, pairwise
 from math import floor
 
 from agendaparse.document import Block, Box, Cell, Item, Line, Run, Segment, Table
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar.tables.typed_rows import LISTED, TypedTable, is_group_heading
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.text_widths import printed_length
@@ -181,7 +182,7 @@ def _table_of_blocks(typed: TypedTable, blocks: Sequence[Block]) -> Table:
     width = typed.width
     cells = []
     for number, (row, texts) in enumerate(zip(typed.rows, typed.texts, strict=True)):
-        block = blocks[min(row)]
+        block = replace(blocks[min(row)], source_lines=source_lines_of(blocks[index] for index in row))
         is_header = typed.has_header and number == 0
         colspan = width if is_group_heading(row) else 1
         for column, text in enumerate(texts):

@@ -9,8 +9,9 @@ from dataclasses import dataclass
 from itertools import accumulate, pairwise
 from typing import NamedTuple
 
-from agendaparse.document import Block, Box, Item, PageLayout, Table
+from agendaparse.document import Block, Box, Item, PageLayout, SourceLine, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
+from agendaparse.document.source_lines import line_numbers_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
@@ -35,6 +36,7 @@ class Entry:
         block: Its block; None for a running head, a logo's alternative text or the file's title.
         box: The box of a running head or logo.
         same_row: Whether it follows another entry in a table row.
+        source_lines: The lines of a text file that a running head or logo is from.
     """
 
     number: int
@@ -44,6 +46,7 @@ class Entry:
     block: Block | None = None
     box: Box | None = None
     same_row: bool = False
+    source_lines: tuple[SourceLine, ...] = ()
 
 
 class Position(NamedTuple):
@@ -106,6 +109,15 @@ def locations_of(spans: Iterable[Span]) -> list[Location]:
     found = [one for span in spans for fragment in span.fragments for one in fragment.locations()]
     boxed = sorted(((page, box) for page, box in found if page is not None and box is not None), key=lambda one: one[0])
     return boxes_by_page(boxed) if boxed else list(dict.fromkeys(found))
+
+
+def lines_of(spans: Iterable[Span]) -> Iterator[int]:
+    """The numbers of the lines of a text file that the spans are from."""
+    for fragment in (fragment for span in spans for fragment in span.fragments):
+        if fragment.entry.block is None:
+            yield from (line.number for line in fragment.entry.source_lines)
+        else:
+            yield from line_numbers_of([fragment.entry.block], fragment.text)
 
 
 def words_of(text: str) -> list[str]:
@@ -213,14 +225,16 @@ def entries_of(
     """
     shown = page.number if paged else None
     around = [
-        (properties.get("Title"), None, "file title", None),
-        *((image.alt, shown, "logo", image.box) for image in page.images),
-        *((one.text, shown, "margin", one.box) for one in page.furniture),
+        (properties.get("Title"), None, "file title", None, ()),
+        *((image.alt, shown, "logo", image.box, image.source_lines) for image in page.images),
+        *((margin.text, shown, "margin", margin.box, margin.source_lines) for margin in page.furniture),
     ]
     entries: list[Entry] = []
-    for text, number, hint, box in around:
+    for text, number, hint, box, lines in around:
         if text and _WORD.search(text):
-            entries.append(Entry(first + len(entries), " ".join(text.split()), number, hint, box=box))
+            entries.append(
+                Entry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
+            )
     for block, same_row in _blocks(items):
         if text := " ".join(block.full_text.split()):
             number = block.first_page if paged else None

@@ -65,6 +65,12 @@ def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float,
     return x0, top, x1, bottom
 
 
+def _validate_lines(lines: tuple[int, int]) -> tuple[int, int]:
+    if not 1 <= lines[0] <= lines[1]:
+        raise ValueError("lines must be [first, last] with 1 <= first <= last")
+    return lines
+
+
 TextMap = Annotated[Mapping[str, str], AfterValidator(FrozenMap)]
 """Printed label or column → printed text, in printed order."""
 
@@ -81,6 +87,9 @@ TimeOfDay = Annotated[
 
 BBox = Annotated[tuple[FiniteFloat, FiniteFloat, FiniteFloat, FiniteFloat], AfterValidator(_validate_box)]
 """`[x0, top, x1, bottom]` in PDF points from the top-left corner of the page as read, to two decimals."""
+
+LineRange = Annotated[tuple[int, int], AfterValidator(_validate_lines)]
+"""`[first, last]` line of a text file, from 1. Both are included."""
 
 PdfPage = Annotated[int, Field(ge=1)]
 """A PDF page: the position of a page in the file, from 1, as opposed to its printed page number."""
@@ -112,7 +121,7 @@ class Model(BaseModel):
                 continue
             if isinstance(value, Model) and type(value).__str__ is Model.__str__:
                 yield from ((f"{name}.{inner}", short) for inner, short in islice(value._short_fields(), 1))
-            elif isinstance(value, tuple | dict) and name != "bbox":
+            elif isinstance(value, tuple | dict) and name not in ("bbox", "lines"):
                 yield name, f"[{len(value)} {plural('item', len(value))}]"
             else:
                 yield name, _quoted(value) if isinstance(value, str) else str(value)
@@ -126,7 +135,7 @@ class Model(BaseModel):
 
 
 class Where(Model):
-    """The page and box where a record is printed: its evidence.
+    """The page and box where a record is printed, or its lines in a text file: its evidence.
 
     A record that runs over several pages has one of these per page. If the source has no pages or no
     geometry (Markdown, file properties), those fields are null.
@@ -142,17 +151,27 @@ class Where(Model):
         ),
     )
     file: str | None = Field(default=None, description="In a merged pack, the file it is from; else null.")
+    lines: LineRange | None = Field(
+        default=None, description="[first, last] line in a text or Markdown file, counted from 1; else null."
+    )
 
     # Layout puts a source without pages on synthetic ones. Their numbers mean nothing outside the parse, so this is not
     # a field: it is not stored, copied or compared.
     __slots__ = ("_synthetic_page",)
 
 
-def on_synthetic_page(page: int | None, label: str | None) -> Where:
+def on_synthetic_page(page: int | None, label: str | None, lines: tuple[int, int] | None = None) -> Where:
     """The evidence in a source without pages, from which the checks can still tell its section."""
-    where = Where(page=None, label=label)
+    where = Where(page=None, label=label, lines=lines)
     object.__setattr__(where, "_synthetic_page", page)
     return where
+
+
+def with_lines(where: Where, lines: tuple[int, int] | None) -> Where:
+    """A copy of some evidence with other lines, on the same synthetic page."""
+    copy = where.model_copy(update={"lines": lines})
+    object.__setattr__(copy, "_synthetic_page", layout_page(where))
+    return copy
 
 
 def layout_page(where: Where) -> int | None:

@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from agendaparse import models
-from agendaparse.document import Block, Box, Document, Table
+from agendaparse.document import Block, Document, Table
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.agenda.records.documents import with_documents
 from agendaparse.extractors.common.context import Context
@@ -119,7 +119,6 @@ def _source(document: Document) -> models.Source:
 
 
 def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.Section:
-    boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in paper.pages)
     watermarks = [one.text for page in paper.pages[:2] for one in page.furniture if one.kind == "watermark"]
     return models.Section(
         kind=paper.kind,
@@ -129,5 +128,5 @@ def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.S
         last_page=paper.last_page if ctx.paged else None,
         watermark=max(watermarks, key=len, default=None) or None,
         blocks=ctx.guarded(extract_blocks, paper, ctx, joins) or (),
-        where=tuple(dict.fromkeys(ctx.cite_box(number, box) for number, box in boxes)),
+        where=ctx.cite_pages(paper.pages),
     )

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from agendaparse.document import DocumentLayout, Notice
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
@@ -162,7 +163,9 @@ def check_pack(stages: Stages) -> Stages:
 def context_of(layout: DocumentLayout) -> Context:
     """A context that cites the pages of a layout."""
     printed = {page.number: page.printed_number for page in layout.pages if page.printed_number is not None}
-    return Context(printed, layout.source.properties, paged=layout.paged, measured=layout.source.measured)
+    source = layout.source
+    line_index = LineIndex(layout) if source.has_source_lines else None
+    return Context(printed, source.properties, paged=layout.paged, measured=source.measured, line_index=line_index)
 
 
 def _with_decisions(
@@ -184,5 +187,5 @@ def _extent(paper: Paper) -> tuple[Place, int, int]:
 
 
 def _diagnostic(note: Notice, ctx: Context) -> Diagnostic:
-    where = () if note.page is None else (ctx.cite_box(note.page, note.box),)
+    where = () if note.page is None else ctx.cite_page(note.page, note.box)
     return Diagnostic(code=note.code, message=note.message, counts=note.counts or {}, where=where)

@@ -7,8 +7,12 @@ import re
 from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
+from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.html.error_pages import error_title
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
+
+LINE_FORMATS = ("text/plain", "text/markdown")
+"""The media types whose lines are cited."""
 
 _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
 
@@ -43,6 +47,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     document.name = source.name
     document.sha256 = source.sha256
     document.media_type = kind
+    if text and kind in LINE_FORMATS:
+        set_source_lines(document, text)
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:
@@ -55,9 +61,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
 
 def _check_size(text: str, kind: str, name: str) -> None:
     """Refuse a text that exceeds a limit. Markup, scripts and embedded pictures do not count as characters."""
-    plain = kind in ("text/plain", "text/markdown")
     counts = [(text.count("\f"), limits.MAX_PAGES, "pages"), (text.count("<"), limits.MAX_TAGS, "tags")]
-    if plain:
+    if kind in LINE_FORMATS:
         counts.append((text.count("\n"), limits.MAX_LINES, "lines"))
     if len(text) > limits.MAX_CHARACTERS:
         markup = sum(match.end() - match.start() for match in _MARKUP.finditer(text)) if kind != "text/plain" else 0

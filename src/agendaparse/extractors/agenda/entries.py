@@ -14,6 +14,7 @@ from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Cell, Item, Position, RoleName, Table
 from agendaparse.document.rows import group_into_rows, top_of
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.agenda.columns import (
     MAX_FIELD_WORDS,
     LooseColumns,
@@ -187,6 +188,7 @@ def _join(above: Block, entry: Block) -> Block:
         above,
         text=join_lines([above.text, entry.text]),
         lines=[*above.lines, *entry.lines],
+        source_lines=source_lines_of([above, entry]),
         sources=above.sources + entry.sources,
         side_blocks=above.side_blocks + entry.side_blocks,
     )
@@ -281,6 +283,7 @@ def numbered_entry(number: Block, entry: Block) -> Block:
     return replace(
         with_number(number, entry), kind="list_item", label=_number_text(number), number=None, position=number.position,
         lines=[*number.lines, *entry.lines], pages=tuple(dict.fromkeys(number.pages + entry.pages)),
+        source_lines=source_lines_of([number, entry]),
     )  # fmt: skip
 
 

@@ -9,6 +9,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Block, Role, RoleName
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import parse_standalone_name
@@ -64,6 +65,7 @@ def _with_title(heading: Block, title: Block) -> Block:
         heading,
         text=title.full_text.rstrip(":"),
         lines=[*heading.lines, *title.lines],
+        source_lines=source_lines_of([heading, title]),
         sources=heading.sources + title.sources,
         side_blocks=heading.side_blocks + title.side_blocks,
     )

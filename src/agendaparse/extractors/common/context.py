@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from agendaparse.diagnostics import Severity
-from agendaparse.document import Block, Box, Cell, Line, Table
+from agendaparse.document import Block, Box, Cell, Line, PageLayout, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
+from agendaparse.document.source_lines import line_numbers_of, line_numbers_on
+from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.models.common import Where, on_synthetic_page
 from agendaparse.models.diagnostic import Diagnostic
 
@@ -28,6 +30,7 @@ class Context:
         properties: The file's document information ("Title" and so on).
         paged: Whether the source has pages. If not, evidence has only the printed page.
         measured: Whether the source has coordinates. If not, evidence has no boxes.
+        line_index: The lines of a text file, which are cited in place of boxes; None for other formats.
         diagnostics: The diagnostics added so far, in order.
     """
 
@@ -38,19 +41,23 @@ class Context:
         *,
         paged: bool = True,
         measured: bool = True,
+        line_index: LineIndex | None = None,
     ) -> None:
         """Start with no diagnostics."""
         self.labels = labels or {}
         self.properties = properties or {}
         self.paged = paged
         self.measured = measured
+        self.line_index = line_index
         self.diagnostics: list[Diagnostic] = []
         self._locations_by_id: dict[int, tuple[Citable, list[Location]]] = {}  # keyed by id()
         self._citations: dict[tuple[int | None, Box | None], Where] = {}
 
     def fresh(self) -> Context:
         """A context for the same document without any diagnostics, for an alternative reading."""
-        return Context(self.labels, self.properties, paged=self.paged, measured=self.measured)
+        return Context(
+            self.labels, self.properties, paged=self.paged, measured=self.measured, line_index=self.line_index
+        )
 
     def guarded(self, extract: Callable[..., T], *arguments: object, about: Iterable[Citable] = ()) -> T | None:
         """Call an extractor. If it raises, log the traceback, add an `extractor-failed` diagnostic and return None.
@@ -79,6 +86,10 @@ class Context:
             things: The blocks, cells, tables or lines it was read from.
             text: If given, only the lines that contain this text are cited.
         """
+        if self.line_index:
+            things = tuple(_flatten(things))
+            if cited := self.cite_lines(*things, text=text):
+                return cited
         if len(things) == 1 and not text and isinstance(things[0], (Block, Cell)):  # most records
             return self.cite_each(self._locations(things[0]))
         locations: list[Location] = []
@@ -89,8 +100,24 @@ class Context:
                 locations.extend(self._locations(thing))
         return self.cite_each(_by_page(locations))
 
-    def cite_each(self, locations: Iterable[Location]) -> tuple[Where, ...]:
-        """Return the evidence for locations that are on different pages."""
+    def cite_lines(self, *things: Citable | Iterable[Citable], text: str | None = None) -> tuple[Where, ...]:
+        """Return the lines of a text file that some things were read from; nothing for other formats."""
+        return self.line_index.cite(line_numbers_of(_flatten(things), text)) if self.line_index else ()
+
+    def cite_pages(self, pages: Sequence[PageLayout]) -> tuple[Where, ...]:
+        """Return the evidence for the pages of a paper. Of a page that it shares, only its own lines are cited."""
+        boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in pages)
+        lines = (line for page in pages for line in line_numbers_on(page))
+        return self.cite_each(dict.fromkeys(boxes), lines)
+
+    def cite_page(self, page: int | None, box: Box | None = None) -> tuple[Where, ...]:
+        """Return the evidence for a page, or for a box on it that is not a block, such as a running head."""
+        return self.cite_each([(page, box)], self.line_index.lines_at(page, box) if self.line_index else ())
+
+    def cite_each(self, locations: Iterable[Location], lines: Iterable[int] = ()) -> tuple[Where, ...]:
+        """Return the evidence for locations that are on different pages or, in a text file, for their lines."""
+        if self.line_index and (cited := self.line_index.cite(lines)):
+            return cited
         found = [self.cite_box(page, box) for page, box in locations]
         return tuple(found if len(found) == 1 or (self.paged and self.measured) else dict.fromkeys(found))
 
@@ -121,11 +148,11 @@ class Context:
     ) -> None:
         """Add a diagnostic that cites the given things, with the numbers that its message mentions."""
         locations: list[Location] = []
-        for thing in _flatten(things):  # not cached: this can be half a paper that no record cites
+        cited = list(_flatten(things))
+        for thing in cited:  # not cached: this can be half a paper that no record cites
             _collect(thing, None, locations)
-        diagnostic = Diagnostic(
-            code=code, message=message, where=self.cite_each(_by_page(locations)), counts=counts or {}
-        )
+        where = self.cite_lines(cited) or self.cite_each(_by_page(locations))
+        diagnostic = Diagnostic(code=code, message=message, where=where, counts=counts or {})
         self.diagnostics.append(diagnostic.model_copy(update={"severity": severity}) if severity else diagnostic)
 
     def note_rejected(self, rejected: Mapping[str, str], *things: Citable | Iterable[Citable]) -> None:

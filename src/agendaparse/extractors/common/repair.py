@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Line, Position
 from agendaparse.document.rows import start_level
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.series import MAX_SMALL_STEP
 from agendaparse.extractors.common.outlines.styles import body_style, style_of
@@ -376,6 +377,7 @@ def merge_blocks(blocks: Sequence[Block], text: str) -> Block:
         blocks[0],
         text=text,
         lines=[line for one in blocks for line in one.lines],
+        source_lines=source_lines_of(blocks),
         pages=tuple(dict.fromkeys(page for one in blocks for page in one.pages)),
         struck=tuple(words for one in blocks for words in one.struck),
         sources=tuple(source for one in blocks for source in one.sources),

@@ -104,7 +104,9 @@ class FrontMatter:
         """Each running head as a line, and all of them joined, since a long one wraps."""
         heads = self.heads
         texts = dict.fromkeys([*(head.text for head in heads), " ".join(head.text for head in heads)] if heads else ())
-        return [replace(Block(text=text, pages=(heads[0].page,)).copy(), role=BEFORE_ITEMS) for text in texts]
+        source_lines = tuple(line for head in heads for line in head.source_lines)
+        blocks = (Block(text=text, pages=(heads[0].page,), source_lines=source_lines) for text in texts)
+        return [replace(block.copy(), role=BEFORE_ITEMS) for block in blocks]
 
     @property
     def blocks(self) -> Iterator[list[Block]]:

@@ -24,7 +24,8 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     note_sources(found.council, found.committee, ctx)
     lines = [line for _, lines in found.evidence() for line in lines]
     ctx.note_rejected(found.rejected, lines)
-    pictures = [ctx.cite_box(*body.location) for body in (found.council, found.committee) if body and body.location]
+    locations = [body.location for body in (found.council, found.committee) if body and body.location]
+    pictures = [where for location in locations for where in ctx.cite_page(*location)]
     return Meeting(
         council=found.council.name if found.council else None,
         committee=found.committee.name if found.committee else None,
@@ -91,7 +92,7 @@ def _note_source(field: str, body: NamedBody | None, ctx: Context) -> None:
         return
     if body.source == "picture" and body.location is not None:
         message = f"{body.name!r} is the alternative text of a picture."
-        where = (ctx.cite_box(*body.location),)
+        where = ctx.cite_page(*body.location)
         ctx.diagnostics.append(Diagnostic(code="alternative-text-used", message=message, where=where))
     elif body.source == "properties":
         _note_property(field, body.name, ctx)

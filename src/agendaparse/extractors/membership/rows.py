@@ -10,6 +10,7 @@ from dataclasses import replace
 
 from agendaparse.document import Block
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, is_next_row
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import fields_as_entries, read_list_label
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
@@ -78,7 +79,8 @@ def _join_wrapped(segments: Sequence[TextCell]) -> list[TextCell]:
             index = len(joined) - 1
         if index is not None and _continues(joined[index], segment, segments[at + 1 : at + 1 + LOOK_AHEAD]):
             first = joined[index]
-            block = replace(first.block, lines=[*first.block.lines, *segment.block.lines])
+            lines = [*first.block.lines, *segment.block.lines]
+            block = replace(first.block, lines=lines, source_lines=source_lines_of([first.block, segment.block]))
             joined[index] = replace(first, text=join_lines([first.text, segment.text]), block=block)
             last_lines[index] = segment
         else:

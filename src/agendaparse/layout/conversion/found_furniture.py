@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
-from agendaparse.document import Block, FurnitureKind, Item
+from agendaparse.document import Block, FurnitureKind, Item, SourceLine
+from agendaparse.document.source_lines import source_lines_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -20,6 +21,7 @@ class Remnant:
     text: str
     value: str | None = None
     standalone: bool = True
+    source_lines: tuple[SourceLine, ...] = ()
 
 
 class FoundFurniture:
@@ -53,7 +55,7 @@ class FoundFurniture:
 
     def take(self, index: int, remnant: Remnant) -> None:
         """Record that a whole item is furniture."""
-        self.cut(index, None, [remnant])
+        self.cut(index, None, [replace(remnant, source_lines=source_lines_of([self.items[index]]))])
         if remnant.kind == "item_stamp":
             if remnant.value in self._stamped_items:
                 self._repeated_stamps.add(index)

@@ -34,7 +34,7 @@ class _OpenPage:
 
     def add(self, item: Item) -> None:
         if isinstance(item, Block) and item.tag == "Figure":
-            self.images.append(Image(NO_BOX, item.text))
+            self.images.append(Image(NO_BOX, item.text, source_lines=item.source_lines))
         elif not _is_empty(item := repair_table(item) if isinstance(item, Table) else item):
             self.items.append(item)
 
@@ -96,7 +96,10 @@ def _is_cut_sentence(before: Block, after: Block) -> bool:
 
 
 def _page_layout(page: _OpenPage, number: int) -> PageLayout:
-    furniture = [Furniture(one.kind, one.text, number, NO_BOX, value=one.value) for one in page.furniture]
+    furniture = [
+        Furniture(found.kind, found.text, number, NO_BOX, value=found.value, source_lines=found.source_lines)
+        for found in page.furniture
+    ]
     printed_numbers = {one.value for one in furniture if one.kind == "page_stamp" and one.value}
     return PageLayout(
         number,

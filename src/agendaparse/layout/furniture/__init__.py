@@ -70,7 +70,10 @@ class _Collected:
     def add(self, strip: MarginStrip, kind: FurnitureKind, value: str | None = None) -> None:
         if not self.has(strip):
             self._runs.update(map(id, strip.runs))
-            self.by_page[strip.page].append(Furniture(kind, strip.text, strip.page, strip.box, strip.rotation, value))
+            lines = strip.run.source_lines
+            self.by_page[strip.page].append(
+                Furniture(kind, strip.text, strip.page, strip.box, strip.rotation, value, lines)
+            )
 
     def remove_from(self, pages: Iterable[Page]) -> None:
         taken = self._runs
@@ -85,5 +88,7 @@ def _take_blank_notice(page: Page) -> Iterator[Furniture]:
         text = " ".join(run.text.strip() for run in page.runs)
         if is_blank_notice(text):
             box = Box.around(run.box for run in page.runs)
-            yield Furniture("blank_notice", text, page.number, box, page.runs[0].rotation)
+            yield Furniture(
+                "blank_notice", text, page.number, box, page.runs[0].rotation, source_lines=page.runs[0].source_lines
+            )
             page.runs = []

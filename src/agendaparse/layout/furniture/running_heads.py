@@ -11,6 +11,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, Box, Furniture, Page, PageLayout
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
@@ -316,7 +317,10 @@ def take_repeated_openings(pages: Sequence[PageLayout], wording: Wording = NO_WO
             continue
         if _continues_paper(page, before, head) and not has_title_block_at(page.items, len(head), wording):
             boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
-            page.furniture.extend(Furniture("running_head", block.text, page.number, box) for block, box in boxes)
+            page.furniture.extend(
+                Furniture("running_head", block.text, page.number, box, source_lines=source_lines_of([block]))
+                for block, box in boxes
+            )
             del page.items[: len(head)]
             page.blank = not page.items
 

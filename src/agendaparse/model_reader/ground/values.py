@@ -16,11 +16,11 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.model_reader.pointers import locate
 from agendaparse.model_reader.requests import Question
 from agendaparse.model_reader.store import StoredAnswer
-from agendaparse.model_reader.text import Location, Span, locations_of, words_of
+from agendaparse.model_reader.text import Location, Span, lines_of, locations_of, words_of
 from agendaparse.models import Diagnostic, Person, Where
 
 T = TypeVar("T")
-Cite = Callable[[Iterable[Location]], tuple[Where, ...]]
+Cite = Callable[[Iterable[Location], Iterable[int]], tuple[Where, ...]]
 
 MAX_NAME_WORDS = 7
 MAX_TITLES = 3  # offices and honorifics before a name
@@ -50,7 +50,8 @@ class Grounder:
 
     def where(self, *spans: Span | None) -> tuple[Where, ...]:
         """The evidence for some spans."""
-        return self._cite(locations_of(filter(None, spans)))
+        found = list(filter(None, spans))
+        return self._cite(locations_of(found), lines_of(found))
 
     def value(self, pointer: str | None, read: Callable[[Span], T | None]) -> tuple[T, Span] | tuple[None, None]:
         """Find a pointer and read its words. Both results are None if there is no pointer or either step fails."""

@@ -7,12 +7,23 @@ from difflib import SequenceMatcher
 from typing import TypeVar
 
 from agendaparse import models
+from agendaparse.document.source_lines import line_range
 from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft, minute_at
 from agendaparse.model_reader.merge.decisions import file_decisions, merged_decisions
 from agendaparse.model_reader.merge.placement import LOCATING_WORDS, PlacedMinute
-from agendaparse.model_reader.text import Entry, Fragment, NumberedText, Position, Span, locations_of, words_of
+from agendaparse.model_reader.text import (
+    Entry,
+    Fragment,
+    NumberedText,
+    Position,
+    Span,
+    lines_of,
+    locations_of,
+    words_of,
+)
+from agendaparse.models.common import with_lines
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
 MAX_LEAD_IN_WORDS = 5
@@ -133,7 +144,7 @@ def completed_items(
                 exempt=like.exempt,
                 paragraphs=tuple(_paragraph(span, cite) for span in spans),
                 tables=tuple(tables.get(index, ())),
-                where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans))),
+                where=by_page(draft.heading.where if draft.heading else (), cite(locations_of(spans), lines_of(spans))),
             )
         resolutions = merged_decisions(draft, decisions.get(index, ()), text, like if index in partners else None)
         kept = [one for one in resolutions if not IGNORED_DECISIONS.starts(one.text)]
@@ -196,7 +207,7 @@ def _paragraph(span: Span, cite: Cite) -> models.MinuteParagraph:
     block, text = span.fragments[0].entry.block, span.text.lstrip(" .:–-").rstrip()
     label = block.numeral if block and block.label and not block.bullet and text.startswith(block.label) else None
     body = text.removeprefix(block.label or "").lstrip() if block and label else text
-    return models.MinuteParagraph(label=label, text=body, where=cite(locations_of([span])))
+    return models.MinuteParagraph(label=label, text=body, where=cite(locations_of([span]), lines_of([span])))
 
 
 def _filed(
@@ -221,4 +232,6 @@ def by_page(*evidence: Iterable[models.Where]) -> tuple[models.Where, ...]:
             corners = list(zip(known.bbox, one.bbox, strict=True))
             box = (*map(min, corners[:2]), *map(max, corners[2:]))
             pages[one.page, one.label] = known.model_copy(update={"bbox": box})
+        elif known.lines and one.lines:
+            pages[one.page, one.label] = with_lines(known, line_range([*known.lines, *one.lines]))
     return tuple(pages.values())

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from agendaparse.document import Box
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications.records import extract_applications
 from agendaparse.extractors.common.context import Context
@@ -14,7 +13,7 @@ from agendaparse.extractors.minutes.records.closing import Closing, read_closing
 from agendaparse.extractors.minutes.records.decisions import resolution_records
 from agendaparse.extractors.minutes.records.motions import extract_motions
 from agendaparse.extractors.minutes.records.tables import read_actions, read_tables
-from agendaparse.models import MinuteItem, MinuteParagraph, Minutes, Where
+from agendaparse.models import MinuteItem, MinuteParagraph, Minutes
 from agendaparse.split.paper import Paper
 
 __all__ = ["extract_minutes"]
@@ -50,17 +49,8 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
         agenda_item=paper.agenda_item,
         draft=meeting.draft,
         next_meeting=closing.next_meeting,
-        where=_pages(paper, ctx),
+        where=ctx.cite_pages(paper.pages),
     )
-
-
-def _pages(paper: Paper, ctx: Context) -> tuple[Where, ...]:
-    """The pages of the minutes; a paper without pages gives one entry."""
-    pages = (
-        ctx.cite_box(page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None)
-        for page in paper.pages
-    )
-    return tuple(dict.fromkeys(pages))
 
 
 def _note_struck(outline: Outline, ctx: Context) -> None:

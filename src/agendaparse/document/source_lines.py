@@ -1,0 +1,60 @@
+"""The lines of a text file that blocks and pages were read from.
+
+Runs carry their lines, so a block that has printed lines needs nothing more. One without geometry has its own
+`source_lines`: code that joins such blocks must join those too, while code that splits one may leave them as they are.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from agendaparse.document.blocks import Block, Cell, Furniture, Line, Table, lines_with
+from agendaparse.document.content import Image, SourceLine
+from agendaparse.document.geometry import Box
+from agendaparse.document.layout import PageLayout
+
+
+def source_lines_of(things: Iterable[Block | Cell | Table | Line]) -> tuple[SourceLine, ...]:
+    """Return the lines that some things were read from, in the order of their text."""
+    found: list[SourceLine] = []
+    for thing in things:
+        if isinstance(thing, Block):
+            found += _lines_of_block(thing)
+        elif isinstance(thing, Line):
+            for segment in thing.segments:
+                for run in segment.runs:
+                    found += run.source_lines
+        else:
+            found += source_lines_of(thing.cells if isinstance(thing, Table) else thing.blocks)
+    return tuple(found)
+
+
+def _lines_of_block(block: Block) -> Sequence[SourceLine]:
+    if block.lines:
+        return source_lines_of(block.lines)
+    if len(block.source_lines) > 1:  # it may be a part of the block that was read
+        return lines_with(block.source_lines, block.full_text)
+    return block.source_lines or source_lines_of([block.table] if block.table else block.sources)
+
+
+def line_numbers_of(things: Iterable[Block | Cell | Table | Line], text: str | None = None) -> list[int]:
+    """Return the numbers of the lines that some things were read from, or only of those that contain a text."""
+    if not text:
+        return [line.number for line in source_lines_of(things)]
+    return [line.number for thing in things for line in lines_with(source_lines_of([thing]), text)]
+
+
+def line_numbers_on(page: PageLayout) -> list[int]:
+    """Return the numbers of the lines that a page was read from."""
+    return line_numbers_of(page.items) + line_numbers_around(page)
+
+
+def line_numbers_around(page: PageLayout, box: Box | None = None) -> list[int]:
+    """Return the numbers of the lines of a page's furniture and pictures, or only of those that have a given box."""
+    parts: list[Furniture | Image] = [*page.furniture, *page.images]
+    return [line.number for part in parts if box in (None, part.box) for line in part.source_lines]
+
+
+def line_range(numbers: Sequence[int]) -> tuple[int, int] | None:
+    """Return the first and last of some line numbers, or None if there are none."""
+    return (min(numbers), max(numbers)) if numbers else None

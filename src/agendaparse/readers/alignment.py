@@ -1,0 +1,176 @@
+"""Find the lines of a text file that each block or run was read from.
+
+The readers rewrite a text in many steps: they drop markup, join lines and put the lines of a table into cells. None of
+those steps keeps track of lines. Instead, the words that a reader returns are aligned with those of the file:
+
+1. Anchors give the expected position of every word, as in patience diff. This tells equal paragraphs apart.
+2. A text that is at its expected position, word for word, takes those words of the file.
+3. Any other text was moved or changed. It takes the longest matches among the words that are left nearby.
+"""
+
+from __future__ import annotations
+
+import html
+import re
+import unicodedata
+from bisect import bisect_left
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+from itertools import accumulate, groupby
+
+from agendaparse.document import Block, Document, Run, SourceLine
+from agendaparse.document.texts import blocks_in
+from agendaparse.utils.grouping import group_pairs
+
+MAX_MOVE_WORDS = 150  # how far a match may be from its expected position, for each word that it has
+MAX_CANDIDATES = 20  # occurrences of a word that are tried on each side of that position
+
+_WORD = re.compile(r"[^\W\d_]+|\d+")
+_TAG_OR_LINK_TARGET = re.compile(r"</?[a-zA-Z]\w*+(?:\s[^<>]*+)?/?>|\]\([^()\s]++\)")
+
+Match = tuple[int, str]
+"""A position among the words of the file, and the word that was read there."""
+
+
+def set_source_lines(document: Document, text: str) -> None:
+    """Set `source_lines` on the blocks and runs of a document that was read from a text."""
+    lines = text.split("\n")
+    if document.media_type == "text/markdown":
+        lines = [html.unescape(_TAG_OR_LINK_TARGET.sub(" ", line)) for line in lines]
+    parts = list(_in_file_order(document))
+    texts = [part.full_text if isinstance(part, Block) else part.text for part in parts]
+    for part, source_lines in zip(parts, align(texts, lines), strict=True):
+        part.source_lines = source_lines
+    document.has_source_lines = True
+
+
+def _in_file_order(document: Document) -> Iterator[Block | Run]:
+    yield from blocks_in(document.items)
+    for page in document.pages:
+        placed: list[tuple[float, Block | Run]] = [(run.box.top, run) for run in page.runs]
+        placed += [(table.box.top, block) for table in page.tables if table.box for block in blocks_in([table])]
+        yield from (part for _, part in sorted(placed, key=lambda pair: pair[0]))
+
+
+def align(texts: Sequence[str], lines: Sequence[str]) -> list[tuple[SourceLine, ...]]:
+    """Return the lines that each text is from. The texts are in about the order of the lines."""
+    file = _FileWords(lines)
+    read = [_words(text) for text in texts]
+    starts = _expected_starts(read, file.words)
+    found = [file.take_exactly(words, start) for words, start in zip(read, starts, strict=True)]
+    for index, words in enumerate(read):
+        if not found[index]:
+            found[index] = file.take_nearby(words, starts[index])
+    return found
+
+
+def _words(text: str) -> list[str]:
+    return _WORD.findall(unicodedata.normalize("NFKC", text).lower())
+
+
+def _expected_starts(texts: Sequence[list[str]], printed: list[str]) -> list[int]:
+    """The position in the file at which each text should start, by its first anchor or else the one before it."""
+    read = [word for words in texts for word in words]
+    starts = list(accumulate(map(len, texts), initial=0))[:-1]
+    if read == printed:
+        return starts
+    anchors = _anchors(read, printed)
+    expected = []
+    shift = 0
+    for start, words in zip(starts, texts, strict=True):
+        shifts = [anchors[index] - index for index in range(start, start + len(words)) if index in anchors] or [shift]
+        expected.append(max(start + shifts[0], 0))
+        shift = shifts[-1]
+    return expected
+
+
+def _anchors(read: Sequence[str], printed: Sequence[str]) -> dict[int, int]:
+    """Pair the occurrences of each word that both have equally often, and keep the longest increasing subsequence."""
+    counts = Counter(read)
+    positions = group_pairs((word, position) for position, word in enumerate(printed))
+    unpaired = {word: iter(found) for word, found in positions.items() if len(found) == counts[word]}
+    pairs = [(index, next(unpaired[word])) for index, word in enumerate(read) if word in unpaired]
+    ends: list[int] = []  # the lowest last position of a subsequence of each length
+    ranks = []  # the place of each pair in the longest subsequence that ends with it
+    for _, position in pairs:
+        rank = bisect_left(ends, position)
+        ends[rank : rank + 1] = [position]
+        ranks.append(rank)
+    anchors = {}
+    wanted = len(ends) - 1
+    for (index, position), rank in zip(reversed(pairs), reversed(ranks), strict=True):
+        if rank == wanted:
+            anchors[index] = position
+            wanted -= 1
+    return anchors
+
+
+class _FileWords:
+    """The words of a file. Each can be taken once, and is then replaced by an empty string."""
+
+    def __init__(self, lines: Sequence[str]) -> None:
+        self.words: list[str] = []
+        self._line_numbers: list[int] = []
+        for number, words in enumerate(map(_words, lines), 1):
+            self.words += words
+            self._line_numbers += [number] * len(words)
+
+    def take_exactly(self, words: list[str], start: int) -> tuple[SourceLine, ...]:
+        """Take the words of a text if they all are at a position, and return their lines."""
+        end = start + len(words)
+        if not words or self.words[start:end] != words:
+            return ()
+        self.words[start:end] = [""] * len(words)
+        if self._line_numbers[start] == self._line_numbers[end - 1]:  # most texts
+            return (SourceLine(self._line_numbers[start], " ".join(words)),)
+        return self._lines_of(list(enumerate(words, start)))
+
+    def take_nearby(self, words: list[str], expected: int) -> tuple[SourceLine, ...]:
+        """Take the words of a text in parts, each near the end of the one before, and return their lines."""
+        matches: list[Match] = []
+        index = 0
+        while index < len(words):
+            positions = self._parts_of(words[index], expected)
+            if positions:
+                index += 1
+            else:
+                positions = self._longest_match(words, index, expected)
+                index += max(len(positions), 1)
+            for position in positions:
+                matches.append((position, self.words[position]))
+                self.words[position] = ""
+                expected = position + 1
+        return self._lines_of(matches)
+
+    def _parts_of(self, word: str, start: int) -> range:
+        """The positions of a word that the file has in parts ("har-" and "bour", "A G E N D A"); else none."""
+        end = start
+        while end < len(self.words) and self.words[end] and word.startswith(self.words[end]):
+            word = word.removeprefix(self.words[end])
+            end += 1
+        return range(start, end) if not word and end - start > 1 else range(0)
+
+    def _longest_match(self, words: list[str], index: int, expected: int) -> range:
+        """The positions of the most words from `index` on. Of equally long matches, the nearest wins."""
+        positions = self._positions.get(words[index], [])
+        middle = bisect_left(positions, expected)
+        candidates = positions[max(middle - MAX_CANDIDATES, 0) : middle + MAX_CANDIDATES]
+        best = range(0)
+        for start in sorted(candidates, key=lambda position: abs(position - expected)):
+            limit = min(len(words) - index, len(self.words) - start)
+            length = 0
+            while length < limit and self.words[start + length] == words[index + length]:
+                length += 1
+            if length > len(best) and abs(start - expected) <= MAX_MOVE_WORDS * length:
+                best = range(start, start + length)
+        return best
+
+    @cached_property
+    def _positions(self) -> dict[str, list[int]]:
+        """The positions of the words that were left after the exact matches."""
+        return group_pairs((word, position) for position, word in enumerate(self.words) if word)
+
+    def _lines_of(self, matches: Sequence[Match]) -> tuple[SourceLine, ...]:
+        by_line = groupby(matches, lambda match: self._line_numbers[match[0]])
+        return tuple(SourceLine(number, " ".join(word for _, word in group)) for number, group in by_line)
