@@ -69,7 +69,37 @@ def test_a_record_that_was_struck_out_of_the_report_before(index, first, within,
     path = f"reports[0].recommendations[{index}]"
     change = Change(action="strike", path=path, record={"text": SOLD}, within=within, **at(9))
     pack = corrected([report("Hall", *first), {"title": "Pier", "recommendations": [{"text": SOLD} | at(9)]}], change)
-    assert (texts(pack)[1], codes(pack)) == (left, ["unplaced"] if left else [])
+    deleted = [] if within else ["outdated"]
+    assert (texts(pack)[1], codes(pack)) == (left, ["unplaced"] if left else deleted)
+
+
+@pytest.mark.parametrize(
+    ("earlier", "box"), [([report("Hall", SOLD)], {}), ([report("Hall"), report("Lido", SOLD)], at(9))]
+)
+def test_a_strike_does_not_pass_to_a_newly_found_report(earlier, box):
+    change = Change(action="strike", path="reports[0].recommendations[0]", record={"text": NOTED}, **box)
+    pack = corrected([*earlier, {"title": "Pier", "recommendations": [{"text": NOTED} | box]}], change)
+    assert (texts(pack)[-1], codes(pack)) == ([NOTED], ["unplaced"])
+
+
+RAISED = "That the charges for hiring the {} be raised by a tenth from next April"
+
+
+@pytest.mark.parametrize("action", ["correct", "strike"])
+@pytest.mark.parametrize(
+    ("part", "shared", "field", "before", "now"),
+    [
+        ("agenda", {"number": "2"}, "title", "Context", "Lido Fees"),
+        ("agenda", {}, "title", RAISED.format("hall"), RAISED.format("lido")),
+        ("membership", {"role": "chair"}, "person", {"name": "Town Hall"}, {"name": "Ann Ash"}),
+    ],
+)
+def test_a_change_whose_text_is_gone_is_reported(action, part, shared, field, before, now):
+    path = f"{part}[0].{field}" if action == "correct" else f"{part}[0]"
+    value = {"name": "Right"} if field == "person" else "Right"
+    change = Change(action=action, path=path, record=shared | {field: before}, read=before, value=value)
+    pack = corrected([], change, **{part: [shared | {field: now}]})
+    assert (pack.corrections, len(codes(pack))) == ((), 1)
 
 
 @pytest.mark.parametrize(

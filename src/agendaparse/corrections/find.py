@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
+from difflib import SequenceMatcher
 from typing import Any
 
 from agendaparse.grammar.text import words_in
@@ -19,6 +20,7 @@ MIN_RESIZED_WORDS = 3  # that the longer and the shorter reading of a record sha
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
 _PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$")  # where and how a value is printed
+_WORDING_FIELDS = ("text", "title", "interest", "person")
 
 
 @dataclass(frozen=True, slots=True)
@@ -164,6 +166,26 @@ def is_resized(record: Json, other: Json) -> bool:
         before == now if isinstance(fields[name], dict) else one_contains_other(before, now)
         for name, (before, now) in pairs.items()
     )
+
+
+def has_other_wording(found: Found, sought: Found) -> bool:
+    """Whether a record that no box identifies has other words in the place of some that were saved.
+
+    A later parser may read more or fewer words of a text, or join them differently. It does not turn "the hall be let"
+    into "the lido be let", so that is another record, even if it has the same number.
+    """
+    if found.is_positioned and sought.is_positioned:
+        return False
+    saved = {name: list(words_of(sought.record.get(name))) for name in _WORDING_FIELDS}
+    longest = max(saved, key=lambda name: len(saved[name]))
+    before = saved[longest]
+    now = list(words_of(found.record.get(longest), sought.record.get(longest)))
+    for _, start, end, new_start, new_end in SequenceMatcher(None, before, now).get_opcodes():
+        old = "".join(before[start:end])
+        new = "".join(now[new_start:new_end])
+        if old not in new and new not in old:
+            return True
+    return False
 
 
 def one_contains_other(*values: Any) -> bool:

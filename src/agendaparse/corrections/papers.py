@@ -129,18 +129,19 @@ def _is_later_reading(found: Found, sought: Found, change: Change) -> bool:
     return is_resized(sought.record, found.record)
 
 
-def was_split_off(result: Json, found: Found, sought: Found, change: Change) -> bool:
-    """Whether a record may have been listed at the end of the paper before its own.
+def may_be_in_another_paper(result: Json, found: Found, sought: Found, change: Change) -> bool:
+    """Whether a record may not be in the paper that the user struck it out of, which says nothing against it.
 
-    The user then struck it out of that paper, which says nothing against it where it is now.
+    A newly found paper may have the same words, or its records may have been listed at the end of the paper before.
+    A paper has merely been renumbered if the record has kept its box and its index, and each paper that it has moved
+    past has records of its own, which would have been counted first.
     """
-    paper = paper_of(found.steps)
-    if paper in (paper_of(sought.steps), found.steps):
+    if paper_of(found.steps) in (paper_of(sought.steps), found.steps):
         return False
+    if change.within or not (found.is_positioned and sought.is_positioned) or found.steps[3:4] < sought.steps[3:4]:
+        return True
     name, index, part, *_ = found.steps
-    if change.within or not index:
-        return bool(change.within)
-    return found.steps[3:4] < sought.steps[3:4] or not value_at(result, (name, int(index) - 1, part))
+    return not all(value_at(result, (name, passed, part)) for passed in range(int(sought.steps[1]), int(index)))
 
 
 def was_joined(found: Found, sought: Found) -> bool:

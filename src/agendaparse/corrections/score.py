@@ -15,22 +15,24 @@ from agendaparse.corrections.find import (
     Steps,
     find_record,
     find_same,
+    has_other_wording,
     is_empty,
     records_like,
     split_path,
     steps_of,
     value_at,
+    with_field,
     words_of,
 )
 from agendaparse.corrections.papers import (
     find_added_paper,
     for_found_paper,
     may_be_another,
+    may_be_in_another_paper,
     on_saved_page,
     paper_of,
     papers_corrected_alike,
     was_joined,
-    was_split_off,
     with_confirmed_path,
     with_current_path,
 )
@@ -155,6 +157,9 @@ def _judge_field(result: Json, change: Change) -> Verdict:
     holder = value_at(found.record, field[:-1])
     if not isinstance(holder, dict) or field[-1] not in holder:
         return Verdict(change, "lost")
+    corrected = Found(sought.steps, with_field(sought.record, field, change.value))
+    if has_other_wording(found, sought) and has_other_wording(found, corrected):
+        return Verdict(change, "lost")
     now = value_at(found.record, field)
     if "colours" in found.record and field in (("rows",), ("columns",)):
         change = for_table(change, found.record)
@@ -168,10 +173,13 @@ def _judge_strike(result: Json, change: Change) -> Verdict:
     match, found = find_struck(known, sought)
     if found and (
         may_be_another(found, sought, known, change)
+        or has_other_wording(found, sought)
         or was_joined(found, sought)
-        or was_split_off(result, found, sought, change)
+        or may_be_in_another_paper(result, found, sought, change)
     ):
         return Verdict(change, "lost")
+    if found and paper_of(found.steps) not in (paper_of(sought.steps), found.steps):
+        match = "changed"  # its paper has probably been renumbered, but the user should check
     return Verdict(change, _STATE_OF_STRIKE[match], found)
 
 
