@@ -128,7 +128,7 @@ def test_the_last_paper_leaves_an_empty_archive(tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path))
     remote = f"memory://{tmp_path.name}"
     add(remote, {"/june.md": WITHDRAWN})
-    assert hits(remote, SECRET)
+    assert hits(f"{remote}/", SECRET)
     index = index_file.index_path(open_store(remote))
     assert index.exists()
     remove_papers(remote, "june.md")
@@ -331,7 +331,7 @@ def test_a_plan_reads_each_email_and_result_once(batch, archive, papers, monkeyp
     monkeypatch.setattr(traces, "read_pack", Mock(wraps=traces.read_pack))
     plan_removal(open_store(archive), ["may.eml", "june.eml"])
     assert traces.open_mail.call_count == 2
-    assert traces.read_pack.call_count == 3
+    assert traces.read_pack.call_count == 3 + 3  # for what they enclose, and to describe them
 
 
 @pytest.mark.extended
@@ -361,3 +361,52 @@ def test_a_paper_has_gone_although_its_copy_was_saved_over(batch, papers):
     batch({"june.md": WITHDRAWN, "latest.md": WITHDRAWN})
     (papers / "june.md").unlink()
     assert batch({"latest.md": OTHER}).gone == (str(papers / "june.md"),)
+
+
+LETTER = "# Letter from a resident\n\nThe hedge beside the house of Mr Quoxford has not been cut for three years.\n"
+
+
+@pytest.mark.parametrize(
+    ("earlier", "later"),
+    [
+        (minutes(DECISIONS, day=18), DRAFT),
+        *(
+            pytest.param(*papers, marks=pytest.mark.extended)
+            for papers in [
+                (DRAFT.replace("Cabinet", "Audit Committee"), DRAFT),
+                (agenda(*DECISIONS), DRAFT),
+                (report("Pier Repairs", "it be noted"), report("Lido Fees", "it be noted")),
+                (LETTER.replace("Mr Quoxford", "Ms Teal"), LETTER),
+                (DRAFT, "%PDF-1.7 cut short"),
+            ]
+        ),
+    ],
+    ids=["date", "committee", "kind", "title", "undated", "unreadable"],
+)
+def test_a_different_paper_that_had_the_name_stays(batch, archive, earlier, later):
+    batch({"latest.md": earlier})
+    before = rows_of(archive, "select pack from files")
+    batch({"latest.md": later})
+    removal = remove_papers(archive, "latest.md")
+    assert [file.pack for file in removal.namesakes] == rows_of(archive, "select pack from files") == before
+
+
+def test_the_list_has_the_meeting_the_title_and_the_pack_that_keeps_the_text(archive):
+    lido = MEETINGS["/a/lido.md"]
+    add(archive, {"/a/lido.md": lido, "/a/pack.md": f"{agenda('Lido Fees')}\n{lido}", "/b/minutes.md": OTHER})
+    output = run("remove", archive, "lido.md", input="n\n").output
+    assert "Cabinet, 2030-06-04: Lido Fees" in output
+    assert "of the text: /a/pack.md" in output
+    assert "minutes.md" not in output
+
+
+@pytest.mark.extended
+def test_an_email_and_its_attachment_keep_each_others_text(batch, archive):
+    mail = EmailMessage()
+    mail["To"] = "members@example.org"
+    mail.set_content("See attached.")
+    for name, text in {"letter.md": LETTER, "other.md": OTHER}.items():
+        mail.add_attachment(text.encode(), maintype="text", subtype="markdown", filename=name)
+    batch({"june.eml": mail.as_string(), "letter.md": LETTER})
+    for removed, holder in [("letter.md", "june.eml"), ("june.eml", "letter.md")]:
+        assert [file.name for file in remove_papers(archive, removed, dry_run=True).still_in] == [holder]

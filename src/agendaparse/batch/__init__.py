@@ -152,7 +152,7 @@ def remove_papers(
     """Delete papers from an archive, with their identical copies, earlier versions, corrections and model answers.
 
     The source files are not touched, so `run_batch` would add them again. After an interruption, repeat the call.
-    An `Archive` that is open must be opened again.
+    An `Archive` that is open must be refreshed.
 
     Args:
         archive: Folder or URL of the archive.
@@ -162,7 +162,7 @@ def remove_papers(
         storage: Storage options for the archive's fsspec filesystem, such as credentials.
 
     Returns:
-        What was deleted.
+        What was deleted, and which files still have some of its text.
 
     Raises:
         UsageError: A name fits no paper or several, or another run is writing to the archive. Nothing is deleted.

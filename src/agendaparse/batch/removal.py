@@ -10,8 +10,8 @@ import json
 import os
 import re
 import time
-from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
 from typing import Final
 
 from agendaparse.archive.removal import remove_rows
@@ -36,11 +36,14 @@ class Removal:
     Attributes:
         papers: The files that were named.
         copies: Other files with the same content.
-        earlier_versions: The files that they were saved over.
+        earlier_versions: The versions of the same papers that they were saved over.
         corrections: The stored corrections of all these, as paths in the archive.
         answers: The requests to a language model about them, and its answers, as such paths.
         kept: Files that have the content of an earlier version under another name. They are not deleted.
         unidentified: Requests and answers that may be about one of these e-mails or another paper. They stay too.
+        namesakes: Different papers that were once at the same location. They stay.
+        still_in: Files that stay and have some or all of the text, such as a pack that a report is bound into.
+        descriptions: The meeting and title of each of all these files, by its `content`.
     """
 
     papers: tuple[ArchivedFile, ...]
@@ -50,6 +53,9 @@ class Removal:
     answers: tuple[str, ...]
     kept: tuple[ArchivedFile, ...]
     unidentified: tuple[str, ...]
+    namesakes: tuple[ArchivedFile, ...] = ()
+    still_in: tuple[ArchivedFile, ...] = ()
+    descriptions: Mapping[str, str] = field(default_factory=dict, hash=False)
 
     @property
     def files(self) -> tuple[ArchivedFile, ...]:
@@ -63,6 +69,7 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     Raises:
         UsageError: A name fits no paper, or several.
     """
+    from agendaparse.batch.stored_papers import StoredPapers
     from agendaparse.batch.traces import Traces  # a run without a model does not import the model reader
 
     if not names:
@@ -79,7 +86,11 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
     papers = dict.fromkeys(by_location + by_hash)
     named = _contents(papers)
     others = [file for file in latest if file.content not in named]
-    earlier, kept = _earlier_versions(_contents(by_location), files, others)
+    stored = StoredPapers(load_catalogue(store))
+    earlier, kept, different = _earlier_versions(_contents(by_location), files, others, stored.are_versions)
+    different -= named
+    holders = stored.with_text_of(named | earlier) - _contents(kept)
+    listed = named | earlier | different | holders | _contents(kept)
     traces = Traces(store, named | earlier, files)
     return Removal(
         papers=tuple(papers),
@@ -89,6 +100,9 @@ def plan_removal(store: Store, names: Sequence[str]) -> Removal:
         answers=traces.answers(),
         kept=tuple(kept),
         unidentified=traces.unidentified_answers(),
+        namesakes=tuple(file for file in files if file.content in different),
+        still_in=tuple(file for file in files if file.content in holders),
+        descriptions={content: stored.describe(content) for content in listed},
     )
 
 
@@ -193,34 +207,48 @@ def _only_paper(name: str, found: Sequence[ArchivedFile]) -> ArchivedFile:
 
 
 def _earlier_versions(
-    contents: Collection[str], files: Sequence[ArchivedFile], others: Sequence[ArchivedFile]
-) -> tuple[set[str], list[ArchivedFile]]:
-    """Find the contents that some others were saved over, wherever that was.
+    contents: Collection[str],
+    files: Sequence[ArchivedFile],
+    others: Sequence[ArchivedFile],
+    are_versions: Callable[[str, str], bool],
+) -> tuple[set[str], list[ArchivedFile], set[str]]:
+    """Find the versions that some papers were saved over, wherever that was.
 
     One that is among the `others`, the latest files at other locations, is a paper in its own right: "download.pdf"
-    may have held many papers, each renamed before the next.
+    may have held many papers, each renamed before the next. So is one that is no version of the paper that replaced it:
+    "latest.pdf" may hold the minutes of each meeting in turn.
 
     Returns:
-        The contents to delete, and the files of those that stay.
+        The contents to delete, the files that stay under another name, and the contents that are different papers.
     """
     by_content = group_by(files, lambda file: file.content)
     by_source = group_by(files, lambda file: file.source)
     current = group_by(others, lambda file: file.content)
     earlier: set[str] = set()
     kept: list[ArchivedFile] = []
+    different: set[str] = set()
     pending = sorted(contents)
     visited = set(contents)
     while pending:
-        copies = by_content[pending.pop()]
+        later = pending.pop()
+        copies = by_content[later]
         replaced = (old for new in copies for old in by_source[new.source] if old.added < new.added or not old.pack)
         for content in sorted(_contents(replaced) - visited):
-            visited.add(content)
             if elsewhere := [file for file in current[content] if not _was_moved(file)]:
                 kept += elsewhere
-            else:
+                visited.add(content)
+            elif _has_failed(by_content[content]) or are_versions(content, later):
                 earlier.add(content)
                 pending.append(content)
-    return earlier, kept
+                visited.add(content)
+            else:
+                different.add(content)  # unless it proves to be a version of another version
+    return earlier, kept, different - earlier
+
+
+def _has_failed(copies: Iterable[ArchivedFile]) -> bool:
+    """Whether the archive has only a note of a failure, and no text that could be lost."""
+    return all(file.status != "parsed" for file in copies)
 
 
 def _was_moved(file: ArchivedFile) -> bool:

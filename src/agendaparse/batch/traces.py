@@ -102,7 +102,7 @@ class Traces:
         unopened_mails = _short_hashes(self._mails.intersection(contents))  # one that failed has no result
 
         # Answers that were copied in, or stored before 0.8, have no marker.
-        for short_hash, result in _read_results(self._store, contents):
+        for short_hash, result in read_results(self._store, contents):
             hashes.update(file.sha256 for file in result.source.files)
             if result.source.media_type == MEDIA_TYPE:
                 unopened_mails.add(short_hash)
@@ -140,7 +140,7 @@ def _results_of(store: Store, contents: Collection[str]) -> list[str]:
     return [path for folder in folders for path in _named_after(store.names(folder), folder, contents)]
 
 
-def _read_results(store: Store, contents: Collection[str]) -> Iterator[tuple[str, AgendaPack]]:
+def read_results(store: Store, contents: Collection[str]) -> Iterator[tuple[str, AgendaPack]]:
     """Yield each stored result of some papers, with the paper's short hash. A damaged one must not stop a removal."""
     for path in _results_of(store, contents):
         try:

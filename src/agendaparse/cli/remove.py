@@ -12,6 +12,7 @@ from agendaparse.cli.output import exit_codes
 from agendaparse.display.console import escape_controls
 
 if TYPE_CHECKING:
+    from agendaparse.batch.locations import ArchivedFile
     from agendaparse.batch.removal import Removal
 
 
@@ -59,19 +60,30 @@ def _is_confirmed() -> bool:
 
 
 def _describe(removal: Removal) -> Iterator[str]:
-    from agendaparse.batch.removal import MIN_HASH_CHARS
-
     yield "To be deleted from the archive:"
     kinds = {"paper": removal.papers, "identical copy": removal.copies, "earlier version": removal.earlier_versions}
     for kind, files in kinds.items():
         for file in files:
-            yield f"  {kind}: {file.source} ({file.content[:MIN_HASH_CHARS]})"
+            yield from _describe_file(kind, file, removal)
     for name in removal.corrections:
         yield f"  corrections: {name}"
     if removal.answers:
         yield f"  model requests and answers: {len(removal.answers)}"
     for file in removal.kept:
-        yield f"An earlier version stays, because it is also {file.source}. Name that too to remove it."
+        yield f"A paper that had this name stays, because it is also {file.source}. Name that too to remove it."
+    if removal.namesakes or removal.still_in:
+        yield "These stay in the archive. To remove one too, give its hash:"
+    for file in removal.namesakes:
+        yield from _describe_file("different paper that had this name", file, removal)
+    for file in removal.still_in:
+        yield from _describe_file("still has some or all of the text", file, removal)
     if removal.unidentified:
         yield "These model requests and answers stay, because their paper is unknown. Delete any that quote the e-mail:"
         yield from (f"  {name}" for name in removal.unidentified)
+
+
+def _describe_file(kind: str, file: ArchivedFile, removal: Removal) -> Iterator[str]:
+    from agendaparse.batch.removal import MIN_HASH_CHARS
+
+    yield f"  {kind}: {file.source} ({file.content[:MIN_HASH_CHARS]})"
+    yield f"    {removal.descriptions[file.content]}"

@@ -40,21 +40,28 @@ def index_path(store: Store) -> Path:
     local = store.local
     if local is not None and os.access(local, os.W_OK) and _is_writable(local / "cache" / _NAME):
         return local / "cache" / _NAME
-    return _in_user_cache(store)
+    return _in_user_cache(_canonical_url(store))
 
 
 def remove_indexes(store: Store) -> None:
     """Delete the indexes that any version made of an archive, in its folder and in the user's cache folder."""
     for name in store.names("cache"):
         store.remove(name)
-    cached = _in_user_cache(store)
-    for path in cached.parent.glob(cached.name.replace(_NAME, "*")):
-        path.unlink(missing_ok=True)
+    typed = store.url.rstrip("/")  # versions before 0.9 named the index after the URL as it was typed
+    for url in (_canonical_url(store), typed, f"{typed}/"):
+        cached = _in_user_cache(url)
+        for path in cached.parent.glob(cached.name.replace(_NAME, "*")):
+            path.unlink(missing_ok=True)
 
 
-def _in_user_cache(store: Store) -> Path:
+def _canonical_url(store: Store) -> str:
+    """An archive's location without a last slash, "file://" or symbolic links."""
+    return store.url.rstrip("/") if store.local is None else os.path.realpath(store.local)
+
+
+def _in_user_cache(url: str) -> Path:
     home = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache")
-    name = hashlib.sha256(store.url.encode()).hexdigest()[:16]
+    name = hashlib.sha256(url.encode()).hexdigest()[:16]
     return home / "agendaparse" / f"{name}-{_NAME}"
 
 
