@@ -328,10 +328,10 @@ def test_a_plan_reads_each_email_and_result_once(batch, archive, papers, monkeyp
     batch({f"{month}.eml": covered_minutes(f"These are for {month}.") for month in ("may", "june", "july")})
     (papers / "june.eml").unlink()
     monkeypatch.setattr(traces, "open_mail", Mock(wraps=traces.open_mail))
-    monkeypatch.setattr(traces, "read_pack", Mock(wraps=traces.read_pack))
+    monkeypatch.setattr(Store, "read_pack", Mock(wraps=open_store(archive).read_pack))
     plan_removal(open_store(archive), ["may.eml", "june.eml"])
     assert traces.open_mail.call_count == 2
-    assert traces.read_pack.call_count == 3 + 3  # for what they enclose, and to describe them
+    assert Store.read_pack.call_count == 3 + 3  # for what they enclose, and to describe them
 
 
 @pytest.mark.extended
@@ -410,3 +410,22 @@ def test_an_email_and_its_attachment_keep_each_others_text(batch, archive):
     batch({"june.eml": mail.as_string(), "letter.md": LETTER})
     for removed, holder in [("letter.md", "june.eml"), ("june.eml", "letter.md")]:
         assert [file.name for file in remove_papers(archive, removed, dry_run=True).still_in] == [holder]
+
+
+def test_an_open_archive_asks_to_be_refreshed(archive):
+    add(archive, {"/june.md": WITHDRAWN, "/other.md": OTHER})
+    with agendaparse.open_archive(archive) as opened:
+        uses = [
+            lambda: opened.tables.minutes.rows(),
+            lambda: list(opened.tables.minutes.batches()),
+            lambda: opened.sql("from minutes").fetchall(),
+            lambda: opened.search("pier"),
+            lambda: list(opened.packs()),
+        ]
+        assert all(use() for use in uses)
+        remove_papers(archive, "june.md")
+        for use in uses:
+            with pytest.raises(agendaparse.SourceError, match="removed since"):
+                use()
+        opened.refresh()
+        assert all(use() for use in uses)

@@ -309,3 +309,12 @@ def test_papers_of_an_archive_get_the_users_council_without_being_parsed_again(r
     assert run(papers, tmp_path, redo=True, **options).parsed == 2  # the council survives a later parse
     councils = {row["name"]: row["council"] for row in files(archive).values()}
     assert councils == {"wall.md": "Elmbury Town Council", "agenda.md": "Ashcombe Town Council"}
+
+
+def test_a_run_with_nothing_new_needs_no_child_process(tmp_path, engine, monkeypatch):
+    paper = tmp_path / "agenda.md"
+    paper.write_text("# Pier Committee\n\n## Agenda\n\n1. Apologies\n2. Moorings\n", "utf8")
+    options = {"engine": engine, "ocr": False, "council": "Elmbury Town Council"}
+    agendaparse.run_batch(paper, tmp_path / "archive", **options)
+    monkeypatch.delattr("agendaparse.batch.supervisor.Supervisor.call")
+    assert agendaparse.run_batch(paper, tmp_path / "archive", **options).skipped == 1

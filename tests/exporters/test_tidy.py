@@ -1,6 +1,10 @@
 """A tidy frame has its content first, no hashes or ids, and pandas' own types."""
 
 import datetime as dt
+import gc
+import pickle
+import weakref
+from unittest.mock import Mock
 
 import pandas as pd
 import pytest
@@ -11,9 +15,11 @@ from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.display.tidy import readable
-from agendaparse.exporters.rowsets import temporary_tables
+from agendaparse.exporters import rowsets
+from agendaparse.exporters.rowsets import linked_tables
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.matching import papers
 
 
 @pytest.fixture(scope="module")
@@ -23,8 +29,7 @@ def packs():
 
 @pytest.fixture(scope="module")
 def tables(packs):
-    with temporary_tables(packs) as found:
-        yield found
+    return linked_tables(packs)
 
 
 @pytest.mark.sweep(every=5)
@@ -101,8 +106,25 @@ Present: Councillors Ash and Elm
 RESOLVED that the pier be let.
 """
     loaded = []
-    read_pack = items.read_pack
-    monkeypatch.setattr(items, "read_pack", lambda store, name: loaded.append(name) or read_pack(store, name))
+    load_result = items.load_result
+    monkeypatch.setattr(items, "load_result", lambda store, file: loaded.append(file) or load_result(store, file))
     frame = parse_text("".join(map(minutes.format, (1, 8, 15)))).to_frame("attendance")
     assert frame.meeting_date.nunique() == 3
     assert len(loaded) == 1
+
+
+def test_the_tables_are_built_once_and_go_with_their_pack(monkeypatch):
+    pack = parse_text(papers.minutes({"Pier": "the pier be let"}))
+    pickled = pickle.dumps(pack)
+    with monkeypatch.context() as patch:
+        patch.setattr(rowsets, "update_links", Mock(wraps=rowsets.update_links))
+        edited = pack.to_frame("minutes", tidy=True)
+        edited.loc[0] = edited.loc[1]
+        assert pack.to_frame("minutes", tidy=True).position.tolist() == [0, 1]
+        assert len(pack.to_frame("decisions")) == rowsets.update_links.call_count == 1
+        store = weakref.ref(rowsets.update_links.call_args.args[0])
+    assert pickle.dumps(pack) == pickled
+    assert pack.model_copy(update={"minutes": ()}).to_frame("decisions").empty
+    del pack
+    gc.collect()
+    assert store() is None

@@ -36,6 +36,7 @@ from tools.benchmark import measure
 from tools.benchmark.workloads import (
     ASSEMBLED,
     CROWDED_PAGE_OBJECTS,
+    FIRST_IN_LONG_PACK,
     LONG_PACK_PAGES,
     SHORT_PAPER,
     SPREAD_PAGES,
@@ -50,6 +51,7 @@ DOC = ROOT / "docs" / "performance.md"
 DOC_START, DOC_END = "<!-- bench -->\n", "<!-- /bench -->\n"
 PEERS_START, PEERS_END = "<!-- peers -->\n", "<!-- /peers -->\n"
 COMMAND = "commands"  # the word that selects start-up, the folder of short papers, memory and crowded pages
+ARCHIVE = "archive"  # the word that selects data frames and a batch with nothing to do
 START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
 
 Costs = dict[str, float]
@@ -170,6 +172,20 @@ def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, fo
             tree.runs["folder"].append({"cost": cost})
 
 
+def measure_archives(trees: Sequence[Tree], short: Workload, folder: Path, runs: int) -> None:
+    """Measure the data frames of some packs, and a `batch` whose archive already has every paper."""
+    commands = [
+        ["-m", "agendaparse", "batch", *short.files, "--out", folder / f"archive-{index}", "--no-ocr", "--workers", 1]
+        for index in range(len(trees))
+    ]
+    for tree, command in zip(trees, commands, strict=True):
+        tree.run(*command)
+    for _ in range(runs):
+        for tree, command in zip(trees, commands, strict=True):
+            tree.runs["frames"].append(tree.measure(frames_of=list(map(str, [*WARM_UP, FIRST_IN_LONG_PACK]))))
+            tree.runs["idle batch"].append({"cost": tree.run(*command)[1]})
+
+
 def measure_crowded_pages(trees: Sequence[Tree], folder: Path, runs: int) -> None:
     for kind in ("words", "strokes"):
         groups = {
@@ -253,6 +269,8 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
         (f"{long} as the first long pack of a process ÷ PDFium", "first", lambda c: c["parse"] / c["pdfium"]),
         (f"peak memory for each page of the {long} (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
         (f'`parts=["agenda"]` on the {long} ÷ its full parse', ASSEMBLED, lambda c: c["agenda"] / c["parse"]),
+        (f"{len(measure.FRAMES)} data frames of a pack ({unit})", "frames", lambda c: c["cost"]),
+        (f"`batch` with nothing new among {len(short.files)} papers ({unit})", "idle batch", lambda c: c["cost"]),
     ]
     for kind in ("words", "strokes"):
         title = f"reading {CROWDED_PAGE_OBJECTS:,} {kind} on one page ÷ on {SPREAD_PAGES} pages (should be under 4)"
@@ -267,7 +285,9 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
 
 def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("words", nargs="*", help=f"only workloads with one of these in their name, or {COMMAND!r}")
+    parser.add_argument(
+        "words", nargs="*", help=f"only workloads with one of these in their name, {COMMAND!r} or {ARCHIVE!r}"
+    )
     parser.add_argument("--runs", type=int, default=3, help="processes that read each file (default 3)")
     parser.add_argument("--against", metavar="VERSION", action="append", default=[], help="a commit or a source tree")
     parser.add_argument("--together", action="store_true", help="only compare the versions, run at once on one core")
@@ -324,6 +344,8 @@ def main() -> None:
         if not options.words or COMMAND in options.words:
             measure_commands(trees, short, everything[0].files[0], Path(folder), runs)
             measure_crowded_pages(trees, Path(folder), runs)
+        if not options.words or ARCHIVE in options.words:
+            measure_archives(trees, short, Path(folder), runs)
         text = "\n".join([*(parsing_tables(trees, workloads) if workloads else ()), command_table(trees, short)])
     report(text, DOC_START, DOC_END, write=options.write)
 

@@ -18,6 +18,7 @@ from collections.abc import Callable
 from functools import cache
 from itertools import product
 from pathlib import Path
+from statistics import mean
 from types import ModuleType
 
 STAGES = {
@@ -30,6 +31,8 @@ STAGES = {
 }
 """The functions that make up each stage."""
 STAGE_MODULES = ("agendaparse.api", "agendaparse.pipeline.stages")  # which call them
+
+FRAMES = ("agenda", "attendance", "decisions", "recommendations", "rag_rows")
 
 MARKER = "getppid"  # callgrind writes its counts whenever this function of libc is called
 Clock = Callable[[], float]
@@ -200,6 +203,20 @@ def measure_first_parse(clock: Clock, short: str, long: str) -> dict[str, object
     return {"parse": cost, "pdfium": clock() - start, "mb": memory}
 
 
+def measure_frames(clock: Clock, frames_of: list[str]) -> dict[str, object]:
+    """The mean cost of `FRAMES` for each pack but the first, which loads the code."""
+    import agendaparse
+
+    costs = []
+    for path in frames_of:
+        pack = agendaparse.parse(path, ocr=False)
+        start = clock()
+        for name in FRAMES:
+            pack.to_frame(name)
+        costs.append(clock() - start)
+    return {"cost": mean(costs[1:])}
+
+
 def peak_mb() -> float:
     """The peak resident memory of this process. On Linux, `ru_maxrss` would include that of its parent."""
     status = Path("/proc/self/status")
@@ -211,5 +228,6 @@ def peak_mb() -> float:
 if __name__ == "__main__":
     job = json.load(sys.stdin)
     dumps = job.pop("dumps")
-    measure = measure_groups if "groups" in job else measure_first_parse
+    by_argument = {"groups": measure_groups, "long": measure_first_parse, "frames_of": measure_frames}
+    measure = next(function for argument, function in by_argument.items() if argument in job)
     print(json.dumps(measure(InstructionClock(dumps) if dumps else time.process_time, **job)))

@@ -26,7 +26,6 @@ from agendaparse.archive.query.timeline import Timeline, check_linked, find_time
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import note_reader
 from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catalogue
-from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
@@ -121,6 +120,7 @@ class Archive(NotebookDisplay):
         """
         from agendaparse.archive.query.sql import SqlConnection  # DuckDB takes a moment to import
 
+        self._catalogue.check_present()  # the result is lazy, and DuckDB would report a missing file in its own words
         tables = self._last_run_tables if since_run else self.tables
         return self._connections.for_thread(f"sql {since_run}", lambda: SqlConnection(tables)).run(query, params)
 
@@ -273,12 +273,12 @@ class Archive(NotebookDisplay):
         Raises:
             KeyError: The archive holds no such pack.
         """
-        return read_pack(self.store, self.tables.json_names[sha256])
+        return self.store.read_pack(self.tables.json_names[sha256])
 
     def packs(self) -> Iterator[AgendaPack]:
         """Load every pack, one at a time."""
         for name in dict.fromkeys(row["json"] for row in self.tables["files"].rows("json") if row["json"]):
-            yield read_pack(self.store, name)
+            yield self.store.read_pack(name)
 
     @checks_types()
     def chunks(self, max_chars: float = MAX_CHARS) -> Iterator[TextChunk]:

@@ -1,4 +1,4 @@
-"""Stop Arrow from importing pandas in the child process of a batch, which imports this module at startup.
+"""Stop Arrow from importing pandas in the `batch` command and its child processes, which import this module at startup.
 
 The first `pyarrow.array` of a process imports pandas, if it is installed, only to test whether its argument is a
 Series. That takes a third of a child's startup time and memory. If the import fails, Arrow does not try again until a

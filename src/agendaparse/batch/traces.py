@@ -14,7 +14,6 @@ from functools import cached_property
 from typing import Final
 
 from agendaparse.archive.storage.folder import ENCLOSED_FOLDER, Store
-from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.batch.jobs import ANSWERS_FOLDER
 from agendaparse.batch.locations import ArchivedFile
 from agendaparse.errors import AgendaParseError
@@ -144,7 +143,7 @@ def read_results(store: Store, contents: Collection[str]) -> Iterator[tuple[str,
     """Yield each stored result of some papers, with the paper's short hash. A damaged one must not stop a removal."""
     for path in _results_of(store, contents):
         try:
-            result = read_pack(store, path)
+            result = store.read_pack(path)
         except (OSError, ValueError):
             continue
         yield path.rpartition("/")[2][:HASH_CHARS], result

@@ -13,8 +13,10 @@ from typing import Any, TypeVar
 
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
+from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.people import aliases_of
 from agendaparse.archive.storage.folder import Store, compress, json_name, staged_name
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.urls import with_url
@@ -141,8 +143,12 @@ def relocate(setup: Setup, moved: dict[str, str], restored: list[str]) -> None:
 
 
 def link(setup: Setup) -> int:
-    """Update the links between documents, in the child process."""
+    """Update the links between documents in the child process, which is not started if they are up to date."""
     aliases = aliases_of(setup.council, setup.profile.people) if setup.profile else None
+    catalogue = load_catalogue(setup.store)
+    state = LinkState.load(setup.store)
+    if state.updated(catalogue.chunks_with("files"), aliases, setup.council) == state:
+        return catalogue.rows("links")
     return _write(setup, partial(update_links, aliases=aliases, council=setup.council))
 
 

@@ -82,6 +82,7 @@ def batch(
 
         with archive_needed():
             from agendaparse.archive.inputs.sources import decode_list
+            from agendaparse.batch import arrow_setup  # noqa: F401 (it spares the import of pandas)
 
         lines = decode_list(sys.stdin.buffer.read()) if "-" in sources else []
         summary = run_batch(

@@ -16,6 +16,8 @@ from agendaparse.utils.extras import import_pandas
 if TYPE_CHECKING:
     import pandas as pd
 
+    from agendaparse.archive.query.tables import TableReader
+
 CONTEXT_COLUMNS = ("council", "committee", "date", "agenda_item", "item_title", "table", "period")
 """Columns for the meeting, agenda item and table of a row."""
 
@@ -42,22 +44,31 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False) -> pd.DataFr
         import pyarrow as pa
 
         from agendaparse.archive.definitions.schema import TABLES
-        from agendaparse.exporters.rowsets import linked_tables, temporary_tables
     names = {*_TABLE_OF_FIELD, *_FIELDS_WITHOUT_TABLE, *TABLES}
     if name not in names:
         raise UsageError(
             f"There is no table {name!r}. The names are: {', '.join(sorted(names))}.", remedy="Use one of these."
         )
-    table_name = _TABLE_OF_FIELD.get(name, name)
+    reader = _tables_of(pack)[_TABLE_OF_FIELD.get(name, name)]
     if tidy:
-        with temporary_tables([pack]) as tables:
-            return tables[table_name].to_pandas(tidy=True)
-    table = linked_tables([pack], [table_name])[table_name]
+        return reader.to_pandas(tidy=True)
+    table = reader.to_arrow()
     columns = [
         pa.array(map(flat, column.to_pylist()), pa.string()) if pa.types.is_nested(column.type) else column
         for column in table.columns
     ]
     return pa.table(columns, names=table.column_names).to_pandas(types_mapper=pandas.ArrowDtype)
+
+
+def _tables_of(pack: AgendaPack) -> dict[str, TableReader]:
+    """The tables of a pack. They are built once and kept on the pack, which is frozen."""
+    with archive_needed():
+        from agendaparse.exporters.rowsets import linked_tables
+    tables: dict[str, TableReader] | None = getattr(pack, "_tables", None)
+    if tables is None:
+        tables = linked_tables([pack.model_copy()])  # a shallow copy, so that the tables do not keep the pack alive
+        object.__setattr__(pack, "_tables", tables)
+    return tables
 
 
 def _field_frame(pack: AgendaPack, name: str, *, tidy: bool) -> pd.DataFrame:

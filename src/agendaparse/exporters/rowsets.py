@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
-from contextlib import contextmanager
-from dataclasses import dataclass
-from tempfile import TemporaryDirectory
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Protocol
 
 import pyarrow as pa
@@ -15,8 +13,9 @@ from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.people import Aliases
 from agendaparse.archive.query.tables import TableReader, Tables
-from agendaparse.archive.storage.folder import Store, compress, json_name, open_store
+from agendaparse.archive.storage.folder import json_name
 from agendaparse.archive.storage.manifest import load_catalogue, new_chunk
+from agendaparse.archive.storage.memory import MemoryStore
 from agendaparse.archive.writing.rows import with_column
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.models import AgendaPack, TextChunk
@@ -71,11 +70,11 @@ class PackRows:
             aliases: What a profile says about people.
         """
         self._packs = {pack.source.sha256: pack for pack in packs}
-        self._tables = linked_tables(packs, TABLES, sources, aliases)
+        self._tables = linked_tables(packs, sources, aliases)
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""
-        yield from self._tables[table].to_batches()
+        yield from self._tables[table].to_arrow().to_batches()
 
     def packs(self) -> Iterator[AgendaPack]:
         """The packs."""
@@ -87,39 +86,33 @@ class PackRows:
 
 
 def linked_tables(
-    packs: Sequence[AgendaPack], names: Iterable[str], sources: Sequence[str] = (), aliases: Aliases | None = None
-) -> dict[str, pa.Table]:
-    """Read the named tables from a temporary archive of the packs. The other arguments are those of `PackRows`."""
-    with temporary_tables(packs, sources, aliases) as tables:
-        found = {name: tables[name].to_arrow() for name in names}
-    if (files := found.get("files")) is not None:
-        found["files"] = with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
-    return found
-
-
-@contextmanager
-def temporary_tables(
     packs: Sequence[AgendaPack], sources: Sequence[str] = (), aliases: Aliases | None = None
-) -> Iterator[dict[str, TableReader]]:
-    """Write the packs to a temporary archive, and yield its tables, with the records that are copies of others."""
+) -> dict[str, TableReader]:
+    """Build the tables of an archive of the packs in memory. The arguments are those of `PackRows`."""
     distinct = {pack.source.sha256: pack for pack in packs}
     paths = {
         pack.source.sha256: path.encode(errors="replace").decode() for pack, path in zip(packs, sources, strict=False)
     }
-    with TemporaryDirectory() as folder:
-        store = open_store(folder, create=True)
-        write_chunk(store, new_chunk(), [_stored(store, one, paths.get(sha)) for sha, one in distinct.items()])
-        update_links(store, aliases=aliases)
-        tables = Tables(load_catalogue(store))
-        with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
-        yield {name: tables[with_copies.get(name, name)] for name in TABLES}
+    store = MemoryStore()
+    write_chunk(store, new_chunk(), [_stored(store, pack, paths.get(sha)) for sha, pack in distinct.items()])
+    update_links(store, aliases=aliases)
+    tables = Tables(load_catalogue(store))
+    with_copies = {name: f"all_{name}" for name in RECORD_TABLES if name != "meetings"}
+    readers = {name: tables[with_copies.get(name, name)] for name in TABLES}
+    readers["files"] = replace(tables["files"], compute=lambda: _without_json(tables["files"].to_arrow()))
+    return readers
 
 
-def _stored(store: Store, pack: AgendaPack, path: str | None) -> Row:
-    """Write the JSON of a pack, and return its row of `files`."""
+def _without_json(files: pa.Table) -> pa.Table:
+    """Blank the paths of the results, which are stored nowhere."""
+    return with_column(files, "json", pa.chunked_array([pa.nulls(len(files), pa.string())]))
+
+
+def _stored(store: MemoryStore, pack: AgendaPack, path: str | None) -> Row:
+    """Put a pack in the store, and return its row of `files`."""
     sha256, name = pack.source.sha256, pack.source.name
     row: Row = {"id": sha256[:ID_HASH_CHARS], "pack": sha256, "source": path or name, "name": name, "status": "parsed"}
-    store.write(json_name(sha256, "export"), compress(pack.to_json()))
+    store.packs[json_name(sha256, "export")] = pack
     return row | {"json": json_name(sha256, "export")}
 
 

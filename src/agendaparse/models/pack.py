@@ -71,6 +71,9 @@ class Source(Model):
 class AgendaPack(MarkdownMixin, WithRecordTuples):
     """A parsed document: an agenda pack or any part of one. Parts that it does not contain are empty."""
 
+    # `to_frame` keeps its tables here. A slot is not a field: it is not stored, copied or compared.
+    __slots__ = ("_tables",)
+
     schema_version: SchemaVersion = Field(
         default=SCHEMA_VERSION, description="Version of the data model when it was parsed."
     )

@@ -9,11 +9,10 @@ from functools import cache
 import pytest
 
 import agendaparse
-from agendaparse.archive.linking import items
 from agendaparse.archive.linking.files import many_without_council
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.people import aliases_of
-from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.folder import Store, open_store
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import delete_unread, load_catalogue, new_chunk
 from agendaparse.archive.writing.writer import write_chunk
@@ -214,9 +213,9 @@ def test_adding_a_meeting_loads_only_the_files_of_its_meetings(tmp_path, monkeyp
     store = open_store(tmp_path, create=True)
     generated.add_meetings(store, range(4))
     update_links(store)
-    before, loaded, read = set(load_catalogue(store).chunks_with("files")), [], items.read_pack
+    before, loaded, read = set(load_catalogue(store).chunks_with("files")), [], Store.read_pack
     generated.add_meetings(store, range(40, 41))
-    monkeypatch.setattr(items, "read_pack", lambda *arguments: loaded.append(arguments[1]) or read(*arguments))
+    monkeypatch.setattr(Store, "read_pack", lambda *arguments: loaded.append(arguments[1]) or read(*arguments))
     update_links(store)
     assert len(set(loaded)) == generated.FILES_PER_MEETING
     assert before <= set(load_catalogue(store).chunks)

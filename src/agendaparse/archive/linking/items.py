@@ -13,7 +13,6 @@ from agendaparse.archive.linking.placement import Member
 from agendaparse.archive.linking.schedule import NotHeld
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.storage.folder import Store
-from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
@@ -134,7 +133,7 @@ class LinkedItems:
 def load_result(store: Store, file: StoredFile) -> AgendaPack | None:
     """Return the stored result of a file, or None if that is damaged."""
     try:
-        return with_url(read_pack(store, file.json), file.row["source"] or "")
+        return with_url(store.read_pack(file.json), file.row["source"] or "")
     except (OSError, ValueError):
         return None
 

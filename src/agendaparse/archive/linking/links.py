@@ -23,7 +23,6 @@ from agendaparse.archive.linking.placement import Member, digest, place_files
 from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.linking.state import LinkState
-from agendaparse.archive.names import canonical_name
 from agendaparse.archive.people import Aliases, namesakes_key
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import check_token
@@ -68,11 +67,12 @@ def update_links(
     catalogue = load_catalogue(store)
     state = LinkState.load(store)
     chunks = set(catalogue.chunks_with("files"))
-    aliases = {council: names for council, names in {**state.aliases, **(aliases or {})}.items() if names}
-    councils = sorted(filter(None, {*state.councils, canonical_name(council)}))
-    if chunks == set(state.chunks) and aliases == state.aliases and councils == list(state.councils):
+    wanted = state.updated(chunks, aliases, council)
+    if wanted == state:
         return catalogue.rows("links")
 
+    aliases = wanted.aliases
+    councils = wanted.councils
     files = read_files(catalogue, councils)
     meetings = _Meetings(files, catalogue, state)
     items = meetings.match_changed(store)

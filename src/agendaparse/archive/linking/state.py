@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from typing import Final
 
+from agendaparse.archive.names import canonical_name
 from agendaparse.archive.people import Aliases
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.manifest import LINK_STATES, new_chunk
@@ -43,6 +44,14 @@ class LinkState:
             return cls(LINKER_REVISION, stored["chunks"], stored["meetings"], stored["aliases"], stored["councils"])
         except (OSError, ValueError, KeyError, TypeError):
             return cls()
+
+    def updated(self, chunks: Collection[str], aliases: Aliases | None, council: str | None) -> LinkState:
+        """Return the state with a run's chunks, aliases and council. If it is equal, there is nothing to link."""
+        merged = {name: people for name, people in {**self.aliases, **(aliases or {})}.items() if people}
+        councils = sorted(filter(None, {*self.councils, canonical_name(council)}))
+        if set(chunks) == set(self.chunks) and merged == self.aliases and councils == list(self.councils):
+            return self
+        return replace(self, chunks=sorted(chunks), aliases=merged, councils=councils)
 
     def save(self, store: Store) -> None:
         """Write the state."""

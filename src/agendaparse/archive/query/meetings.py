@@ -22,7 +22,6 @@ from agendaparse.archive.query.citations import Citation, citation, cited_files
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables
-from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 
@@ -72,7 +71,7 @@ class ArchivedMeeting(NotebookDisplay):
     def packs(self) -> Iterator[AgendaPack]:
         """Load the full result for each of `documents`, in order."""
         for pack in dict.fromkeys(document.citation.pack for document in self.documents):
-            yield read_pack(self.tables.catalogue.store, self.tables.json_names[pack])
+            yield self.tables.catalogue.store.read_pack(self.tables.json_names[pack])
 
 
 def find_meeting(

@@ -65,7 +65,8 @@ class TableReader:
         """Number of rows."""
         if self.condition is None and self.compute is None:
             return self.catalogue.rows(self.name)
-        return int(self.dataset.count_rows(filter=self.condition))
+        with self.catalogue.store.expecting_files():
+            return int(self.dataset.count_rows(filter=self.condition))
 
     def __repr__(self) -> str:
         """Its name, size and columns."""
@@ -81,13 +82,13 @@ class TableReader:
         if self.compute is not None:
             return ds.dataset(self.compute())
         schema, store = self.about.schema, self.catalogue.store
-        filesystem = None if store.local is not None else store.filesystem
-        paths = self.catalogue.paths(self.name)
-        if not paths:
+        parts = self.catalogue.parts(self.name)
+        if not parts:
             return ds.dataset(schema.empty_table())
-        stored = ds.dataset(paths, schema=schema, format="parquet", filesystem=filesystem)
-        if outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ())):
-            return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
+        with store.expecting_files():
+            stored = store.dataset(parts, schema)
+            if outdated(self.catalogue, self.name) or _lacks_columns(stored, DEFAULTS.get(self.name, ())):
+                return ds.dataset([ds.dataset(part) for part in read_parts(self.catalogue, self.name)])
         return stored
 
     def scanned(self) -> ds.Dataset:
@@ -133,7 +134,8 @@ class TableReader:
     @checks_types()
     def to_arrow(self, *columns: str) -> pa.Table:
         """Read the given columns, or all of them, as an Arrow table."""
-        return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
+        with self.catalogue.store.expecting_files():
+            return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
 
     @checks_types()
     def to_pandas(self, *columns: str, tidy: bool = False) -> pd.DataFrame:
@@ -171,9 +173,10 @@ class TableReader:
         """Read the rows batch by batch, for tables that do not fit in memory."""
         # File by file: the dataset as a whole would read many ahead.
         for fragment in self.dataset.get_fragments(filter=self.condition):
-            yield from fragment.to_batches(
-                schema=self.about.schema, columns=list(columns) or None, filter=self.condition, batch_size=10_000
-            )
+            with self.catalogue.store.expecting_files():
+                yield from fragment.to_batches(
+                    schema=self.about.schema, columns=list(columns) or None, filter=self.condition, batch_size=10_000
+                )
 
     @checks_types()
     def rows(self, *columns: str) -> list[dict[str, Any]]:

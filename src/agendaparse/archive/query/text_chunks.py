@@ -8,7 +8,6 @@ from dataclasses import replace
 from agendaparse.archive.definitions.schema import is_copy
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.query.tables import Tables
-from agendaparse.archive.storage.migrations import read_pack
 from agendaparse.archive.writing.meeting_context import MeetingContext, context_of_file
 from agendaparse.models import TextChunk
 from agendaparse.text.chunks import chunks_of
@@ -20,7 +19,7 @@ def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     copies = set(tables["copies"].to_arrow("id")["id"].to_pylist())
     files = {row["pack"]: row for row in tables["files"].rows() if row["json"]}
     for sha256, row in files.items():
-        pack = read_pack(tables.catalogue.store, row["json"])
+        pack = tables.catalogue.store.read_pack(row["json"])
         context = context_of_file(pack, row)
         passages = (one for one in passages_of(pack) if not is_copy(f"{sha256[:ID_HASH_CHARS]}/{one.record}", copies))
         yield from chunks_of(pack, max_chars, (_with_context(passage, context) for passage in passages))

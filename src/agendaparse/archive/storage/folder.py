@@ -17,14 +17,16 @@ from __future__ import annotations
 
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field
 from functools import cached_property
 from pathlib import Path
-from typing import Any, Final
+from typing import TYPE_CHECKING, Any, Final
 
 import pyarrow as pa
+import pyarrow.parquet as pq
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
@@ -32,9 +34,27 @@ from agendaparse.errors import SourceError, UsageError
 from agendaparse.utils.atomic import TEMPORARY_PREFIX, temporary_name, write_bytes
 from agendaparse.utils.extras import install_command
 
+if TYPE_CHECKING:
+    import pyarrow.dataset as ds
+
+    from agendaparse.models import AgendaPack
+
 FORMAT: Final = "agendaparse-archive"
 ENCLOSED_FOLDER: Final = "enclosed"
+_PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
+
+
+class StaleArchiveError(SourceError, FileNotFoundError):
+    """A file that an open archive refers to has been deleted."""
+
+    @classmethod
+    def of(cls, store: Store) -> StaleArchiveError:
+        """Create the error for an archive."""
+        return cls(
+            f"A file of {store.url!r} is missing. Papers may have been removed since the archive was opened.",
+            remedy="Call archive.refresh(), or open it again. If that fails too, restore or rebuild the archive.",
+        )
 
 
 @dataclass(frozen=True)
@@ -109,6 +129,49 @@ class Store:
         with self._remote_errors():
             data: bytes = self.filesystem.cat_file(self.path(name))
         return data
+
+    def read_many(self, names: Sequence[str]) -> list[bytes]:
+        """Return the contents of several files. Remote ones are fetched in parallel."""
+        if self.local is not None:
+            return list(map(self.read, names))
+        with ThreadPoolExecutor(_PARALLEL_READS) as pool:
+            return list(pool.map(self.read, names))
+
+    @contextmanager
+    def expecting_files(self) -> Iterator[None]:
+        """Report a missing part or result as a `StaleArchiveError`."""
+        try:
+            yield
+        except FileNotFoundError as error:
+            raise StaleArchiveError.of(self) from error
+
+    def read_table(self, name: str, columns: Collection[str] | None = None) -> pa.Table:
+        """Read at least some columns of a part. One in an older format has all, since its migration may need them."""
+        with self.expecting_files():
+            file = pq.ParquetFile(pa.BufferReader(self.read(name)))
+        if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
+            return file.read(use_threads=False)  # parts are small
+        return file.read([column for column in file.schema_arrow.names if column in columns], use_threads=False)
+
+    def write_table(self, name: str, table: pa.Table) -> None:
+        """Write a part."""
+        sink = pa.BufferOutputStream()
+        pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
+        self.write(name, sink.getvalue(), flush=True)
+
+    def dataset(self, names: Sequence[str], schema: pa.Schema) -> ds.Dataset:
+        """Open some parts of one table without reading them."""
+        import pyarrow.dataset as ds  # slow to import
+
+        filesystem = None if self.local is not None else self.filesystem
+        return ds.dataset(list(map(self.path, names)), schema=schema, format="parquet", filesystem=filesystem)
+
+    def read_pack(self, name: str) -> AgendaPack:
+        """Load a stored result. `name` is the value of `files.json`."""
+        from agendaparse.models import AgendaPack  # slow to import
+
+        with self.expecting_files():
+            return AgendaPack.model_validate_json(decompress(self.read(name)))
 
     def names(self, folder: str) -> Iterator[str]:
         """Yield the sorted names of the files in a folder and its subfolders, except temporary files."""
@@ -192,6 +255,11 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
         )
     _write_descriptor(store)
     return store
+
+
+def version_of(schema: pa.Schema) -> int:
+    """Return the format version that a part was written with."""
+    return int((schema.metadata or {}).get(b"schema_version", b"1"))
 
 
 def check_version(store: Store, version: int | None) -> None:

@@ -10,12 +10,11 @@ import datetime as dt
 import json
 import secrets
 from collections.abc import Collection, Iterable, Mapping
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import asdict, dataclass, field, fields
 from typing import Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.storage.folder import Store, check_version, part_name
+from agendaparse.archive.storage.folder import StaleArchiveError, Store, check_version, part_name
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
 
@@ -68,7 +67,16 @@ class Catalogue:
 
     def paths(self, table: str) -> list[str]:
         """Filesystem paths of the Parquet files of a table."""
-        return [self.store.path(part_name(table, chunk)) for chunk in self.chunks_with(table)]
+        return list(map(self.store.path, self.parts(table)))
+
+    def parts(self, table: str) -> list[str]:
+        """Names of the parts of a table."""
+        return [part_name(table, chunk) for chunk in self.chunks_with(table)]
+
+    def check_present(self) -> None:
+        """Raise `StaleArchiveError` if one of the chunks has been deleted since the snapshot."""
+        if not {f"manifests/{chunk}.json" for chunk in self.chunks}.issubset(self.store.names("manifests")):
+            raise StaleArchiveError.of(self.store)
 
     def rows(self, table: str) -> int:
         """Number of rows of a table."""
@@ -82,8 +90,7 @@ def load_catalogue(store: Store) -> Catalogue:
         SourceError: A later version wrote one of the chunks.
     """
     names = list(store.names("manifests"))
-    with ThreadPoolExecutor(1 if store.local else 16) as pool:
-        manifests = [_read(data) for data in pool.map(store.read, names)]
+    manifests = [_read(data) for data in store.read_many(names)]
     check_version(store, max((manifest.schema_version for manifest in manifests), default=0))
     written = {manifest.chunk for manifest in manifests}
     replaced = frozenset(chunk for manifest in manifests for chunk in manifest.replaces if chunk in written)

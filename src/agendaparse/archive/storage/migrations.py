@@ -11,13 +11,11 @@ from typing import Final
 
 import pyarrow as pa
 import pyarrow.compute as pc
-import pyarrow.parquet as pq
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.archive.storage.folder import Store, decompress, part_name
+from agendaparse.archive.storage.folder import Store, part_name, version_of
 from agendaparse.archive.storage.manifest import Catalogue
-from agendaparse.models import AgendaPack
 
 Step = Callable[[pa.Table], pa.Table]
 
@@ -36,11 +34,6 @@ STEPS: Final[dict[int, dict[str, Step]]] = {
 
 DEFAULTS: Final[dict[str, dict[str, str]]] = {"resolutions": {"basis": "cue"}}
 """Table → column → its value in the parts that were written before it was added, where that is not null."""
-
-
-def version_of(schema: pa.Schema) -> int:
-    """Version of the tables a part was written with."""
-    return int((schema.metadata or {}).get(b"schema_version", b"1"))
 
 
 def upgrade(
@@ -63,6 +56,8 @@ def upgrade(
 def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) -> pa.Table:
     """Give a part the current columns of its table, or only those that are wanted."""
     schema = TABLES[name].schema
+    if table.schema.equals(schema, check_metadata=True):
+        return table if wanted is None else table.select(list(wanted))
     schema = schema if wanted is None else pa.schema(map(schema.field, wanted), schema.metadata)
     written = {column: pa.repeat(value, len(table)) for column, value in DEFAULTS.get(name, {}).items()}
     written.update(zip(table.column_names, table.columns, strict=True))
@@ -75,7 +70,7 @@ def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) 
 
 def read_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
     """Read the given columns (all by default) of one part, in the current schema."""
-    found = read_raw_part(store, table, chunk, columns)
+    found = store.read_table(part_name(table, chunk), columns)
     if columns is None or version_of(found.schema) < SCHEMA_VERSION:
         found = upgrade(table, found)
     return found if columns is None else _conform(table, found, columns)
@@ -85,16 +80,3 @@ def read_parts(catalogue: Catalogue, table: str, columns: Collection[str] | None
     """Read a table part by part, as `read_part` does."""
     for chunk in catalogue.chunks_with(table):
         yield read_part(catalogue.store, table, chunk, columns)
-
-
-def read_raw_part(store: Store, table: str, chunk: str, columns: Collection[str] | None = None) -> pa.Table:
-    """Read one part without migrating it. `columns` is ignored for an older format, whose migration may need others."""
-    file = pq.ParquetFile(pa.BufferReader(store.read(part_name(table, chunk))))
-    if columns is None or version_of(file.schema_arrow) < SCHEMA_VERSION:
-        return file.read(use_threads=False)  # parts are small
-    return file.read([name for name in file.schema_arrow.names if name in columns], use_threads=False)
-
-
-def read_pack(store: Store, name: str) -> AgendaPack:
-    """Load a pack from its stored JSON. `name` is the value of `files.json`."""
-    return AgendaPack.model_validate_json(decompress(store.read(name)))

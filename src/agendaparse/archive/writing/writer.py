@@ -6,12 +6,11 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 import pyarrow as pa
 import pyarrow.compute as pc
-import pyarrow.parquet as pq
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.storage.folder import Store, part_name, upgrade_format
+from agendaparse.archive.storage.folder import Store, part_name, upgrade_format, version_of
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import (
     Catalogue,
@@ -21,7 +20,7 @@ from agendaparse.archive.storage.manifest import (
     new_chunk,
     read_manifest,
 )
-from agendaparse.archive.storage.migrations import read_pack, read_part, read_raw_part, upgrade, version_of
+from agendaparse.archive.storage.migrations import read_part, upgrade
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.meeting_context import context_of_file
 from agendaparse.archive.writing.rows import file_columns, rows_of, to_arrow
@@ -61,7 +60,7 @@ def write_chunk(
             kept.append(row)
             continue
         try:
-            pack = read_pack(store, row["json"])
+            pack = store.read_pack(row["json"])
         except (OSError, ValueError):
             lost.append(row["id"])
             continue
@@ -177,9 +176,7 @@ def commit_tables(store: Store, chunk: str, parts: Parts, replaces: Iterable[str
     for name, tables in parts.items():
         table = pa.concat_tables(tables, promote_options="default") if tables else None
         if table is not None and table.num_rows:
-            sink = pa.BufferOutputStream()
-            pq.write_table(table, sink, compression="zstd", row_group_size=100_000)
-            store.write(part_name(name, chunk), sink.getvalue(), flush=True)
+            store.write_table(part_name(name, chunk), table)
             counts[name] = table.num_rows
     check_token(store, run)
     upgrade_format(store)
@@ -198,7 +195,7 @@ def _carry_over(store: Store, chunk: str, parts: Parts, packs: Collection[str], 
 
 def _full_part(store: Store, name: str, chunk: str) -> pa.Table:
     """Read a part in the current schema. Tables and columns that a later version added are kept."""
-    written = read_raw_part(store, name, chunk)
+    written = store.read_table(part_name(name, chunk))
     table = upgrade(name, written) if name in TABLES else written
     if version_of(written.schema) == SCHEMA_VERSION:
         known = set(table.column_names)
