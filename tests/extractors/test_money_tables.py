@@ -131,6 +131,15 @@ def test_figures_apart_from_their_header_give_a_warning(between, is_flagged):
     assert ("table-scale-unclear" in [found.code for found in pack.diagnostics]) == is_flagged
 
 
+@pytest.mark.parametrize(("page", "codes"), [(4, ["table-scale-unclear"]), (5, ["table-scale-unclear"]), (6, [])])
+def test_a_scale_may_apply_up_to_the_next_page(page, codes):
+    headed = Table(columns=("Site", "Cost £000"), rows=(("Quay", "45"), ("Slip", "20")), where=[{"page": 4}])
+    rest = Table(rows=(("Buoy", "1,200"), ("Crane", "2,400")), where=[{"page": page}])
+    pack = parse(REPORT)
+    report = pack.reports[0].model_copy(update={"tables": (headed, rest)})
+    assert [found.code for found in check_scales(pack.model_copy(update={"reports": (report,)}))] == codes
+
+
 def test_a_merged_figure_is_in_the_row_of_its_label():
     (found,) = parse(REPORT, table("Site|Berths", "Quay|45", "|^20", "Slip")).reports[0].tables
     assert found.rows == (("Quay", "45"), ("Slip", "20"))

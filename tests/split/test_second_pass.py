@@ -169,6 +169,17 @@ def test_a_report_resumes_after_a_site_visit():
     assert kinds(FRONT, start, visit, ["## 2. Recommendation", "That it be done."]) == ["front_sheet", "report"]
 
 
+def test_the_address_of_its_sender_marks_an_email():
+    email = ["From: Ed Yew ed@example.org", "To: Town Clerk", "Date: 2 May 2035", "Subject: Pitch Fees", TEXT]
+    assert "report" not in kinds(FRONT, FULL_REPORT, ["## Appendix 1", TEXT], email)[2:]
+
+
+@pytest.mark.parametrize("verb", ["asked", "invited", "recommended", "requested"])
+def test_a_request_to_the_members_marks_a_report(verb):
+    paper = ["## Pitch Fees", TEXT, f"Members are {verb} to note the work."]
+    assert [found.title for found in parse(FRONT, report("Tree Plan"), paper).reports] == ["Tree Plan", "Pitch Fees"]
+
+
 def test_emails_in_an_appendix_are_no_reports():
     email = ["From: Ed Yew", "Sent: 2 May 2035", "To: Town Clerk", "Subject: Pitch Fees", TEXT, "I recommend a rise."]
     assert len(parse(FRONT, FULL_REPORT, ["## Appendix 1", TEXT], email, email).reports) == 1

@@ -139,6 +139,11 @@ def test_a_party_beside_a_name_does_not_head_the_next_name(separator):
     assert [(member.person.name, member.party) for member in found] == rows
 
 
+def test_a_placeholder_or_a_count_of_seats_is_no_part_of_a_party_or_ward():
+    found = members("Members\nName | Ward | Party\nAnn Ash | Quay | Labour (3)\nBo Elm | N/A | None")
+    assert described(found) == [("Ann Ash", "Quay", "Labour"), ("Bo Elm", None, None)]
+
+
 def test_the_substitutes_of_one_group():
     last = members("Members:\nAnn Ash (Chair)\nBo Elm\nLabour substitute members: Cy Oak")[-1]
     assert (last.person.name, last.role, last.party) == ("Cy Oak", "substitute", "Labour")
