@@ -118,7 +118,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
 
 def test_the_model_reader_is_independent_of_the_rules() -> None:
     found = {name for tree in trees("model_reader").values() for name in imported(tree)}
-    assert found == {"document", "errors", "grammar", "model_reader", "models", "utils"}
+    assert found == {"document", "errors", "grammar", "model_reader", "models", "runtime", "utils"}
 
 
 def test_records_are_built_without_reading_styles() -> None:

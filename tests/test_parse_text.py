@@ -23,7 +23,7 @@ def test_a_string_is_parsed(text):
 
 def test_every_option_that_applies_is_passed_on(monkeypatch):
     monkeypatch.setattr(api, "parse", lambda _, **options: options)
-    names = inspect.signature(parse).parameters.keys() - {"source", "password", "engine", "ocr", "tables", "progress"}
+    names = inspect.signature(parse).parameters.keys() - {"source", "password", "engine", "ocr", "tables"}
     options = {name: object() for name in names}
     assert parse_text.__wrapped__(TEXT, **options) == options
 

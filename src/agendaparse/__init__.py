@@ -16,10 +16,12 @@ from agendaparse.errors import (
     EncryptedError,
     ModelError,
     NotAPdfError,
+    ParseTimeoutError,
     SourceError,
     TooLargeError,
     UsageError,
 )
+from agendaparse.runtime.forks import delaying_forks as _delaying_forks
 from agendaparse.utils.logs import configure_logging as _configure_logging
 from agendaparse.utils.old_names import register_old_names as _register_old_names
 from agendaparse.version import VERSION
@@ -88,6 +90,7 @@ if TYPE_CHECKING:
         WorkPlanEntry,
     )
     from agendaparse.profiles import Profile
+    from agendaparse.readers.pdf.lock import pdfium_lock
     from agendaparse.triage import check
 
 __version__ = VERSION
@@ -124,6 +127,7 @@ __all__ = [
     "Motion",
     "NotAPdfError",
     "PageRange",
+    "ParseTimeoutError",
     "Part",
     "Person",
     "Profile",
@@ -161,6 +165,7 @@ __all__ = [
     "open_archive",
     "parse",
     "parse_text",
+    "pdfium_lock",
     "remove_papers",
     "review",
     "run_batch",
@@ -180,6 +185,7 @@ _FUNCTION_MODULES = {
     "open_archive": "agendaparse.archive.open",
     "parse": "agendaparse.api",
     "parse_text": "agendaparse.api",
+    "pdfium_lock": "agendaparse.readers.pdf.lock",
     "remove_papers": "agendaparse.batch",
     "review": "agendaparse.display.review",
     "run_batch": "agendaparse.batch",
@@ -198,7 +204,8 @@ if not TYPE_CHECKING:  # a type checker that saw `__getattr__` would accept any 
                 return import_module("agendaparse.archive.reader").Archive
         if name not in __all__:
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-        value = getattr(import_module(_FUNCTION_MODULES.get(name, "agendaparse.models")), name)
+        with _delaying_forks():
+            value = getattr(import_module(_FUNCTION_MODULES.get(name, "agendaparse.models")), name)
         globals()[name] = value
         return value
 

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-import gc
 import logging
 import os
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import contextmanager, nullcontext
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal, cast
@@ -34,6 +33,10 @@ from agendaparse.readers import (
     open_source,
     read,
 )
+from agendaparse.runtime.collector import collector_paused
+from agendaparse.runtime.deadline import Deadline, checkpoint, working_until
+from agendaparse.runtime.progress import ParseProgress
+from agendaparse.runtime.progress import Progress as Progress
 from agendaparse.utils.arguments import checks_types
 
 if TYPE_CHECKING:
@@ -44,13 +47,13 @@ if TYPE_CHECKING:
 
 logger = logging.getLogger(__name__)
 
-Progress = Callable[[int, int], None]
-
 
 @checks_types("source", "model")
 def parse(
     source: SourceLike | Sequence[SourceLike],
     *,
+    name: str | Sequence[str] | None = None,
+    timeout: float | None = None,
     password: str | None = None,
     engine: Engine = "auto",
     ocr: Ocr = "auto",
@@ -72,13 +75,18 @@ def parse(
     """Parse an agenda pack, or any paper from one.
 
     Args:
-        source: A path, bytes or a binary file. A list of them is a pack published as several files, which are parsed
-            separately and merged. So are the attachments of a saved e-mail. For a string of text, use `parse_text`.
+        source: A path, bytes, a binary file or a web framework's upload. A list of them is a pack published as several
+            files, which are parsed separately and merged. So are the attachments of a saved e-mail. For a string of
+            text, use `parse_text`.
+        name: The file name, for a source such as bytes that has none, or a list of names for a list of files. A name
+            such as "Item 5 Budget.pdf" helps to link a paper to its agenda item.
+        timeout: The time limit in seconds. It is checked between pages and stages, and works in any thread.
         password: The password of an encrypted PDF.
         engine: The PDF text engine: "auto", "pdfium" (which "auto" selects) or the much slower "pdfplumber".
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
         pages: The PDF pages to read, counted from 1, such as `range(1, 41)`. The default is all pages.
-        progress: Called after each page with the number of pages read and the number wanted.
+        progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
+            A file that is not a PDF counts as one page.
         form: The file format, if it should not be detected from the content: "pdf", "docx", "doc", "rtf", "odt",
             "markdown", "html", "text", "hocr", "alto" or "pdf2xml".
         tables: "camelot" reads the cells of a PDF's tables with camelot, and `table-uncertain` reports where it
@@ -109,11 +117,12 @@ def parse(
         EncryptedError: The file is encrypted and the password is missing or wrong.
         DamagedError: No page of the file can be read.
         UsageError: An argument is invalid, none of the pages exists, or OCR is required and not installed.
+        ParseTimeoutError: The time limit was reached.
         ModelError: The model's server refuses the key or does not have the model.
     """
     files = FileParser(
         password=password, engine=engine, ocr=ocr, pages=pages, progress=progress, form=form, tables=tables,
-        corrections=corrections, parts=checked_parts(parts),
+        corrections=corrections, parts=checked_parts(parts), name=name, timeout=timeout,
     )  # fmt: skip
     options = ModelOptions(
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
@@ -126,8 +135,11 @@ def parse(
 def parse_text(
     text: str,
     *,
+    name: str | None = None,
+    timeout: float | None = None,
     form: Form | None = None,
     pages: range | None = None,
+    progress: Progress | None = None,
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None = None,
     parts: PartName | Iterable[PartName] | None = None,
     profile: ProfileLike | None = None,
@@ -146,7 +158,8 @@ def parse_text(
     return parse(
         text.encode(errors="replace"), form=form, pages=pages, corrections=corrections, parts=parts, profile=profile,
         model=model, model_url=model_url, answers=answers, model_for=model_for, send_exempt=send_exempt,
-        max_requests=max_requests, concurrent_requests=concurrent_requests,
+        max_requests=max_requests, concurrent_requests=concurrent_requests, name=name, timeout=timeout,
+        progress=progress,
     )  # fmt: skip
 
 
@@ -164,6 +177,8 @@ class FileParser:
     corrections: str | os.PathLike[str] | Mapping[str, Corrections] | None
     parts: tuple[PartName, ...] | None
     expected: MarkedPart | None = None
+    name: str | Sequence[str] | None = None
+    timeout: float | None = None
 
     def parse_all(
         self, source: SourceLike | Sequence[SourceLike], profile: ProfileLike | None, options: ModelOptions
@@ -171,33 +186,49 @@ class FileParser:
         """Parse one file, or parse several and merge them."""
         if self.tables not in ("auto", "camelot"):
             raise UsageError(f"There is no table reader {self.tables!r}.", remedy='Use "auto" or "camelot".')
-        with using_profile(profile), reader_of(options) as reader:
-            if not isinstance(source, list | tuple):
-                pack = self._parse_file(cast("SourceLike", source), reader, is_merged=False)
-                return only_parts(pack, self.parts)
-            if not source:
-                raise UsageError("There is no file to parse.", remedy="Give at least one.")
-            from agendaparse.merge import merge_packs
+        is_list = isinstance(source, list | tuple)
+        files = cast("Sequence[SourceLike]", source if is_list else [source])
+        if not files:
+            raise UsageError("There is no file to parse.", remedy="Give at least one.")
+        parser = self if len(files) == 1 else self._for_whole_papers()
+        progress = ParseProgress(self.progress, len(files))
+        with working_until(Deadline.after(self.timeout)), using_profile(profile), reader_of(options) as reader:
+            packs = [parser._parse_file(file, reader, progress, is_merged=is_list) for file in self._open_each(files)]
+            pack = only_parts(_merged(packs) if is_list else packs[0], self.parts)
+            checkpoint()
+        progress.finish()
+        return pack
 
-            parser = self if len(source) == 1 else self._for_whole_papers()
-            packs = [parser._parse_file(file, reader, is_merged=True) for file in source]
-            return only_parts(merge_packs(packs), self.parts)
+    def _open_each(self, files: Sequence[SourceLike]) -> Iterator[Source]:
+        """Open the files one at a time, under the names that the caller gave."""
+        if self.name is None:
+            return map(open_source, files)
+        names = [self.name] if isinstance(self.name, str) else list(self.name)
+        if len(names) != len(files):
+            raise UsageError(
+                f"The number of names ({len(names)}) is not the number of files ({len(files)}).",
+                remedy="Give `name` a list with one name for each file.",
+            )
+        return (open_source(file).named(name) for file, name in zip(files, names, strict=True))
 
     def _for_whole_papers(self) -> FileParser:
         """The parser for the files of one pack. None is a fragment, because another may have the expected part."""
         return replace(self, expected=None)
 
-    def _parse_file(self, file: SourceLike | Source, reader: ModelReader | None, *, is_merged: bool) -> AgendaPack:
-        opened = open_source(file)
+    def _parse_file(
+        self, opened: Source, reader: ModelReader | None, progress: ParseProgress, *, is_merged: bool
+    ) -> AgendaPack:
         logger.debug("Parsing %r", opened.name)
         if self.form is None and is_mail(opened):
             from agendaparse.merge.mail import parse_mail  # slow to import, like all of `merge`
 
-            return parse_mail(opened, partial(self._for_whole_papers()._parse_file, reader=reader, is_merged=True))
+            parser = self._for_whole_papers()
+            return parse_mail(opened, partial(parser._parse_file, reader=reader, progress=progress, is_merged=True))
+        progress.start_file()
         table_reader = camelot_reader(opened, self.password) if self.tables == "camelot" else None
-        lay_out_pages = partial(self._lay_out, opened, table_reader)
+        lay_out_pages = partial(self._lay_out, opened, table_reader, progress.count_pages if self.progress else None)
 
-        with _collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
+        with collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
             pack = None
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
                 pack = parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
@@ -209,9 +240,11 @@ class FileParser:
 
         return with_corrections(pack, self.corrections)
 
-    def _lay_out(self, opened: Source, table_reader: TableReader | None, pages: range | None) -> DocumentLayout:
+    def _lay_out(
+        self, opened: Source, table_reader: TableReader | None, progress: Progress | None, pages: range | None
+    ) -> DocumentLayout:
         document = read(
-            opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, progress=self.progress,
+            opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, progress=progress,
             form=self.form,
         )  # fmt: skip
         return _layout_of(document, table_reader)
@@ -224,6 +257,12 @@ class FileParser:
         from agendaparse.pipeline.single_part import read_fragment
 
         return read_fragment(split, pack, self.expected) or pack
+
+
+def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
+    from agendaparse.merge import merge_packs
+
+    return merge_packs(packs)
 
 
 def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:
@@ -250,22 +289,8 @@ def _read_split(split: SplitPack, reader: ModelReader | None, parts: Sequence[Pa
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:
+    checkpoint()
     layout = lay_out_pack(document)
     if table_reader is not None:
         reread(layout, table_reader)
     return layout
-
-
-@contextmanager
-def _collector_paused() -> Iterator[None]:
-    """Pause the cycle collector, which would repeatedly scan the many small objects of a parse.
-
-    They have no cycles, so reference counting still frees them.
-    """
-    was_enabled = gc.isenabled()
-    gc.disable()
-    try:
-        yield
-    finally:
-        if was_enabled:
-            gc.enable()

@@ -218,6 +218,18 @@ class DownloadTimeoutError(SourceError):
         return cls(f"{url!r} was not downloaded in {seconds:g} seconds.", remedy="Run again with a longer --timeout.")
 
 
+class ParseTimeoutError(AgendaParseError, TimeoutError):
+    """A parse did not finish within its `timeout`."""
+
+    @classmethod
+    def after(cls, seconds: float) -> ParseTimeoutError:
+        """Create the error for a time limit."""
+        return cls(
+            f"The parse did not finish within its timeout of {seconds:g} s.",
+            remedy="Give a longer timeout, or read less with `pages` or `ocr=False`.",
+        )
+
+
 class NotAPdfError(AgendaParseError):
     """The file is empty, or in a format that is unsupported or unknown.
 

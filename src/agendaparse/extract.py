@@ -34,6 +34,8 @@ _PARSE_DEFAULTS: Mapping[str, Any] = inspect.unwrap(parse).__kwdefaults__
 class ExtractOptions(TypedDict, total=False):
     """The options of the `extract_` functions. They are those of `parse`, without `parts`."""
 
+    name: str | Sequence[str] | None
+    timeout: float | None
     password: str | None
     engine: Engine
     ocr: Ocr

@@ -98,12 +98,19 @@ class PageBar:
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         """Remove the bar from the screen."""
+        self._remove()
+
+    def _remove(self) -> None:
         if self._bar is not None:
             self._bar.stop()
+            self._bar = None
 
     def step(self, done: int, total: int) -> None:
         """Show that `done` of `total` pages are read."""
         if total < MIN_PAGES_FOR_BAR or not sys.stderr.isatty():
+            return
+        if done >= total - 1:  # the last page stands for the later stages, which may show a status line
+            self._remove()
             return
         if self._bar is None:
             from rich.console import Console
@@ -114,7 +121,4 @@ class PageBar:
             self._task = self._bar.add_task(self._name, total=total)
             self._bar.start()
         if self._task is not None:
-            self._bar.update(self._task, completed=done)
-        if done == total:  # a status line may follow
-            self._bar.stop()
-            self._bar = None
+            self._bar.update(self._task, completed=done, total=total)

@@ -21,6 +21,8 @@ from typing import Any, cast
 
 import regex
 
+from agendaparse.runtime.interruptions import reraise_interruption
+
 PATH = Path(__file__).with_name("patterns.bin")
 PatternKey = tuple[str, int]
 """The text of a pattern and its flags."""
@@ -66,7 +68,8 @@ def _stored_programs() -> dict[bytes, bytes]:
     """The programs, by digest and still compressed, because a paper needs less than half of them."""
     try:
         stored = PATH.read_bytes()
-    except OSError:
+    except OSError as error:
+        reraise_interruption(error)
         return {}
     checksum, data = stored[:_CHECKSUM_BYTES], stored[_CHECKSUM_BYTES:]
     programs: dict[bytes, bytes] = marshal.loads(data) if checksum == _checksum(data) else {}

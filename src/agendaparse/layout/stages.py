@@ -47,6 +47,7 @@ from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tagged import join_labels, rotated_lines
 from agendaparse.layout.typed_tables import TypedTableFinder, with_typed_tables
 from agendaparse.layout.wording import NO_WORDING, Wording
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
 
@@ -82,6 +83,7 @@ def _prepare(document: Document) -> list[Notice]:
     """Drop hidden text, comments, data bars and line numbers, attach underlines and links, and report bad pages."""
     notes: list[Notice] = []
     for page in document.pages:
+        checkpoint()
         if page.problem:
             notes.append(Notice("page-incomplete" if page.runs else "page-unreadable", page.problem, page.number))
         visible = [run for run in page.runs if not run.hidden]
@@ -105,6 +107,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
     pages: list[PageLayout] = []
     open_columns = 0  # of a table in plain text that reaches the bottom of the page before
     for page in document.pages:
+        checkpoint()
         items: list[Item] = []
         for part in halves.pop(page.number, [page]):
             rest = [run for run in part.runs if id(run) not in tagged.runs]

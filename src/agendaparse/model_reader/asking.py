@@ -17,6 +17,7 @@ from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Server
 from agendaparse.model_reader.settings import CONCURRENT_REQUESTS, ModelSettings, reply_text
 from agendaparse.model_reader.store import MANUAL, AnswerStore, StoredAnswer
+from agendaparse.runtime.workers import result_of
 
 MAX_FAILURES_IN_A_ROW = 10  # after which the server is taken to be down
 
@@ -97,7 +98,7 @@ class Asker(AbstractContextManager["Asker"]):
         if self._closed:  # a result is parsed again, for its review page
             return {request.key: Unanswered("model-unanswered", "The run has ended.") for request in requests}
         futures = {request.key: self.submit(request) for request in requests}
-        return {key: reason for key, future in futures.items() if (reason := future.result()) is not None}
+        return {key: reason for key, future in futures.items() if (reason := result_of(future)) is not None}
 
     def _serve(self) -> None:
         while (task := self._queue.get()) is not None and not self._closed:

@@ -7,8 +7,6 @@ disables macros and linked content.
 from __future__ import annotations
 
 import subprocess
-import tempfile
-import threading
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -18,6 +16,9 @@ from agendaparse.document import Document
 from agendaparse.errors import DamagedError, EncryptedError, NotAPdfError
 from agendaparse.readers.source import Source, open_source
 from agendaparse.readers.word import read_word
+from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.runtime.locks import ProcessLock
+from agendaparse.runtime.workers import run_program, temporary_folder
 from agendaparse.utils.programs import LIBREOFFICE
 
 INSTALL = f"Install LibreOffice ({LIBREOFFICE.advice()}), or open the file in a word processor and save it as .docx."
@@ -36,7 +37,7 @@ _SETTINGS = (
     ("Common/Security/Scripting", "BlockUntrustedRefererLinks", "true"),
     ("Writer/Content/Update", "Link", "0"),
 )
-_one_at_a_time = threading.Lock()
+_one_at_a_time = ProcessLock()
 
 
 def find_libreoffice() -> str | None:
@@ -73,10 +74,10 @@ def read_office(source: Source, kind: str) -> Document:
     data = source.content()
     if _is_encrypted(data):
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
-    with tempfile.TemporaryDirectory(prefix="agendaparse-office-") as folder:
-        original = Path(folder) / f"paper.{extension}"
+    with temporary_folder("agendaparse-office-") as folder:
+        original = folder / f"paper.{extension}"
         original.write_bytes(data)
-        converted = Path(folder) / "out" / "paper.docx"
+        converted = folder / "out" / "paper.docx"
         reason = _convert(command, original, converted)
         if not converted.exists():
             raise DamagedError(f"{source.called} cannot be read: {reason}.")
@@ -101,17 +102,17 @@ def _convert(command: str, original: Path, converted: Path) -> str:
         str(converted.parent),
         str(original),
     ]
-    with _one_at_a_time:
+    variables = {"TMPDIR": str(original.parent)}  # if it is killed, it leaves its copies of the paper there
+    with _one_at_a_time.held():
         deadline = time.monotonic() + limits.MAX_CONVERSION_SECONDS
         while True:
             remaining = deadline - time.monotonic()
             try:
-                done = subprocess.run(
-                    arguments, capture_output=True, check=False, timeout=max(remaining, 0.1), stdin=subprocess.DEVNULL
-                )
+                done = run_program(arguments, remaining, variables)
             except subprocess.TimeoutExpired:
                 return f"LibreOffice did not finish it in {limits.MAX_CONVERSION_SECONDS:g} seconds"
             except OSError as error:
+                reraise_interruption(error)
                 return f"LibreOffice does not start ({error.strerror or error})"
             if done.returncode != _RESTART:
                 return "LibreOffice could not convert it"

@@ -9,6 +9,8 @@ from collections.abc import Callable, Iterator, Sequence
 from agendaparse.document import PageLayout, Table
 from agendaparse.errors import UsageError
 from agendaparse.readers.source import Source
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.utils.extras import install_command
 
 logger = logging.getLogger(__name__)
@@ -32,16 +34,17 @@ def camelot_reader(
         from camelot.io import read_pdf
     except ImportError as error:
         raise UsageError("camelot is not installed.", remedy=f"Run: {install_command('camelot')}") from error
-    from agendaparse.readers.pdf.lock import using_pdfium  # camelot renders pages with PDFium
+    from agendaparse.readers.pdf.lock import pdfium_lock  # camelot renders pages with PDFium
 
     content = source.content()
 
     def rows(page: PageLayout, table: Table) -> list[list[str]]:
         if table.box is None:
             return []
+        checkpoint()
         x0, top, x1, bottom = table.box
         corners = (x0 - MARGIN, page.height - top + MARGIN, x1 + MARGIN, page.height - bottom - MARGIN)
-        with using_pdfium(), warnings.catch_warnings():
+        with pdfium_lock(), warnings.catch_warnings():
             warnings.simplefilter("ignore")
             try:
                 found = read_pdf(
@@ -49,7 +52,8 @@ def camelot_reader(
                     table_areas=[",".join(f"{edge:.1f}" for edge in corners)], suppress_stdout=True,
                 )  # fmt: skip
                 read = [[" ".join(text.split()) for text in row] for one in found for row in one.df.values.tolist()]
-            except Exception:  # camelot raises many types; a table that it cannot read is left as it was
+            except Exception as error:  # camelot raises many types; a table that it cannot read is left as it was
+                reraise_interruption(error)
                 logger.debug("camelot could not read a table", exc_info=True)
                 return []
         return [row for row in read if any(row)]

@@ -6,20 +6,21 @@ import codecs
 import hashlib
 import os
 import stat
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from io import BufferedReader, BytesIO
 from pathlib import Path
 from textwrap import dedent
-from typing import BinaryIO
 from unicodedata import category
 
 from agendaparse import limits
 from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
+from agendaparse.readers.streams import BinaryFile, Upload, base_name, is_stream, read_stream, stream_name
+from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.utils.encoding import BYTE_ORDER_MARKS, detect_encoding
 
-SourceLike = str | os.PathLike[str] | bytes | BinaryIO
+SourceLike = str | os.PathLike[str] | bytes | bytearray | memoryview | BinaryFile | Upload
 
 HEAD_SIZE = 2048  # the PDF signature may be anywhere in the first 1024 bytes
 
@@ -206,6 +207,10 @@ class Source:
         """What to call it in a message."""
         return _called(self.name)
 
+    def named(self, name: str) -> Source:
+        """The same content under another file name."""
+        return replace(self, name=readable_name(base_name(name)))
+
     def content(self) -> bytes:
         """All the bytes."""
         with self.stream() as stream:
@@ -229,6 +234,8 @@ class Source:
         try:
             return self.path.open("rb")
         except OSError as error:
+            if is_from_signal_handler(error):
+                raise
             raise SourceError.for_path(self.path, error) from error
 
 
@@ -238,7 +245,7 @@ def open_source(source: SourceLike | Source) -> Source:
     A regular file is hashed as a stream and not kept in memory. Anything else is read once.
 
     Args:
-        source: A path, the bytes of a document, or a file open in binary mode (read from its current position).
+        source: A path, bytes, an upload, or a file open in binary mode (read from its current position).
             A `Source` is returned as it is.
 
     Returns:
@@ -254,8 +261,9 @@ def open_source(source: SourceLike | Source) -> Source:
         return from_bytes("", bytes(source))
     if isinstance(source, str | os.PathLike):
         return _from_path(os.fspath(source))
-    if hasattr(source, "read"):
-        return _from_stream(source)
+    if is_stream(source):
+        name = readable_name(stream_name(source))
+        return from_bytes(name, read_stream(source, _called(name)))
     raise UsageError(
         f"A document cannot be read from {type(source).__name__}.",
         remedy="Give a path, bytes, or a file opened with open(path, 'rb').",
@@ -288,25 +296,11 @@ def _from_path(text: str) -> Source:
             file.seek(0)
             return Source(name, hashlib.file_digest(file, "sha256").hexdigest(), head, path=path)
     except OSError as error:
+        if is_from_signal_handler(error):
+            raise
         raise SourceError.for_path(text, error) from error
     except ValueError as error:  # a null character in the path
         raise SourceError(f"{text!r} is not a path: {error}.") from error
-
-
-def _from_stream(stream: BinaryIO) -> Source:
-    label = getattr(stream, "name", None)
-    name = readable_name(os.path.basename(label)) if isinstance(label, str) and not label.startswith("<") else ""
-    try:
-        data: object = stream.read()
-    except OSError as error:
-        raise SourceError(f"{_called(name)} could not be read: {error.strerror or error}.") from error
-    except ValueError as error:  # the file is closed, or is text that does not decode
-        raise UsageError(
-            f"{_called(name)} could not be read: {error}.", remedy="Give a file opened with open(path, 'rb')."
-        ) from error
-    if not isinstance(data, bytes):
-        raise UsageError(f"{_called(name)} is open as text.", remedy="Open it in binary mode: open(path, 'rb').")
-    return from_bytes(name, data)
 
 
 def _called(name: str) -> str:

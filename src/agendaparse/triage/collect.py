@@ -34,6 +34,7 @@ from agendaparse.models.pack import minor_version
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
+from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.triage.compare import Comparer
 from agendaparse.utils.arguments import checks_types, wrong_type
 
@@ -179,6 +180,7 @@ class _FileChecker:
         except UsageError:
             raise
         except Exception as error:  # one bad file, or a bug, must not stop the others
+            reraise_interruption(error)
             if not named and isinstance(error, NotAPdfError) and error.kind:
                 self.skipped.append(file.source)
             else:

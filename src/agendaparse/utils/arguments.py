@@ -14,7 +14,7 @@ import types
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import cache, wraps
-from typing import Any, BinaryIO, Final, Literal, ParamSpec, TypeVar, Union, get_args, get_origin
+from typing import Any, Final, Literal, ParamSpec, Protocol, TypeVar, Union, get_args, get_origin
 
 from agendaparse.errors import UsageError
 
@@ -27,7 +27,6 @@ _TESTS: Final[dict[object, Callable[[object], bool]]] = {
     int: lambda value: isinstance(value, numbers.Integral),
     float: lambda value: isinstance(value, numbers.Real),
     bytes: lambda value: isinstance(value, bytes | bytearray | memoryview),
-    BinaryIO: lambda value: hasattr(value, "read"),
 }
 
 
@@ -102,4 +101,6 @@ def _fits(value: object, annotation: Any) -> bool:
         return is_collection and all(_fits(one, arguments[0]) for one in elements)
     if annotation in _TESTS:
         return _TESTS[annotation](value)
+    if Protocol in getattr(annotation, "__bases__", ()):  # `isinstance` would miss attributes that a proxy forwards
+        return all(hasattr(value, name) for name in vars(annotation) if not name.startswith("_"))
     return isinstance(value, origin or annotation)

@@ -13,6 +13,8 @@ from agendaparse.document.source_lines import line_numbers_of, line_numbers_on
 from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.models.common import Where, on_synthetic_page
 from agendaparse.models.diagnostic import Diagnostic
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
 
 logger = logging.getLogger(__name__)
 
@@ -67,9 +69,11 @@ class Context:
             arguments: Its arguments.
             about: What the record is read from, to cite in the diagnostic.
         """
+        checkpoint()
         try:
             return extract(*arguments)
         except Exception as error:
+            reraise_interruption(error)
             frame = error.__traceback__
             while frame is not None and frame.tb_next is not None:
                 frame = frame.tb_next

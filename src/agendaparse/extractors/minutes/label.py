@@ -26,6 +26,8 @@ from agendaparse.extractors.minutes.uncued import all_decisions
 from agendaparse.grammar.debates.decision_sentences import ItemContext
 from agendaparse.grammar.debates.movers import parse_movers_heading
 from agendaparse.grammar.meetings.exclusions import END_OF_GROUP, Business, find_exempt
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
 
 
 def label_minutes(
@@ -49,9 +51,11 @@ def label_minutes(
     committee = name_of(outline.meeting.committee)
     powers = powers_of(council, committee, outline.preamble)
     for heading in outline.items:
+        checkpoint()
         try:
             _label_item(heading, presiding, powers, ItemContext(council, committee, is_consultee=powers.consultee))
         except Exception as error:  # a defect costs one item, which the extractor reports
+            reraise_interruption(error)
             heading.failure = error
     _assign_annex(outline, powers)
     _mark_exempt(outline.items)

@@ -28,10 +28,12 @@ from agendaparse.readers.pdf.encodings import repair_characters
 from agendaparse.readers.pdf.fallback import reread_with_pdfplumber
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import name_hidden_layers
-from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
 from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, release_freed_memory
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
+from agendaparse.readers.pdf.page_counter import PageCounter
+from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.pdf.tagtree import read_tags
 from agendaparse.readers.pdf.text_pictures import find_text_pictures
 from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
@@ -44,6 +46,8 @@ from agendaparse.readers.scan.selection import (
     runs_without_stamps,
 )
 from agendaparse.readers.source import Source
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
 
 __all__ = ["opened", "read_pdf"]
 
@@ -67,24 +71,32 @@ def read_pdf(
     _check_options(engine, ocr)
     if password is not None:  # undecodable bytes from a terminal would fail deep inside the libraries
         password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
-    with using_pdfium(), ExitStack() as stack:
+    with ExitStack() as stack:
         notes: list[Notice] = []
         structure = open_structure(source, password, notes)
         if structure is not None:
             stack.enter_context(structure)
         shown, hidden_layers = name_hidden_layers(source, structure)
         document = stack.enter_context(opened(shown, password, structure, notes))
-        numbers = _page_numbers(pages, len(document), source.called)
+        page_count = count_pages(document)
+        numbers = _page_numbers(pages, page_count, source.called)
+        counter = PageCounter(progress, len(numbers), ocr)
 
-        read = _read_pages(document, structure, hidden_layers, numbers, progress)
+        read: list[Page] = []
+        for page in _read_pages(document, structure, hidden_layers, numbers):
+            read.append(page)
+            if engine != "pdfplumber":
+                counter.count_unless_scanned(page)
         repair_characters(read, structure)
         garbled = {page.number for page in read if is_garbled(page)}
         if engine != "pdfium":
-            notes += reread_with_pdfplumber(shown, password, read, garbled, all_pages=engine == "pdfplumber")
+            notes += reread_with_pdfplumber(
+                shown, password, read, garbled, counter.count_unless_scanned, all_pages=engine == "pdfplumber"
+            )
             garbled = {p.number for p in read if (p.number in garbled or engine == "pdfplumber") and is_garbled(p)}
         faults = copier_faults(read)
         if ocr:
-            notes += _read_scans(document, read, garbled, faults, anew=ocr is True)
+            notes += _read_scans(document, read, garbled, faults, counter, anew=ocr is True)
         if all(page.problem and not page.runs for page in read):
             raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
@@ -98,21 +110,26 @@ def read_pdf(
         tags = _read_tags(structure, source, pages and numbers, notes)
         attach_alt_texts(read, tags)
         notes += _read_text_pictures(document, read, ocr=bool(ocr))
+        with pdfium_lock():
+            properties = read_properties(document.raw, structure)
+            outline = read_outline(document.raw)
         result = Document(
             name=source.name,
             sha256=source.sha256,
             media_type="application/pdf",
-            properties=read_properties(document.raw, structure),
+            properties=properties,
             language=read_language(structure),
             pages=read,
-            outline=read_outline(document.raw),
+            outline=outline,
             tags=tags,
-            page_count=len(document),
+            page_count=page_count,
             text_layer=_text_layer(read),
             notes=notes,
         )
     if len(read) >= LONG_DOCUMENT_PAGES:
         release_freed_memory()
+    for page in read:
+        counter.count(page)
     return result
 
 
@@ -145,26 +162,26 @@ def _read_pages(
     structure: pikepdf.Pdf | None,
     hidden_layers: frozenset[str],
     numbers: range,
-    progress: Callable[[int, int], None] | None,
-) -> list[Page]:
-    with suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
-        document.init_forms()
-    scanner = scanner_for(document, hidden_layers)
-    pages: list[Page] = []
+) -> Iterator[Page]:
+    """Read the pages with PDFium. Other threads can use it between two pages."""
+    with pdfium_lock():
+        with suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
+            document.init_forms()
+        scanner = scanner_for(document, hidden_layers)
     guard = Guard(structure) if structure else None
     checks = guard.check_pages(numbers) if guard else repeat((None, False))
     for number, (problem, refused) in zip(numbers, checks, strict=False):
+        checkpoint()
         patterned = guard is not None and number - 1 in guard.patterned
-        try:
-            page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1, patterned)
-        except ValueError as error:
-            page = _unread_page(document.raw, number, str(error))
+        with pdfium_lock():
+            try:
+                page = _unread_page(document.raw, number, problem) if refused else scanner.read(number - 1, patterned)
+            except ValueError as error:
+                reraise_interruption(error)
+                page = _unread_page(document.raw, number, str(error))
+            page.label = page_label(document.raw, number - 1)
         page.problem = page.problem or problem
-        page.label = page_label(document.raw, number - 1)
-        pages.append(page)
-        if progress:
-            progress(len(pages), len(numbers))
-    return pages
+        yield page
 
 
 def _unread_page(document: c.FPDF_DOCUMENT, number: int, problem: str | None) -> Page:
@@ -176,7 +193,13 @@ def _unread_page(document: c.FPDF_DOCUMENT, number: int, problem: str | None) ->
 
 
 def _read_scans(
-    document: pypdfium2.PdfDocument, pages: list[Page], garbled: set[int], faults: dict[int, str], *, anew: bool
+    document: pypdfium2.PdfDocument,
+    pages: list[Page],
+    garbled: set[int],
+    faults: dict[int, str],
+    counter: PageCounter,
+    *,
+    anew: bool,
 ) -> list[Notice]:
     """Run OCR on the pages that are pictures or have unusable text."""
     unusable = garbled | faults.keys()
@@ -187,7 +210,7 @@ def _read_scans(
         return []
     from agendaparse.readers.scan.runner import read_scans  # slow to import: it loads OpenCV
 
-    return list(read_scans(document, scans, anew=anew, faulty=faults))
+    return list(read_scans(document, scans, anew=anew, faulty=faults, on_page=counter.count))
 
 
 def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Notice]:
@@ -206,6 +229,7 @@ def _read_tags(structure: pikepdf.Pdf | None, source: Source, pages: range | Non
     try:
         return read_tags(structure, source, pages)
     except STRUCTURE_ERRORS as error:
+        reraise_interruption(error)
         message = f"The structure tree is damaged and was not used: {reason_of(error)}"
         notes.append(Notice("document-repaired", message))
         return []
@@ -233,7 +257,8 @@ def _attachments(structure: pikepdf.Pdf | None) -> Iterator[Notice]:
     """A note that names the files embedded in the PDF."""
     try:
         names = sorted(structure.attachments) if structure is not None and "/Names" in structure.Root else []
-    except STRUCTURE_ERRORS:
+    except STRUCTURE_ERRORS as error:
+        reraise_interruption(error)
         return
     if names:
         more = f" and {len(names) - MAX_LISTED} more" if len(names) > MAX_LISTED else ""

@@ -11,6 +11,7 @@ from agendaparse.document import Page, Run
 from agendaparse.readers.pdf.fonts import plain_name
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, fonts_of
 from agendaparse.readers.pdf.ligatures import restore_ligatures
+from agendaparse.runtime.interruptions import reraise_interruption
 
 SYMBOLIC = 4  # a bit of the font descriptor's flags
 LIGATURES = ("ff", "fi", "fl", "ffi", "ffl", "ft", "fj", "tt", "ti", "tf")
@@ -78,6 +79,7 @@ def _unmapped_fonts(structure: pikepdf.Pdf, number: int) -> set[str]:
             (unmapped if lacks_map and int(flags) & SYMBOLIC else mapped).add(
                 plain_name(str(font.get("/BaseFont"))[1:])
             )
-    except STRUCTURE_ERRORS:
+    except STRUCTURE_ERRORS as error:
+        reraise_interruption(error)
         return set()
     return unmapped - mapped

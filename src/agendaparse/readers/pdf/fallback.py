@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Container, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import suppress
 from dataclasses import replace
 
@@ -11,10 +11,18 @@ from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import TOO_LARGE
 from agendaparse.readers.scan.selection import is_garbled
 from agendaparse.readers.source import Source
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
 
 
 def reread_with_pdfplumber(
-    source: Source, password: str | None, pages: list[Page], garbled: Container[int], *, all_pages: bool
+    source: Source,
+    password: str | None,
+    pages: list[Page],
+    garbled: Container[int],
+    on_page: Callable[[Page], None],
+    *,
+    all_pages: bool,
 ) -> Iterator[Notice]:
     """Replace the pages for which pdfplumber finds better text, and yield a note for each.
 
@@ -23,6 +31,7 @@ def reread_with_pdfplumber(
         password: Its password.
         pages: The pages as PDFium read them. The list is changed.
         garbled: The numbers of those with undecodable characters.
+        on_page: Called with each page that has been read.
         all_pages: Whether the caller chose pdfplumber. Every page is then replaced, without notes.
 
     Raises:
@@ -39,11 +48,14 @@ def reread_with_pdfplumber(
 
     with suppress(*() if all_pages else (DamagedError,)), PlumberReader(source, password) as reader:
         for index in indices:
+            checkpoint()
             page = replace(pages[index], runs=[])
             try:
                 reader.read(page)
             except ValueError as error:
+                reraise_interruption(error)
                 page.problem = str(error)
+            on_page(page)
             if all_pages:
                 pages[index] = page
             elif page.runs and not is_garbled(page):

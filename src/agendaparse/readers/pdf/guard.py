@@ -16,6 +16,7 @@ from itertools import chain
 import pikepdf
 
 from agendaparse.limits import MAX_STREAM_BYTES
+from agendaparse.runtime.interruptions import reraise_interruption
 
 _MAX_RATIO = 1032  # the best that deflate can do, so shorter streams need no check
 _MIN_SUSPECT_BYTES = MAX_STREAM_BYTES // _MAX_RATIO
@@ -75,7 +76,8 @@ class Guard:
                     return TOO_LARGE, True
                 damage = damage or problem
             return (TOO_LARGE, True) if self._has_oversized_resource(page, index) else (damage, False)
-        except STRUCTURE_ERRORS:
+        except STRUCTURE_ERRORS as error:
+            reraise_interruption(error)
             return None, False  # qpdf does not understand the page; PDFium may
 
     def _has_oversized_resource(self, page: pikepdf.Object, index: int) -> bool:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ctypes
-from contextlib import suppress
 from io import BytesIO
 from typing import Any
 
@@ -12,6 +11,7 @@ import pypdfium2.raw as c
 
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.source import Source, from_bytes
+from agendaparse.runtime.interruptions import suppress_failures
 
 _HIDDEN_NAME = "agendaparse: hidden"
 _MAX_NAME_BYTES = 512
@@ -26,7 +26,7 @@ def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[S
     they have one known name, and in which those forms and annotations are blank. This changes `structure`.
     """
     names: frozenset[str] = frozenset()
-    with suppress(*STRUCTURE_ERRORS):
+    with suppress_failures(*STRUCTURE_ERRORS):
         if structure is None or not (off := _layers_off(structure)):
             return source, names
         names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}  # in case no copy can be made

@@ -3,24 +3,25 @@
 from __future__ import annotations
 
 import ctypes
-import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-_LOCK = threading.RLock()
+from agendaparse.runtime.locks import ProcessLock
+
+_LOCK = ProcessLock()  # it also guards the static buffers of `page.c`
 
 
 @contextmanager
-def using_pdfium() -> Iterator[None]:
-    """Hold the lock. Every call into PDFium, directly or through pypdfium2 or camelot, belongs in such a block.
+def pdfium_lock() -> Iterator[None]:
+    """Keep other threads out of PDFium. Put your own use of pypdfium2 in this block if another thread may be parsing.
 
-    Close pages, text pages and bitmaps inside the block: otherwise the garbage collector closes them later, in any
-    thread. The lock also guards the static buffers of `page.c`.
+    Close documents, pages and bitmaps inside such a block too: otherwise the garbage collector closes them later, in
+    any thread. The lock is re-entrant, so the block may call `parse`.
 
     Yields:
         Nothing.
     """
-    with _LOCK:
+    with _LOCK.held():
         try:
             yield
         except ctypes.ArgumentError as error:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import ctypes
 from collections.abc import Callable
-from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -16,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.links import page_of
+from agendaparse.runtime.interruptions import suppress_failures
 
 MAX_ENTRIES = 20_000
 MAX_DEPTH = 40
@@ -53,7 +53,7 @@ def read_properties(document: c.FPDF_DOCUMENT, structure: pikepdf.Pdf | None) ->
     """The document information: the standard keys as PDFium decodes them, and any others from pikepdf."""
     standard = {key: read_utf16(partial(c.FPDF_GetMetaText, document, key.encode("ascii"))) for key in _PROPERTIES}
     found = {key: text for key, value in standard.items() if (text := normalise(value))}
-    with suppress(*STRUCTURE_ERRORS):  # if the dictionary is damaged, keep what PDFium found
+    with suppress_failures(*STRUCTURE_ERRORS):  # if the dictionary is damaged, keep what PDFium found
         for key, value in structure.docinfo.items() if structure is not None else ():
             if isinstance(value, pikepdf.String) and (text := normalise(str(value))):
                 found.setdefault(str(key).removeprefix("/"), text)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import ctypes
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from io import BytesIO
 from pathlib import Path
 
@@ -16,8 +16,10 @@ import pypdfium2.raw as c
 from agendaparse.document import Notice
 from agendaparse.errors import DamagedError, EncryptedError
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
-from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.source import Source
+from agendaparse.runtime.deadline import Deadline, working_until
+from agendaparse.runtime.interruptions import reraise_interruption, suppress_failures
 
 MAX_IN_MEMORY_BYTES = 4 << 20
 
@@ -36,6 +38,7 @@ def open_structure(source: Source, password: str | None, notes: list[Notice]) ->
     except pikepdf.PasswordError:
         return None  # `opened` raises the error
     except STRUCTURE_ERRORS as error:
+        reraise_interruption(error)
         notes.append(Notice("document-repaired", f"The structure of the file could not be read: {reason_of(error)}"))
         return None
     warnings = [warning for warning in structure.get_warnings() if "a common error handled correctly" not in warning]
@@ -57,13 +60,13 @@ def opened(
         notes: Receives a note if the file was rebuilt.
 
     Yields:
-        The document. Use it inside `using_pdfium`, or through `rendering`.
+        The document. Use it inside `pdfium_lock`, or through `rendering`.
 
     Raises:
         EncryptedError: The password is missing or wrong.
         DamagedError: The file cannot be opened.
     """
-    with using_pdfium():
+    with pdfium_lock():
         try:
             document = _open_in_pdfium(_bytes_or_path(source), password)
         except pypdfium2.PdfiumError as error:
@@ -74,7 +77,7 @@ def opened(
     try:
         yield document
     finally:
-        with using_pdfium():
+        with working_until(Deadline()), pdfium_lock():  # even after the time limit
             document.close()
 
 
@@ -95,7 +98,7 @@ def _open_in_pdfium(data: object, password: str | None) -> pypdfium2.PdfDocument
 
 
 def _open_rebuilt(source: Source, structure: pikepdf.Pdf | None, reason: Exception) -> pypdfium2.PdfDocument:
-    with suppress(pypdfium2.PdfiumError, *STRUCTURE_ERRORS):
+    with suppress_failures(pypdfium2.PdfiumError, *STRUCTURE_ERRORS):
         if structure is not None and len(structure.pages):
             buffer = BytesIO()
             structure.save(buffer, encryption=False)

@@ -30,6 +30,7 @@ from agendaparse.readers.pdf.geometry import (
     text_box,
 )
 from agendaparse.readers.source import Source
+from agendaparse.runtime.interruptions import reraise_interruption
 
 # Keep pdfminer's warnings about damaged pages off the terminal, unless the user configures logging.
 logging.getLogger("pdfminer").addHandler(logging.NullHandler())
@@ -54,6 +55,7 @@ class PlumberReader:
             self._pdf = pdfplumber.open(self._stream, password=password or "")
             self._pages = self._pdf.pages
         except Exception as error:  # pdfminer raises all kinds of exception
+            reraise_interruption(error)
             self._stream.close()
             raise DamagedError(
                 f"{source.called} cannot be opened by pdfplumber: {error or type(error).__name__}.",
@@ -90,6 +92,7 @@ class PlumberReader:
                 if run := self._run(letter, frame, form):
                     letters.append(run)
         except Exception as error:  # see above
+            reraise_interruption(error)
             raise ValueError(f"pdfplumber cannot read the page: {error or type(error).__name__}.") from error
         finally:
             plumber_page.close()  # otherwise its characters stay in memory until the document is closed

@@ -13,7 +13,7 @@ import pypdfium2.raw as c
 
 from agendaparse.document import Box, Page
 from agendaparse.readers.invisible import MAX_BLACK_CHANNEL
-from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.pdf.lock import pdfium_lock
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -29,7 +29,7 @@ def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, regi
     Raises:
         PdfiumError: PDFium cannot load the page.
     """
-    with using_pdfium(), closing(document[number - 1]) as page:
+    with pdfium_lock(), closing(document[number - 1]) as page:
         width, height = page.get_size()
         x0, top, x1, bottom = region or (0, 0, width, height)
         with closing(page.render(scale=scale, crop=(x0, height - bottom, width - x1, top))) as bitmap:
@@ -44,13 +44,13 @@ def scale_within(scale: float, width: float, height: float, max_pixels: int) -> 
 
 def count_pages(document: pypdfium2.PdfDocument) -> int:
     """The number of pages."""
-    with using_pdfium():
+    with pdfium_lock():
         return len(document)
 
 
 def has_text(document: pypdfium2.PdfDocument, number: int) -> bool:
     """Whether a PDF page (from 1) has any characters."""
-    with using_pdfium(), closing(document[number - 1]) as page, closing(page.get_textpage()) as characters:
+    with pdfium_lock(), closing(document[number - 1]) as page, closing(page.get_textpage()) as characters:
         return bool(characters.count_chars())
 
 

@@ -15,6 +15,7 @@ from agendaparse.readers.pdf.compiled_tagtree import LEAF, FlatTree, read_flat_t
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.library import library
 from agendaparse.readers.source import Source
+from agendaparse.runtime.interruptions import reraise_interruption
 
 MAX_DEPTH = 200
 MAX_ELEMENTS = 400_000
@@ -53,7 +54,8 @@ def _read_in_c(pdf: pikepdf.Pdf, source: Source) -> Children | None:
     try:
         flat = read_flat_tree(pdf, source, compiled, MAX_ELEMENTS)
         return flat and _TreeReader(pdf, flat.role_map and _parse(flat.role_map)).build(flat)
-    except STRUCTURE_ERRORS:  # qpdf may be able to repair the damage
+    except STRUCTURE_ERRORS as error:  # qpdf may be able to repair the damage
+        reraise_interruption(error)
         return None
 
 

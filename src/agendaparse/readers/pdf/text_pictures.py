@@ -14,6 +14,7 @@ import pypdfium2
 
 from agendaparse.document import Box, Page
 from agendaparse.readers.pdf.rendering import render_page, scale_within
+from agendaparse.runtime.deadline import checkpoint
 
 if TYPE_CHECKING:
     from PIL.Image import Image
@@ -40,6 +41,7 @@ def find_text_pictures(document: pypdfium2.PdfDocument, pages: Sequence[Page]) -
     found = []
     for page in pages:
         for box in list(_candidates(page))[:MAX_PICTURES_PER_PAGE]:
+            checkpoint()
             try:
                 picture = render_page(
                     document, page.number, scale_within(SCALE, box.width, box.height, MAX_PIXELS), box

@@ -10,7 +10,7 @@ import pypdfium2
 import pypdfium2.raw as c
 
 from agendaparse.limits import MAX_OCR_PIXELS
-from agendaparse.readers.pdf.lock import using_pdfium
+from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.rendering import scale_within
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
@@ -27,7 +27,7 @@ def render(document: pypdfium2.PdfDocument, index: int) -> tuple[Pixels, int]:
     Raises:
         PdfiumError: PDFium cannot load the page.
     """
-    with using_pdfium(), closing(document[index]) as page:
+    with pdfium_lock(), closing(document[index]) as page:
         width, height = page.get_size()
         dpi = max(int(72 * scale_within(_resolution(page) / 72, width, height, MAX_OCR_PIXELS) + 1e-6), 1)
         with closing(page.render(scale=dpi / 72, may_draw_forms=False)) as bitmap:

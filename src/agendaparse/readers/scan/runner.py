@@ -5,8 +5,8 @@ from __future__ import annotations
 import logging
 import os
 from collections import deque
-from collections.abc import Collection, Iterator, Sequence
-from concurrent.futures import Future, ThreadPoolExecutor
+from collections.abc import Callable, Collection, Iterator, Sequence
+from concurrent.futures import Future
 from dataclasses import replace
 
 import numpy as np
@@ -21,6 +21,9 @@ from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, with_warning
 from agendaparse.readers.scan.page import read_page
 from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.runtime.workers import WorkerPool, result_of
 
 logger = logging.getLogger(__name__)
 
@@ -38,6 +41,7 @@ def read_scans(
     *,
     anew: bool = False,
     faulty: Collection[int] = (),
+    on_page: Callable[[Page], None] = lambda _: None,
 ) -> Iterator[Notice]:
     """Replace the content of pages by the words and rules that OCR finds in their images.
 
@@ -50,6 +54,7 @@ def read_scans(
         engine: Tesseract by default.
         anew: Whether to replace a page's text even if the new reading is no better.
         faulty: The numbers of the pages whose copier's text any reliable reading replaces.
+        on_page: Called with each page when it is done.
 
     Yields:
         For each page, the engine's confidence or why it failed.
@@ -59,8 +64,15 @@ def read_scans(
         return
     jobs = _jobs()
     waiting: deque[tuple[Page, Future[tuple[Page, list[Notice]]]]] = deque()
-    with ThreadPoolExecutor(jobs, thread_name_prefix="agendaparse-ocr") as pool:
+
+    def finish_oldest() -> Iterator[Notice]:
+        page, future = waiting.popleft()
+        yield from _finish(page, future, engine, anew, faulty)
+        on_page(page)
+
+    with WorkerPool(jobs, "agendaparse-ocr") as pool:
         for page in pages:
+            checkpoint()
             try:
                 pixels, dpi = render(document, page.number - 1)
             except pypdfium2.PdfiumError:
@@ -68,9 +80,9 @@ def read_scans(
             waiting.append((page, pool.submit(read_page, page.number, pixels, dpi, engine)))
             del pixels
             if len(waiting) > jobs:
-                yield from _finish(*waiting.popleft(), engine, anew, faulty)
+                yield from finish_oldest()
         while waiting:
-            yield from _finish(*waiting.popleft(), engine, anew, faulty)
+            yield from finish_oldest()
     for language in sorted(engine.missing_languages) if isinstance(engine, Tesseract) else ():
         package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
         yield Notice("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
@@ -98,6 +110,7 @@ def read_pictures(
         try:
             read = read_page(page.number, pixels, dpi, engine)[0] if engine else None
         except Exception as error:  # as for a page: a failure costs the picture, not the document
+            reraise_interruption(error)
             logger.exception("OCR failed on a picture on PDF page %d", page.number)
             yield picture_not_read(page, box, f"OCR failed ({error})")
             continue
@@ -134,8 +147,9 @@ def _finish(
     page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool, faulty: Collection[int]
 ) -> Iterator[Notice]:
     try:
-        read, stamps = future.result()
+        read, stamps = result_of(future)
     except Exception as error:  # even a bug loses only this page, not the document
+        reraise_interruption(error)
         logger.exception("OCR failed on PDF page %d", page.number)
         reason = error if isinstance(error, EngineError) else f"{type(error).__name__}: {error}"
         yield Notice("ocr-failed", f"The text of PDF page {page.number} could not be recognised: {reason}", page.number)

@@ -7,15 +7,15 @@ from __future__ import annotations
 
 import os
 import subprocess
-import tempfile
 from collections.abc import Sequence
-from pathlib import Path
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.hocr import pages_of, words_of
 from agendaparse.readers.html.reader import tree_of
 from agendaparse.readers.scan.engine import EngineError, Pixels, Shape
 from agendaparse.readers.scan.words import Word
+from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.runtime.workers import run_program, temporary_folder
 from agendaparse.utils.programs import TESSERACT
 
 TIMEOUT_SECONDS = 180  # a page takes two or three
@@ -47,13 +47,13 @@ class Tesseract:
         """See `OcrEngine.read`."""
         if not pictures:
             return []
-        with tempfile.TemporaryDirectory(prefix="agendaparse-ocr-") as folder:
+        with temporary_folder("agendaparse-ocr-") as folder:
             names: list[str] = []
             for i, picture in enumerate(pictures):
-                path = Path(folder) / f"{i}.pgm"
+                path = folder / f"{i}.pgm"
                 path.write_bytes(_pgm(picture))
                 names.append(str(path))
-            listed = Path(folder) / "pictures.txt"
+            listed = folder / "pictures.txt"
             listed.write_text("\n".join(names) + "\n", encoding="utf-8")
             pages = pages_of(tree_of(self._run(str(listed), shape, dpi).decode("utf-8", "replace")))
         if len(pages) != len(pictures):
@@ -64,17 +64,11 @@ class Tesseract:
         command = [self._command, source, "-", "-l", self._languages, "--dpi", str(dpi), "--psm", _MODES[shape]]
         command += ["-c", "tessedit_create_hocr=1"]  # the file `configs/hocr` may be missing under TESSDATA_PREFIX
         # One thread each: running pages in parallel uses the processors better.
-        environment = {**os.environ, "OMP_THREAD_LIMIT": "1"}
+        variables = {"OMP_THREAD_LIMIT": "1"}
         try:
-            done = subprocess.run(
-                command,
-                capture_output=True,
-                check=False,
-                timeout=TIMEOUT_SECONDS,
-                env=environment,
-                stdin=subprocess.DEVNULL,
-            )
+            done = run_program(command, TIMEOUT_SECONDS, variables)
         except (OSError, subprocess.TimeoutExpired) as error:
+            reraise_interruption(error)
             raise EngineError(str(error)) from error
         errors = done.stderr.decode("utf-8", "replace")
         missing_languages = _MISSING_LANGUAGE.findall(errors)

@@ -11,6 +11,7 @@ from agendaparse.document import Box
 from agendaparse.readers.icon_pixels import MAX_SOURCE_SIDE_PX, RENDERED_SIDE_PX, Outline, describe_icon
 from agendaparse.readers.word.markup import DRAWING, R, parse_number
 from agendaparse.readers.word.styles import colour
+from agendaparse.runtime.interruptions import reraise_interruption
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -71,7 +72,8 @@ def read_picture(data: bytes) -> tuple[int | None, Outline]:
             if max(image.size) > MAX_SOURCE_SIDE_PX:
                 return None, ()
             rgba = image.convert("RGBA").resize((side, side), Image.Resampling.BOX).tobytes()
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
+    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError) as error:
+        reraise_interruption(error)
         return None, ()
     pixels = [rgba[at : at + 4] for at in range(0, len(rgba), 4)]
     return describe_icon([pixels[at : at + side] for at in range(0, len(pixels), side)], Box(0, 0, 1, 1))

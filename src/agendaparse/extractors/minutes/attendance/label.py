@@ -52,6 +52,7 @@ from agendaparse.grammar.names.members import mentions_committee
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.titles import ANY_TITLE, VICE
 from agendaparse.grammar.sentences import sentence_end
+from agendaparse.runtime.interruptions import reraise_interruption
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.outline import Outline, OutlineItem
@@ -100,6 +101,7 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
     try:
         return _roster_of(outline, [item for item in items if isinstance(item, Table)])
     except Exception as error:  # a defect costs only the attendance, and the extractor reports it
+        reraise_interruption(error)
         return Roster(failure=error)
 
 
