@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from tests.split.joining import markdown
 
 TOP = ["# Orlemoor Town Council", "Parks Committee", "4 June 2035 at 7pm"]
@@ -175,9 +176,8 @@ def test_the_address_of_its_sender_marks_an_email():
 
 
 @pytest.mark.parametrize("verb", ["asked", "invited", "recommended", "requested"])
-def test_a_request_to_the_members_marks_a_report(verb):
-    paper = ["## Pitch Fees", TEXT, f"Members are {verb} to note the work."]
-    assert [found.title for found in parse(FRONT, report("Tree Plan"), paper).reports] == ["Tree Plan", "Pitch Fees"]
+def test_a_request_to_the_members_marks_a_recommendation(verb):
+    assert Mark.RECOMMENDATION in marks_in(f"Members are {verb} to note the work.")
 
 
 def test_emails_in_an_appendix_are_no_reports():
