@@ -177,7 +177,7 @@ def test_the_address_of_its_sender_marks_an_email():
 
 @pytest.mark.parametrize("verb", ["asked", "invited", "recommended", "requested"])
 def test_a_request_to_the_members_marks_a_recommendation(verb):
-    assert Mark.RECOMMENDATION in marks_in(f"Members are {verb} to note the work.")
+    assert Mark.RECOMMENDATION in marks_in(f"Cabinet is {verb} to agree the work.")
 
 
 def test_emails_in_an_appendix_are_no_reports():
