@@ -23,6 +23,7 @@ from pydantic import (
     model_validator,
 )
 
+from agendaparse.models.docstrings import docstring_with_fields, remove_fields_from_description
 from agendaparse.utils.deferred import deferred
 from agendaparse.utils.plurals import plural
 
@@ -102,7 +103,15 @@ class Model(BaseModel):
         frozen=True,
         extra="ignore",
         json_schema_serialization_defaults_required=True,
+        json_schema_extra=remove_fields_from_description,
     )
+
+    @classmethod
+    def __pydantic_init_subclass__(cls, **kwargs: Any) -> None:
+        """List the fields in the docstring, where `help` finds them."""
+        super().__pydantic_init_subclass__(**kwargs)
+        if cls.__module__.startswith("agendaparse."):
+            cls.__doc__ = docstring_with_fields(cls)
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
         """Unpickle the model. Fields that were added after it was pickled get their defaults."""
