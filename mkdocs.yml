@@ -8,14 +8,20 @@ exclude_docs: |
   __pycache__/
 nav:
   - Home: index.md
+  - The five parts:
+      - membership.md
+      - agenda.md
+      - minutes.md
+      - reports.md
+      - rag-tables.md
   - Getting started: getting-started.md
   - platforms.md
   - Parsing:
       - parse.md
+      - command-line.md
       - decisions.md
       - interests.md
       - applications.md
-      - rag-tables.md
       - work-plans.md
       - tables.md
       - text.md

@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 import importlib.util
+import pydoc
+import runpy
 import sys
 
 import pytest
 import regex
 
+from agendaparse import models
 from agendaparse.cli import app
+from agendaparse.models.common import Model
 from tests.conftest import ROOT
 
 
@@ -22,6 +26,22 @@ def test_diagnostics_page_is_current() -> None:
     assert (ROOT / "docs" / "diagnostics.md").read_text("utf8") == module.page(), (
         "run `python docs/make_diagnostics.py`"
     )
+
+
+def test_generated_parts_of_pages_are_current() -> None:
+    regenerated = runpy.run_path(str(ROOT / "docs" / "make_reference.py"))["regenerated"]
+    for page in (ROOT / "docs").glob("*.md"):
+        text = page.read_text("utf8")
+        assert text == regenerated(text), f"{page.name}: run `python docs/make_reference.py`"
+
+
+def test_help_describes_every_field_of_every_model() -> None:
+    classes = [value for value in vars(models).values() if isinstance(value, type) and issubclass(value, Model)]
+    for model in classes:
+        for name, field in model.model_fields.items():
+            assert field.description, f"{model.__name__}.{name}"
+            assert f"{name}: {field.description}" in model.__doc__
+    assert "to: Body recommended to" in pydoc.render_doc(models.Resolution)
 
 
 @pytest.mark.sweep(every=5)

@@ -1,0 +1,138 @@
+"""Fills the generated parts of the manual from the source: `python docs/make_reference.py`.
+
+A generated part starts with one of these comments, and ends with `<!-- end -->`:
+
+    <!-- generated: fields Member Person -->    the fields, properties and methods of some models
+    <!-- generated: options -->                 the keyword arguments of `parse`
+    <!-- generated: commands -->                every command, with its examples and options
+"""
+
+from __future__ import annotations
+
+import inspect
+import re
+import textwrap
+import types
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import Annotated, Any, Literal, Union, get_args, get_origin
+
+import typer
+from pydantic import BaseModel
+
+import agendaparse
+from agendaparse import models
+from agendaparse.cli import app
+
+GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
+
+
+def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """A Markdown table."""
+    lines = []
+    for row in [header, ["---"] * len(header), *rows]:
+        lines.append("| " + " | ".join(" ".join(cell.split()) for cell in row) + " |")
+    return "\n".join(lines)
+
+
+def type_name(annotation: Any) -> str:
+    """A type in words: `tuple[Person, ...]` gives "tuple of `Person`"."""
+    origin = get_origin(annotation)
+    arguments = get_args(annotation)
+    if origin is Annotated:
+        return type_name(arguments[0])
+    if origin is Literal:
+        return ", ".join(f'`"{value}"`' for value in arguments)
+    if origin in (Union, types.UnionType):
+        return " or ".join(map(type_name, arguments))
+    if origin is tuple:
+        return f"tuple of {type_name(arguments[0])}"
+    if origin is Mapping:
+        return f"dict of {type_name(arguments[1])}"
+    return "`None`" if annotation is types.NoneType else f"`{annotation.__name__}`"
+
+
+def summary(documented: object) -> str:
+    """The first paragraph of a docstring."""
+    return (inspect.getdoc(documented) or "").partition("\n\n")[0]
+
+
+def member_rows(model: type[BaseModel]) -> Iterator[tuple[str, str, str]]:
+    """A row for each field of a model, and for each property and method that it defines itself."""
+    for name, field in model.model_fields.items():
+        meaning = re.sub(r",? or null\.$", ".", field.description or "")  # which the type says
+        yield f"`{name}`", type_name(field.annotation), re.sub(r"\b[Nn]ull\b", "`None`", meaning)
+    for name, member in vars(model).items():
+        if name.startswith(("_", "model_")):
+            continue
+        if isinstance(member, property):
+            yield f"`{name}`", "property", summary(member)
+        elif inspect.isfunction(member):
+            parameters = list(inspect.signature(member).parameters)[1:]
+            yield f"`{name}({', '.join(parameters)})`", "method", summary(member)
+
+
+def fields(*names: str) -> str:
+    """A heading and a table for each of some models."""
+    parts = []
+    for name in names:
+        model = getattr(models, name)
+        parts += [f"### {name}", summary(model), table(("name", "type", "meaning"), member_rows(model))]
+    return "\n\n".join(parts)
+
+
+def options() -> str:
+    """A table of the keyword arguments of `parse`, with the texts of its docstring."""
+    arguments = (inspect.getdoc(agendaparse.parse) or "").partition("Args:\n")[2].partition("\n\n")[0]
+    meanings = dict(re.findall(r"(?m)^(\w+): (.*(?:\n .*)*)", textwrap.dedent(arguments)))
+    rows = [
+        (f"`{name}`", f"`{parameter.default!r}`".replace("'", '"'), meanings[name])
+        for name, parameter in inspect.signature(agendaparse.parse).parameters.items()
+        if parameter.kind is parameter.KEYWORD_ONLY
+    ]
+    return table(("option", "default", "meaning"), rows)
+
+
+def parameter_rows(command: Any) -> Iterator[tuple[str, str]]:
+    """The arguments and options of a command, as `--help` gives them."""
+    context = typer.Context(command)
+    for parameter in command.params:
+        if record := parameter.get_help_record(context):
+            usage, meaning = record
+            if choices := re.search(r" [<\[](\w+(?:\|[\w-]+)+)[>\]]$", usage):
+                usage = usage[: choices.start()]
+                meaning += " One of " + ", ".join(f"`{choice}`" for choice in choices[1].split("|")) + "."
+            if parameter.param_type_name == "argument":
+                usage = usage.partition(" <")[0]
+            yield f"`{usage}`".replace("|", " or "), meaning  # a bar would end the cell
+
+
+def commands() -> str:
+    """An index of the commands, and then a section for each."""
+    by_name = typer.main.get_command(app).commands
+    index = [(f"[`{name}`](#{name})", summary(command.callback)) for name, command in by_name.items()]
+    parts = [table(("command", "purpose"), index)]
+    for name, command in by_name.items():
+        description, _, examples = command.help.replace("\b\n", "").partition("Examples:\n")
+        parts += [f"## {name}", description.strip()]
+        if examples:
+            parts.append(f"```text\n{textwrap.dedent(examples).strip()}\n```")
+        if rows := list(parameter_rows(command)):
+            parts.append(table(("argument or option", "meaning"), rows))
+    return "\n\n".join(parts)
+
+
+def regenerated(page: str) -> str:
+    """The text of a page, with each generated part written again."""
+    writers = {"fields": fields, "options": options, "commands": commands}
+
+    def write(part: re.Match[str]) -> str:
+        start, kind, names, end = part.groups()
+        return f"{start}\n{writers[kind](*names.split())}\n\n{end}"
+
+    return GENERATED.sub(write, page)
+
+
+if __name__ == "__main__":
+    for path in Path(__file__).parent.glob("*.md"):
+        path.write_text(regenerated(path.read_text("utf8")), "utf8", newline="\n")
