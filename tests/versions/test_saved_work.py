@@ -12,7 +12,7 @@ import agendaparse
 from agendaparse.corrections import with_corrections
 from tests.versions.saved_work import NOTE_ADVICE, NOTE_TITLE, RECOMMENDATIONS, STORED, STYLES, read_by_model, unpack
 
-RELEASES = ("89fe0001", "54b998b6")
+RELEASES = ("89fe0001", "54b998b6", "fdd18554")
 PACKS = [f"{style}-{form}" for style in STYLES for form in ("pdf", "flowed", "word", "markdown", "text")]
 # Another report has the same words, and nothing that was saved shows whether this one has kept its index.
 UNPLACED = {
