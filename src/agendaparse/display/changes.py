@@ -10,6 +10,7 @@ from typing import Any, Literal, NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.models import AgendaPack, Evidence, MinuteItem, Person, Record
+from agendaparse.models.common import describe_start
 from agendaparse.utils.grouping import group_by
 
 _NAMES = ("person", "name", "title", "text", "reference", "number")  # the first that a record has identifies it
@@ -49,7 +50,8 @@ class FactChange:
     def __str__(self) -> str:
         """Its place, its subject and its values."""
         values = " -> ".join(quoted(one) for one in (self.before, self.after) if one is not None)
-        place = f"{self.source}, PDF page {self.page}" if self.page else self.source
+        start = describe_start(self.where)
+        place = f"{self.source}, {start}" if start else self.source
         return ": ".join(filter(None, (place, self.subject and quoted(self.subject), values)))
 
 

@@ -14,6 +14,7 @@ from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.display.changes import ProfileComparison
 from agendaparse.display.tables import E, markup, table
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.common import describe_start
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
 
@@ -214,5 +215,5 @@ def _row(group: ReviewGroup) -> tuple[str, HtmlElement, str | None, HtmlElement]
 
 
 def _example(paper: CheckedPaper, warning: Diagnostic | None) -> tuple[str, str]:
-    page = next((citation.page for citation in warning.where if citation.page), None) if warning else None
-    return f"{paper.source}{f', PDF page {page}' if page else ''}", warning.message if warning else paper.error or ""
+    start = describe_start(warning.where) if warning else None
+    return f"{paper.source}, {start}" if start else paper.source, warning.message if warning else paper.error or ""

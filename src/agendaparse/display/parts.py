@@ -34,7 +34,7 @@ from agendaparse.models import (
     Where,
     WorkPlan,
 )
-from agendaparse.models.common import Model
+from agendaparse.models.common import Model, line_span
 from agendaparse.models.rag import RagStatus
 from agendaparse.text.cells import cells_of
 from agendaparse.utils.plurals import plural
@@ -184,6 +184,7 @@ def sections_part(sections: Iterable[Section]) -> DisplayPart:
     rows = [
         (
             "-".join(dict.fromkeys(str(page) for page in (one.first_page, one.last_page) if page)),
+            "-".join(map(str, line_span(one.where) or ())),
             one.kind.replace("_", " "),
             one.agenda_item,
             one.title,
@@ -191,7 +192,9 @@ def sections_part(sections: Iterable[Section]) -> DisplayPart:
         )
         for one in sections
     ]
-    return DisplayPart("Sections", (DisplayTable(("PDF pages", "kind", "item", "title", "needs review"), rows),))
+    return DisplayPart(
+        "Sections", (DisplayTable(("PDF pages", "lines", "kind", "item", "title", "needs review"), rows),)
+    )
 
 
 @singledispatch
@@ -425,11 +428,13 @@ def joined(parts: Iterable[object]) -> str:
 
 
 def cited(where: Iterable[Where]) -> str:
-    """The first cited page, as `page_name` gives it."""
-    place = next((place for place in where if place.page is not None), None)
-    return "" if place is None else page_name(place.page, place.label)
+    """The first cited page or line, as `page_name` gives it."""
+    place = next((place for place in where if place.page or place.lines), None)
+    return "" if place is None else page_name(place.page, place.label, place.lines[0] if place.lines else None)
 
 
-def page_name(page: int | None, label: str | None) -> str:
-    """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none."""
+def page_name(page: int | None, label: str | None, line: int | None = None) -> str:
+    """Cite a page: "p. 12" by its printed number, or "PDF p. 14" if it has none. A text file gives "line 212"."""
+    if line:
+        return f"line\u00a0{line}"
     return f"p.\u00a0{label}" if label else f"PDF\u00a0p.\u00a0{page}" if page else ""

@@ -17,8 +17,8 @@ class TextChunk:
     Attributes:
         text: Plain text, with an empty line between blocks. A table has one line per row and " | " between cells.
         metadata: `id`, `council`, `committee`, `date` (ISO), `item_number`, `item_title`, `section_kind`,
-            `section_title`, `heading_path`, `first_page`, `last_page`, `printed_page`, `file` and `sha256`.
-            A value that is not known is None.
+            `section_title`, `heading_path`, `first_page`, `last_page`, `printed_page`, `file`, `sha256`,
+            `first_line` and `last_line`. A value that is not known is None.
     """
 
     text: str

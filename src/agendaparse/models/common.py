@@ -7,10 +7,10 @@ A value that was not found is `None`, and a list that was not found `()`.
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache
 from itertools import islice
-from typing import TYPE_CHECKING, Annotated, Any, Never, TypeVar
+from typing import TYPE_CHECKING, Annotated, Any, Never, Self, TypeVar
 
 from pydantic import (
     AfterValidator,
@@ -29,6 +29,7 @@ from agendaparse.utils.plurals import plural
 
 REPR_FIELDS = 4  # fields that a repr shows
 REPR_CHARS = 40  # characters of a text that a repr shows
+_NO_BLOCKS: frozenset[int] = frozenset()
 _NOT_IN_REPR = frozenset({"where", "schema_version", "level"})
 
 K = TypeVar("K")
@@ -166,7 +167,14 @@ class Where(Model):
 
     # Layout puts a source without pages on synthetic ones. Their numbers mean nothing outside the parse, so this is not
     # a field: it is not stored, copied or compared.
-    __slots__ = ("_synthetic_page",)
+    # The numbers of the blocks that it cites are not a field either, but they are copied; see `display/tracing.py`.
+    __slots__ = ("_blocks", "_synthetic_page")
+
+    def __copy__(self) -> Self:
+        """Return a copy that cites the same blocks."""
+        copy = super().__copy__()
+        set_cited_blocks(copy, cited_blocks(self))
+        return copy
 
 
 def on_synthetic_page(page: int | None, label: str | None, lines: tuple[int, int] | None = None) -> Where:
@@ -176,11 +184,56 @@ def on_synthetic_page(page: int | None, label: str | None, lines: tuple[int, int
     return where
 
 
-def with_lines(where: Where, lines: tuple[int, int] | None) -> Where:
-    """A copy of some evidence with other lines, on the same synthetic page."""
-    copy = where.model_copy(update={"lines": lines})
-    object.__setattr__(copy, "_synthetic_page", layout_page(where))
-    return copy
+def cited_blocks(where: Where) -> frozenset[int]:
+    """The numbers of the blocks that some evidence is from, if they were numbered for the parse."""
+    return getattr(where, "_blocks", _NO_BLOCKS)
+
+
+def set_cited_blocks(where: Where, blocks: frozenset[int]) -> None:
+    """Record the blocks that new evidence is from."""
+    object.__setattr__(where, "_blocks", blocks)
+
+
+def spanning(first: Where, second: Where) -> Where:
+    """The evidence that covers two others on the same page."""
+    extent: dict[str, tuple[float, ...]] = {}
+    if first.bbox and second.bbox:
+        corners = list(zip(first.bbox, second.bbox, strict=True))
+        extent["bbox"] = (*map(min, corners[:2]), *map(max, corners[2:]))
+    if lines := line_span([first, second]):
+        extent["lines"] = lines
+    both = first.model_copy(update=extent)
+    object.__setattr__(both, "_synthetic_page", layout_page(first))
+    set_cited_blocks(both, cited_blocks(first) | cited_blocks(second))
+    return both
+
+
+def line_span(evidence: Iterable[Where]) -> tuple[int, int] | None:
+    """The first and last line that some evidence cites, or None if it cites none."""
+    numbers = [number for where in evidence if where.lines for number in where.lines]
+    return (min(numbers), max(numbers)) if numbers else None
+
+
+def line_columns(evidence: Iterable[Where]) -> dict[str, int | None]:
+    """The same as the columns `first_line` and `last_line` of a table."""
+    first, last = line_span(evidence) or (None, None)
+    return {"first_line": first, "last_line": last}
+
+
+def describe_lines(lines: tuple[int, int]) -> str:
+    """Cite lines: "line 212" or "lines 212-215"."""
+    first, last = lines
+    return f"line {first}" if first == last else f"lines {first}-{last}"
+
+
+def describe_start(evidence: Iterable[Where]) -> str | None:
+    """Say where some evidence starts: "line 212" in a text file, else "PDF page 7"; None if neither is known."""
+    for where in evidence:
+        if where.lines:
+            return f"line {where.lines[0]}"
+        if where.page:
+            return f"PDF page {where.page}"
+    return None
 
 
 def layout_page(where: Where) -> int | None:

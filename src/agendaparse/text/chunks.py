@@ -14,6 +14,7 @@ from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences
 from agendaparse.models import AgendaPack, SectionBlock, TextChunk, Where
 from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.models.common import line_columns
 from agendaparse.models.navigation import file_of
 from agendaparse.text.passages import Passage, pages_of_rows, passages_of
 
@@ -151,6 +152,7 @@ def _metadata(pack: AgendaPack, passage: Passage, spans: Sequence[_Span]) -> dic
         "printed_page": places[0].label if places else None,
         "file": file_of(passage.section) or pack.source.name,
         "sha256": pack.source.sha256,
+        **line_columns(places),
     }
 
 

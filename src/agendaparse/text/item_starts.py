@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar.text import WORD, words_in
 from agendaparse.models import AgendaItem, MinuteItem, SectionBlock, Where
+from agendaparse.models.common import line_span
 
 TITLE_WORDS = 4  # leading words of a title that are compared; the rest may have wrapped into another block
 MIN_OVERLAP_PT = 1.0  # two boxes that share less height only touch
@@ -149,7 +150,9 @@ def _index(words: list[str], phrase: list[str]) -> int | None:
 
 
 def _may_start_at(block: SectionBlock, evidence: Where | None) -> bool:
-    """Whether a block covers the first line of an item, as far as the source has pages and boxes."""
+    """Whether a block covers the first line of an item, as far as the source has pages, boxes or lines."""
+    if evidence and evidence.lines and (lines := line_span(block.where)):
+        return lines[0] <= evidence.lines[1] and evidence.lines[0] <= lines[1]
     if evidence is None or evidence.page is None:
         return True
     for own in block.where:

@@ -97,7 +97,9 @@ def _by_section(pack: AgendaPack, records: Sequence[Minutes | Report]) -> dict[i
 def _resumed_in(section: Section, pack: AgendaPack) -> list[int]:
     """The indexes of the minutes that started earlier and continue in a section."""
     starts = section.where[:1] if section.kind == "minutes" and section.first_page else ()
-    return [index for start in starts for index, minutes in enumerate(pack.minutes) if start in minutes.where]
+    pages = {(start.file, start.page) for start in starts}
+    cited = ({(where.file, where.page) for where in minutes.where} for minutes in pack.minutes)
+    return [index for index, own_pages in enumerate(cited) if pages & own_pages]
 
 
 def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passage:

@@ -7,7 +7,6 @@ from difflib import SequenceMatcher
 from typing import TypeVar
 
 from agendaparse import models
-from agendaparse.document.source_lines import line_range
 from agendaparse.grammar.attendance.interests import InterestDetails
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.model_reader.ground import Cite, ItemDraft, minute_at
@@ -23,7 +22,7 @@ from agendaparse.model_reader.text import (
     locations_of,
     words_of,
 )
-from agendaparse.models.common import with_lines
+from agendaparse.models.common import spanning
 
 KEY_WORDS = 3  # at the start of a title or text, by which two readings of it are matched
 MAX_LEAD_IN_WORDS = 5
@@ -226,12 +225,7 @@ def _filed(
 def by_page(*evidence: Iterable[models.Where]) -> tuple[models.Where, ...]:
     """Combine citations into one for each page."""
     pages: dict[tuple[int | None, str | None], models.Where] = {}
-    for one in (one for citations in evidence for one in citations):
-        known = pages.setdefault((one.page, one.label), one)
-        if known.bbox and one.bbox:
-            corners = list(zip(known.bbox, one.bbox, strict=True))
-            box = (*map(min, corners[:2]), *map(max, corners[2:]))
-            pages[one.page, one.label] = known.model_copy(update={"bbox": box})
-        elif known.lines and one.lines:
-            pages[one.page, one.label] = with_lines(known, line_range([*known.lines, *one.lines]))
+    for where in (where for citations in evidence for where in citations):
+        page = where.page, where.label
+        pages[page] = spanning(pages[page], where) if page in pages else where
     return tuple(pages.values())
