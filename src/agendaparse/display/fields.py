@@ -9,10 +9,12 @@ from typing import NamedTuple
 
 from pydantic import BaseModel
 
+from agendaparse.display.tracing import number_of
 from agendaparse.document import Block, Box
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.text import words_in
 from agendaparse.models import AgendaPack, PageRange, Where
+from agendaparse.models.common import cited_blocks
 
 MIN_PAIR_SHARE = 0.5  # of the shorter text's word pairs, which must occur in the other
 MAX_WORDS_WITH_NUMBER = 2  # "(Item 3)" says no more than "3"
@@ -31,16 +33,31 @@ class Field(NamedTuple):
     words: list[str]
     where: tuple[Where, ...]
 
+    @property
+    def is_group(self) -> bool:
+        """Whether it is the heading of a group, which its record does not cite."""
+        return self.path.endswith(".group")
+
 
 class Fields:
-    """The values of a result, indexed by the pages they cite."""
+    """The values of a result, indexed by the blocks that they cite, or else by their pages."""
 
     def __init__(self, pack: AgendaPack) -> None:
         """Index every printed value of the result."""
         self._by_page: dict[int | None, list[Field]] = {}
+        self._by_block: dict[int, list[Field]] = {}
         for field in _fields(pack, "", ()):
-            for page in {place.page for place in field.where} or {None}:
-                self._by_page.setdefault(page, []).append(field)
+            numbers = {number for place in field.where for number in cited_blocks(place)}
+            for number in numbers:
+                self._by_block.setdefault(number, []).append(field)
+            if not numbers or field.is_group:
+                for page in {place.page for place in field.where} or {None}:
+                    self._by_page.setdefault(page, []).append(field)
+
+    def cites(self, path: str, block: Block) -> bool:
+        """Whether the record at a path, or the record of the value there, cites a block."""
+        citing = (field for field, is_cited in self._near(block) if is_cited and field.where)
+        return any(path in (field.path, field.path.rpartition(".")[0]) for field in citing)
 
     def of(self, block: Block) -> list[str]:
         """The paths of the values that contain a block's text or are contained in it, best match first."""
@@ -60,16 +77,24 @@ class Fields:
         text = f"{block.label or ''} {block.text}"
         words = words_in(text.casefold())
         dates_and_times = {found.date for found in find_dates(text)} | {found.time for found in find_times(text)}
+        for field, is_cited in self._near(block):
+            if field.words:
+                share = _similarity(words, field.words)
+            elif field.value in dates_and_times:
+                share = 0.5
+            else:
+                continue
+            if (share and is_cited) or (share == 1.0 and field.is_group):
+                yield share, field
+
+    def _near(self, block: Block) -> Iterator[tuple[Field, bool]]:
+        """The values whose records cite a block, and the group headings on its pages; each with whether it does."""
+        yield from ((field, True) for field in self._by_block.get(number_of(block), ()))
         for page, box in block.where:
             for field in (*self._by_page.get(page, ()), *(self._by_page.get(None, ()) if page is not None else ())):
-                if field.words:
-                    share = _similarity(words, field.words)
-                else:
-                    share = 0.5 if field.value in dates_and_times else 0.0
-                # A group heading is outside the boxes of its records.
-                is_group_heading = share == 1.0 and field.path.endswith(".group")
-                if is_group_heading or (share and _cites(field, page, box)):
-                    yield share, field
+                is_cited = _cites(field, page, box)
+                if is_cited or field.is_group:
+                    yield field, is_cited
 
 
 def _fields(value: object, path: str, where: tuple[Where, ...]) -> Iterator[Field]:
@@ -108,6 +133,8 @@ def _similarity(block: list[str], field: list[str]) -> float:
 
 def _cites(field: Field, page: int | None, box: Box | None) -> bool:
     """Whether a value's record cites the position of a block. An unknown position matches any."""
+    if field.is_group and any(map(cited_blocks, field.where)):
+        return False  # the blocks that it cites are in the other index
     boxes = [Box(*place.bbox) for place in field.where if place.page == page and place.bbox is not None]
     if box is None or not boxes:
         return True

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from functools import cached_property
-from itertools import cycle, starmap
+from itertools import count, cycle, starmap
 from textwrap import fill, shorten
 from typing import NamedTuple
 
@@ -12,7 +12,9 @@ from agendaparse.display.features import describe_cue, describe_feature
 from agendaparse.display.fields import Fields
 from agendaparse.display.picture import Mark
 from agendaparse.display.readings import describe_choice, describe_scores
+from agendaparse.display.tracing import number_blocks, number_of
 from agendaparse.document import Block, DocumentLayout, Role
+from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.errors import UsageError
 from agendaparse.extractors.rag_tables import cell_roles
@@ -24,6 +26,7 @@ from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables.stitch import stitch
+from agendaparse.models.common import cited_blocks, describe_lines
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper, infer_printed_pages, rejected_starts
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
@@ -62,6 +65,7 @@ class Roles:
 
     def __init__(self, layout: DocumentLayout) -> None:
         """Parse the document."""
+        number_blocks(layout, count(1))
         self._unsplit = layout
         self._layout, self._labelled, self._pack = run_stages(layout)
         self._roles = self._labelled.source_roles()
@@ -127,10 +131,14 @@ class Roles:
             )
         explained = found[0]
         text = "\n".join(_wrapped(name, value) for name, value in self._details(explained))
-        others = ", ".join(
-            f"{one.number} on PDF page {one.page}" if one.page else str(one.number) for one in found[1:8]
-        )
+        others = ", ".join(map(self._place, found[1:8]))
         return f"{text}\nalso in   {others}" if others else text
+
+    def _place(self, explained: ExplainedBlock) -> str:
+        """The number of a block, with its page and its lines if it has any."""
+        place = f"{explained.number} on PDF page {explained.page}" if explained.page else str(explained.number)
+        lines = line_range(source_lines_of([explained.block]))
+        return f"{place} ({describe_lines(lines)})" if lines and self._layout.source.has_source_lines else place
 
     def _find(self, page: int | None, query: str) -> list[ExplainedBlock]:
         if query.isdecimal():
@@ -142,11 +150,13 @@ class Roles:
         holding = [explained for explained in blocks if query in explained.fields]
         if holding:
             return sorted(holding, key=lambda explained: explained.fields.index(query))
+        if "[" in query and (cited := [found for found in blocks if self._fields.cites(query, found.block)]):
+            return cited  # a whole record, or a value that is not printed, such as a kind
         return [one for one in blocks if words in f" {' '.join(words_in(_text(one.block).casefold()))} "]
 
     def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
         block = explained.block
-        yield "block", f"{explained.number}{f' on PDF page {explained.page}' if explained.page else ''}"
+        yield "block", self._place(explained)
         yield "text", _text(block)
         yield "role", f"{explained.role.term}: {_reason(explained)}" if explained.role else "none (running text)"
         yield from (("score", text) for text in self._score(block))
@@ -165,7 +175,8 @@ class Roles:
         yield from (("readings", text) for text in self._readings(explained.page))
         pages = {page for page, _ in block.where}
         for diagnostic in self._pack.diagnostics:
-            if any(page.page in pages for page in diagnostic.where) and explained.page:
+            is_on_page = explained.page and any(where.page in pages for where in diagnostic.where)
+            if is_on_page or any(number_of(block) in cited_blocks(where) for where in diagnostic.where):
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
     def _rejected_starts(self, page: int | None) -> Iterator[str]:

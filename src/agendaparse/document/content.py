@@ -24,10 +24,17 @@ class Style(NamedTuple):
 
 
 class SourceLine(NamedTuple):
-    """The number of a line in a text file, from 1, and the words that a run or block has from it."""
+    """The part of a run or block that is from one line of a text file.
+
+    Attributes:
+        number: The number of the line, from 1.
+        text: The words from that line.
+        block: The number of the block, if `display/tracing.py` gave it one.
+    """
 
     number: int
     text: str
+    block: int = 0
 
 
 @dataclass(slots=True)

@@ -37,24 +37,24 @@ def _lines_of_block(block: Block) -> Sequence[SourceLine]:
     return block.source_lines or source_lines_of([block.table] if block.table else block.sources)
 
 
-def line_numbers_of(things: Iterable[Block | Cell | Table | Line], text: str | None = None) -> list[int]:
-    """Return the numbers of the lines that some things were read from, or only of those that contain a text."""
+def source_lines_with(things: Iterable[Block | Cell | Table | Line], text: str | None) -> Sequence[SourceLine]:
+    """Return the lines of each thing that contain a text; all its lines if none does or there is no text."""
     if not text:
-        return [line.number for line in source_lines_of(things)]
-    return [line.number for thing in things for line in lines_with(source_lines_of([thing]), text)]
+        return source_lines_of(things)
+    return [line for thing in things for line in lines_with(source_lines_of([thing]), text)]
 
 
-def line_numbers_on(page: PageLayout) -> list[int]:
-    """Return the numbers of the lines that a page was read from."""
-    return line_numbers_of(page.items) + line_numbers_around(page)
+def source_lines_on(page: PageLayout) -> list[SourceLine]:
+    """Return the lines that a page was read from."""
+    return [*source_lines_of(page.items), *source_lines_around(page)]
 
 
-def line_numbers_around(page: PageLayout, box: Box | None = None) -> list[int]:
-    """Return the numbers of the lines of a page's furniture and pictures, or only of those that have a given box."""
+def source_lines_around(page: PageLayout, box: Box | None = None) -> list[SourceLine]:
+    """Return the lines of a page's furniture and pictures, or only of those that have a given box."""
     parts: list[Furniture | Image] = [*page.furniture, *page.images]
-    return [line.number for part in parts if box in (None, part.box) for line in part.source_lines]
+    return [line for part in parts if box in (None, part.box) for line in part.source_lines]
 
 
-def line_range(numbers: Sequence[int]) -> tuple[int, int] | None:
-    """Return the first and last of some line numbers, or None if there are none."""
-    return (min(numbers), max(numbers)) if numbers else None
+def line_range(lines: Sequence[SourceLine]) -> tuple[int, int] | None:
+    """Return the numbers of the first and last of some lines, or None if there are none."""
+    return (min(lines).number, max(lines).number) if lines else None

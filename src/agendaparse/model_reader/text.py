@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Box, Item, PageLayout, SourceLine, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
-from agendaparse.document.source_lines import line_numbers_of
+from agendaparse.document.source_lines import source_lines_with
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
 
@@ -111,13 +111,13 @@ def locations_of(spans: Iterable[Span]) -> list[Location]:
     return boxes_by_page(boxed) if boxed else list(dict.fromkeys(found))
 
 
-def lines_of(spans: Iterable[Span]) -> Iterator[int]:
-    """The numbers of the lines of a text file that the spans are from."""
+def lines_of(spans: Iterable[Span]) -> Iterator[SourceLine]:
+    """The lines of a text file that the spans are from."""
     for fragment in (fragment for span in spans for fragment in span.fragments):
         if fragment.entry.block is None:
-            yield from (line.number for line in fragment.entry.source_lines)
+            yield from fragment.entry.source_lines
         else:
-            yield from line_numbers_of([fragment.entry.block], fragment.text)
+            yield from source_lines_with([fragment.entry.block], fragment.text)
 
 
 def words_of(text: str) -> list[str]:

@@ -54,9 +54,10 @@ function strike(path) {
 function add(path) {
   const list = valueAt(path);
   const made = [...path, list.length];
-  const { block, ...place } = lastClick || {};
+  const { block, number, ...place } = lastClick || {};
   const record = emptyRecord(shape(shapeAt(path).of));
   if (lastClick) record.where = [place];
+  if (number) DATA.blocks[formatPath(made)] = [number];
   const textField = ["text", "title", "interest"].find((name) => record[name] === "" || record[name] === null);
   if (block && textField) record[textField] = block;
   else if (block && record.person) record.person.name = block;

@@ -164,6 +164,7 @@ function locationsOf(path) {
 
 function pageLabel(path) {
   const place = (valueAt(path)?.where || [])[0];
+  if (place?.lines) return `line ${place.lines[0]}`;
   return place?.label ? `p. ${place.label}` : place?.page ? `PDF p. ${place.page}` : "";
 }
 

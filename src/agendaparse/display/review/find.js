@@ -16,7 +16,7 @@ function find(text) {
   });
   const unclaimed = DATA.pages.flatMap((page) =>
     page.blocks
-      .filter(([box, one, state]) => box && state === "unclaimed" && comparable(one).includes(query))
+      .filter(([box, text, state, number]) => (box || number) && state === "unclaimed" && comparable(text).includes(query))
       .map((block) => ({ page, block })),
   );
   const shown = facts
@@ -33,12 +33,16 @@ function find(text) {
       "button",
       { type: "button" },
       snippet(block[1], text),
-      make("span", { className: "cited" }, `In no field, PDF page ${page.number}`),
+      make("span", { className: "cited" }, page.number ? `In no field, PDF page ${page.number}` : "In no field"),
     );
     button.addEventListener("click", () => {
       clearMarks();
-      const pageView = PAGE_VIEWS.get(page.number);
-      bringIntoView(pageView.appendChild(boxElement(page, block[0], "mark")));
+      const [box, , , number] = block;
+      const element = box
+        ? PAGE_VIEWS.get(page.number).appendChild(boxElement(page, box, "mark"))
+        : TEXT_BLOCKS.get(number).element;
+      element.classList.add("mark");
+      bringIntoView(element);
     });
     return button;
   });

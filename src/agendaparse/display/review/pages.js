@@ -18,13 +18,13 @@ function showPages() {
   for (const page of DATA.pages) {
     const pageView = make("div", { className: "page", page });
     PAGE_VIEWS.set(page.number, pageView);
-    if (page.number) {
-      pageView.style.aspectRatio = `${page.width} / ${page.height}`;
-      pageView.dataset.page = page.number;
-    } else pageView.classList.add("text");
+    if (page.number) pageView.dataset.page = page.number;
     pageView.addEventListener("click", (event) => onPageClick(pageView, event));
     container.append(pageView);
-    observer.observe(pageView);
+    if (page.width) {
+      pageView.style.aspectRatio = `${page.width} / ${page.height}`;
+      observer.observe(pageView);
+    } else showText(pageView);
   }
 }
 
@@ -32,7 +32,6 @@ function draw(pageView) {
   if (pageView.drawn) return;
   pageView.drawn = true;
   const { page } = pageView;
-  if (!page.number) return pageView.append(...page.blocks.map(asParagraph));
   const picture = document.getElementById(`picture-${page.number}`);
   const name = page.label ? `Printed page ${page.label}` : `PDF page ${page.number}`;
   if (picture) pageView.prepend(make("img", { src: picture.textContent, alt: name, draggable: false }));
@@ -45,15 +44,9 @@ function draw(pageView) {
 }
 
 function clear(pageView) {
-  if (!pageView.page.number || !pageView.drawn) return;
+  if (!pageView.drawn) return;
   pageView.drawn = false;
   for (const child of [...pageView.children]) if (!child.classList.contains("mark")) child.remove();
-}
-
-function asParagraph(block) {
-  const element = make("p", { className: block[2], block }, block[1]);
-  block.element = element;
-  return element;
 }
 
 // Draws a page that has no image from its lines, each at its printed width.
@@ -108,7 +101,7 @@ function mark(path, keepScroll) {
         ),
       );
   }
-  if (!marks.length && PAGE_VIEWS.has(null)) marks.push(...markText(valueAt(path)));
+  marks.push(...markBlocks(path));
   if (marks.length && !keepScroll) bringIntoView(marks[0]);
 }
 
@@ -122,27 +115,19 @@ function clearMarks() {
   for (const old of document.querySelectorAll("p.mark")) old.classList.remove("mark");
 }
 
-// For a format without positions, highlights the paragraphs whose text matches the fact.
-function markText(value) {
-  const wording = (typeof value === "string" ? [value] : ownTexts(value))
-    .map(comparable)
-    .filter((text) => text.length >= MIN_MATCH_CHARS);
-  const all = [...PAGE_VIEWS.get(null).children];
-  const best =
-    wording
-      .map((text) => all.filter((element) => textsOverlap(comparable(element.block[1]), text)))
-      .find((found) => found.length) || [];
-  for (const element of best) element.classList.add("mark");
-  return best;
-}
-
 function textsOverlap(block, text) {
   return block.includes(text) || (block.length >= MIN_MATCH_CHARS && text.includes(block));
 }
 
-function narrowedBoxes(page, box, value) {
+// A single value as it can be found inside the citation of its record; "" if it is too short or is not text.
+function printedForm(value) {
   const query = typeof value === "string" ? comparable(isDate(value) ? formatDate(value) : value) : "";
-  if (query.length < MIN_MATCH_CHARS) return [box];
+  return query.length < MIN_MATCH_CHARS ? "" : query;
+}
+
+function narrowedBoxes(page, box, value) {
+  const query = printedForm(value);
+  if (!query) return [box];
   const matches = page.blocks.filter(([own, text]) => own && overlaps(own, box) && comparable(text).includes(query));
   return matches.length ? [matches.sort((one, other) => one[1].length - other[1].length)[0][0]] : [box];
 }

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from io import BytesIO
 from typing import TYPE_CHECKING, Any
 
@@ -11,7 +11,9 @@ import pypdfium2
 
 from agendaparse.checks.coverage import RecordIndex
 from agendaparse.display.fields import Fields
-from agendaparse.document import Box, DocumentLayout, Page
+from agendaparse.display.tracing import has_boxes
+from agendaparse.document import Block, Box, DocumentLayout, Page, SourceLine
+from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import AgendaPack
@@ -29,9 +31,6 @@ MAX_LABEL_WORDS = 3
 MAX_LEAD_IN_WORDS = 10  # of a line that ends in a colon
 MAX_PNG_BYTES = 150_000  # a larger PNG is probably a photograph
 
-BlockData = tuple[list[float] | None, str, str]
-"""A box in points or None, the text, and its state: "claimed" by a field, "unclaimed" or "furniture"."""
-
 
 def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]]:
     """List the blocks of each page.
@@ -42,18 +41,50 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
 
     Returns:
         For each page, its PDF page number, printed number, size in points and blocks. A format without pages gives one
-            page without a number or size.
+            page without a number. A block is its box, its text and its state: "claimed" by a field, "unclaimed" or
+            "furniture". Without boxes, a page has no size, and a block also has its number and its lines.
     """
     unclaimed = _unclaimed_blocks(layout, pack)
+    return _pages_with_boxes(layout, unclaimed) if has_boxes(layout) else _pages_of_text(layout, unclaimed)
+
+
+def _pages_of_text(layout: DocumentLayout, unclaimed: set[int]) -> list[dict[str, Any]]:
+    pages = []
+    for page in layout.pages:
+        texts = [(furniture.text, "furniture", furniture.source_lines) for furniture in page.furniture]
+        first_line = min(source_lines_of(page.items), default=None)
+        feet = [(text, state, lines) for text, state, lines in texts if lines and first_line and lines[0] > first_line]
+        texts = [text for text in texts if text not in feet]
+        for block in blocks_in(page.items):
+            state = "unclaimed" if id(block) in unclaimed else "claimed"
+            texts.append((_with_label(block), state, source_lines_of([block])))
+        blocks = [(None, text, state, *_number_and_lines(lines, layout)) for text, state, lines in texts + feet if text]
+        pages.append(_page(page.number, page.printed_number, 0, 0) | {"blocks": blocks})
+    if layout.paged:
+        return pages
+    return [_page(None, None, 0, 0) | {"blocks": [block for page in pages for block in page["blocks"]]}]
+
+
+def _number_and_lines(lines: Sequence[SourceLine], layout: DocumentLayout) -> tuple[int | None, tuple[int, int] | None]:
+    if not lines:
+        return None, None
+    return lines[0].block, line_range(lines) if layout.source.has_source_lines else None
+
+
+def _with_label(block: Block) -> str:
+    return f"{block.label} {block.text}" if block.label else block.text
+
+
+def _pages_with_boxes(layout: DocumentLayout, unclaimed: set[int]) -> list[dict[str, Any]]:
     pages = {page.number: _page(page.number, page.printed_number, page.width, page.height) for page in layout.pages}
     for page in layout.pages:
         for furniture in page.furniture:
             pages[page.number]["blocks"].append((_edges(furniture.box), furniture.text, "furniture"))
         for block in blocks_in(page.items):
             state = "unclaimed" if id(block) in unclaimed else "claimed"
-            text = f"{block.label} {block.text}" if block.label else block.text
+            text = _with_label(block)
             spans: list[tuple[int, Box | None, str]]
-            if layout.source.media_type != FORMS["pdf"] and layout.paged:
+            if layout.source.media_type != FORMS["pdf"]:
                 # There is no image, so the page is drawn from its lines.
                 spans = [(line.page, line.box, line.text) for line in block.lines]
             else:
@@ -62,10 +93,7 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
                 target = pages.get(number)
                 if target is not None and span_text:
                     target["blocks"].append((_edges(box), span_text, state))
-    if layout.paged:
-        return list(pages.values())
-    texts = [(None, text, state) for page in pages.values() for _, text, state in page["blocks"]]
-    return [{**_page(None, None, 0, 0), "blocks": texts}]
+    return list(pages.values())
 
 
 def _unclaimed_blocks(layout: DocumentLayout, pack: AgendaPack) -> set[int]:

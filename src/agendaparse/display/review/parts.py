@@ -12,11 +12,15 @@ from agendaparse.models import AgendaPack, Where
 
 
 class ReviewData(NamedTuple):
-    """The review data of one file: its result, its pages, and their images by page number."""
+    """The review data of one file: its result, its pages, and their images by page number.
+
+    `traced` is the result that knows the numbers of its blocks, if the one to show was given by the caller.
+    """
 
     pack: AgendaPack
     pages: list[dict[str, Any]]
     images: Iterator[tuple[int, str]]
+    traced: AgendaPack | None = None
 
 
 def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
@@ -30,15 +34,14 @@ def combine_files(parts: Sequence[ReviewData]) -> ReviewData:
         label = f"{place.label or place.page} of {place.file}"
         return place.model_copy(update={"page": place.page + starts[place.file], "label": label})
 
-    pages = [
-        {**page, "number": page["number"] + starts[name], "label": f"{page['label'] or page['number']} of {name}"}
-        for name, part in zip(names, parts, strict=True)
-        for page in part.pages
-        if page["number"] is not None
-    ]
-    texts = [page for part in parts for page in part.pages if page["number"] is None]
-    if texts:  # from formats without pages
-        pages.append({**texts[0], "blocks": [block for page in texts for block in page["blocks"]]})
+    pages = []
+    for name, part in zip(names, parts, strict=True):
+        for page in part.pages:
+            named = page | {"file": name}
+            if page["number"] is not None:
+                named["number"] = page["number"] + starts[name]
+                named["label"] = f"{page['label'] or page['number']} of {name}"
+            pages.append(named)
     images = (
         (number + starts[name], url) for name, part in zip(names, parts, strict=True) for number, url in part.images
     )

@@ -17,6 +17,7 @@ function quoteOf(path) {
     item && `item ${item.number}`,
     place?.label && `printed page ${place.label}`,
     !place?.file && DATA.pack.source.name && DATA.pack.source.name + (place?.page ? `, PDF page ${place.page}` : ""),
+    place?.lines && `line ${place.lines[0]}${place.file ? ` of ${place.file}` : ""}`,
   ];
   return `${words} (${source.filter(Boolean).join(", ")})`;
 }

@@ -57,14 +57,14 @@ function onPageClick(pageView, event) {
   const frame = pageView.getBoundingClientRect();
   const x = ((event.clientX - frame.left) / frame.width) * page.width;
   const y = ((event.clientY - frame.top) / frame.height) * page.height;
-  const block =
-    page.number === null
-      ? event.target.block
-      : page.blocks
-          .filter(([box]) => box && containsPoint(box, x, y))
-          .sort((one, other) => area(one[0]) - area(other[0]))[0];
-  lastClick = block ? { page: page.number, label: page.label, bbox: block[0], block: block[1] } : null;
-  const paths = page.number === null ? factsMatching(block) : factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE);
+  const block = page.width
+    ? page.blocks
+        .filter(([box]) => box && containsPoint(box, x, y))
+        .sort((one, other) => area(one[0]) - area(other[0]))[0]
+    : event.target.block;
+  const [bbox, text, , number, lines] = block || [];
+  lastClick = block ? { page: page.number, label: page.label, bbox, lines, block: text, number } : null;
+  const paths = page.width ? factsAt(page, x, y, block ? 1 : MAX_AREA_SHARE) : factsFrom(number);
   showClickedBlock(block, paths);
   if (paths.length) goTo(fieldMatching(paths[0], block), true);
   else clearMarks();
@@ -97,15 +97,6 @@ function factsAt(page, x, y, widest) {
   return found
     .sort((one, other) => one.size - other.size || other.path.length - one.path.length)
     .map(({ path }) => path);
-}
-
-function factsMatching(block) {
-  const query = comparable(block?.[1] || "");
-  if (query.length < MIN_MATCH_CHARS) return [];
-  const found = records().filter(({ texts }) =>
-    texts.some(({ key }) => key.length >= MIN_MATCH_CHARS && textsOverlap(query, key)),
-  );
-  return found.map(({ path }) => path).sort((one, other) => other.length - one.length);
 }
 
 function showClickedBlock(block, paths) {
@@ -203,6 +194,6 @@ for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
   group.open = true;
   if (DATA.pack[group.dataset.path]?.length === 1) reveal([group.dataset.path, 0]);
 }
-PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
+if (DATA.first) PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
 const linkedPath = parsePath(decodeURIComponent(location.hash));
 if (linkedPath.length && valueAt(linkedPath) !== undefined) goTo(linkedPath);

@@ -10,8 +10,9 @@ from functools import cache
 from hashlib import sha256
 from html import escape
 from importlib.resources import files
+from itertools import count
 from string import Template
-from typing import Any, Unpack, cast
+from typing import Unpack, cast
 
 from agendaparse import __version__
 from agendaparse.api import read_layout
@@ -23,16 +24,18 @@ from agendaparse.display.parts import coloured_blocks, describe_model, describe_
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
 from agendaparse.display.status import CELL_FILLS
+from agendaparse.display.tracing import blocks_by_path, has_boxes, number_blocks
 from agendaparse.models import AgendaPack
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.profile import using_profile
+from agendaparse.pipeline.stages import run_stages
 from agendaparse.profiles import ProfileLike
 from agendaparse.readers import FORMS, Form, Ocr, Source, SourceLike, open_source, papers_in, read
 from agendaparse.schema import json_schema
 from agendaparse.utils.arguments import checks_types
 
-SCRIPTS = ("facts.js", "pages.js", "corrections.js", "quote.js", "find.js", "review.js")
+SCRIPTS = ("facts.js", "pages.js", "text.js", "corrections.js", "quote.js", "find.js", "review.js")
 
 _cached_schema = cache(json_schema)  # generating it takes longer than the rest of a short page
 
@@ -73,8 +76,9 @@ def review(
         AgendaParseError: The same errors as `parse`.
     """
     if isinstance(source, AgendaPack):
-        return _render_html(source, [], iter(()), corrections, page)
+        return _render_html(ReviewData(source, [], iter(())), corrections, page)
     parts: list[ReviewData] = []
+    block_numbers = count(1)
     with using_profile(profile), reader_of(model_options) as reader:
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
         for file in (paper for one in given for paper in papers_in(open_source(one))):
@@ -83,12 +87,16 @@ def review(
             if document.media_type == FORMS["pdf"]:
                 images = page_images(file, password, document.pages, progress)
             layout = lay_out_pack(document)
-            read_pack = pack
-            if read_pack is None:
-                layout, _, read_pack = read_layout(layout, reader)
-            parts.append(ReviewData(read_pack, page_blocks(layout, read_pack), images))
+            number_blocks(layout, block_numbers)
+            shown = pack
+            traced = None
+            if shown is None:
+                layout, _, shown = read_layout(layout, reader)
+            elif not has_boxes(layout):
+                traced = run_stages(layout).pack
+            parts.append(ReviewData(shown, page_blocks(layout, shown), images, traced))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
-    return _render_html(*combined, corrections, page)
+    return _render_html(combined, corrections, page)
 
 
 def _title(pack: AgendaPack) -> str:
@@ -126,26 +134,22 @@ def _value_of(verdict: Verdict) -> object:
     return value | {name: parsed[name] for name in ("basis", "motion_index", "where") if value.get(name) in (None, [])}
 
 
-def _without_text(pack: AgendaPack) -> dict[str, Any]:
-    """A pack as JSON data. The pages show its text, so its sections keep only their coloured tables."""
-    data = pack.model_dump(mode="json", exclude={"sections": {"__all__": {"blocks"}}})
-    for section, blocks in zip(data["sections"], coloured_blocks(pack), strict=True):
-        section["blocks"] = [block.model_dump(mode="json") for block in blocks]
-    return data
+def _without_text(pack: AgendaPack) -> AgendaPack:
+    """The pages show the text of a pack, so its sections keep only their coloured tables."""
+    tables = zip(pack.sections, coloured_blocks(pack), strict=True)
+    sections = tuple(section.model_copy(update={"blocks": tuple(blocks)}) for section, blocks in tables)
+    return pack.model_copy(update={"sections": sections})
 
 
-def _render_html(
-    pack: AgendaPack,
-    pages: list[dict[str, Any]],
-    images: Iterator[tuple[int, str]],
-    corrections: str | os.PathLike[str] | None,
-    first: int | None,
-) -> str:
+def _render_html(content: ReviewData, corrections: str | os.PathLike[str] | None, first: int | None) -> str:
+    pack, pages, images, traced = content
+    shown = _without_text(pack)
     here = files(__package__)
     script = '"use strict";\n' + "\n".join(here.joinpath(name).read_text("utf-8") for name in SCRIPTS)
     data = {
         "version": __version__,
-        "pack": _without_text(pack),
+        "pack": shown.model_dump(mode="json"),
+        "blocks": dict(blocks_by_path(shown, _without_text(traced) if traced else shown)),
         "pages": pages,
         "first": first,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),

@@ -7,9 +7,9 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import TypeVar
 
 from agendaparse.diagnostics import Severity
-from agendaparse.document import Block, Box, Cell, Line, PageLayout, Table
+from agendaparse.document import Block, Box, Cell, Line, PageLayout, SourceLine, Table
 from agendaparse.document.blocks import boxes_by_page, lines_with
-from agendaparse.document.source_lines import line_numbers_of, line_numbers_on
+from agendaparse.document.source_lines import source_lines_on, source_lines_with
 from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.models.common import Where, on_synthetic_page
 from agendaparse.models.diagnostic import Diagnostic
@@ -106,19 +106,19 @@ class Context:
 
     def cite_lines(self, *things: Citable | Iterable[Citable], text: str | None = None) -> tuple[Where, ...]:
         """Return the lines of a text file that some things were read from; nothing for other formats."""
-        return self.line_index.cite(line_numbers_of(_flatten(things), text)) if self.line_index else ()
+        return self.line_index.cite(source_lines_with(_flatten(things), text)) if self.line_index else ()
 
     def cite_pages(self, pages: Sequence[PageLayout]) -> tuple[Where, ...]:
         """Return the evidence for the pages of a paper. Of a page that it shares, only its own lines are cited."""
         boxes = ((page.number, Box(0.0, 0.0, page.width, page.height) if page.width else None) for page in pages)
-        lines = (line for page in pages for line in line_numbers_on(page))
+        lines = (line for page in pages for line in source_lines_on(page))
         return self.cite_each(dict.fromkeys(boxes), lines)
 
     def cite_page(self, page: int | None, box: Box | None = None) -> tuple[Where, ...]:
         """Return the evidence for a page, or for a box on it that is not a block, such as a running head."""
         return self.cite_each([(page, box)], self.line_index.lines_at(page, box) if self.line_index else ())
 
-    def cite_each(self, locations: Iterable[Location], lines: Iterable[int] = ()) -> tuple[Where, ...]:
+    def cite_each(self, locations: Iterable[Location], lines: Iterable[SourceLine] = ()) -> tuple[Where, ...]:
         """Return the evidence for locations that are on different pages or, in a text file, for their lines."""
         if self.line_index and (cited := self.line_index.cite(lines)):
             return cited

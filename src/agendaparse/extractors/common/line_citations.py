@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterable
 from itertools import groupby
 
-from agendaparse.document import Box, DocumentLayout
-from agendaparse.document.source_lines import line_numbers_around, line_numbers_on
-from agendaparse.models.common import Where, on_synthetic_page
+from agendaparse.document import Box, DocumentLayout, SourceLine
+from agendaparse.document.source_lines import source_lines_around, source_lines_on
+from agendaparse.models.common import Where, on_synthetic_page, set_cited_blocks
 
 
 class LineIndex:
@@ -16,28 +16,34 @@ class LineIndex:
     def __init__(self, layout: DocumentLayout) -> None:
         """Index the lines of all pages."""
         self._paged = layout.paged
+        self._source = layout.source
         self._pages = {page.number: page for page in layout.pages}
-        self._page_of_line = {line: page for page in layout.pages for line in line_numbers_on(page)}
+        self._page_of_line = {line.number: page for page in layout.pages for line in source_lines_on(page)}
 
-    def cite(self, lines: Iterable[int]) -> tuple[Where, ...]:
+    def cite(self, lines: Iterable[SourceLine]) -> tuple[Where, ...]:
         """Return the evidence for some lines, with one entry for each page or, without pages, each printed page."""
-        known = sorted(line for line in lines if line in self._page_of_line)
+        known = sorted(line for line in lines if line.number in self._page_of_line)
         return tuple(self._cite_range(list(group)) for _, group in groupby(known, self._cited_page))
 
-    def lines_at(self, number: int | None, box: Box | None) -> list[int]:
+    def lines_at(self, number: int | None, box: Box | None) -> list[SourceLine]:
         """Return the lines of the running head or picture in a box, or else those of the whole page."""
         page = self._pages.get(number or 0)
         if page is None:
             return []
-        in_box = line_numbers_around(page, box) if box else []
-        return in_box or line_numbers_on(page)
+        in_box = source_lines_around(page, box) if box else []
+        return in_box or source_lines_on(page)
 
-    def _cited_page(self, line: int) -> int | str | None:
-        page = self._page_of_line[line]
+    def _cited_page(self, line: SourceLine) -> int | str | None:
+        page = self._page_of_line[line.number]
         return page.number if self._paged else page.printed_number
 
-    def _cite_range(self, lines: list[int]) -> Where:
-        page = self._page_of_line[lines[0]]
+    def _cite_range(self, lines: list[SourceLine]) -> Where:
+        page = self._page_of_line[lines[0].number]
+        cited = (lines[0].number, lines[-1].number) if self._source.has_source_lines else None
         if self._paged:
-            return Where(page=page.number, label=page.printed_number, lines=(lines[0], lines[-1]))
-        return on_synthetic_page(page.number, page.printed_number, (lines[0], lines[-1]))
+            where = Where(page=page.number, label=page.printed_number, lines=cited)
+        else:
+            where = on_synthetic_page(page.number, page.printed_number, cited)
+        if self._source.has_block_numbers:
+            set_cited_blocks(where, frozenset(line.block for line in lines))
+        return where

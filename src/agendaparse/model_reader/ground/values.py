@@ -6,6 +6,7 @@ import datetime as dt
 from collections.abc import Callable, Iterable
 from typing import TypeVar
 
+from agendaparse.document import SourceLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.debates.votes import parse_number
@@ -20,7 +21,7 @@ from agendaparse.model_reader.text import Location, Span, lines_of, locations_of
 from agendaparse.models import Diagnostic, Person, Where
 
 T = TypeVar("T")
-Cite = Callable[[Iterable[Location], Iterable[int]], tuple[Where, ...]]
+Cite = Callable[[Iterable[Location], Iterable[SourceLine]], tuple[Where, ...]]
 
 MAX_NAME_WORDS = 7
 MAX_TITLES = 3  # offices and honorifics before a name

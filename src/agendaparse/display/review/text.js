@@ -1,0 +1,58 @@
+// The left pane for a format without boxes: its blocks as paragraphs. `DATA.blocks` has their numbers for each record.
+
+const TEXT_BLOCKS = new Map(); // the number of a block → { element, text, state, lines, file }
+
+function showText(pageView) {
+  const { page } = pageView;
+  pageView.classList.add("text");
+  const name = page.number ? `Page ${page.label || page.number}` : page.file;
+  if (name) pageView.append(make("h2", {}, name));
+  let lastLine = null;
+  for (const block of page.blocks) {
+    const [, text, state, number, lines] = block;
+    const element = make("p", { className: state, block }, text);
+    if (lines && lines[0] !== lastLine) element.dataset.line = lastLine = lines[0];
+    if (number) TEXT_BLOCKS.set(number, { element, text, state, lines, file: page.file });
+    pageView.append(element);
+  }
+}
+
+// The numbers of the blocks that a record was read from. One that was added by hand may have only its lines.
+function blocksOf(path) {
+  const traced = DATA.blocks[formatPath(path)];
+  if (traced) return traced;
+  const places = (valueAt(path)?.where || []).filter((place) => place.lines);
+  return places.flatMap((place) => [...TEXT_BLOCKS.keys()].filter((number) => isAt(TEXT_BLOCKS.get(number), place)));
+}
+
+function isAt({ lines, file }, place) {
+  const isSameFile = !file || !place.file || file === place.file;
+  return lines && isSameFile && lines[0] <= place.lines[1] && place.lines[0] <= lines[1];
+}
+
+// Highlights the blocks of a fact's record, or the one among them that has the whole of a printed value.
+function markBlocks(path) {
+  let numbers = [];
+  for (let end = path.length; end > 0 && !numbers.length; end--) numbers = blocksOf(path.slice(0, end));
+  const cited = numbers.map((number) => TEXT_BLOCKS.get(number)).filter(Boolean);
+  if (!cited.length) return [];
+  const query = printedForm(valueAt(path));
+  const holding = query && !shapeAt(path).enum ? cited.filter(({ text }) => comparable(text).includes(query)) : [];
+  holding.sort((block, other) => isFurniture(block) - isFurniture(other) || block.text.length - other.text.length);
+  const elements = (holding.length ? holding.slice(0, 1) : cited).map(({ element }) => element);
+  for (const element of elements) element.classList.add("mark");
+  return elements;
+}
+
+function isFurniture({ state }) {
+  return state === "furniture";
+}
+
+// The paths of the records that were read from a block, the smallest record first.
+function factsFrom(number) {
+  return records()
+    .map(({ path }) => ({ path, numbers: blocksOf(path) }))
+    .filter(({ numbers }) => numbers.includes(number))
+    .sort((fact, other) => fact.numbers.length - other.numbers.length || other.path.length - fact.path.length)
+    .map(({ path }) => path);
+}

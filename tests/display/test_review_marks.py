@@ -1,0 +1,123 @@
+"""In formats without boxes, the review page and `inspect` show the block that a value was read from."""
+
+import json
+import re
+
+import pytest
+
+import agendaparse
+from tests.cli.commands import run
+from tests.display.browser import chromium
+from tests.split import joining
+from tests.versions.saved_work import RECOMMENDATIONS, report
+
+TITLES = ("Moorings", "Ferry", "Pier")
+DECISION = "RESOLVED that the report be noted."
+MINUTES = ["# CABINET", "Minutes of the meeting held on 2 April 2035", "Present: Councillors Ann Ash and Bo Elm"]
+for number, title in enumerate(TITLES, 21):
+    MINUTES += [f"# {number}. {title}", f"The Clerk had noted some damage to the {title}.", DECISION]
+PAPERS = [joining.front("Minutes", *RECOMMENDATIONS), MINUTES, *(report(name, "labelled") for name in RECOMMENDATIONS)]
+
+# For each record: its path, its value and the text of the blocks that are marked for it.
+MARK_ALL = """
+return records().map(({ path, record }) => {
+  select(path, true);
+  return [formatPath(path), record, [...document.querySelectorAll(".mark")].map((mark) => mark.block)];
+});
+"""
+
+
+def html(*papers):
+    lines = (f"<h2>{line[2:]}</h2>" if line[0] == "#" else f"<p>{line}</p>" for paper in papers for line in paper)
+    return f"<html><body>{''.join(lines)}</body></html>".encode()
+
+
+def paged_text(*papers):
+    return b"\f".join(joining.text(paper) + b"\n" for paper in papers)
+
+
+FORMATS = (joining.markdown, joining.text, paged_text, joining.word, html)
+
+
+@pytest.fixture(scope="module")
+def browser(tmp_path_factory):
+    with chromium(tmp_path_factory.mktemp("downloads")) as found:
+        yield found
+
+
+def show(browser, folder, source, **options):
+    (folder / "review.html").write_text(agendaparse.review(source, **options), "utf-8")
+    browser.get((folder / "review.html").as_uri())
+
+
+def marks_of(browser, path):
+    browser.execute_script("select(parsePath(arguments[0]))", path)
+    return browser.find_elements("css selector", ".mark")
+
+
+def assert_marks_own_decisions(browser, titles=TITLES):
+    for index, title in enumerate(titles):
+        path = f"minutes[0].items[{index}].resolutions[0]"
+        for field in ("", ".text", ".kind"):
+            (mark,) = marks_of(browser, path + field)
+            assert mark.text == DECISION
+            assert title in mark.find_element("xpath", "preceding-sibling::p[1]").text
+        mark.click()
+        assert browser.execute_script("return formatPath(selected)").startswith(f"minutes[0].items[{index}].")
+    assert [entry for entry in browser.get_log("browser") if entry["level"] == "SEVERE"] == []
+
+
+def assert_marks_own_text(browser, at_least):
+    marked = browser.execute_script(MARK_ALL)
+    assert len(marked) >= at_least
+    for path, record, blocks in marked:
+        assert blocks, path
+        title = None if "rows" in record else record.get("title")  # a table does not cite its heading
+        value = record.get("text") or title or (record.get("person") or record).get("name") or ""
+        shown = " ".join(text for _, text, *_ in blocks).lower()
+        assert [word for word in re.findall(r"\w+", value.lower()) if word not in shown] == [], path
+        if cited := [line for where in record["where"] for line in where["lines"] or ()]:
+            assert all(first <= max(cited) and min(cited) <= last for *_, (first, last) in blocks), path
+
+
+@pytest.mark.parametrize("write", FORMATS)
+def test_each_record_of_a_pack_marks_its_own_text(browser, tmp_path, write):
+    show(browser, tmp_path, write(*PAPERS))
+    assert_marks_own_text(browser, at_least=30)
+    assert_marks_own_decisions(browser)
+
+
+def test_each_record_of_a_converted_real_pack_marks_its_own_text(browser, tmp_path, shared_packs):
+    show(browser, tmp_path, shared_packs / "sevenoaks-2019-12-10/pack.md")
+    assert_marks_own_text(browser, at_least=161)
+
+
+@pytest.mark.parametrize("write", [joining.word, joining.markdown])
+def test_a_stored_result_that_lacks_an_item_marks_the_others(browser, tmp_path, write):
+    stored = agendaparse.parse(write(MINUTES)).model_dump(mode="json")
+    del stored["minutes"][0]["items"][0]
+    show(browser, tmp_path, write(MINUTES), pack=agendaparse.AgendaPack.model_validate(stored))
+    assert_marks_own_decisions(browser, TITLES[1:])
+
+
+def test_the_files_of_a_merged_pack_keep_their_own_blocks(browser, tmp_path):
+    show(browser, tmp_path, [joining.markdown(PAPERS[0]), joining.word(MINUTES), joining.text(PAPERS[2])])
+    assert_marks_own_text(browser, at_least=20)
+    assert_marks_own_decisions(browser)
+
+
+@pytest.mark.parametrize("write", [joining.text, joining.word])
+def test_the_page_has_the_same_result_as_a_parse(write):
+    page = agendaparse.review(write(MINUTES))
+    data, _ = json.JSONDecoder().raw_decode(page, page.index('{"version":'))
+    assert data["pack"]["minutes"] == agendaparse.parse(write(MINUTES)).model_dump(mode="json")["minutes"]
+
+
+@pytest.mark.parametrize("field", [".text", ""])
+@pytest.mark.parametrize("write", FORMATS)
+def test_inspect_explains_the_block_of_a_repeated_decision(tmp_path, write, field):
+    (tmp_path / "minutes").write_bytes(write(MINUTES))
+    shown = run("inspect", str(tmp_path / "minutes"), "--block", f"minutes[0].items[1].resolutions[0]{field}").stdout
+    assert re.search(r"(?m)^above .*Ferry", shown)
+    assert "also in" not in shown
+    assert ("(line " in shown) == (write not in (joining.word, html))
