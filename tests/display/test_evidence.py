@@ -10,16 +10,19 @@ import pikepdf
 import pytest
 
 import agendaparse
-from agendaparse.display.evidence import HIGHLIGHT, MARGIN
-from agendaparse.display.picture import SCALE
+from agendaparse.display.evidence.boxes import MARGIN
+from agendaparse.display.evidence.lines import MAX_CITED_ROWS, NEIGHBOURS, ROW_HEIGHT
+from agendaparse.display.picture import HIGHLIGHT, SCALE
 from agendaparse.errors import UsageError
-from agendaparse.models import Person
+from agendaparse.models import Person, Where
 from agendaparse.readers.scan import availability
 from fixtures.render.degrade import scanned
 from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.split import joining
+from tests.versions.saved_work import MINUTES, report
 
 PACK = FIXTURES / "packs/brackenshire-scrutiny/pack.pdf"
 
@@ -70,6 +73,33 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
         assert plain.size == agendaparse.show_evidence(archive, hits[0]).size
     with pytest.raises(UsageError, match="no position"):
         agendaparse.show_evidence(FIXTURES / "packs/wickmere-parish/agenda.pdf", hits[0])
+
+
+def highlighted_rows(picture):
+    return (np.asarray(picture)[:, -1] == HIGHLIGHT).all(axis=1).sum() / ROW_HEIGHT
+
+
+def test_the_cited_lines_of_a_text_are_highlighted_among_their_neighbours():
+    text = b"A line\r\n" * 5000
+    picture = agendaparse.show_evidence(text, Where(page=None, lines=(20, 22)))
+    assert highlighted_rows(picture) == 3
+    assert picture.height > (3 + 2 * NEIGHBOURS) * ROW_HEIGHT
+    assert highlighted_rows(agendaparse.show_evidence(text, Where(page=None, lines=(1, 5000)))) == MAX_CITED_ROWS + 1
+    with pytest.raises(UsageError, match="no position"):
+        agendaparse.show_evidence(text, Where(page=None, lines=(5000, 5001)))
+
+
+@pytest.mark.parametrize("write", [joining.pdf, joining.markdown])
+def test_a_record_is_shown_only_in_its_own_file(tmp_path, write):
+    other, own = tmp_path / "report", tmp_path / "minutes"
+    other.write_bytes(write(report("Harbour Dues", "labelled")))
+    own.write_bytes(write(MINUTES))
+    for parsed_from in (own, [other, own], [other.read_bytes(), own.read_bytes()]):
+        (decision,) = agendaparse.parse(parsed_from).minutes[0].decisions()
+        assert agendaparse.show_evidence([other, own], decision) == agendaparse.show_evidence(own, decision)
+        for wrong in (other, other.read_bytes(), joining.word(MINUTES)):
+            with pytest.raises(UsageError, match="no position"):
+                agendaparse.show_evidence(wrong, decision)
 
 
 def top_of_first_page(path: Path, share: float) -> bytes:

@@ -26,6 +26,7 @@ COLOURS = {
     "furniture": "#c026d3",
 }
 SCALE = 2.0  # pixels per point
+HIGHLIGHT = (255, 238, 120)  # of evidence; darker colours on the page show through
 LEGEND_CHAR_WIDTH = 7  # pixels; the legend is drawn beside the page
 
 Mark = tuple[str, Box, str]

@@ -13,10 +13,15 @@ M = TypeVar("M", bound=BaseModel)
 
 
 def file_names(packs: Sequence[AgendaPack]) -> list[str]:
-    """Return a unique name for each file; "file 2" for one that was given as bytes."""
+    """Return a unique name for the file of each pack."""
+    return unique_names([pack.source.name for pack in packs])
+
+
+def unique_names(given: Sequence[str | None]) -> list[str]:
+    """Make the names of some files unique; "file 2" for one that was given as bytes."""
     names: list[str] = []
-    for number, pack in enumerate(packs, 1):
-        name = pack.source.name or f"file {number}"
+    for number, own in enumerate(given, 1):
+        name = own or f"file {number}"
         names.append(name if name not in names else f"{name} (file {number})")
     return names
 

@@ -1,0 +1,69 @@
+"""The places that a record, a search hit or a row of an archive cites."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any, NamedTuple
+
+from agendaparse.document import Box
+from agendaparse.models import AgendaItem, Attendance, Member, MinuteItem, RagRow, Record, Where
+
+# The attributes that hold the citations of a record, a hit or row, a person, an indicator and a meeting.
+_CITING_ATTRIBUTES = ("where", "citation", "mentions", "points", "tellings")
+
+
+class CitedFile(NamedTuple):
+    """What a citation says of its file: its hash in an archive, its name in a merged pack, and otherwise nothing."""
+
+    sha256: str | None = None
+    name: str | None = None
+
+
+class CitedPlace(NamedTuple):
+    """A box on a PDF page, or lines of a text file. `quote` is a value that should be printed there."""
+
+    file: CitedFile
+    page: int | None
+    box: Box | None
+    lines: tuple[int, int] | None
+    caption: str = ""
+    quote: str | None = None
+
+
+def cited_places(record: Any) -> list[CitedPlace]:
+    """The places with a box or lines that a record cites, or that the records in it do."""
+    return [place for place in _places(record) if place.lines or (place.page and place.box)]
+
+
+def _places(record: Any) -> Iterator[CitedPlace]:
+    if isinstance(record, list | tuple):
+        for entry in record:
+            yield from _places(entry)
+    elif isinstance(record, Mapping):  # a row of an archive's table
+        lines = (record["first_line"], record["last_line"]) if record.get("last_line") else None
+        file = CitedFile(record.get("pack"))
+        yield CitedPlace(file, record.get("page"), _box(record.get("bbox")), lines, record.get("file") or "")
+    elif isinstance(record, Where):
+        yield CitedPlace(CitedFile(name=record.file), record.page, _box(record.bbox), record.lines)
+    elif hasattr(record, "page") and hasattr(record, "bbox"):  # a `Citation`, which needs the `archive` extra
+        pack = getattr(record, "pack", None)
+        caption = str(record) if pack else ""
+        yield CitedPlace(CitedFile(pack), record.page, _box(record.bbox), getattr(record, "lines", None), caption)
+    else:
+        citations = next((getattr(record, name) for name in _CITING_ATTRIBUTES if hasattr(record, name)), ())
+        if citations is not record:
+            yield from (place._replace(quote=_quote(record)) for place in _places(citations))
+
+
+def _box(edges: Any) -> Box | None:
+    return None if edges is None else Box(*edges)
+
+
+def _quote(record: object) -> str | None:
+    """A value that is always copied from the cited place. The title of a paper is not: it may be a bookmark."""
+    if isinstance(record, Attendance | Member):
+        return record.person.name
+    if isinstance(record, AgendaItem | MinuteItem | RagRow):
+        return record.title
+    values = dict(record) if isinstance(record, Record) else {}
+    return values.get("text") or values.get("interest")
