@@ -54,12 +54,24 @@ class PageLayout:
 
 
 @dataclass(slots=True)
+class InterleavedPapers:
+    """An agenda and its minutes that alternate on the same pages. Each has its own part of those pages."""
+
+    agenda: list[PageLayout]
+    minutes: list[PageLayout]
+
+
+@dataclass(slots=True)
 class DocumentLayout:
-    """The whole document after layout. `source` keeps its properties and bookmarks, but no runs."""
+    """The whole document after layout. `source` keeps its properties and bookmarks, but no runs.
+
+    `interleaved` is set for a printed meeting page, whose two papers cannot be separated by a cut.
+    """
 
     source: Document
     pages: list[PageLayout] = field(default_factory=list)
     notes: list[Notice] = field(default_factory=list)
+    interleaved: InterleavedPapers | None = None
 
     @property
     def paged(self) -> bool:

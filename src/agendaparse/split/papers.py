@@ -9,6 +9,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.document import DocumentLayout, Item, Notice, PageLayout
+from agendaparse.document.layout import InterleavedPapers
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -70,6 +71,8 @@ def front_paper(
         before: A PDF page that is known to be after it.
         list_end: The result of `last_list_page`, if the caller has it.
     """
+    if layout.interleaved:
+        return next(_interleaved_papers(layout.interleaved))
     if list_end is None:
         list_end = last_list_page(layout, unmarked)
     end = min(filter(None, (second_paper(layout, unmarked, list_end), (before, 0) if before else None)), default=None)
@@ -114,6 +117,8 @@ def cut_papers(
         given: The start and the kind of each paper, if a second reader has decided them.
     """
     paging = read_paging(layout.pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
+    if layout.interleaved:
+        return Cut(list(_interleaved_papers(layout.interleaved)), paging)
     starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
     starts = [start for start in starts if start.page == 1 or start.place > (agenda.list_end, 0)]
     if given is not None:
@@ -156,6 +161,18 @@ def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> I
         paper = _paper(run, own, first=first, paged=layout.paged, has_agenda=has_agenda, heads_items=heads_items)
         yield replace(paper.on_pages(run), index=index, starts=own)
         first = first and not any(page.items for page in run)
+
+
+def _interleaved_papers(parts: InterleavedPapers) -> Iterator[Paper]:
+    """The front sheet and any minutes of a printed meeting page."""
+    title = main_heading(parts.agenda, "front_sheet", ranked=False)
+    yield Paper("front_sheet", title, None, [], kind_probabilities={"front_sheet": 1.0}).on_pages(parts.agenda)
+    if parts.minutes:
+        title = main_heading(parts.minutes, "minutes", ranked=False)
+        index = next(len(page.items) for page in parts.agenda if page.number == parts.minutes[0].number)
+        yield Paper("minutes", title, None, [], kind_probabilities={"minutes": 1.0}, index=index).on_pages(
+            parts.minutes
+        )
 
 
 def last_list_page(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:

@@ -31,6 +31,8 @@ def unmarked_starts(layout: DocumentLayout) -> list[Start]:
 
     In a fully marked pack, the text is searched only for bound-in minutes.
     """
+    if layout.interleaved:
+        return []
     if not layout.paged:
         return list(_with_marks_in_text(_starts_in_text(layout), layout.pages))
     bookmarks = corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
@@ -159,6 +161,8 @@ def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) ->
     lines = Lines(pages, has_breaks=False)
     last = 0
     found = {start.place: start for start in (*scored, *stamp_starts(pages, needs_heading=True))}
+    if any(block.tag == "Item" for block in blocks_in(lines.items)):  # a meeting page holds no other papers
+        found = {}
     for at, (item, (page, index)) in enumerate(zip(lines.items, lines.places, strict=True)):
         if any(block.tag == "Document" for block in blocks_in([item])):
             yield Start(page.number, "markup", index=index)

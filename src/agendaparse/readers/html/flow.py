@@ -16,9 +16,9 @@ from agendaparse.readers.html.attendance import attendance_kind, read_attendance
 from agendaparse.readers.html.inline import LineBreak, TextSpan, cleaned, make_block, text_of
 from agendaparse.readers.html.item_table import read_item_table
 from agendaparse.readers.html.lists import Lists, printed_label
-from agendaparse.readers.html.meeting_page import MeetingPage
 from agendaparse.readers.html.styles import HtmlStyle, style_within
 from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table, read_icon
+from agendaparse.readers.meeting_page.papers import MeetingPage
 from agendaparse.readers.numerals import BULLET
 from agendaparse.utils.grouping import group_consecutive
 

@@ -9,17 +9,11 @@ from urllib.parse import urljoin
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import has_digits
+from agendaparse.readers.meeting_page.template import FILE_SIZE
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-FILE_SIZE = regex.compile(
-    r"""\s*+,?\s*+
-    (?: (?:pdf\ icon\ )? \(?(?:PDF|DOCX?|XLSX?|PPTX?|RTF|HTML?)\s*,?\s*\d+(?:\.\d+)?\s*[KM]B\)?    # "PDF 154 KB"
-      | \(\s*\d+(?:\.\d+)?\s*[KM]B\s*\)                                                            # "(99Kb)"
-    )""",
-    regex.IGNORECASE | regex.VERBOSE,
-)
 _DOCUMENT_URL = regex.compile(
     r"\.(?:pdf|docx?|xlsx?|pptx?|rtf|odt)(?:$|[?#])|mgConvert2PDF\.aspx|Document\.ashx", regex.IGNORECASE
 )

@@ -9,16 +9,18 @@ import unicodedata
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Box, Cell, Document, Page, Run, Style, Table
+from agendaparse.document import Box, Document, Page, Run, Style, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.grammar.tables.typed_rows import LISTED
-from agendaparse.grammar.text import ZERO_WIDTH, in_capitals, join_lines, normalise
-from agendaparse.grammar.text_widths import GRID_FONT, printed_length
+from agendaparse.grammar.text import ZERO_WIDTH, join_lines
+from agendaparse.grammar.text_widths import printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.headings import heading_rows, right_margins
+from agendaparse.readers.text.items import BOLD, PLAIN, text_table
 from agendaparse.readers.text.member_tables import find_member_tables
+from agendaparse.readers.text.pasted_pages import read_pasted_page
 from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
@@ -27,7 +29,6 @@ from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_r
 
 WIDTH = 6.0  # of a character cell, in points
 HEIGHT = 12.0
-SIZE = 10.0  # of the font
 MARGIN_LINES = 1  # above and below the text of a page
 
 # On a grid each character has a column, so characters without width must be removed.
@@ -36,8 +37,6 @@ _INVISIBLE = dict.fromkeys(map(ord, ZERO_WIDTH)) | {
 }
 _TABLE = "\0   \0"  # the line that stands in for a table; no text has these characters any more
 _BREAK = regex.compile(f"\f|{_TABLE}")
-_STYLE = Style(GRID_FONT, SIZE, False, False, 0)
-_BOLD = Style(GRID_FONT, SIZE, True, False, 0)
 _SPACES = regex.compile(r"(?<=\S) {2,}(?=\S)")
 _GAP = regex.compile(rf" {{{COLUMN_GAP_CHARS},}}")
 _BEFORE_PAGE_RANGE = regex.compile(r"(?<=\S) (?=\(Pages?\s[\d\s–-]+\)?$)")  # after a long title there is only one space
@@ -52,8 +51,12 @@ def read_text(text: str) -> Document:
 
     Returns:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
+        A pasted meeting page has `items` instead.
     """
-    text, tables = _take_tables(text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE))
+    text = text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE)
+    if items := read_pasted_page(text):
+        return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
+    text, tables = _take_tables(text)
     text = with_underlined_headings(as_columns(text))
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
     parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
@@ -75,30 +78,20 @@ def read_text(text: str) -> Document:
 def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
     """A text with a placeholder for each table that needs no grid to be read, and those tables."""
     lines = text.replace("\f", "\n\f\n").split("\n")
-    tables = {span: _table(rows) for span, rows in find_headed_tab_tables(lines)}
+    tables = {span: text_table(rows) for span, rows in find_headed_tab_tables(lines)}
     tabbed = {index for span in tables for index in span}
     for typed in find_typed_tables(lines):
         is_tabbed_list = typed.lines in tables and not typed.has_header  # its first row only resembles a header
         if is_tabbed_list or tabbed.isdisjoint(typed.lines):
-            tables[typed.lines] = _table(typed.texts, "source" if typed.has_header else LISTED)
+            tables[typed.lines] = text_table(typed.texts, "source" if typed.has_header else LISTED)
     finders = [find_title_grids] if "\f" in text else [find_title_grids, find_member_tables]
     for find_tables in (*finders, find_bar_tables):
         taken = {index for span in tables for index in span}
-        tables |= {span: _table(rows) for span, rows in find_tables(lines) if taken.isdisjoint(span)}
+        tables |= {span: text_table(rows) for span, rows in find_tables(lines) if taken.isdisjoint(span)}
     spans = sorted(tables, key=lambda span: span.start)
     for span in reversed(spans):
         lines[span.start : span.stop] = [_TABLE]
     return "\n".join(lines).replace("\n\f\n", "\f"), (tables[span] for span in spans)
-
-
-def _table(rows: Sequence[list[str]], method: str = "source") -> Table:
-    cells = []
-    for row, texts in enumerate(rows):
-        colspan = len(rows[0]) if len(texts) == 1 else 1
-        for column, text in enumerate(map(normalise, texts)):
-            blocks = [Block(text=text, style=_STYLE, capitals=in_capitals(text))] if text else []
-            cells.append(Cell(row, column, blocks, colspan=colspan))
-    return Table(cells, method)
 
 
 def _with_layout_restored(text: str) -> str:
@@ -131,7 +124,7 @@ def _page(number: int, lines: Sequence[str], tables: Iterator[Table], width: flo
         if line in ("", _TABLE) or _RULE.fullmatch(line):
             continue
         below = lines[row + 1] if row + 1 < len(lines) else ""
-        style = _BOLD if row in headings or _underlines(below, line) else _STYLE
+        style = BOLD if row in headings or _underlines(below, line) else PLAIN
         start = 0
         for end, begin in [*(gap.span() for gap in _GAP.finditer(line)), (len(line), len(line))]:
             if line[start:end].strip():

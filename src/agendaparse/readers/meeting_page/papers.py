@@ -1,6 +1,6 @@
 """Turn a meeting page into the two papers that it stands for: an agenda, then minutes.
 
-A publishing system shows both in one table (`item_table`), and attendance in others (`attendance`). Later stages get
+A publishing system shows both in one table (`rows`), and attendance in others (`html.attendance`). Later stages get
 blocks in the order in which the two papers would be printed.
 """
 
@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
-from agendaparse.readers.html.item_table import ItemRow
+from agendaparse.readers.meeting_page.rows import ItemRow
 from agendaparse.utils.plurals import plural
 
 ITEM_LEVEL = 3  # the heading level of items

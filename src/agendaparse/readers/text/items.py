@@ -1,0 +1,28 @@
+"""The styles of plain text, and the blocks and tables that are made from it without the grid."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Block, Cell, Style, Table
+from agendaparse.grammar.text import in_capitals, normalise
+from agendaparse.grammar.text_widths import GRID_FONT
+
+SIZE = 10.0  # of the font, in points
+PLAIN = Style(GRID_FONT, SIZE, False, False, 0)
+BOLD = Style(GRID_FONT, SIZE, True, False, 0)
+
+
+def text_block(text: str) -> Block:
+    """A paragraph with this text, which is normalised already."""
+    return Block(text=text, style=PLAIN, capitals=in_capitals(text))
+
+
+def text_table(rows: Sequence[list[str]], method: str = "source") -> Table:
+    """A table with these texts. A row of one text spans all columns."""
+    cells = []
+    for row, texts in enumerate(rows):
+        colspan = len(rows[0]) if len(texts) == 1 else 1
+        for column, text in enumerate(map(normalise, texts)):
+            cells.append(Cell(row, column, [text_block(text)] if text else [], colspan=colspan))
+    return Table(cells, method)
