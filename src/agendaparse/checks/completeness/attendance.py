@@ -14,6 +14,7 @@ from agendaparse.grammar.attendance.labels import is_label
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.listed import IGNORED_PEOPLE
 from agendaparse.grammar.meetings.nouns import OWN_BODY
+from agendaparse.grammar.meetings.web_pages import is_meeting_page_heading
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, PRESIDER, VICE, VICE_CHAIR_MARK
@@ -115,7 +116,8 @@ def _line_of(match: regex.Match[str] | None) -> str | None:
 def _should_list_members(minutes: Minutes, preamble: str) -> bool:
     """Whether to expect an attendance list. A meeting's web page only links to it, and a decision notice has none."""
     text = preamble.lower()
-    is_printed = any(citation.page for citation in minutes.where)
+    is_web_page = any(map(is_meeting_page_heading, preamble.split("\n")))
+    is_printed = any(citation.page for citation in minutes.where) and not is_web_page
     return "present" in text or (is_printed and "decision" not in text[:TITLE_CHARS])
 
 

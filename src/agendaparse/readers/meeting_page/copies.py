@@ -16,16 +16,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Item, Line, Notice, Segment, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.meetings.web_pages import is_meeting_page_heading
 from agendaparse.readers.meeting_page.papers import MeetingPage
 from agendaparse.readers.meeting_page.row_starts import PrintedRow, find_rows, is_item_table, loose_items, rows_of_table
 from agendaparse.readers.meeting_page.rows import split_row
-from agendaparse.readers.meeting_page.site import footer_start, site_owner
+from agendaparse.readers.meeting_page.site import footer_start, holds_paper, site_owner
 from agendaparse.readers.meeting_page.template import FILE_SIZE, is_minutes_label, is_template_text
 
 MIN_SIGNS = 2  # of the template: the page's heading, its caption, and each row that has the template's words
@@ -36,13 +38,6 @@ _TITLE = regex.compile(
       | (?:agenda|rhaglen) (?:(?:,|\ a)\ (?:ph?enderfyniadau|ch?ofnodion(?:\ drafft)?)){0,2}
     """,
     regex.IGNORECASE | regex.VERBOSE,
-)
-_MEETING = regex.compile(
-    r""".{3,200} \ [-–]\                                         # "Cabinet - "
-    (?:\w+day|Dydd\ \w+),? \ \d.{4,24}\d{4},?                    # "Tuesday, 4th June, 2030"
-    \ \d{1,2}[.:]\d\d \ ?(?:[ap]m|[ap]\.m|y[bph])\b .{0,40}      # " 7.00 pm"
-    """,
-    regex.VERBOSE,
 )
 _VENUE = regex.compile(r"(?:Venue|Lleoliad): ")
 _CAPTION = regex.compile(r"Items|Eitemau|(?:Items )?No\. Item|(?:Eitemau )?Rhif\.? [Ee]item|No\.|Item")
@@ -79,10 +74,13 @@ def read_copied_page(items: Sequence[Item]) -> CopiedPage | None:
     parts = _parts_around_table(items[top:]) or _parts_by_numbers(items[top:])
     if parts is None or not _fits_template(parts, has_heading=top is not None):
         return None
+    site = [*menus, *parts.footer]
+    if holds_paper(site) or _has_several_meetings(items):
+        return None
     header = list(_as_saved(parts.header))
     page = MeetingPage()
     agenda = [*header, *page.add_items([split_row(*row) for row in parts.rows], len(header))]
-    return CopiedPage(agenda, page.minutes(agenda), [*menus, *parts.footer], page.notices())
+    return CopiedPage(agenda, page.minutes(agenda), site, page.notices())
 
 
 def _heading_position(items: Sequence[Item]) -> int | None:
@@ -91,12 +89,17 @@ def _heading_position(items: Sequence[Item]) -> int | None:
     for at, item in enumerate(items):
         if _TITLE.fullmatch(item.text):
             title = at
-        elif _MEETING.fullmatch(item.text):
+        elif is_meeting_page_heading(item.text):
             return title if title == at - 1 else at
         elif title is not None and (_VENUE.match(item.text) or _HEADER_LINK.match(item.text)):
             is_usual_agenda = " " not in items[title].text and _VENUE.match(item.text)
             return None if is_usual_agenda and not any(map(_is_caption, items[at:])) else title
     return None
+
+
+def _has_several_meetings(items: Sequence[Item]) -> bool:
+    under_titles = {below.text for above, below in pairwise(items) if _TITLE.fullmatch(above.text)}
+    return sum(map(is_meeting_page_heading, under_titles)) > 1
 
 
 def _is_caption(item: Item) -> bool:
@@ -151,7 +154,7 @@ def _as_saved(header: Sequence[Item]) -> Iterator[Item]:
             yield item
         elif _TITLE.fullmatch(item.text):
             yield _heading(item, 1)
-        elif _MEETING.fullmatch(item.text):
+        elif is_meeting_page_heading(item.text):
             yield from _meeting_heading(item)
         elif not (_is_caption(item) or _HEADER_LINK.fullmatch(item.text) or FILE_SIZE.search(item.text)):
             yield replace(_without_directions(item), tag="P")

@@ -18,6 +18,7 @@ from agendaparse.grammar.meetings.exclusions import mentions_exclusion
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.readers.meeting_page.template import (
     FILE_SIZE,
     MAX_NUMBER_CHARS,
@@ -30,8 +31,8 @@ MAX_TITLE_WORDS = 14  # of a row without a number
 MAX_SKIPPED_NUMBERS = 100  # in the text of one row
 
 # The scores of a row in a series.
-HAS_TEMPLATE_TEXT = 5
-STARTS_WITH_TEMPLATE_TEXT = 2
+HAS_MINUTES = 9
+STARTS_WITH_TEMPLATE_TEXT = 3
 NEXT_NUMBER = 2
 OTHER_NUMBER = -4
 SENTENCE_AS_TITLE = -1
@@ -58,7 +59,12 @@ class _Start(NamedTuple):
     @property
     def form(self) -> tuple[int, bool]:
         """What the rows of one page have in common: the number of blocks, and the weight of the title."""
-        return self.end - self.at, self.title.bold
+        return self.end - self.at, _is_bold(self.title)
+
+
+def _is_bold(block: Block) -> bool:
+    """Whether a block is printed in bold. In plain text that is only the reader's guess at a heading."""
+    return block.bold and block.style is not None and block.style.font != GRID_FONT
 
 
 def is_item_table(item: Item) -> bool:
@@ -85,7 +91,7 @@ def loose_items(items: Sequence[Item]) -> list[Item]:
         for part in blocks_in([item]) if is_item_table(item) else [item]:
             above = loose[-1] if loose else None
             if isinstance(above, Block) and isinstance(part, Block) and _cuts_link(above.text, part.full_text):
-                loose[-1] = replace(above, text=f"{above.text} {part.full_text}", lines=above.lines + part.lines)
+                loose[-1] = _cited_with(replace(above, text=f"{above.text} {part.full_text}"), above, part)
             else:
                 loose.append(part)
     return loose
@@ -101,9 +107,8 @@ def _cuts_link(above: str, below: str) -> bool:
 def find_rows(items: Sequence[Item]) -> tuple[int, list[PrintedRow]]:
     """The position of the first numbered row among loose blocks, and all rows from there on."""
     starts = [start for at in range(len(items)) if (start := _start_at(items, at))]
-    marks = [0, *accumulate(is_template_text(item.text) for item in items)]
     forms = sorted({start.form for start in starts}, reverse=True)
-    readings = [_best_series([start for start in starts if start.form == form], marks) for form in forms]
+    readings = [_best_series([start for start in starts if start.form == form], items) for form in forms]
     if not readings:
         return 0, []
     _, series = max(readings, key=lambda reading: reading[0])
@@ -135,14 +140,20 @@ def _row_number(text: str) -> str | None:
 
 def _numbered_title(number: Block, title: Block) -> Block:
     """A title that is cited with its number. What layout took for its label is part of it: "26 Mill Lane"."""
-    return replace(title, label=None, text=title.full_text, lines=[*number.lines, *title.lines])
+    return _cited_with(replace(title, label=None, text=title.full_text), number, title)
 
 
-def _best_series(starts: Sequence[_Start], marks: Sequence[int]) -> tuple[int, list[_Start]]:
-    """The series with the highest score, and that score. `marks` counts the template's texts before each position."""
+def _cited_with(block: Block, first: Block, second: Block) -> Block:
+    """A block with the printed lines of the two that it was made from."""
+    return replace(block, lines=first.lines + second.lines, source_lines=first.source_lines + second.source_lines)
+
+
+def _best_series(starts: Sequence[_Start], items: Sequence[Item]) -> tuple[int, list[_Start]]:
+    """The series with the highest score, and that score."""
+    labels_before = [0, *accumulate(is_minutes_label(item.text) for item in items)]
 
     def row_score(start: _Start, end: int) -> int:
-        return HAS_TEMPLATE_TEXT if marks[end] > marks[start.at] else 0
+        return HAS_MINUTES if labels_before[end] > labels_before[start.at] else 0
 
     scores: list[int] = []  # of the best series that ends with each start
     previous: list[int] = []  # the start before it in that series, or -1
@@ -154,7 +165,7 @@ def _best_series(starts: Sequence[_Start], marks: Sequence[int]) -> tuple[int, l
                 step = _step_score(before.number, start.number)
                 options.append((scores[earlier] + row_score(before, start.at) + step, earlier))
         score, best = max(options)
-        scores.append(score + _title_score(start, marks))
+        scores.append(score + _title_score(start, items))
         previous.append(best)
     totals = [score + row_score(start, -1) for score, start in zip(scores, starts, strict=True)]
     index = totals.index(max(totals))
@@ -165,9 +176,9 @@ def _best_series(starts: Sequence[_Start], marks: Sequence[int]) -> tuple[int, l
     return max(totals), series[::-1]
 
 
-def _title_score(start: _Start, marks: Sequence[int]) -> int:
+def _title_score(start: _Start, items: Sequence[Item]) -> int:
     text = start.title.text
-    if marks[min(start.end + 1, len(marks) - 1)] > marks[start.at] and not ends_clause(text):
+    if any(is_template_text(item.text) for item in items[start.at : start.end + 1]) and not ends_clause(text):
         return STARTS_WITH_TEMPLATE_TEXT
     if text[:1].islower() or text.startswith(("That ", "£")) or _row_number(text):
         return NOT_A_TITLE
@@ -201,7 +212,9 @@ def _split_at_titles(content: list[Item]) -> list[list[Item]]:
 
 
 def _may_be_title(item: Item, known_title: Item) -> bool:
-    if not (isinstance(item, Block) and isinstance(known_title, Block)) or item.label or item.bold != known_title.bold:
+    if not (isinstance(item, Block) and isinstance(known_title, Block)):
+        return False
+    if item.label or _is_bold(item) != _is_bold(known_title):
         return False
     text = FILE_SIZE.sub("", item.text)
     is_short = len(text.split()) <= MAX_TITLE_WORDS

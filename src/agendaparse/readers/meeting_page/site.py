@@ -8,10 +8,12 @@ from agendaparse.document import Block, Item
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import parts_of
 from agendaparse.grammar.meetings.bodies import find_council_name
+from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.readers.meeting_page.template import PART_LABEL, is_template_text
 
 MAX_LINK_WORDS = 6
+MAX_PROSE_WORDS = 500  # in the sentences of a site, such as its notice about cookies
 MIN_USUAL_LINKS = 2  # that show a run of short lines to be a menu
 MENU_LINES = 8  # within which they must be
 
@@ -53,6 +55,13 @@ def _may_be_link(item: Item) -> bool:
     if not isinstance(item, Block) or item.word_count > MAX_LINK_WORDS or any(map(str.isdecimal, text)):
         return False
     return not (ends_clause(text) or ":" in text or is_template_text(text) or parts_of(text))
+
+
+def holds_paper(site: Sequence[Item]) -> bool:
+    """Whether the text around a page is more than a site's, as when the print is bound with reports."""
+    if any(heading_kind(item.text) == "recommendations" or item.text.startswith("RESOLVED") for item in site):
+        return True
+    return sum(len(item.text.split()) for item in site if ends_clause(item.text)) > MAX_PROSE_WORDS
 
 
 def site_owner(site: Sequence[Item]) -> str | None:
