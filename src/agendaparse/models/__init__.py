@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 from agendaparse.diagnostics import Severity
+from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.agenda import AgendaItem, ItemDocument
 from agendaparse.models.application import Application, ApplicationOutcome
 from agendaparse.models.chunk import TextChunk
@@ -112,6 +113,7 @@ __all__ = [
     "PartName",
     "Person",
     "Quality",
+    "Quantity",
     "RagPeriod",
     "RagRow",
     "RagStatus",

@@ -11,6 +11,7 @@ from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.lists import RecordGroups, RecordTuple, WithRecordTuples
 from agendaparse.models.table import Table
+from agendaparse.models.values import end_date
 from agendaparse.utils.deferred import deferred
 
 AttendanceStatus = Literal["present", "apologies", "also_present", "officer", "absent", "virtual"]
@@ -139,6 +140,11 @@ class Action(Record):
     owner: str | None = Field(default=None, description="Who is to do it, as printed, or null.")
     due: str | None = Field(default=None, description="Deadline, as printed, or null.")
     where: Evidence = ()
+
+    @property
+    def due_date(self) -> dt.date | None:
+        """The last day of what `due` names: "March 2031" is the 31st. None for "Next meeting" or "4 June"."""
+        return end_date(self.due)
 
 
 class MinuteParagraph(Record):

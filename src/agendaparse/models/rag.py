@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections import Counter
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal, get_args
 
 from pydantic import Field
 
+from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap
+from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
@@ -25,6 +28,26 @@ Direction = Literal["improving", "stable", "worsening"]
 MAIN_FIELDS = ("ref", "title", "status", "direction", "target", "actual", "due", "lead", "commentary")
 """The fields of a row that a tidy frame starts with."""
 
+DERIVED_COLUMNS = {
+    "due_date": "datetime64[ms]",
+    "period_end": "datetime64[ms]",
+    **FIGURE_COLUMNS,
+    "lower_is_better": "boolean",
+}
+"""The dates and numbers that end a frame of rows, with their types in pandas."""
+
+_ROW_CELLS = "_row_cells"
+
+
+class StatusCounts(dict[RagStatus | None, int]):
+    """The number of rows of each status. Unlike a `Counter`, it prints as a dictionary and rejects a misspelt key."""
+
+    def __missing__(self, status: RagStatus | None) -> int:
+        """Return 0 for a status that no row has."""
+        if status is not None and status not in get_args(RagStatus):
+            raise KeyError(status)
+        return 0
+
 
 class RagPeriod(Record):
     """The figures and status of a row for one of several periods printed side by side."""
@@ -34,6 +57,21 @@ class RagPeriod(Record):
     target: str | None = Field(default=None, description="Target printed for this period, or null.")
     status: RagStatus | None = Field(default=None, description="Status for the period, normalised, or null.")
     where: Evidence = ()
+
+    @property
+    def period_end(self) -> dt.date | None:
+        """The last day of `period`, as for `RagTable.period_end`."""
+        return end_date(self.period)
+
+    @property
+    def target_value(self) -> Quantity | None:
+        """`target` as a number, as for `RagRow.target_value`."""
+        return figure(self.target, "target", vars(self).get(_ROW_CELLS, {}))
+
+    @property
+    def actual_value(self) -> Quantity | None:
+        """`actual` as a number, as for `RagRow.target_value`."""
+        return figure(self.actual, "actual", vars(self).get(_ROW_CELLS, {}))
 
 
 class RagRow(Record):
@@ -69,6 +107,38 @@ class RagRow(Record):
     )
     where: Evidence = ()
 
+    def model_post_init(self, context: Any, /) -> None:
+        """Give each period the row's cells, whose headers scale its figures. They are not stored or compared there."""
+        for period in self.history:
+            vars(period)[_ROW_CELLS] = self.cells
+
+    def __setstate__(self, state: dict[Any, Any]) -> None:
+        """Unpickle the row. The periods in an earlier version's pickle lack its cells."""
+        super().__setstate__(state)
+        self.model_post_init(None)
+
+    @property
+    def due_date(self) -> dt.date | None:
+        """The last day of what `due` names: "March 2031" is the 31st. None for "Spring 2031" or "Ongoing"."""
+        return end_date(self.due)
+
+    @property
+    def target_value(self) -> Quantity | None:
+        """`target` as a number, with the scale of its header ("Target £000") applied. None unless it is one figure."""
+        return figure(self.target, "target", self.cells)
+
+    @property
+    def actual_value(self) -> Quantity | None:
+        """`actual` as a number, as for `target_value`."""
+        return figure(self.actual, "actual", self.cells)
+
+    @property
+    def lower_is_better(self) -> bool | None:
+        """Whether a lower result is better. None unless a cell, the target's bound or the tolerance shows it."""
+        from agendaparse.grammar.tables.row_figures import is_lower_better  # slow to import
+
+        return is_lower_better(self.target, self.tolerance, self.cells)
+
 
 class RagTable(MarkdownMixin, Record):
     """A red/amber/green (RAG) status table. One that runs over several pages is joined."""
@@ -91,14 +161,19 @@ class RagTable(MarkdownMixin, Record):
     )
     where: Evidence = ()
 
+    @property
+    def period_end(self) -> dt.date | None:
+        """The last day of `period`: "Q3 2031/32" ends on 31 December 2031. None if it has no year or is ambiguous."""
+        return end_date(self.period)
+
     def counts(self) -> dict[RagStatus | None, int]:
         """Count the rows by status.
 
         Returns:
             Each status that occurs → its number of rows, in order of first appearance. Rows whose status was
-            not found are counted under None, so the numbers add up to the rows.
+            not found are counted under None, so the numbers add up to the rows. Any other status gives 0.
         """
-        return dict(Counter(row.status for row in self.rows))
+        return StatusCounts(Counter(row.status for row in self.rows))
 
     def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Turn the rows into a pandas data frame.
@@ -108,7 +183,8 @@ class RagTable(MarkdownMixin, Record):
 
         Returns:
             One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
-            `page`: the PDF page on which the row starts.
+            `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
+            number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`.
 
         Raises:
             ImportError: pandas is not installed.
@@ -116,8 +192,12 @@ class RagTable(MarkdownMixin, Record):
         fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "where")]
         if tidy:
             fields = list(dict.fromkeys([*MAIN_FIELDS, *fields]))
+        period_end = self.period_end
         records = [
-            {name: getattr(row, name) for name in fields} | {"page": row.where[0].page if row.where else None}
+            {name: getattr(row, name) for name in (*fields, "due_date", "lower_is_better")}
+            | {"page": row.where[0].page if row.where else None, "period_end": period_end}
+            | figure_columns(row.target_value, row.actual_value)
             for row in self.rows
         ]
-        return import_pandas().DataFrame.from_records(records, columns=[*fields, "page"])
+        frame = import_pandas().DataFrame.from_records(records, columns=[*fields, "page", *DERIVED_COLUMNS])
+        return frame.astype(DERIVED_COLUMNS)

@@ -30,7 +30,7 @@ _DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?{_MONTH}"
 _YEAR = r"(?:(?:19|20)\d\d|'?\d\d)(?:\s*[/–-]\s*(?:20)?\d\d)?"
 _TWO_YEARS = r"(?:(?:FY\ ?)?(?:19|20)?\d\d\s?[/–-]\s?(?:20)?|20\d\d\ to\ 20)\d\d\b"
 _ONE_OR_TWO_YEARS = r"(?:19|20)\d\d(?:[/–-](?:20)?\d\d\b)?"
-_PART_OF_YEAR = r"""(?:
+PART_OF_YEAR = r"""(?:
       (?:q(?:uarter|tr\.?)?|chwarter)\s*(?P<quarter>[1-4])\b                        # Q2, Qtr. 2
     | quarter\ (?P<quarter>one|two|three|four)\b                                    # Quarter Two
     | (?P<quarter>[1-4])(?:st|nd|rd|th)?\s*q(?:uarter|tr)\b                         # 2nd Quarter
@@ -43,14 +43,14 @@ _PART_OF_YEAR = r"""(?:
 _PART_OF_YEAR_CUE = re.compile(r"q(?:uarter|tr|\s*\d)|chwarter|[fd][ -]?year|year[ -]end|h[12]|month ?\d|period ?\d")
 _ONLY_PERIOD = regex.compile(
     rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
-    (?:{_PART_OF_YEAR}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})
+    (?:{PART_OF_YEAR}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})
     (?:[\s,/()'–-]|to|and|of|{_MONTH}|q[1-4]|quarter|qtr|{_YEAR}|\d{{1,2}}(?:st|nd|rd|th)?)*+""",
     regex.IX,
 )
 _NAMED_PERIOD = regex.compile(
     rf"""\m(?P<name>
         (?:{_TWO_YEARS}[\s,:(–-]*)?                             # 2031/32 Quarter 2
-        {_PART_OF_YEAR}
+        {PART_OF_YEAR}
         (?:[\s,:(–-]*(?:of\ |for\ )?{_TWO_YEARS}\)?)?           # Quarter 2 (2031/32)
     )(?:\s*[,:(–-]*\s*(?P<days>{_DAY}.{{0,12}}?\s*(?:-|–|to)\s*{_DAY}\s*(?:{_ONE_OR_TWO_YEARS})?))?  # July to Sept""",
     regex.IX,
@@ -66,7 +66,7 @@ _DATED_PERIOD = regex.compile(
 _WHOLE_YEAR = regex.compile(r"\b(?:annual|outturn|year[ -]end|end[ -]of[ -]year)\b", regex.IGNORECASE)
 _TOKEN = regex.compile(
     rf"""(?<![\p{{L}}\d])(?:
-          {_PART_OF_YEAR}
+          {PART_OF_YEAR}
         | \d{{1,2}}[/.](?P<month>\d{{1,2}})[/.](?P<year>(?:20)?\d\d)\b                  # 30/06/31
         | (?P<month>0?[1-9]|1[0-2])/(?P<year>20\d\d|1[4-9]|[2-9]\d)\b                   # 06/31
         | (?:1[3-9]|[23]\d)/(?P<month>0[1-9]|1[0-2])\b                                  # 30/06
@@ -235,4 +235,9 @@ def last_day(period: str, *, reported: dt.date | None = None) -> dt.date | None:
     year = found.year
     if year is None and reported is not None:
         year = reported.year - 1 if found.month > reported.month else reported.year
-    return make_date(year, found.month, calendar.monthrange(year, found.month)[1]) if year else None
+    return month_end(year, found.month)
+
+
+def month_end(year: int | None, month: int | None) -> dt.date | None:
+    """The last day of a month, or None if the year or the month is unknown."""
+    return make_date(year, month, calendar.monthrange(year, month)[1]) if year and month else None
