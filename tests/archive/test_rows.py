@@ -13,7 +13,16 @@ from agendaparse.archive.names import meeting_key, person_key
 from agendaparse.archive.writing.rows import rows_of, to_arrow
 from tests.models.example import pack as example_pack
 
-LINKED = {"item_id", "item_evidence", "matter_id", "person_id", "proposer_id", "seconder_id", "substituting_for_id"}
+LINKED = {
+    "indicator_id",
+    "item_id",
+    "item_evidence",
+    "matter_id",
+    "person_id",
+    "proposer_id",
+    "seconder_id",
+    "substituting_for_id",
+}
 LINKED |= {"not_held", "moved_to"}
 POLYMORPHIC = "record"
 
@@ -79,7 +88,12 @@ def test_foreign_keys_resolve(rows):
                 assert row[POLYMORPHIC] in ids[row["record_table"]]
 
 
-def test_every_column_is_filled_by_the_example(rows):
+def test_every_column_is_filled_by_the_example():
+    limits = {"target": "<10%", "actual": "<5%"}
+    bounded = m.RagRow(history=[m.RagPeriod(period="Q1 2030/31", **limits)], **limits)
+    pack = example.pack()
+    tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]))
+    rows = rows_of(pack.model_copy(update={"rag_tables": tables}))
     empty = {
         f"{name}.{column}"
         for name, table_rows in rows.items()

@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from agendaparse import UsageError
-from agendaparse.models import RagRow, RagTable
+from agendaparse.display.status import COLOURS
+from agendaparse.models import RagPeriod, RagRow, RagTable
 from tests.display.rag_tables import HISTORY, TABLES, rag_table
 from tests.models.example import pack as example_pack
 
@@ -21,7 +22,7 @@ matplotlib = pytest.importorskip("matplotlib")
 from matplotlib.axes import Axes  # noqa: E402
 from matplotlib.testing.compare import compare_images  # noqa: E402
 
-from agendaparse.display.plots import plot_rag_bars, plot_status_timeline  # noqa: E402
+from agendaparse.display.plots import plot_indicator, plot_rag_bars, plot_status_timeline  # noqa: E402
 
 PICTURES = Path(__file__).parent / "pictures"
 TOLERANCE = 12  # fonts differ a little from machine to machine
@@ -100,3 +101,18 @@ def test_all_tables_of_a_date_share_a_column_and_no_row_is_hidden():
     axes = plot_status_timeline([(datetime.date(2030, 6, 4), table) for table in tables])
     assert [label.get_text() for label in axes.get_yticklabels()] == ["1 Bins", "1 Lamps"]
     assert len(axes.get_xticks()) == 1
+
+
+def test_an_indicator_is_drawn_against_its_target_in_the_colours_of_its_statuses():
+    results = [("Q1", "91%", "green"), ("Q2", "n/a", "grey"), ("Q3", "70%", "red")]
+    history = [RagPeriod(period=period, actual=actual, status=status) for period, actual, status in results]
+    axes = plot_indicator(RagRow(title="Berths let", target="90%", history=history))
+    drawn = {
+        matplotlib.colors.to_hex(dots.get_facecolor()[0]): dots.get_offsets().tolist() for dots in axes.collections
+    }
+    assert drawn == {COLOURS["green"]: [[0, 91]], COLOURS["red"]: [[2, 70]]}
+    assert list(axes.lines[1].get_ydata()) == [90, 90, 90]
+    with pytest.raises(UsageError, match="no history of results"):
+        plot_indicator(RagRow(title="Mend the pier"))
+    with pytest.raises(UsageError, match="one history or one RAG row, not list"):
+        plot_indicator([])

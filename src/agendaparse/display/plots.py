@@ -1,4 +1,4 @@
-"""Plots of RAG tables: a stacked bar for each table, and the statuses of one table over time.
+"""Plots of RAG tables: a stacked bar for each table, statuses over time, and one indicator against its target.
 
 Needs the `plots` extra (matplotlib).
 """
@@ -6,14 +6,17 @@ Needs the `plots` extra (matplotlib).
 from __future__ import annotations
 
 import datetime
-from collections import Counter
+import math
+import textwrap
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
+from agendaparse.display.indicator_series import indicator_series
 from agendaparse.display.status import COLOURS, DARK, status_word
 from agendaparse.errors import UsageError
+from agendaparse.matching.indicators import ReportedRow, identify
 from agendaparse.models import AgendaPack, Model, RagTable
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
@@ -26,6 +29,9 @@ HATCHES: dict[RagStatus | None, str] = {"missing": "///", None: "...", "not_star
 MAX_LEGEND_COLUMNS = 5  # statuses
 MAX_WIDTH_INCHES = 12.0  # of a timeline
 MAX_LABEL_CHARS = 38  # of a table's or row's name
+MAX_TITLE_CHARS = 80  # in a line above a plot
+MAX_DATE_LABELS = 12
+LINE_COLOUR = "#555555"
 MIN_LABELLED_SHARE = 0.035  # of the longest bar; a shorter segment has no space for its number
 
 
@@ -91,7 +97,7 @@ def plot_status_timeline(
 ) -> Axes:
     """Draw the status of each row of a table from one meeting to the next.
 
-    Rows are matched by their reference or, without a unique one, by their title.
+    Rows are matched as in `Archive.rag_history`, so one that is renumbered or slightly reworded keeps its line.
 
     Args:
         history: Packs, or the table of each meeting by the meeting's date, in any order. All tables of a pack
@@ -107,8 +113,10 @@ def plot_status_timeline(
     """
     by_date = groupby(sorted(_dated_tables(history), key=itemgetter(0)), key=itemgetter(0))
     pairs = [(date, RagTable(rows=tuple(row for _, one in same for row in one.rows))) for date, same in by_date]
-    names: dict[tuple[str, int], str] = {}
-    identities = _identities([table for _, table in pairs])
+    names: dict[int, str] = {}
+    identities = identify(
+        [ReportedRow(row.ref, row.title, group=row.group) for row in table.rows] for _, table in pairs
+    )
     for (_, table), keys in zip(pairs, identities, strict=True):
         for row, key in zip(table.rows, keys, strict=True):
             names.setdefault(key, " ".join(filter(None, (row.ref, row.title))))
@@ -127,6 +135,43 @@ def plot_status_timeline(
     axes.invert_yaxis()
     _hide_frame(axes)
     _legend(axes)
+    return axes
+
+
+def plot_indicator(indicator: object, ax: Axes | None = None) -> Axes:
+    """Draw the results of an indicator against its target over time, each in the colour of its status.
+
+    A period whose result is not a number leaves a gap in the line.
+
+    Args:
+        indicator: One of the histories that `Archive.rag_history` returns, or a `RagRow` that has a `history`.
+        ax: The axes to draw on; a new figure if None.
+
+    Returns:
+        The axes, as for `plot_rag_bars`.
+
+    Raises:
+        ImportError: matplotlib is not installed.
+        UsageError: Something else was given, or none of its results is a number.
+    """
+    series = indicator_series(indicator)
+    axes = _axes(ax, 4.0)
+    axes.plot(series.positions, series.actuals, color=LINE_COLOUR, linewidth=1.2, label="actual")
+    if not all(map(math.isnan, series.targets)):
+        axes.step(series.positions, series.targets, "k_--", where="mid", linewidth=1, label="target")
+    results = list(zip(series.positions, series.actuals, series.statuses, strict=True))
+    for status, colour in COLOURS.items():
+        if points := [(x, y) for x, y, own in results if own == status and not math.isnan(y)]:
+            xs, ys = zip(*points, strict=True)
+            axes.scatter(xs, ys, s=70, color=colour, edgecolor=LINE_COLOUR, zorder=3, label=status_word(status))
+    step = math.ceil(len(series.positions) / MAX_DATE_LABELS)
+    axes.set_xticks(series.positions[::step], series.labels[::step], rotation=35, ha="right")
+    axes.yaxis.set_major_formatter("{x:,.12g}")
+    axes.set_ylabel(series.unit or "")
+    axes.set_title(textwrap.fill(series.title, MAX_TITLE_CHARS, max_lines=2), loc="left", fontsize=11, parse_math=False)
+    axes.grid(axis="y", alpha=0.3)
+    axes.legend(loc="upper left", bbox_to_anchor=(1.0, 1.0), frameon=False, fontsize=9)
+    _hide_frame(axes)
     return axes
 
 
@@ -193,7 +238,7 @@ def _longest(tables: Sequence[RagTable], share: bool) -> float:
 
 
 def _bar_style(status: RagStatus | None) -> dict[str, Any]:
-    return {"color": COLOURS[status], "edgecolor": "#555555", "linewidth": 0.5, "hatch": HATCHES.get(status, "")}
+    return {"color": COLOURS[status], "edgecolor": LINE_COLOUR, "linewidth": 0.5, "hatch": HATCHES.get(status, "")}
 
 
 def _legend(axes: Axes) -> None:
@@ -219,19 +264,6 @@ def _hide_frame(axes: Axes) -> None:
     for side in ("top", "right", "left"):
         axes.spines[side].set_visible(False)
     axes.tick_params(axis="y", length=0)
-
-
-def _identities(tables: Sequence[RagTable]) -> list[list[tuple[str, int]]]:
-    """What each row of each meeting is matched by. Two rows of one meeting never share it, so neither is hidden."""
-    repeated = {ref for table in tables for ref, count in Counter(row.ref for row in table.rows).items() if count > 1}
-    names = [
-        [
-            row.ref if row.ref and row.ref not in repeated else " ".join((row.title or "").casefold().split())
-            for row in table.rows
-        ]
-        for table in tables
-    ]
-    return [[(name, own[:index].count(name)) for index, name in enumerate(own)] for own in names]
 
 
 def _shortened(text: str) -> str:

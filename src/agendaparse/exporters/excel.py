@@ -8,6 +8,7 @@ import traceback
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from io import BytesIO
+from itertools import zip_longest
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -32,8 +33,18 @@ MAX_CELL_CHARS: Final = 32_767
 """Excel's limit for a cell."""
 TRUNCATION_MARK: Final = " […]"
 """Appended to a text that was too long for its cell."""
+MIN_COLUMN_CHARS: Final = 7
+MAX_COLUMN_CHARS: Final = 60
+PADDING_CHARS: Final = 2
 
-_FIRST_AFTER_FILE: Final = {"members": "ward", "recommendations": "lead_in", "sections": "needs_review"}
+_FIRST_AFTER_FILE: Final = {
+    "members": "ward",
+    "recommendations": "lead_in",
+    "sections": "needs_review",
+    "actions": "due_date",
+    "rag_rows": "due_date",
+    "rag_periods": "period_end",
+}
 """The first column that each table gained after its sheet was released with `file` at the end."""
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
@@ -156,12 +167,23 @@ def _write_printed_tables(book: Any, rowset: Rowset) -> Iterator[_Summary]:
     for number, (source, title, table) in enumerate(printed_tables(rowset), 1):
         sheet = book.create_sheet(f"printed {number}")
         width = max([len(table.columns), *map(len, table.rows)])
+        printed_rows = list(_printed_rows(sheet, table, title))
+        for index, column in enumerate(zip_longest(table.columns, *printed_rows)):
+            chars = min(max(MIN_COLUMN_CHARS, *map(_shown_chars, column)), MAX_COLUMN_CHARS)
+            sheet.column_dimensions[_column_letter(index)].width = chars + PADDING_CHARS
         if table.columns:
             names = (*table.columns, *[""] * (width - len(table.columns)), "file")
             sheet.append(list(_header_cells(sheet, tuple(_cell("", name) for name in names))))
-        for row in _printed_rows(sheet, table, title):
+        for row in printed_rows:
             _append(sheet, [*row, *[None] * (width - len(row)), _cell("file", source)])
         yield _Summary(sheet.title, len(table.rows), 0, _cell("", f"{title or 'Table'} ({source or 'no name'})"))
+
+
+def _shown_chars(cell: Any) -> int:
+    """The width of a text, or of a number in its format. A number that does not fit its column is shown as "####"."""
+    if cell is None or isinstance(cell, str):
+        return len(cell or "")
+    return len(f"£{cell.value:,.{decimal_places(cell.number_format)}f}bn")
 
 
 def _printed_rows(sheet: Any, table: Table, title: str | None) -> Iterator[list[Any]]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Mapping
-from typing import Final, Literal
+from typing import Any, Final, Literal
 
 from agendaparse.grammar.numbers.quantity import Quantity
 
@@ -27,6 +27,8 @@ FIGURE_COLUMNS: Final = {
 
 def end_date(printed: str | None) -> dt.date | None:
     """The last day of a printed deadline or period, or None if that is ambiguous."""
+    if not printed:
+        return None
     from agendaparse.grammar.tables.end_dates import read_end_date
 
     return read_end_date(printed)
@@ -39,20 +41,20 @@ def figure(printed: str | None, role: Literal["target", "actual"], cells: Mappin
     return read_figure(printed, role, cells)
 
 
-def figure_columns(target: Quantity | None, actual: Quantity | None) -> dict[str, float | str | None]:
+def figure_columns(target: Quantity | None, actual: Quantity | None) -> dict[str, Any]:
     """A target and a result as the plain columns of a frame or a table."""
     missing = (None, None, None)
     values = (*(target or missing), *(actual or missing), _gap(target, actual))
     return dict(zip(FIGURE_COLUMNS, values, strict=True))
 
 
-def same_unit(first: Quantity, second: Quantity) -> bool:
+def same_unit(first: str | None, second: str | None) -> bool:
     """Whether two figures can be compared. "8" beside "10 days" is in days, but beside "£9m" or "90%" it is unclear."""
-    units = {first.unit, second.unit}
+    units = {first, second}
     return len(units) == 1 or (None in units and units.isdisjoint({"£", "%"}))
 
 
 def _gap(target: Quantity | None, actual: Quantity | None) -> float | None:
-    if target is None or actual is None or actual.bound or not same_unit(target, actual):
+    if target is None or actual is None or actual.bound or not same_unit(target.unit, actual.unit):
         return None
     return round(actual.number - target.number, GAP_DECIMALS)

@@ -87,3 +87,38 @@ def test_a_recommendation_keeps_its_lead_in(tmp_path):
     with archive_of(tmp_path, papers) as opened:
         assert [row["lead_in"] for row in opened.tables.recommendation_outcomes.rows()] == ["Cabinet is asked to note:"]
         assert "Cabinet is asked to note: The price." in [step.text for step in opened.timeline("quay sale").events]
+
+
+def test_plan_outcomes_show_what_slipped_and_what_was_dropped(tmp_path):
+    papers = {
+        "may/plan.md": plan("7 May 2030", ("4 June", "Quay Sale"), ("4 June", "Budget Monitoring"),
+                            ("2 July", "Aviary"), ("3 September", "Budget Monitoring")),
+        "june/plan.md": plan("11 June 2030", ("2 July", "Quay Sale"), ("3 September", "Budget Monitoring")),
+        "july/plan.md": plan("9 July 2030", ("3 September", "Budget Monitoring"), ("1 October", "Quay Sale"),
+                             ("3 December", "Budget Monitoring")),
+    }  # fmt: skip
+    with archive_of(tmp_path, papers) as opened:
+        rows = opened.tables.plan_outcomes.rows()
+    assert sorted(
+        (row["title"], row["first_planned_date"].month, row["planned_date"].month, row["in_latest_plan"])
+        for row in rows
+    ) == [
+        ("Aviary", 7, 7, False),
+        ("Budget Monitoring", 9, 9, True),
+        ("Budget Monitoring", 12, 12, True),
+        ("Quay Sale", 6, 10, True),
+    ]
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(("year", "is_placed"), [(2024, False), (2031, True), (2036, False)])
+def test_a_plan_for_distant_years_is_not_a_paper_of_the_meeting_in_its_folder(tmp_path, year, is_placed):
+    rows = f"| Meeting | Item |\n|---|---|\n| 3 June {year} | Tolls |\n| 8 July {year} | Buoys |\n"
+    papers = {"all/report.md": report("Quay Sale"), "all/plan.md": f"Appendix 1\n\n# Work Programme\n\n{rows}"}
+    with archive_of(tmp_path, papers) as opened:
+        assert [bool(row["meeting_date"]) for row in opened.tables.work_plan_entries.rows()] == [is_placed] * 2
+
+
+def test_a_decision_has_the_number_of_its_minute(archive):
+    (minute,) = archive.tables.minutes.where(title="Quay Sale").rows()
+    assert list(archive.tables.decisions.where(title="Quay Sale").to_pandas(tidy=True).number) == [minute["number"]]

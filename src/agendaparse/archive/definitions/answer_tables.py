@@ -91,7 +91,12 @@ PLAN_OUTCOMES: Final = define_record_table(
         ("item_title", TEXT, "Its title."),
         *_OUTCOME,
     ],
-    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
+    added=[
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        ("first_planned_date", DATE, "Its date in the earliest plan that gave it one. If that is earlier, it slipped."),
+        ("in_latest_plan", BOOLEAN, "Whether its body's latest plan lists it; null if the plans' order is unknown."),
+    ],
 )
 
 PAYMENTS: Final = define_record_table(

@@ -123,6 +123,7 @@ URL: Final = ("url", TEXT, "Where that file is published, if known.")
 PAPER_NEEDS_REVIEW: Final = ("paper_needs_review", BOOLEAN, "True if its own paper needs review; null if not known.")
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
+DUE_DATE: Final = ("due_date", DATE, "Last day of the day, month or quarter that `due` names; null if ambiguous.")
 WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if that is not minuted.")
 
 

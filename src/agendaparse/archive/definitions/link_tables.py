@@ -72,6 +72,7 @@ DECISIONS: Final = define_record_table(
         ("basis", TEXT, "As in `resolutions`, or `record`: then `meeting_date` is the date of the decision."),
         ("decided_by", TEXT, "The member or officer who took the decision of a `record`, as printed."),
         PAPER_NEEDS_REVIEW,
+        ("number", TEXT, "Number of its minute, as printed."),
     ],
 )
 

@@ -6,6 +6,7 @@ from agendaparse.archive.definitions.columns import (
     BASIS,
     BOOLEAN,
     CLAUSES,
+    DUE_DATE,
     INTEGER,
     INTEREST_KIND,
     ITEM_EVIDENCE,
@@ -143,5 +144,6 @@ MINUTES_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
+        added=[DUE_DATE],
     ),
 )

@@ -8,6 +8,7 @@ from agendaparse.archive.definitions.columns import (
     CLAUSES,
     DATE,
     DECIMAL,
+    DUE_DATE,
     INTEGER,
     ITEM_EVIDENCE,
     ITEM_ID,
@@ -15,6 +16,17 @@ from agendaparse.archive.definitions.columns import (
     TEXT,
     TEXTS,
     define_record_table,
+)
+
+_PERIOD_END: Final = ("period_end", DATE, "Last day of `period` by its own words; null if it has no year.")
+_FIGURES: Final = (
+    ("target_value", DECIMAL, "The target as a number, with thousands multiplied out; null unless it is one figure."),
+    ("target_unit", TEXT, "Its unit, such as `%`, `£` or `days`; null for a count."),
+    ("target_bound", TEXT, "`<`, `<=`, `>` or `>=` if the target is printed as a limit."),
+    ("actual_value", DECIMAL, "The result as a number."),
+    ("actual_unit", TEXT, "Its unit."),
+    ("actual_bound", TEXT, "Its bound, as in `<5`."),
+    ("gap", DECIMAL, "The result minus the target; null if their units differ."),
 )
 
 REPORT_TABLES: Final = (
@@ -71,7 +83,7 @@ REPORT_TABLES: Final = (
             ("rag_table", TEXT, "Id of the table, shared by all its rows."),
             ("table_title", TEXT, "Title of the table."),
             ("period", TEXT, "Period reported on, as printed."),
-            ("as_at", DATE, "Last day of that period; the date of the meeting if the report states no period."),
+            ("as_at", DATE, "Last day of that period; without one, the date of the meeting, the report or the title."),
             ("agenda_item", TEXT, "Number of its agenda item."),
             ("report_title", TEXT, "Title of the report it is in."),
             ("position", INTEGER, "Index in printed order, from 0."),
@@ -95,6 +107,13 @@ REPORT_TABLES: Final = (
             ("cells", CELLS, "Every column and its full cell text."),
             ITEM_ID,
         ],
+        added=[
+            DUE_DATE,
+            _PERIOD_END,
+            *_FIGURES,
+            ("lower_is_better", BOOLEAN, "Whether a lower result is better; null if the row does not show it."),
+            ("indicator_id", TEXT, "Shared by the rows of one indicator's history, even if renumbered or reworded."),
+        ],
     ),
     define_record_table(
         "rag_periods",
@@ -109,6 +128,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
         ],
         label="period",
+        added=[_PERIOD_END, *_FIGURES],
     ),
     define_record_table(
         "applications",

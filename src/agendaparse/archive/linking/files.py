@@ -96,6 +96,7 @@ class StoredFile:
         agenda: The meeting that it announces.
         minutes: The meeting of each of its sets of minutes, by index.
         reports: Some columns of its rows of `reports`.
+        planned_dates: The dates in its work plans.
         replaces: The packs that it was saved over.
         for_old_date: Whether it was written for the date that its meeting was moved from.
         unusual_keys: The stored keys of its meetings that were not held, or that are the second of a day.
@@ -109,6 +110,7 @@ class StoredFile:
     agenda: NamedMeeting | None = None
     minutes: dict[int, NamedMeeting] = field(default_factory=dict)
     reports: list[Row] = field(default_factory=list)
+    planned_dates: set[dt.date] = field(default_factory=set)
     replaces: frozenset[str] = frozenset()
     for_old_date: bool = False
     unusual_keys: tuple[str, ...] = ()
@@ -177,6 +179,10 @@ def read_files(catalogue: Catalogue, given: Collection[str] = ()) -> list[Stored
     for row in rows_in(catalogue, "reports", "pack", "title", "written_for", "report_date", "appendices"):
         for file in by_pack[row["pack"]]:
             file.reports.append(row)
+    for row in rows_in(catalogue, "work_plan_entries", "pack", "planned_date"):
+        if row["planned_date"]:
+            for file in by_pack[row["pack"]]:
+                file.planned_dates.add(row["planned_date"])
     _add_replacements(by_pack)
     files = (file for same in by_pack.values() for file in same)
     return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))

@@ -1,4 +1,4 @@
-"""Write the ids of items, matters and people into the rows of a chunk, without building the rows again."""
+"""Write the ids of items, matters, people and indicators into the rows of a chunk, without building the rows again."""
 
 from __future__ import annotations
 
@@ -33,11 +33,13 @@ class Ids:
         items: The items of the meetings that were matched.
         matters: `item_id` → `matter_id`.
         persons: `people.id` → `person_id`.
+        indicators: `rag_rows.id` → `indicator_id`.
     """
 
     items: LinkedItems
     matters: Mapping[str, str | None]
     persons: Mapping[str, str | None]
+    indicators: Mapping[str, str]
 
     def fill(self, tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
         """Return the tables of a chunk with the ids filled in."""
@@ -51,6 +53,8 @@ class Ids:
         if "people" in filled:
             filled["people"] = _updated(filled["people"], "person_id", filled["people"]["id"], self.persons)
             filled |= {name: _with_persons(name, filled) for name in _PERSON_COLUMNS if name in filled}
+        if "rag_rows" in filled:
+            filled["rag_rows"] = _updated(filled["rag_rows"], "indicator_id", filled["rag_rows"]["id"], self.indicators)
         return filled
 
     def _with_items(self, table: pa.Table, packs: Mapping[str, str]) -> pa.Table:

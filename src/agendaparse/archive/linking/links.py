@@ -1,4 +1,4 @@
-"""Link what has changed in an archive since it was last linked: meetings, items, matters, people and copies."""
+"""Link what has changed in an archive since the last run: meetings, items, matters, people, indicators and copies."""
 
 from __future__ import annotations
 
@@ -12,6 +12,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.indicators import INDICATOR_COLUMNS, link_indicators
 from agendaparse.archive.linking.copies import Comparison
 from agendaparse.archive.linking.files import CONFLICT, Meeting, StoredFile, read_files, rows_in
 from agendaparse.archive.linking.ids import Ids
@@ -24,6 +25,7 @@ from agendaparse.archive.linking.schedule import Schedule
 from agendaparse.archive.linking.spellings import CommitteeSpellings
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.people import Aliases, namesakes_key
+from agendaparse.archive.query.stored_files import BEFORE_DERIVED_VALUES
 from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.storage.lock import check_token
 from agendaparse.archive.storage.manifest import Catalogue, load_catalogue, new_chunk
@@ -66,6 +68,8 @@ def update_links(
     """
     catalogue = load_catalogue(store)
     state = LinkState.load(store)
+    if not state.chunks and _add_derived_values(catalogue, run):
+        catalogue = load_catalogue(store)
     chunks = set(catalogue.chunks_with("files"))
     wanted = state.updated(chunks, aliases, council)
     if wanted == state:
@@ -84,15 +88,19 @@ def update_links(
     stored_items = list(rows_in(catalogue, "items"))
     item_rows = _with_matters(items.items, meetings.unchanged_items(stored_items), stored_items)
     added = meetings.packs if aliases == state.aliases and meetings.only_adds_files(items.moves) else None
-    persons = _update_persons(
-        catalogue, lambda table: meetings.relabel(items.moves.relabel(table)), added, aliases, run
-    )
-    ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids)
+
+    def moved(table: pa.Table) -> pa.Table:
+        return meetings.relabel(items.moves.relabel(table))
+
+    persons = _update_persons(catalogue, moved, added, aliases, run)
+    rag_rows = map(moved, read_parts(catalogue, "rag_rows", INDICATOR_COLUMNS))
+    indicators, rag_chunks = link_indicators(dict(zip(catalogue.chunks_with("rag_rows"), rag_rows, strict=True)), added)
+    ids = Ids(items, {row["id"]: row["matter_id"] for row in item_rows}, persons.ids, indicators)
 
     def relabelled(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
         return {name: meetings.relabel(table) for name, table in ids.fill(items.moves.apply(tables)).items()}
 
-    current = chunks - persons.chunks - meetings.relinked_chunks(stored_items, ids)
+    current = chunks - persons.chunks - rag_chunks - meetings.relinked_chunks(stored_items, ids)
     rewrite_chunks(catalogue, set(catalogue.chunks_with("files")) - current, relabelled, run)
     _update_documents(load_catalogue(store), files, meetings.schedule, meetings.packs, run)
     _update_table(catalogue, "items", stored_items, item_rows, run)
@@ -170,6 +178,21 @@ def _rebuild_files(store: Store, groups: Groups, moved: Mapping[str, Row], run: 
     by_chunk = group_pairs((file.chunk, moved_row) for file in published if (moved_row := moved.get(file.row["id"])))
     for chunk, rows in sorted(by_chunk.items()):
         write_chunk(store, new_chunk(), rows, [chunk], run)
+
+
+def _add_derived_values(catalogue: Catalogue, run: str | None) -> bool:
+    """Rebuild the RAG rows and actions that an earlier version wrote, from their JSON. Return whether there were any.
+
+    This gives them their dates and numbers even if their files are never parsed again.
+    """
+    packs = {row["pack"] for table in ("rag_rows", "actions") for row in rows_in(catalogue, table, "pack")}
+    if not packs:
+        return False
+    is_old = pc.match_substring_regex(pc.field("version"), BEFORE_DERIVED_VALUES)
+    outdated = select_files(catalogue, is_old & is_in("pack", packs) & pc.field("json").is_valid())
+    for chunk, rows in outdated.items():
+        write_chunk(catalogue.store, new_chunk(), rows, [chunk], run)
+    return bool(outdated)
 
 
 def _with_matters(new: list[Row], kept: list[Row], stored: list[Row]) -> list[Row]:

@@ -19,6 +19,7 @@ from agendaparse.matching.titles import same_body
 from agendaparse.utils.grouping import group_by
 
 MAX_REPORTS_OF_ITEM = 50
+MAX_PLAN_DISTANCE = dt.timedelta(days=548)  # from a meeting to the nearest date in a plan for last year or next year
 
 
 @dataclass
@@ -204,8 +205,17 @@ def _may_be_in(file: StoredFile, meeting: MeetingName) -> bool:
     own = _main_meeting(file)
     if own.council and meeting.council and own.council != meeting.council:
         return False
+    if own.date is None and _plans_other_years(file, meeting.date):
+        return False
     is_earlier = bool(own.date and meeting.date and own.date < meeting.date)
     return file.is_appendix or is_earlier or own.date is None or own.agrees(meeting) or bool(file.minutes)
+
+
+def _plans_other_years(file: StoredFile, date: dt.date | None) -> bool:
+    """Whether a file has a work plan that is too far from a date to have been presented on it."""
+    if date is None or not file.planned_dates:
+        return False
+    return all(abs(planned - date) > MAX_PLAN_DISTANCE for planned in file.planned_dates)
 
 
 def _is_dated(file: StoredFile, meeting: MeetingName) -> bool:

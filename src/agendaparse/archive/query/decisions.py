@@ -28,7 +28,7 @@ _DECIDER_LABEL: Final = regex.compile(
 _POST_LABEL: Final = regex.compile(r"(?i)(?:name of )?(?:officer|(?:cabinet|executive) member|portfolio holder)")
 _PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
 DECISION_SOURCES: Final = {
-    "minutes": ("id", "pack", "title", "matter_id"),
+    "minutes": ("id", "pack", "number", "title", "matter_id"),
     "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion", "basis"),
     "motions": (*_PLACE, "minute", "kind", "text", "item_id", "outcome", "paragraph"),
     "votes": ("motion", "ayes", "noes", "abstentions"),

@@ -3,27 +3,30 @@
 from __future__ import annotations
 
 import datetime as dt
-from dataclasses import asdict, dataclass, field
-from typing import TYPE_CHECKING, Any
+from collections.abc import Mapping
+from dataclasses import dataclass, field, fields
+from itertools import zip_longest
+from typing import TYPE_CHECKING
 
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
+from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
 from agendaparse.archive.query.citations import Citation, cited_files, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.display.plots import plot_indicator
 from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.text import fold
+from agendaparse.matching.indicators import ref_key
+from agendaparse.models import Quantity
+from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 
 if TYPE_CHECKING:
     import pandas as pd
-
-MIN_TITLE_OVERLAP = 0.5
-"""Share of the shorter title's words that two rows with one reference must have in common to be the same action."""
-
-_TOKEN = regex.compile(r"\p{L}+|\p{N}+")
+    from matplotlib.axes import Axes
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +47,8 @@ class RagPoint:
         lead: Lead officer or body, as printed.
         commentary: Commentary, verbatim.
         citation: The page.
+        as_at: The date that it reports on, by which a history is ordered.
+        cells: The header and text of each column of its row.
     """
 
     date: dt.date | None
@@ -59,6 +64,28 @@ class RagPoint:
     lead: str | None
     commentary: str | None
     citation: Citation = field(compare=False)
+    as_at: dt.date | None = field(default=None, compare=False)
+    cells: Mapping[str, str] | None = field(default=None, compare=False, repr=False)
+
+    def __setstate__(self, state: list[object]) -> None:
+        """Unpickle the point. Fields that were added after it was pickled are None."""
+        for member, value in zip_longest(fields(self), state):
+            object.__setattr__(self, member.name, value)
+
+    @property
+    def due_date(self) -> dt.date | None:
+        """The last day of `due`, as for `RagRow.due_date`."""
+        return end_date(self.due)
+
+    @property
+    def target_value(self) -> Quantity | None:
+        """`target` as a number, as for `RagRow.target_value`."""
+        return figure(self.target, "target", self.cells or {})
+
+    @property
+    def actual_value(self) -> Quantity | None:
+        """`actual` as a number, as for `RagRow.target_value`."""
+        return figure(self.actual, "actual", self.cells or {})
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,60 +124,52 @@ class RagHistory(NotebookDisplay):
         """Return a data frame with one row for each point. With `tidy`, the dates have pandas' own type."""
         import pandas as pd
 
-        frame = pd.DataFrame([asdict(point) | {"citation": str(point.citation)} for point in self.points])
-        return tidy_frame(frame, first=["date"], dates=["date"]) if tidy else frame
+        names = [member.name for member in fields(RagPoint) if member.name != "cells"] + ["due_date"]
+        records = [
+            {name: getattr(point, name) for name in names}
+            | {"citation": str(point.citation)}
+            | figure_columns(point.target_value, point.actual_value)
+            for point in self.points
+        ]
+        frame = pd.DataFrame(records, columns=[*names, *FIGURE_COLUMNS]).astype(FIGURE_COLUMNS)
+        return tidy_frame(frame, first=["date"], dates=["date", "as_at", "due_date"]) if tidy else frame
+
+    def plot(self, ax: Axes | None = None) -> Axes:
+        """Draw its results against its target, on `ax` or a new figure; see `display.plots.plot_indicator`."""
+        return plot_indicator(self, ax)
 
 
 def find_histories(
     tables: Tables, ref: str | None, *, title: str | None, council: str | None, committee: str | None
 ) -> list[RagHistory]:
     """Find the histories of the matching actions; see `Archive.rag_history`."""
-    if not _normalise(ref) and not (title or "").strip():
+    if not ref_key(ref) and not (title or "").strip():
         raise UsageError("A reference or a title is needed.", remedy='Pass ref="CS 3.1" or title="street lamps".')
-    table = tables["rag_rows"].named("council", council).named("committee", committee).named("title", title)
+    of_bodies = tables["rag_rows"].named("council", council).named("committee", committee)
+    matching = of_bodies.named("title", title)
     if ref is not None:
-        printed = pc.unique(table.to_arrow("ref")["ref"].drop_null()).to_pylist()
-        same = [other for other in printed if _normalise(other) == _normalise(ref)]
-        table = table.filter(is_in("ref", same))
-    rows = sorted(table.rows(), key=_order)
+        printed = pc.unique(matching.to_arrow("ref")["ref"].drop_null()).to_pylist()
+        matching = matching.filter(is_in("ref", (other for other in printed if ref_key(other) == ref_key(ref))))
+    rows = sorted(_rows_of_indicators(matching.rows("id", "indicator_id"), of_bodies), key=history_order)
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
-    series: dict[tuple[str, ...], list[list[dict[str, Any]]]] = {}
-    for row in rows:
-        _add(series.setdefault(tuple(_normalise(row[name]) for name in ("council", "committee", "ref")), []), row)
-    histories = [
-        RagHistory(
-            row["council"], row["committee"], row["ref"], tuple(from_row(RagPoint, one, files) for one in one_series)
-        )
-        for group in series.values()
-        for one_series in group
-        for row in one_series[-1:]
-    ]
+    histories = [_history(same, files) for same in grouped(rows, "indicator_id").values()]
     return ResultList(sorted(histories, key=lambda history: -len(history.points)))
 
 
-def _add(series: list[list[dict[str, Any]]], row: dict[str, Any]) -> None:
-    """Append a row to the series that it continues, preferring an identical title, or start a new series."""
-    matching = [one_series for one_series in reversed(series) if _continues(one_series[-1], row)]
-    same = [one_series for one_series in matching if _normalise(one_series[-1]["title"]) == _normalise(row["title"])]
-    if matching:
-        (same or matching)[0].append(row)
-    else:
-        series.append([row])
+def _rows_of_indicators(matches: list[Row], table: TableReader) -> list[Row]:
+    """All rows of the indicators that some rows belong to, including those with another number or wording."""
+    if all(row["indicator_id"] for row in matches):
+        return table.filter(is_in("indicator_id", {row["indicator_id"] for row in matches})).rows()
+    ids = indicator_ids(table.rows(*INDICATOR_COLUMNS))  # an earlier version wrote the rows, or a batch is running
+    wanted = {ids[row["id"]] for row in matches}
+    rows = table.filter(is_in("id", (row_id for row_id, indicator in ids.items() if indicator in wanted))).rows()
+    return [row | {"indicator_id": ids[row["id"]]} for row in rows]
 
 
-def _continues(before: dict[str, Any], after: dict[str, Any]) -> bool:
-    """Whether a row is the same action as an earlier row with the same reference, judging by their titles."""
-    if before["rag_table"] == after["rag_table"]:
-        return False  # two rows of one table are two actions
-    first, second = (set(_TOKEN.findall(fold(row["title"] or ""))) for row in (before, after))
-    if before["ref"] is None or not (first and second):
-        return first == second
-    return len(first & second) >= MIN_TITLE_OVERLAP * min(len(first), len(second))
-
-
-def _order(row: dict[str, Any]) -> tuple[dt.date, str, str]:
-    return row["as_at"] or row["meeting_date"] or dt.date.min, row["pack"], row["id"]
-
-
-def _normalise(text: str | None) -> str:
-    return " ".join(_TOKEN.findall(fold(text or "")))
+def _history(rows: list[Row], files: Mapping[str, PackFile]) -> RagHistory:
+    points = []
+    for row in rows:
+        cells = {cell["column"]: cell["text"] for cell in row["cells"] or ()}
+        points.append(from_row(RagPoint, row | {"cells": cells}, files))
+    latest = rows[-1]
+    return RagHistory(latest["council"], latest["committee"], latest["ref"], tuple(points))

@@ -10,6 +10,7 @@ FILE_COLUMNS: Final = ("pack", "name", "status", "url", "version", "needs_review
 
 _BEFORE_VOTE_LINKS: Final = re.compile(r"0\.[0-3]\.")  # the parsers that wrote JSON 1.0 to 1.3
 _BEFORE_BASIS: Final = re.compile(r"0\.[0-4]\.")  # JSON 1.0 to 1.4
+BEFORE_DERIVED_VALUES: Final = r"^0\.[0-8]\."  # the versions that stored no `due_date` or `actual_value`
 
 
 class PackFile(NamedTuple):

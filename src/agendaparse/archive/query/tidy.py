@@ -45,6 +45,15 @@ _FIRST: Final = {
 }
 """The main columns of the tables whose stored order does not start with them."""
 
+_FIRST_ADDED: Final = {
+    "actions": "due_date",
+    "decisions": "number",
+    "plan_outcomes": "first_planned_date",
+    "rag_periods": "period_end",
+    "rag_rows": "due_date",
+}
+"""The first column that a table gained after its tidy frame was released. Released columns keep their positions."""
+
 _PARENT: Final = {
     "declarations": ("minute", "title"),
     "resolutions": ("minute", "title"),
@@ -72,7 +81,9 @@ def _tidy_columns(table: ArchiveTable) -> list[str]:
     shown = [column.name for column in table.columns if column.name == parent_key or not _is_internal(column)]
     content = [name for name in shown if name not in _LAST]
     context = [name for name in _LAST if name in shown]
-    return list(dict.fromkeys([*_FIRST.get(table.name, ()), *content, *context]))
+    names = dict.fromkeys([*_FIRST.get(table.name, ()), *content, *context])
+    added = shown[shown.index(_FIRST_ADDED[table.name]) :] if table.name in _FIRST_ADDED else []
+    return sorted(names, key=lambda name: name in added)
 
 
 def _is_internal(column: ArchiveColumn) -> bool:

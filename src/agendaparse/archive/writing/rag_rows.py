@@ -6,12 +6,14 @@ import datetime as dt
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import combinations
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from agendaparse import models
 from agendaparse.archive.writing.collect import RowNode
+from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.periods import find_period, last_day
 from agendaparse.grammar.text import fold, words_in
+from agendaparse.models.values import end_date, figure_columns
 
 MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
 _STOP_WORDS = frozenset(
@@ -38,32 +40,51 @@ def add_rag_rows(parents: Sequence[RowNode], pack: models.AgendaPack) -> None:
     """Add the rows of a pack's RAG tables, and the periods printed beside each; `parents` has an entry per table."""
     report_date = next((report.date for report in pack.reports if report.date), None)
     dates = [
-        _as_at(table.period, paper.context.date or report_date) or paper.context.date
+        _table_date(table, paper.context.date or report_date)
         for paper, table in zip(parents, pack.rag_tables, strict=True)
     ]
     repeats = find_repeats(pack.rag_tables, dates)
     omitted = set(repeats.values())
     for number, (paper, table) in enumerate(zip(parents, pack.rag_tables, strict=True)):
         path = f"rag_tables/{number}"
+        period_end = table.period_end
         for index, row in enumerate(table.rows):
             if (number, index) in omitted:
                 continue
+            figures = _figures(row)
             if (repeat := repeats.get((number, index))) is not None:
                 other = pack.rag_tables[repeat[0]].rows[repeat[1]]
+                figures = _figures(row, other)
                 row = row.model_copy(update={name: getattr(row, name) or getattr(other, name) for name in _FIELDS})
             node = paper.add(
                 "rag_rows", f"{path}/rows/{index}", row, where=row.where or table.where,
                 rag_table=f"{paper.id}/{path}", table_title=table.title, period=table.period, as_at=dates[number],
                 agenda_item=paper.agenda_item, report_title=table.report, position=index, group_heading=row.group,
+                period_end=period_end, **figures,
             )  # fmt: skip
             node.add_text("rag", row.commentary, title=row.title or table.title, number=row.ref)
             for period_index, period in enumerate(row.history):
-                node.add("rag_periods", f"history/{period_index}", period, as_at=_as_at(period.period, dates[number]))
+                node.add(
+                    "rag_periods", f"history/{period_index}", period, as_at=_as_at(period.period, dates[number]),
+                    **figure_columns(period.target_value, period.actual_value),
+                )  # fmt: skip
+
+
+def _figures(*rows: models.RagRow) -> dict[str, Any]:
+    """The numbers of a row or else of its repeat. Each is read in its own table, whose headers give its scale."""
+    target = next((row.target_value for row in rows if row.target), None)
+    actual = next((row.actual_value for row in rows if row.actual), None)
+    return figure_columns(target, actual)
+
+
+def _table_date(table: models.RagTable, reported: dt.date | None) -> dt.date | None:
+    """The date that a table reports on: the end of its period, else the date of its report, else that in its title."""
+    return _as_at(table.period, reported) or reported or parse_date(table.title or "")
 
 
 def _as_at(period: str | None, reported: dt.date | None) -> dt.date | None:
     """The last day of a period; for a year that has not ended, the date of the report."""
-    end = last_day(period, reported=reported) if period else None
+    end = end_date(period) or last_day(period or "", reported=reported)
     is_year = (found := find_period(period or "")) is not None and found.whole_year
     return min(end, reported) if end and reported and is_year else end
 

@@ -42,7 +42,7 @@ _LEAD_IN = rf"""(?:(?:
 _CALENDAR_DATE = regex.compile(
     rf"""{_LEAD_IN}
     (?: (?:{PART_OF_YEAR}|{_TWO_YEARS}) [\ -]{{1,3}} {_LEAD_IN} ){{0,2}}          # "Quarter 2", which the dates explain
-    (?: (?:from\ )? {_START}{_TO} | between\ {_START}\ and\  | {_MONTH}\ ?/\ ? )?  # the start of a range
+    (?: (?:from\ )? {_START}{_TO} | between\ {_START}\ and\  | {_MONTH}\ ?/\ ? )?? # the start of a range
     (?: (?P<date>{_DATE})
       | (?P<month>{_MONTH}) [\ /-]{{0,3}} (?P<year>{_YEAR})                       # June 2031
       | (?P<month>{_MONTH}) (?:[/-]|\ ?') (?P<year>\d\d)                          # Jun-31; "June 21" may be a day
@@ -69,7 +69,8 @@ _PUNCTUATION = regex.compile(r"[\s,:()*]+")
 _NOTE = regex.compile(rf"\([^()]*\)|(?: -|\.) (?!{_MONTH})[^\d()]+$")
 _CHANGES_MEANING = regex.compile(
     r"""\b(?: onwards? | start\w* | commenc\w+ | present | (?<=-\ )(?:on-?going|date|tbc)$     # the date is a start
-            | spring | summer | autumn | winter | academic | municipal | q(?:uarter\ )?[1-4](?=\)$)(?<=^\d{4}\ \(.*)
+            | spring | summer | autumn | winter | academic | municipal
+            | (?<=^\d{4}\ \() q(?:uarter\ )?[1-4]                                              # "2031 (Q3)"
             | (?:now|revised|extended|moved|delayed|deferred)(?!\ from)(?=.*\d)                # it has been replaced
     )\b""",
     regex.VERBOSE,

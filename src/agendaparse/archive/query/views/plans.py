@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from operator import itemgetter
 from typing import Final
@@ -22,15 +22,29 @@ _date = itemgetter("meeting_date")
 
 @dataclass(eq=False)
 class _Entry:
-    """A row of `work_plan_entries`, the body that is to take it, and the item or record of decision that matches."""
+    """A planned item.
+
+    Attributes:
+        row: Its row of `work_plan_entries`.
+        body: The body that is to take it.
+        taken: The item or record of decision that matches.
+        earlier_date: Its date in the earliest of the plans before this one that gave it a date.
+        in_latest_plan: Whether no later plan has replaced this one; None if that is unknown.
+    """
 
     row: Row
     body: str | None
     taken: Row | None = None
+    earlier_date: dt.date | None = None
+    in_latest_plan: bool | None = None
 
     @property
-    def plan(self) -> list[str]:
-        return str(self.row["id"]).split("/")[:3]
+    def first_date(self) -> dt.date | None:
+        return self.earlier_date or self.row["planned_date"] or None
+
+    @property
+    def plan(self) -> tuple[str, ...]:
+        return tuple(str(self.row["id"]).split("/")[:3])
 
     @property
     def issued(self) -> dt.date | None:
@@ -54,14 +68,15 @@ def plan_outcomes(tables: Readers) -> Iterator[Row]:
     meetings = grouped(filter(_date, outcomes.minuted.values()), "council")
     for council, rows in grouped(tables["work_plan_entries"].rows(), "council").items():
         for entry in _matched(rows, business[council]):
+            row = entry.row | {"first_planned_date": entry.first_date, "in_latest_plan": entry.in_latest_plan}
             if (taken := entry.taken) is None:
-                yield entry.row | outcomes.without_item(_planned_meeting(entry, meetings[council]))
+                yield row | outcomes.without_item(_planned_meeting(entry, meetings[council]))
                 continue
             if taken["id"] in outcomes.items:
                 outcome = outcomes.of_item(taken)
             else:
                 outcome = {"item_id": taken["item_id"], "decision": taken["text"], "state": "decided"}
-            yield entry.row | outcome | {"taken_on": _date(taken), "item_title": taken["title"]}
+            yield row | outcome | {"taken_on": _date(taken), "item_title": taken["title"]}
 
 
 def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
@@ -69,6 +84,7 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
     committees = sorted({item["committee"] for item in items if item["committee"]})
     entries = [_Entry(row, _body(row, committees)) for row in rows]
     entries.sort(key=lambda one: (one.issued or dt.date.min, one.plan), reverse=True)
+    _mark_latest_plans(entries, committees)
     for entry in entries:
         if date := entry.row["planned_date"]:
             entry.taken = _on_date(entry, _between(items, date, date))
@@ -81,14 +97,44 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
                 (one for one in _on_other_dates(entry, entry.due, items) if one["id"] not in claimed), None
             )
             claimed |= {entry.taken["id"]: entry} if entry.taken else {}
-    return [one for one in entries if not one.taken or claimed[one.taken["id"]].plan == one.plan]  # else it is reworded
+    return _without_reworded(entries, claimed)
+
+
+def _without_reworded(entries: Sequence[_Entry], claimed: Mapping[str, _Entry]) -> list[_Entry]:
+    """Drop the entries whose item a later plan lists under another title."""
+    kept = []
+    for entry in entries:
+        latest = claimed[entry.taken["id"]] if entry.taken else entry
+        if latest.plan == entry.plan:
+            kept.append(entry)
+        else:
+            latest.earlier_date = entry.first_date or latest.earlier_date
+    return kept
+
+
+def _mark_latest_plans(entries: Sequence[_Entry], committees: Sequence[str]) -> None:
+    """Set `in_latest_plan`. A register of who will decide what does not replace the committee's own work programme."""
+    registers = {entry.plan for entry in entries if entry.row["decision_taker"]}
+    series = grouped(entries, lambda entry: (_owner(entry.row, committees), entry.plan in registers))
+    for same in series.values():
+        latest = max((entry.issued for entry in same if entry.issued), default=None)
+        is_only_edition = len({entry.row["pack"] for entry in same}) == 1
+        latest_packs = {entry.row["pack"] for entry in same if entry.issued == latest}
+        for entry in same:
+            if entry.issued or is_only_edition:
+                entry.in_latest_plan = entry.row["pack"] in latest_packs
 
 
 def _body(row: Row, committees: Sequence[str]) -> str | None:
-    """Who is to take an entry. A committee also receives the plans of others, such as the cabinet's."""
+    """Who is to take an entry."""
+    return row["decision_taker"] or _owner(row, committees)
+
+
+def _owner(row: Row, committees: Sequence[str]) -> str | None:
+    """Whose plan an entry is in. A committee also receives the plans of others, such as the cabinet's."""
     title = terms_of(row["plan_title"]) - terms_of(row["council"])
     named = (name for name in (row["committee"], *committees) if name and terms_of(name) - {"committee"} <= title)
-    return row["decision_taker"] or next(named, row["committee"]) or None
+    return next(named, row["committee"]) or None
 
 
 def _between(items: Sequence[Row], first: dt.date, last: dt.date) -> Sequence[Row]:
@@ -116,16 +162,35 @@ def _on_other_dates(entry: _Entry, due: dt.date, items: Sequence[Row]) -> list[R
 
 def _without_repeats(entries: Sequence[_Entry]) -> list[_Entry]:
     """Of the entries with one title, latest plan first, drop those that a later plan repeats or gives a new date."""
-    kept: dict[dt.date | None, _Entry] = {}
-    for entry in entries:
-        own_dates = {one.row["planned_date"] for one in entries if one.plan == entry.plan}
-        is_rescheduled = entry.taken is None and any(
-            date not in own_dates and (not (one.due and entry.due) or abs(one.due - entry.due) <= MAX_DELAY)
-            for date, one in kept.items()
-        )
-        if not is_rescheduled:
-            kept.setdefault(entry.row["planned_date"], entry)
-    return list(kept.values())
+    kept: list[_Entry] = []
+    plans = grouped(entries, lambda entry: entry.plan).values()
+    is_recurring = any(len({entry.row["planned_date"] for entry in plan}) > 1 for plan in plans)
+    for plan in plans:
+        own_dates = {entry.row["planned_date"] for entry in plan}
+        new_dates = [later for later in kept if own_dates.isdisjoint({later.row["planned_date"], later.first_date})]
+        for entry in plan:
+            date = entry.row["planned_date"]
+            if repeat := next((later for later in kept if date in (later.row["planned_date"], later.first_date)), None):
+                repeat.earlier_date = date or repeat.earlier_date
+            elif moved := _rescheduled(entry, new_dates):
+                # A rolling plan drops a regular report once it is past, and adds the next. That is not a delay.
+                has_passed = bool(date and moved.issued and date <= moved.issued)
+                if not (is_recurring and has_passed):
+                    moved.earlier_date = date or moved.earlier_date
+            else:
+                kept.append(entry)
+    return kept
+
+
+def _rescheduled(entry: _Entry, later_entries: Sequence[_Entry]) -> _Entry | None:
+    """The entry of a later plan that gives a new date to an item which was not taken: the nearest, if there are two."""
+
+    def delay(later: _Entry) -> dt.timedelta:
+        due = later.earlier_date or later.due
+        return abs(due - entry.due) if due and entry.due else MAX_DELAY
+
+    nearest = min(later_entries, key=delay, default=None)
+    return nearest if nearest and entry.taken is None and delay(nearest) <= MAX_DELAY else None
 
 
 def _planned_meeting(entry: _Entry, minuted: Sequence[Row]) -> Row | None:

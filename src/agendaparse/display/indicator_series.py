@@ -1,0 +1,85 @@
+"""The results of one indicator over time, prepared for a plot."""
+
+from __future__ import annotations
+
+import datetime as dt
+import math
+from collections import Counter
+from typing import NamedTuple, cast
+
+from agendaparse.errors import UsageError
+from agendaparse.models import Quantity, RagRow, RagStatus
+from agendaparse.models.values import same_unit
+
+
+class _Point(NamedTuple):
+    date: dt.date | None
+    period: str | None
+    status: RagStatus | None
+    actual: Quantity | None
+    target: Quantity | None
+
+
+class IndicatorSeries(NamedTuple):
+    """Parallel lists with an entry for each period. A figure is NaN if it is missing or in another unit."""
+
+    title: str
+    unit: str | None
+    positions: list[int]
+    labels: list[str]
+    statuses: list[RagStatus | None]
+    actuals: list[float]
+    targets: list[float]
+
+
+def indicator_series(indicator: object) -> IndicatorSeries:
+    """The series of a `RagHistory`, or of a `RagRow` with several periods. Periods without dates are evenly spaced."""
+    points = _points(indicator)
+    title = " ".join(filter(None, (getattr(indicator, name) for name in ("ref", "title"))))
+    units = Counter(point.actual.unit for point in points if point.actual)
+    if not units:
+        raise UsageError(
+            f"{title!r} has no history of results that are numbers.",
+            remedy="Use plot_status_timeline to plot its statuses.",
+        )
+    ((unit, _),) = units.most_common(1)
+    dates = sorted(point.date for point in points if point.date)
+    if len(dates) == len(points):
+        points.sort(key=lambda point: cast(dt.date, point.date))
+        positions = [date.toordinal() for date in dates]
+        labels = [f"{date.day} {date:%b %Y}" for date in dates]
+    else:
+        positions = list(range(len(points)))
+        labels = [point.period or str(point.date or "undated") for point in points]
+    return IndicatorSeries(
+        title=title,
+        unit=unit,
+        positions=positions,
+        labels=labels,
+        statuses=[point.status for point in points],
+        actuals=[_number(point.actual, unit) for point in points],
+        targets=[_number(point.target, unit) for point in points],
+    )
+
+
+def _points(indicator: object) -> list[_Point]:
+    if isinstance(indicator, RagRow):
+        has_own_targets = any(period.target for period in indicator.history)
+        target = None if has_own_targets else indicator.target_value
+        return [
+            _Point(period.period_end, period.period, period.status, period.actual_value, period.target_value or target)
+            for period in indicator.history
+        ]
+    if hasattr(indicator, "points"):  # a `RagHistory`, whose package imports this one
+        return [
+            _Point(point.as_at or point.date, point.period, point.status, point.actual_value, point.target_value)
+            for point in indicator.points
+        ]
+    raise UsageError(
+        f"plot_indicator needs one history or one RAG row, not {type(indicator).__name__}.",
+        remedy='Call plot_indicator(archive.rag_history("KPI 4")[0]) or plot_indicator(table.rows[0]).',
+    )
+
+
+def _number(quantity: Quantity | None, unit: str | None) -> float:
+    return quantity.number if quantity and same_unit(quantity.unit, unit) else math.nan

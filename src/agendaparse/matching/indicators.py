@@ -1,0 +1,214 @@
+"""Recognise the same indicator, action or risk in successive reports, although its number or wording has changed.
+
+The title decides, because references are reused. A row continues an indicator with the same words, else one with the
+same reference and most of its words, else the only one whose title has just gained or lost a few words.
+"""
+
+from __future__ import annotations
+
+import datetime as dt
+import re
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass
+from functools import cached_property, lru_cache
+from itertools import count
+
+from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import ONES
+
+MIN_SHARED_WITH_REF = 2 / 3  # of the longer title's words, if some were replaced
+MIN_SHARED_WITHOUT_REF = 3 / 4  # of the longer title's words, if some were only added or removed
+MIN_STEM_CHARS = 3
+
+Words = frozenset[str]
+
+_TOKEN = re.compile(r"[^\W\d_]+|\d+|%")
+_YEAR = re.compile(r"\b20\d\d(?:[/-](?:20)?\d\d)?\b")
+_NUMBER_OF = re.compile(r"\bno\.? of\b")
+_SUFFIX = re.compile(rf"(?<=[a-z]{{{MIN_STEM_CHARS}}})(?:ie[sd]|ings?|e[sd]|(?<!s)s|e|ys?)$")
+_SMALL_WORDS = frozenset(
+    """a all an and are as at be been by for from has have in is of on or our s that the their to total was were which
+    who with within""".split()
+)
+_SYNONYMS = {word: str(number) for number, word in enumerate(ONES)} | {
+    "percentage": "%", "percent": "%", "proportion": "%", "avg": "average",
+}  # fmt: skip
+
+
+def ref_key(ref: str | None) -> str:
+    """A reference without its case and punctuation: "CS3.1." gives "cs 3 1"."""
+    return " ".join(_TOKEN.findall(fold(ref or "")))
+
+
+@lru_cache(maxsize=4096)  # each report repeats the titles of the last
+def _words(title: str) -> Words:
+    """The stems of the words that say what is measured. Years are left out, because they change with each plan."""
+    tokens = _TOKEN.findall(_NUMBER_OF.sub("number", _YEAR.sub(" ", fold(title))))
+    return frozenset(_SUFFIX.sub("", _SYNONYMS.get(token, token)) for token in tokens if token not in _SMALL_WORDS)
+
+
+_MEASURES = _words("% number average value cost")
+_TIME_WORDS = _words("time timescale target minutes hours working days weeks months year per")
+_CONTRASTS = _words(
+    """major minor other not non without excluding adult children young older male female men women boys girls primary
+    secondary urgent emergency routine internal external short long high low north south east west urban rural revenue
+    capital domestic commercial first second third"""
+)
+"""Words that tell an indicator from its sisters. Titles that differ by one of them are never a rewording."""
+
+
+@dataclass(frozen=True, eq=False)
+class ReportedRow:
+    """A row of a RAG table.
+
+    Attributes:
+        ref: Its reference.
+        title: Its title.
+        table: The title of its table.
+        group: The heading of its group.
+        date: The date that it reports on.
+        result: Its status and its printed result.
+    """
+
+    ref: str | None
+    title: str | None
+    table: str | None = None
+    group: str | None = None
+    date: dt.date | None = None
+    result: tuple[str | None, str | None] = (None, None)
+
+    @cached_property
+    def key(self) -> str:
+        """Its reference, for comparing."""
+        return ref_key(self.ref)
+
+    @cached_property
+    def words(self) -> Words:
+        """Its title, for comparing."""
+        return _words(self.title or "")
+
+
+def identify(reports: Iterable[Sequence[ReportedRow]]) -> list[list[int]]:
+    """Number the indicators in the reports to one body, which are given oldest first.
+
+    Returns:
+        For each report, the number of each row's indicator. Two rows of one report never share a number.
+    """
+    known = _Indicators()
+    return [known.add_report(rows) for rows in reports]
+
+
+class _Indicators:
+    """The indicators so far, each with its latest row, and indexed by every title and reference that it has had."""
+
+    def __init__(self) -> None:
+        self._latest: dict[int, ReportedRow] = {}
+        self._numbers = count()
+        self._by_title: dict[Words, set[int]] = defaultdict(set)
+        self._by_ref: dict[str, set[int]] = defaultdict(set)
+        self._by_word: dict[str, set[int]] = defaultdict(set)
+
+    def add_report(self, rows: Sequence[ReportedRow]) -> list[int]:
+        """Match the rows of the next report, by the strongest evidence first. The rest are new indicators."""
+        matched: dict[ReportedRow, int] = {}
+        self._match(rows, matched, self._with_same_title)
+        renumbered = {row.table for row, number in matched.items() if row.key != self._latest[number].key}
+        self._match([row for row in rows if row.key and row.table not in renumbered], matched, self._with_same_ref)
+        self._match(rows, matched, self._with_similar_title, only_unique=True)
+        numbers = [matched[row] if row in matched else next(self._numbers) for row in rows]
+        for row, number in zip(rows, numbers, strict=True):
+            self._latest[number] = row
+            self._by_title[row.words].add(number)
+            self._by_ref[row.key].add(number)
+            for word in row.words:
+                self._by_word[word].add(number)
+        return numbers
+
+    def _match(
+        self,
+        rows: Sequence[ReportedRow],
+        matched: dict[ReportedRow, int],
+        candidates: Callable[[ReportedRow], Iterable[int]],
+        *,
+        only_unique: bool = False,
+    ) -> None:
+        """Add pairs to `matched`, one to one, starting with those whose reference and headings agree best."""
+        taken = set(matched.values())
+        pairs = [
+            (row, number)
+            for row in rows
+            if row not in matched
+            for number in sorted(candidates(row))
+            if number not in taken and not _are_namesakes(row, self._latest[number])
+        ]
+        if only_unique:
+            uses = Counter(member for pair in pairs for member in pair)
+            pairs = [(row, number) for row, number in pairs if uses[row] == uses[number] == 1]
+        pairs.sort(key=lambda pair: _agreement(pair[0], self._latest[pair[1]]), reverse=True)
+        for row, number in pairs:
+            if row not in matched and number not in taken:
+                matched[row] = number
+                taken.add(number)
+
+    def _with_same_title(self, row: ReportedRow) -> set[int]:
+        if row.words:
+            return self._by_title[row.words]
+        return self._by_title[row.words] & self._by_ref[row.key] if row.key else set()
+
+    def _with_same_ref(self, row: ReportedRow) -> list[int]:
+        return [number for number in self._by_ref[row.key] if _is_reworded(row.words, self._latest[number].words)]
+
+    def _with_similar_title(self, row: ReportedRow) -> list[int]:
+        # Prefix filtering: a title that lacks only a few of these words has one of the rarest.
+        subject = _subject(row.words)
+        may_lack = int(len(subject) * (1 - MIN_SHARED_WITHOUT_REF))
+        rarest = sorted((self._by_word[word] for word in subject), key=len)[: may_lack + 1]
+        candidates = {number for numbers in rarest for number in numbers}
+        return [number for number in candidates if _is_nearly_same(row.words, self._latest[number].words)]
+
+
+def _agreement(row: ReportedRow, earlier: ReportedRow) -> tuple[bool, bool, int, bool]:
+    """Sort key for the choice between rows with one title, such as the sickness absence of each service."""
+    different_words = _words(row.table or "") ^ _words(earlier.table or "")
+    return row.title == earlier.title, row.group == earlier.group, -len(different_words), row.key == earlier.key
+
+
+def _are_namesakes(row: ReportedRow, other: ReportedRow) -> bool:
+    """Whether two tables give different results for one date, and so are about different things."""
+    if row.date is None or row.date != other.date or row.table == other.table:
+        return False
+    return any(first and second and first != second for first, second in zip(row.result, other.result, strict=True))
+
+
+def _is_reworded(first: Words, second: Words) -> bool:
+    """Whether two titles with one reference mean the same: one has all the words of the other, or they share most."""
+    if not first & second or _contradict(first, second):
+        return False
+    return first <= second or second <= first or _shared(first, second) >= MIN_SHARED_WITH_REF
+
+
+def _is_nearly_same(first: Words, second: Words) -> bool:
+    """Whether one title is the other with a few more words."""
+    is_extended = first <= second or second <= first
+    return is_extended and not _contradict(first, second) and _shared(first, second) >= MIN_SHARED_WITHOUT_REF
+
+
+def _contradict(first: Words, second: Words) -> bool:
+    """Whether two titles differ in a way that matters: "major" and "minor", stage 1 and 2, a number and a share."""
+    differences = (first - second, second - first)
+    return (
+        not _CONTRASTS.isdisjoint(first ^ second)
+        or all(words & _MEASURES for words in differences)
+        or all(any(map(str.isdecimal, words)) for words in differences)
+    )
+
+
+def _subject(words: Words) -> Words:
+    """The words without those that any indicator may have: "% ... within 5 working days"."""
+    return frozenset(word for word in words - _MEASURES - _TIME_WORDS if not word.isdecimal())
+
+
+def _shared(first: Words, second: Words) -> float:
+    """The share of the longer subject that is in both titles."""
+    return len(_subject(first & second)) / max(len(_subject(first)), len(_subject(second)), 1)

@@ -1,0 +1,63 @@
+"""Which rows of successive reports are one indicator."""
+
+import datetime as dt
+
+import pytest
+
+from agendaparse.matching.indicators import ReportedRow, identify
+
+
+def numbers(*reports):
+    return identify([ReportedRow(*row.split("|")) for row in report] for report in reports)
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("H1|Berths let", "H7|Berths let"),
+        ("|Percentage of buoys repaired within five days", "|% of buoy repairs in 5 working days"),
+        ("|No. of ferry trips in 2030/31", "|Number of ferry trips in 2031/32"),
+        ("H1|Dredge the inner harbour", "H2|Dredge the inner harbour basin"),
+        ("H1|Harbour lamps repaired on time", "h 1.|Harbour lamps fixed on time"),
+    ],
+)
+def test_a_renumbered_or_reworded_row_continues_its_history(before, after):
+    assert numbers([before], [after]) == [[0], [0]]
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        ("H1|Visits to the pier", "H1|Visits to the lido"),
+        ("H1|Percentage of buoys repaired within 5 days", "H1|Percentage of lamps repaired within 5 days"),
+        ("H1|Major mooring applications decided in time", "H1|Minor mooring applications decided in time"),
+        ("H1|Stage 1 ferry complaints upheld", "H1|Stage 2 ferry complaints upheld"),
+        ("H1|Number of berths let", "H1|Percentage of berths let"),
+        ("|Domestic harbour dues collected", "|Non-domestic harbour dues collected"),
+        ("|Share of harbour waste sent for recycling", "|Share of harbour waste sent for burning"),
+        ("|", "|"),
+    ],
+)
+def test_different_indicators_stay_apart(before, after):
+    assert numbers([before], [after]) == [[0], [1]]
+
+
+def test_a_reference_is_no_evidence_in_a_table_that_was_renumbered():
+    before = ["1|Pier safety checks done", "2|Berths let"]
+    assert numbers(before, ["1|Lido safety checks done", "3|Berths let"]) == [[0, 1], [2, 1]]
+
+
+def test_an_indicator_that_is_split_in_two_continues_in_neither():
+    after = ["|Pier safety checks done", "|Lido safety checks done"]
+    assert numbers(["|Safety checks done"], after) == [[0], [1, 2]]
+
+
+def test_rows_with_one_title_follow_their_tables():
+    before = ["|Sickness|Parks Q1", "|Sickness|Harbour Q1"]
+    assert numbers(before, ["|Sickness|Harbour Q2", "|Sickness|Parks Q2"]) == [[0, 1], [1, 0]]
+
+
+def test_two_appendices_with_different_results_for_one_date_stay_apart():
+    results = {"Parks": ("red", "9"), "Harbour": ("red", "11")}
+    rows = [ReportedRow(None, "Sickness", table, None, dt.date(2030, 6, 30), results[table]) for table in results]
+    assert identify([row] for row in rows) == [[0], [1]]
