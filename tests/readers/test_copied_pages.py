@@ -111,7 +111,7 @@ def test_other_selections_and_browsers(text):
     assert_items(agendaparse.parse_text(text))
 
 
-@pytest.mark.parametrize("numbers", [("77/30", "78/30", "79/30"), ("PC8", "PC9", "PC10"), ("41", "44", "42")])
+@pytest.mark.parametrize("numbers", [("77/30", "78/30", "79/30"), ("PC8", "PC9", "PC10"), ("41", "44", "45")])
 def test_other_numbers(numbers):
     assert_items(agendaparse.parse_text(HEADER + with_numbers(*(f"{number}\n\n" for number in numbers))), numbers)
 
@@ -193,3 +193,8 @@ def test_numbers_in_the_agenda_text_are_not_rows():
     clauses = "".join(f"{number}.\n\nTo let kiosk {number}.\n\n" for number in range(1, 5))
     pack = agendaparse.parse_text(PAGE.replace("To set the rents.\n\n", clauses))
     assert [item.title for item in pack.minutes[0].items] == TITLES
+
+
+def test_minutes_taken_out_of_order():
+    pack = agendaparse.parse_text(HEADER + with_numbers("41.\n\n", "44.\n\n", "42.\n\n"))
+    assert [item.number for item in pack.minutes[0].items] == ["41", "44", "42"]

@@ -70,7 +70,7 @@ def _interleaved(layout: DocumentLayout, copied: CopiedPage) -> DocumentLayout:
         pages.append(replace(page, items=above + below, furniture=page.furniture + menus, blank=not above + below))
         papers.agenda.append(replace(page, items=above, blank=not above))
         if minutes and min(minutes) <= number <= max(minutes):
-            papers.minutes.append(replace(page, items=below, blank=not below))
+            papers.minutes.append(replace(page, items=below, furniture=[], blank=not below))
     return replace(layout, source=_with_details(layout.source, copied), pages=pages, interleaved=papers)
 
 
