@@ -29,9 +29,6 @@ MAX_CANDIDATES = 20  # occurrences of a word that are tried on each side of that
 _WORD = re.compile(r"[^\W\d_]+|\d+")
 _TAG_OR_LINK_TARGET = re.compile(r"</?[a-zA-Z]\w*+(?:\s[^<>]*+)?/?>|\]\([^()\s]++\)")
 
-Match = tuple[int, str]
-"""A position among the words of the file, and the word that was read there."""
-
 
 def set_source_lines(document: Document, text: str) -> None:
     """Set `source_lines` on the blocks and runs of a document that was read from a text."""
@@ -59,10 +56,13 @@ def align(texts: Sequence[str], lines: Sequence[str]) -> list[tuple[SourceLine, 
     read = [_words(text) for text in texts]
     starts = _expected_starts(read, file.words)
     found = [file.take_exactly(words, start) for words, start in zip(read, starts, strict=True)]
+    previous = 0  # where the text before starts
     for index, words in enumerate(read):
-        if not found[index]:
-            found[index] = file.take_nearby(words, starts[index])
-    return found
+        if words and not found[index]:
+            found[index] = file.take_nearby(words, file.first_free(previous, near=starts[index]))
+        if found[index]:
+            previous = found[index][0]
+    return [file.lines_of(positions) for positions in found]
 
 
 def _words(text: str) -> list[str]:
@@ -107,7 +107,7 @@ def _anchors(read: Sequence[str], printed: Sequence[str]) -> dict[int, int]:
 
 
 class _FileWords:
-    """The words of a file. Each can be taken once, and is then replaced by an empty string."""
+    """The words of a file, each of which one text can take."""
 
     def __init__(self, lines: Sequence[str]) -> None:
         self.words: list[str] = []
@@ -115,41 +115,56 @@ class _FileWords:
         for number, words in enumerate(map(_words, lines), 1):
             self.words += words
             self._line_numbers += [number] * len(words)
+        self._free = self.words.copy()  # with "" for those that were taken
 
-    def take_exactly(self, words: list[str], start: int) -> tuple[SourceLine, ...]:
-        """Take the words of a text if they all are at a position, and return their lines."""
+    def lines_of(self, positions: Sequence[int]) -> tuple[SourceLine, ...]:
+        """The lines that have the words at some positions."""
+        by_line = groupby(positions, self._line_numbers.__getitem__)
+        return tuple([SourceLine(number, " ".join([self.words[at] for at in group])) for number, group in by_line])
+
+    def take_exactly(self, words: list[str], start: int) -> Sequence[int]:
+        """Take the words of a text if they all are at a position, and return their positions."""
         end = start + len(words)
-        if not words or self.words[start:end] != words:
+        if self._free[start:end] != words:
             return ()
-        self.words[start:end] = [""] * len(words)
-        if self._line_numbers[start] == self._line_numbers[end - 1]:  # most texts
-            return (SourceLine(self._line_numbers[start], " ".join(words)),)
-        return self._lines_of(list(enumerate(words, start)))
+        self._free[start:end] = [""] * len(words)
+        return range(start, end)
 
-    def take_nearby(self, words: list[str], expected: int) -> tuple[SourceLine, ...]:
-        """Take the words of a text in parts, each near the end of the one before, and return their lines."""
-        matches: list[Match] = []
+    def first_free(self, start: int, near: int) -> int:
+        """The first free position from `start` on. After a cell of several lines, the next cell starts there."""
+        nearby = range(max(start, near - MAX_MOVE_WORDS), min(near + MAX_MOVE_WORDS, len(self.words)))
+        return next((position for position in nearby if self._free[position]), near)
+
+    def take_nearby(self, words: list[str], expected: int) -> Sequence[int]:
+        """Take the words of a text in parts, each near the end of the one before, and return their positions."""
+        taken: list[int] = []
         index = 0
         while index < len(words):
-            positions = self._parts_of(words[index], expected)
+            positions = self._parts_of(words[index], expected) or self._renumbered(words, index, expected)
             if positions:
                 index += 1
             else:
                 positions = self._longest_match(words, index, expected)
                 index += max(len(positions), 1)
             for position in positions:
-                matches.append((position, self.words[position]))
-                self.words[position] = ""
+                taken.append(position)
+                self._free[position] = ""
                 expected = position + 1
-        return self._lines_of(matches)
+        return taken
 
     def _parts_of(self, word: str, start: int) -> range:
         """The positions of a word that the file has in parts ("har-" and "bour", "A G E N D A"); else none."""
         end = start
-        while end < len(self.words) and self.words[end] and word.startswith(self.words[end]):
-            word = word.removeprefix(self.words[end])
+        while end < len(self._free) and self._free[end] and word.startswith(self._free[end]):
+            word = word.removeprefix(self._free[end])
             end += 1
         return range(start, end) if not word and end - start > 1 else range(0)
+
+    def _renumbered(self, words: list[str], index: int, start: int) -> range:
+        """The position of the number of a list item that Markdown counts itself: "1. Ferry" is read as "2. Ferry"."""
+        if index > 0 or len(words) < 2 or self._free[start + 1 : start + len(words)] != words[1:]:
+            return range(0)
+        return range(start, start + 1) if words[0].isdecimal() and self._free[start].isdecimal() else range(0)
 
     def _longest_match(self, words: list[str], index: int, expected: int) -> range:
         """The positions of the most words from `index` on. Of equally long matches, the nearest wins."""
@@ -158,9 +173,9 @@ class _FileWords:
         candidates = positions[max(middle - MAX_CANDIDATES, 0) : middle + MAX_CANDIDATES]
         best = range(0)
         for start in sorted(candidates, key=lambda position: abs(position - expected)):
-            limit = min(len(words) - index, len(self.words) - start)
+            limit = min(len(words) - index, len(self._free) - start)
             length = 0
-            while length < limit and self.words[start + length] == words[index + length]:
+            while length < limit and self._free[start + length] == words[index + length]:
                 length += 1
             if length > len(best) and abs(start - expected) <= MAX_MOVE_WORDS * length:
                 best = range(start, start + length)
@@ -168,9 +183,5 @@ class _FileWords:
 
     @cached_property
     def _positions(self) -> dict[str, list[int]]:
-        """The positions of the words that were left after the exact matches."""
-        return group_pairs((word, position) for position, word in enumerate(self.words) if word)
-
-    def _lines_of(self, matches: Sequence[Match]) -> tuple[SourceLine, ...]:
-        by_line = groupby(matches, lambda match: self._line_numbers[match[0]])
-        return tuple(SourceLine(number, " ".join(word for _, word in group)) for number, group in by_line)
+        """The positions of the words that were free after the exact matches."""
+        return group_pairs((word, position) for position, word in enumerate(self._free) if word)
