@@ -12,6 +12,7 @@ from agendaparse.api import FileParser, Progress, parse
 from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
+from agendaparse.models.common import describe_start
 from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
@@ -184,5 +185,5 @@ def _describe(diagnostic: Diagnostic, pack: AgendaPack) -> str:
     """A diagnostic in one line. It names the file, because Python shows the same text only once."""
     where = next(iter(diagnostic.where), None)
     file = where.file if where and where.file else pack.source.name
-    page = f"PDF page {where.page}" if where and where.page else None
-    return f"{diagnostic.message} ({', '.join(filter(None, (diagnostic.code, file, page)))})"
+    start = describe_start(diagnostic.where)
+    return f"{diagnostic.message} ({', '.join(filter(None, (diagnostic.code, file, start)))})"

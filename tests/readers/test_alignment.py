@@ -12,7 +12,7 @@ CASES = {  # the lines of the file, the texts that were read, and the lines of e
     "interrupted": ("The pier|Page 2|is shut", "The pier is shut|Page 2", [[1, 3], [2]]),
     "hyphenated": ("Dredge the har-|bour|Noted", "Dredge the harbour|Noted", [[1, 2], [3]]),
     "columns": ("Cllr Ash  Cllr Oak|Cllr Elm  Cllr Yew", "Cllr Ash|Cllr Elm|Cllr Oak|Cllr Yew", [[1], [2], [1], [2]]),
-    "cells": ("Mend  Red|the pier|Paint  Red|the hut", "Mend the pier|Red|Paint the hut|Red", [[1, 2], [1], [3, 4], [3]]),
+    "cells": ("Mend  Red|the pier|Tar  Red|the hut", "Mend the pier|Red|Tar the hut|Red", [[1, 2], [1], [3, 4], [3]]),
     "added": ("Ann Ash|Bo Elm", "Present:|Ann Ash|Bo Elm", [[], [1], [2]]),
     "renumbered": ("1. Pier|1. Ferry|Page 2", "1. Pier|2. Ferry", [[1], [2]]),
     "nothing in common": ("", "Pier|-", [[], []]),

@@ -148,7 +148,7 @@ def _meeting(meeting: ArchivedMeeting) -> HtmlElement:
     decided = [
         (*minutes.get(row["minute"], ("", "")),
          f"{decision_label(row['kind'], row['basis'])} {_shortened(row['text'])}".strip(),
-         page_name(row["page"], row["label"]))
+         page_name(row["page"], row["label"], row["first_line"]))
         for row in meeting.tables["resolutions"].rows()
     ]  # fmt: skip
     counts = Counter(row["status"] for row in meeting.tables["attendance"].rows("status"))

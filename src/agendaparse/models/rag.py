@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, get_args
 from pydantic import Field
 
 from agendaparse.grammar.numbers.quantity import Quantity
-from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap
+from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.utils.extras import import_pandas
 
@@ -184,7 +184,8 @@ class RagTable(MarkdownMixin, Record):
         Returns:
             One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
             `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
-            number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`.
+            number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
+            `first_line` and `last_line` of the row in a text file.
 
         Raises:
             ImportError: pandas is not installed.
@@ -197,7 +198,10 @@ class RagTable(MarkdownMixin, Record):
             {name: getattr(row, name) for name in (*fields, "due_date", "lower_is_better")}
             | {"page": row.where[0].page if row.where else None, "period_end": period_end}
             | figure_columns(row.target_value, row.actual_value)
+            | line_columns(row.where)
             for row in self.rows
         ]
-        frame = import_pandas().DataFrame.from_records(records, columns=[*fields, "page", *DERIVED_COLUMNS])
+        frame = import_pandas().DataFrame.from_records(
+            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line"]
+        )
         return frame.astype(DERIVED_COLUMNS)

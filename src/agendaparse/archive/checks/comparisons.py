@@ -16,6 +16,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.archive.people import surname_of
+from agendaparse.archive.query.citations import lines_of_row
 from agendaparse.archive.query.rows import Row
 from agendaparse.checks.minutes import stems_and_counts
 from agendaparse.grammar import lazy_regex as regex
@@ -94,7 +95,7 @@ def _meetings(archive: Archive) -> list[_Meeting]:
         meetings.get(row["meeting"], _Meeting({})).attendance.append(row)
     texts = tables["minutes"].filter(pc.match_substring(pc.field("title"), "minute", ignore_case=True))
     text_of = {row["id"]: row["text"] for row in texts.rows("id", "text")}
-    for row in tables["minutes"].rows("id", "meeting", "number", "title", "page", "label"):
+    for row in tables["minutes"].rows("id", "meeting", "number", "title", "page", "label", "first_line", "last_line"):
         meetings.get(row["meeting"], _Meeting({})).minutes.append(row | {"text": text_of.get(row["id"])})
     return sorted(meetings.values(), key=lambda one: (one.date, one.row["id"]))
 
@@ -106,7 +107,8 @@ def _grouped(meetings: Iterable[_Meeting], *columns: str) -> list[list[_Meeting]
 
 def _finding(meeting: _Meeting, code: str, message: str, row: Row | None = None) -> _Finding:
     place = row or meeting.row
-    where = (Where(page=place["page"], label=place["label"]),) if place["page"] else ()
+    lines = lines_of_row(place)
+    where = (Where(page=place["page"], label=place["label"], lines=lines),) if place["page"] or lines else ()
     return meeting, Diagnostic(code=code, message=message, where=where)
 
 

@@ -113,6 +113,10 @@ _EVIDENCE = (
     ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
 )
 
+LINES: Final = (
+    ("first_line", INTEGER, "In a text or Markdown file, the line on which the record starts, from 1."),
+    ("last_line", INTEGER, "The line on which it ends."),
+)
 ITEM_ID: Final = ("item_id", TEXT, "The item of business that it belongs to; null if none is certain.", "items.id")
 ITEM_EVIDENCE: Final = ("item_evidence", TEXT, "The kinds of evidence for `item_id`, separated by commas.")
 MATTER_ID: Final = ("matter_id", TEXT, "Shared by the items that are one piece of business; null for a standing item.")
@@ -135,8 +139,11 @@ def define_record_table(
     added: Iterable[ColumnSpec] = (),
     key: ColumnSpec = _ID,
 ) -> ArchiveTable:
-    """Build a table of records: the keys, the meeting, the given columns, the evidence and the `added` columns.
+    """Build a table of records: the keys, the meeting, the given columns, the evidence, `added` and `LINES`.
 
-    A new column goes at the end of `added`, because programs may read the released ones by position.
+    A new column goes last, because programs may read the released ones by position. To put one after `LINES`, end
+    `added` with `*LINES` and that column.
     """
-    return define_table(name, meaning, (key, _PACK, *_MEETING, *columns, *_EVIDENCE, *added), label)
+    return define_table(
+        name, meaning, dict.fromkeys((key, _PACK, *_MEETING, *columns, *_EVIDENCE, *added, *LINES)), label
+    )

@@ -26,6 +26,7 @@ from agendaparse.matching.copies import Copy, find_copies, name_of
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, in_order
 from agendaparse.matching.items import is_same_entry
 from agendaparse.models import AgendaPack
+from agendaparse.models.common import line_columns
 from agendaparse.utils.grouping import group_by
 
 UNDATED_KEY_CHARS = 200  # of the longest minute, by which sets of minutes without a date are grouped
@@ -230,7 +231,7 @@ def _warning(copy: Copy, edition: Edition, row: Row, other: Row) -> Row:
         **{name: row[name] for name in ("pack", *_MEETING_COLUMNS)},
         "id": f"{row['id']}{_EDITIONS}{other['pack'][:ID_HASH_CHARS]}",
         "code": CONFLICT, "severity": "warning", "message": copy.warning(),
-        "page": where and where.page, "label": where and where.label,
+        "page": where and where.page, "label": where and where.label, **line_columns(edition.record.where),
     }  # fmt: skip
 
 

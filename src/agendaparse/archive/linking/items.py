@@ -24,6 +24,7 @@ from agendaparse.matching.items import Item, Match
 from agendaparse.matching.meeting import match_meeting
 from agendaparse.matching.titles import references_in, same_body
 from agendaparse.models import AgendaPack, Diagnostic, MinuteItem, Report
+from agendaparse.models.common import line_columns
 
 MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was decided
 
@@ -235,6 +236,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "deferred": _is_deferred(item),
         "other_bodies": _other_bodies(item, name.committee),
         "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
+        **line_columns(first.where),
     }  # fmt: skip
 
 

@@ -10,13 +10,14 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tables import TableReader
 from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.models.common import describe_lines
 
 T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
 class Citation:
-    """A page of a document.
+    """A page of a document, or some lines of a text file.
 
     Attributes:
         pack: SHA-256 of the document.
@@ -25,6 +26,7 @@ class Citation:
         label: Printed page number, or None.
         bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
         url: Where the document is published, if it was fetched from a URL or a saved meeting page links to it.
+        lines: The first and last line in a text or Markdown file, from 1, or None.
     """
 
     pack: str
@@ -33,12 +35,15 @@ class Citation:
     label: str | None = None
     bbox: tuple[float, float, float, float] | None = field(default=None, repr=False, compare=False)
     url: str | None = None
+    lines: tuple[int, int] | None = None
 
     def __str__(self) -> str:
-        """Format as "pack.pdf, printed page 12 (PDF page 14)", followed by the link if there is one."""
+        """Format as "pack.pdf, printed page 12 (PDF page 14)" or "pack.md, line 212", followed by any link."""
         text = self.file or self.pack[:16]
         if self.page is not None:
             text += f", printed page {self.label} (PDF page {self.page})" if self.label else f", PDF page {self.page}"
+        if self.lines:
+            text += f", {describe_lines(self.lines)}"
         return f"{text}, {self.link}" if self.link else text
 
     @property
@@ -50,7 +55,21 @@ class Citation:
 def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
     """Cite the page of a row. `files` is from `cited_files`."""
     box, file = row.get("bbox"), files.get(row["pack"], PackFile())
-    return Citation(row["pack"], file.name, row.get("page"), row.get("label"), tuple(box) if box else None, file.url)
+    return Citation(
+        row["pack"],
+        file.name,
+        row.get("page"),
+        row.get("label"),
+        tuple(box) if box else None,
+        file.url,
+        lines_of_row(row),
+    )
+
+
+def lines_of_row(row: Mapping[str, Any]) -> tuple[int, int] | None:
+    """The first and last line that a row cites, or None."""
+    first, last = row.get("first_line"), row.get("last_line")
+    return (first, last) if first and last else None
 
 
 def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str, PackFile], **others: object) -> T:

@@ -26,7 +26,19 @@ _DECIDER_LABEL: Final = regex.compile(
     r"(?i)\b(?:(?:taken|made|decided) by|decision[- ](?:maker|taker)s?|(?:making|taking) (?:the )?decision)\b:?"
 )
 _POST_LABEL: Final = regex.compile(r"(?i)(?:name of )?(?:officer|(?:cabinet|executive) member|portfolio holder)")
-_PLACE: Final = ("id", "pack", "council", "committee", "meeting_date", "meeting_key", "page", "label", "bbox")
+_PLACE: Final = (
+    "id",
+    "pack",
+    "council",
+    "committee",
+    "meeting_date",
+    "meeting_key",
+    "page",
+    "label",
+    "bbox",
+    "first_line",
+    "last_line",
+)
 DECISION_SOURCES: Final = {
     "minutes": ("id", "pack", "number", "title", "matter_id"),
     "resolutions": (*_PLACE, "minute", "kind", "text", "item_id", "motion", "basis"),

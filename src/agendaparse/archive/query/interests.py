@@ -91,4 +91,6 @@ class _Business:
 
 
 def _is_above(row: Row, other: Row) -> bool:
+    if row["last_line"] and other["first_line"]:
+        return bool(row["last_line"] < other["first_line"])
     return bool(row["bbox"] and other["bbox"]) and (row["page"], row["bbox"][3]) < (other["page"], other["bbox"][1])

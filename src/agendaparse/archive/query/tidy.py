@@ -24,7 +24,7 @@ _INTERNAL: Final = frozenset(
     minute records json bbox locations""".split()
 )
 _INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
-_LAST: Final = ("meeting_date", "committee", "council", "page", "label", "file", "url")
+_LAST: Final = ("meeting_date", "committee", "council", "page", "label", "file", "url", "first_line", "last_line")
 
 _FIRST: Final = {
     "meetings": ("meeting_date", "committee", "council", "time", "venue"),

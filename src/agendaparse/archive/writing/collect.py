@@ -15,6 +15,7 @@ from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.archive.writing.meeting_context import MeetingContext
 from agendaparse.archive.writing.printed_text import PrintedText
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
+from agendaparse.models.common import line_columns
 
 Row = dict[str, Any]
 
@@ -117,6 +118,7 @@ class RowNode:
             if other in RECORD_TABLES  # items and persons are known only when the archive is linked
         }
         known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
+        values |= line_columns(where)
         self.rows[table].append(
             {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}
         )

@@ -11,6 +11,7 @@ from agendaparse.errors import UsageError
 from agendaparse.grammar.text import folded_words
 from agendaparse.merge.provenance import unique_names
 from agendaparse.readers import Source, is_pdf, papers_in, read
+from agendaparse.readers.scan.selection import is_garbled, needs_ocr
 
 MIN_QUOTED_SHARE = 0.5  # of a value's characters, in whole words; a correction may have changed the others
 
@@ -61,7 +62,7 @@ def _text_in_boxes(file: Source, places: Sequence[CitedPlace], password: str | N
         page = document.pages[0]
         boxes = [place.box for place in places if place.page == number and place.box]
         is_pictured = any(box.overlap(image.box) for box in boxes for image in page.images)
-        if is_pictured or page.mostly_images or page.is_textless or not page.runs or document.notes:
+        if is_pictured or needs_ocr(page, garbled=is_garbled(page), anew=True):
             return None
         texts += [run.text for run in page.runs if any(box.overlap(run.box) for box in boxes)]
     return " ".join(texts)
