@@ -85,6 +85,8 @@ _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
                  | proposed | forecast | weekly | per \s (?: week | hour | head ) )\b"""
 )
+_BUDGET_HEADER = regex.compile(r"(?i)\b(?:budget|estimate|out-?turn|projected|variance|actual|to date|ytd)s?\b")
+_TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount|paid|payment|vat)\b|{_FIRM_HEADER.pattern}")
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")
 _NOT_PAID_HEADER = regex.compile(
@@ -283,14 +285,19 @@ def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Se
     is_cash_book = all(any(map(pattern.fullmatch, headers)) for pattern in _CASH_BOOK_HEADERS)
     if is_cash_book or any(header.casefold().rstrip("s £()") == "payment" for header in headers):
         return "payments"
-    years = {found[0] for header in headers if (found := _YEAR.search(header))}
-    is_statistic = any(_STATISTIC.search(text) for text in (*captions, *context[:1]) if text)
-    if (len(years) > 1 or is_statistic or any(map(_COMPARING_HEADER.search, headers))) and not names_payees(headers):
+    if _compares_amounts(headers, (*captions, *context[:1])):
         return "other"
     if own := next(filter(None, (subject_under(one, *context) for one in captions)), None):
         return own
     around = next(filter(subject_of, context), None)
     return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
+
+
+def _compares_amounts(headers: Sequence[str], above: Sequence[str | None] = ()) -> bool:
+    """Whether a table sets years, forecasts or averages side by side, and has no payees."""
+    years = {found[0] for header in headers if (found := _YEAR.search(header))}
+    is_statistic = any(_STATISTIC.search(text) for text in above if text)
+    return (len(years) > 1 or is_statistic or any(map(_COMPARING_HEADER.search, headers))) and not names_payees(headers)
 
 
 def may_list_payments(
@@ -338,12 +345,24 @@ class _MoneyColumns:
         self.unclear: dict[int, str] = {}
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, captions, context)
-        self._payments = self.subject == "payments" or _has_payments_heading(rows, *captions, *context)
+        is_headed_payments = self.subject == "payments" or _has_payments_heading(rows, *captions, *context)
+        self._payments = is_headed_payments and not self._is_budget()
         self.units = [self._unit(column) for column in range(width)]
         if self._payments and self.last_money_column() is None and not any(map(self._is_foreign, range(width))):
             whole_pounds = self._column_of_whole_pounds()
             if whole_pounds is not None:
                 self.units[whole_pounds] = "£"
+
+    def _is_budget(self) -> bool:
+        """Whether the columns are those of a budget or of accounts, which outranks a heading such as "Expenditure".
+
+        Their figures are plans, are compared or are in thousands, and no column describes a single transaction.
+        """
+        if names_payees(self._headers) or any(map(_TRANSACTION_HEADER.match, self._headers)):
+            return False
+        headers = [header for header, numbers in zip(self._headers, self._numbers, strict=True) if numbers]
+        headers = [header for header in headers if "code" not in header.lower()]  # "Budget code"
+        return _compares_amounts(headers) or any(_BUDGET_HEADER.search(text) or scales_in(text) for text in headers)
 
     def amounts(self) -> Iterator[list[Amount | None]]:
         """Yield the amounts of each row."""

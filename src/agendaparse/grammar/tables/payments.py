@@ -69,7 +69,9 @@ _OTHER_PAYER = regex.compile(
     | (?<! \bfrom\ (?: the\  )? ) (?: commuted | (?: section\  | s\.?\ ? ) 106\ (?: agree | oblig | contrib ) ) )"""
 )
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
-_BUDGET = regex.compile(r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates)\b")
+_BUDGET = regex.compile(
+    r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates|forecast|out-?turn)\b"
+)
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£|(?:agenda )?item \d)))\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
 _METHOD = regex.compile(
