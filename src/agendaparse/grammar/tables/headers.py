@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.plan_columns import plan_role
+from agendaparse.grammar.text import folded_words
 
 _COMMON_HEADER = regex.compile(
     r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
@@ -47,10 +50,17 @@ def is_agenda_header(text: str) -> bool:
     return _AGENDA_HEADER.fullmatch(text) is not None
 
 
-def is_decision_log_header(text: str) -> bool:
-    """Whether a text heads a column in a log of earlier decisions: "Date of meeting", but not "Decision of meeting"."""
-    lower = text.lower()
-    words = set(lower.split())
-    if "decision" in words and words <= _OWN_DECISION_WORDS:
-        return False
-    return "meeting" in lower or "progress" in lower
+def is_decision_log(headers: Mapping[int, str], column: int) -> bool:
+    """Whether the decisions in a column were taken at earlier meetings, according to the header of each column.
+
+    A log names the meeting of each decision, or follows it with the progress since. Progress that is printed before a
+    decision is what led to it.
+    """
+    for index, header in headers.items():
+        words = set(folded_words(header))
+        if words & {"progress", "since"}:
+            if index > column:
+                return True
+        elif words & {"meeting", "meetings"} and not ("decision" in words and words <= _OWN_DECISION_WORDS):
+            return True
+    return False

@@ -50,7 +50,7 @@ from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_pa
 from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import is_finished
-from agendaparse.grammar.tables.headers import is_decision_log_header
+from agendaparse.grammar.tables.headers import is_decision_log
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 
 SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
@@ -112,11 +112,10 @@ def _resolutions_in(table: Table) -> Iterator[Block]:
     """The cells of a table of data that record a decision in full: "Scouts | £200 | RESOLVED to pay half"."""
     if table.method == "aligned":  # its cells may be parts of lines
         return
-    if any(is_decision_log_header(cell.text) for cell in table.cells if cell.row == 0):
-        return
-    for block in (cell.blocks[0] for cell in table.cells if len(cell.blocks) == 1):
+    headers = {cell.column: cell.text for cell in table.cells if cell.row == 0}
+    for column, block in ((cell.column, cell.blocks[0]) for cell in table.cells if len(cell.blocks) == 1):
         cues = cues_in(block) if has_capitalised_resolved(block.text) else ()
-        if cues and starts_resolution(block.text[cues[0].end :]):
+        if cues and starts_resolution(block.text[cues[0].end :]) and not is_decision_log(headers, column):
             yield working_copy(block).excerpt(block.text[cues[0].start :])
 
 
