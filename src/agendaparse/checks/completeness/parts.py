@@ -8,6 +8,7 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import key_of, lines_of, without_ignored
 from agendaparse.checks.completeness.tables import has_traffic_lights
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.paragraph_kinds import is_proceedings
 from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
@@ -90,7 +91,10 @@ def _lost_minutes(pack: AgendaPack, section: Section, lines: Sequence[str]) -> I
         return
     for mark in find_marks("minutes", lines):
         nearby = lines[max(mark.line - LIST_LINES, 0) : mark.line + PAPER_LINES]
-        if section.kind != "report" or any(map(_MINUTED.search, nearby)):  # a report may say who was at a visit
+        if section.kind == "front_sheet" and "present" not in mark.text.lower():  # an agenda may say who is expected
+            if any(_OUTCOME.search(line) or is_proceedings(line) for line in nearby):
+                yield mark
+        elif section.kind != "report" or any(map(_MINUTED.search, nearby)):  # a report may say who was at a visit
             yield mark
 
 

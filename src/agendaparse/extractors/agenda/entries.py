@@ -35,7 +35,7 @@ from agendaparse.extractors.agenda.paragraphs import (
 from agendaparse.extractors.agenda.typed_rows import with_typed_tables
 from agendaparse.extractors.common.repair import can_take_number, with_number
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.agenda_words import is_column_heading
+from agendaparse.grammar.meetings.agenda_words import ends_agenda, is_column_heading
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.numbers.references import find_reference
@@ -166,8 +166,8 @@ def _with_title_ends_joined(entries: Sequence[Block]) -> list[Block]:
     joined: list[Block] = []
     longest = max((len(entry.full_text) for entry in entries if entry.label), default=0)
     for entry, below in zip_longest(entries, entries[1:]):
-        is_between_items = bool(joined) and below is not None and below.label is not None
-        is_wrapped = is_between_items and is_wrapped_title(joined[-1], entry, longest)
+        ends_item = below is None or below.label is not None or ends_agenda(below.text)
+        is_wrapped = bool(joined) and ends_item and is_wrapped_title(joined[-1], entry, longest)
         if is_wrapped or (joined and _ends_title(joined[-1], entry, below)):
             joined[-1] = _join(joined[-1], entry)
         else:

@@ -10,7 +10,8 @@ from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
 from agendaparse.grammar.line_breaks import Break, judge_break
-from agendaparse.grammar.meetings.agenda_words import is_standing_title
+from agendaparse.grammar.meetings.agenda_words import ends_agenda, is_standing_title
+from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.exempt import group_heading
 from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, parse_role
@@ -120,6 +121,8 @@ def is_wrapped_title(item: Block, block: Block, longest: int) -> bool:
 def _may_end_title(text: str) -> bool:
     """Whether capitalised words are neither a presenter, a note nor a heading."""
     if not _TITLE_END.fullmatch(text) or group_heading(text) is not None or is_standing_title(text):
+        return False
+    if ends_agenda(text) or is_council_name(text):
         return False
     return not (TITLED_NAME.match(text) or parse_standalone_name(text) or parse_role(text) or is_job_title(text))
 

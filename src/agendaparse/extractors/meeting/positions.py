@@ -33,11 +33,12 @@ from agendaparse.grammar.reports.title_lines import line_kind
 MAX_NAME_LINES = 3
 
 _LETTERHEAD = regex.compile(
-    rf"""(?ix) ^ (?: \w+ing \s (?: the | our | your | together ) \b   # a motto: "Serving the Village"
+    rf"""(?ix) ^ (?: \w+ing \s (?: the | a | for | together | \w+ \s first ) \b   # a motto: "Serving the Village"
+    | an? \s | .* \b (?: you | y?our | we ) \b                               # "A Place to Grow", "Here for You"
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
 _SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
-    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgt]y|ery|nel))\b"
+    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|lth))\b"
 )
 
 
@@ -100,11 +101,11 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     is_local = council is not None and is_local_council(council.name)
     if kind == "department":
         return not is_local
-    return kind in ("council", "release", "status", "year") or (is_local and _is_proper_name(text))
+    return kind in ("council", "release", "status", "year") or _is_proper_name(text)
 
 
 def _is_proper_name(text: str) -> bool:
-    """Whether a line may be a parish's county or clerk, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
+    """Whether a line may be a place or a person, because no word in it is a subject: "Ambryshire", "Ann Ash"."""
     if text.lower().endswith("shire"):
         return True
     return has_name_words(text.split(), is_expected=True) and not (_SUBJECT_WORD.search(text) or names_function(text))

@@ -19,7 +19,7 @@ from agendaparse.grammar.field_types import FieldChooser, is_plausible_venue
 from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.meetings.venues import POSTCODE, is_place
+from agendaparse.grammar.meetings.venues import POSTCODE, is_place, online_venue
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 
 _LABEL_WORDS = r"""
@@ -52,6 +52,7 @@ _IN_SENTENCE = regex.compile(
                   | under\s+the\b | with\s+the\b | i\s+drafod | er\s+mwyn
                   | and\s+(?-i:you|via|will|on|virtually|remotely|online|began|started|opened|commenced # ... and online
                             |(?:live-?)?streamed|broadcast|webcast)\b )
+        | \s \( [^()]{0,80}? (?: ⟦ | \b(?i:is|are|was|will|be|held|please|following)\b )  # ... (masks are optional)
         | \s+ (?i:the\s+meeting|agenda)\b
         | (?<!\b(?i:St|Rd|Ave|Bldgs?|Co|No)) \.\s | [.\s_]*$                              # the end of the sentence
     ))
@@ -82,7 +83,7 @@ _CONNECTORS = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_DANGLING = regex.compile(r"(?:,?\s(?:an?|(?i:the|and|or|of|for|to|with|by|at|on|in))){1,3}$")
+_DANGLING = regex.compile(r"(?:,?\s(?:an?|(?i:the|and|or|of|for|to|with|by|at|on(?:\s\w+day)?|in))){1,3}$|\s\([^()]*$")
 _INVITATION = regex.compile(  # after the place: "... and all are welcome"
     r"(?i)[ ,.;–-]{1,3}(?:(?:where|and(?=\s(?:all|\w+one|you|the|members|press|public|local|residents|parishioners)\b))"
     r"\s(?:\w+\s){1,4}|(?:all|everyone)\s)(?:is|are)\s(?:\w+\s)?(?:welcome|invited).*"
@@ -146,7 +147,10 @@ def lines_under_label(front: FrontMatter) -> list[Block]:
 
 
 def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tuple[str, list[Block]]]:
-    """The candidates without a label, best first: in the sentence with the date, near the date, in any sentence."""
+    """The candidates without a label, best first: in the sentence with the date, near the date, in any sentence.
+
+    That the meeting is online comes last, because one that also has a room is held there.
+    """
     yield from ((place, one.lines) for one in mentions for place in _in_sentence(one.text))
     yield from (
         (join_line_texts(lines).strip(" ,.;"), lines) for one in mentions for lines in _near_date(front, one) if lines
@@ -155,6 +159,9 @@ def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tup
         is_about_meeting = (MEETING_WORDS if statement.before_items else _HELD).search(statement.text)
         if is_about_meeting and len(statement.text) < MAX_STATEMENT_CHARS:
             yield from ((place, statement.lines) for place in _in_sentence(statement.text, strict=True))
+    for statement in statements_of(front):
+        if statement.before_items and (online := online_venue(statement.text[:MAX_STATEMENT_CHARS])):
+            yield online, statement.lines
 
 
 def _labelled(front: FrontMatter, line: Block) -> tuple[str, list[Block]] | None:

@@ -23,7 +23,7 @@ from agendaparse.grammar.meetings.nouns import (
     COMMITTEE_OR_EXECUTIVE,
     WELSH_HEADS,
 )
-from agendaparse.grammar.meetings.venues import POSTCODE, is_place
+from agendaparse.grammar.meetings.venues import ONLINE, POSTCODE, is_place
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold, folded_words, lower_case_words
@@ -116,7 +116,7 @@ _DOCUMENT_SUFFIX = regex.compile(  # "Planning Committee Meeting", "Cabinet - Pu
     r"""(?x)
     (?: (?: \s* [-–—:|,] \s* | \s+ )
         (?: (?: (?: public | open | draft | ordinary | extraordinary | special | full | supplement(?:ary|al)
-               | blended | hybrid | remote | virtual | regular | (?:un)?confirmed | business
+               | blended | hybrid | remote | virtual | online | zoom | regular | (?:un)?confirmed | business
                | \d{1,3}(?:st|nd|rd|th) | (?:\p{L}+ty-)?(?:first|second|third|\p{L}+(?<=[fhnrx]|gh|ie)th) ) \s+ )*
             (?: (?:agenda|meeting) (?:\s+(?:pack|papers|(?<!^council\smeeting\s)details))? | minutes | summons
               | notice\s+of\s+meeting | supplement | (?<=regular\s)session )
@@ -134,6 +134,8 @@ _MEETING_KIND = regex.compile(
     | ^ (?: open | public | regular | special ) \s+ (?= (?: trust\s+ )? board \b | council $ )   # "Open Board"
     | ^ (?: [\p{{L}} -]{{3,30}} \s meeting | special | extraordinary ) (?:,|\s[-–]) \s   # "Special Meeting, Cabinet"
     | ^ \p{{L}}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                # "Monthly Meeting of Council"
+    | ^ (?: {ONLINE} | hybrid ) \s (?! school | safety | services | areas | working | and \b | & )   # "Virtual Cabinet"
+    | \s (?: [-–] \s | \( )? (?: held \s )? (?: (?: via | on | by ) \s )? (?: {ONLINE} | hybrid ) \)? $  # "(Zoom)"
     | \s* \( (?: councillors? | cllrs? ) \b .* $                      # "Cabinet (Councillors Ash (Chair) and Elm)"
     | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
     """,

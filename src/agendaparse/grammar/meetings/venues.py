@@ -1,8 +1,9 @@
-"""Places where councils meet: rooms, buildings, streets and postcodes."""
+"""Places where councils meet: rooms, buildings, streets, postcodes and online services."""
 
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import last_sentence
 
 POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s*\d[A-Z]{2}\b")
 PLACE_WORDS: tuple[str, ...] = (
@@ -22,6 +23,29 @@ PLACE_WORDS: tuple[str, ...] = (
 _PLACE = regex.compile(rf"\b(?:{'|'.join(PLACE_WORDS)})\b", regex.IGNORECASE)
 _BUILDING = regex.compile(r"(?:hall|room|chamber|office|house|civic centre)s?$", regex.IGNORECASE)
 _MAX_PLACE_WORDS = 22
+
+_SERVICE = (
+    r"(?:zoom|(?:(?:microsoft|ms)\s)?teams|skype|webex|google\smeet|(?:video|tele)[\s-]?(?:conferenc\w+|link|call))"
+)
+ONLINE = rf"(?:virtual(?:ly)?|remote(?:ly)?|on-?line|{_SERVICE})"
+"""A word that says that a meeting has no room, as part of a pattern."""
+_HELD_ONLINE = regex.compile(
+    rf"""(?ix)
+      (?: \b(?: held | conducted | (?:takes?|took)\splace | meet | met | meeting ) | \d\s?[ap]\.?m\.? | \b20\d\d ) ,? \s
+      (?: (?:{ONLINE},?\s)? (?:on|by|over|via|using|through) \s (?P<venue> {_SERVICE} | remote\s\w+ )  # held on Zoom
+        | (?P<venue> virtually | remotely | on-?line ) ) \b                                         # held remotely
+    | \b (?P<venue> {ONLINE} \s meeting ) \b                                                        # a Zoom meeting
+    | \b (?:minutes|agenda|notice) \s (?:of|for) \s (?:the|an?) \s (?P<venue> virtual ) \s (?!school)
+    | \b (?:meeting|committee|council) \s \( (?P<venue> {ONLINE} ) \)                               # Meeting (Online)
+    """
+)
+_NOT_THE_VENUE = regex.compile(r"(?i)\b(?:watch|view|follow|observe|if|not|can|(?-i:may)|next|last|previous)\b")
+
+
+def online_venue(text: str) -> str | None:
+    """The words that say that a meeting is held online. An invitation to watch it there does not count."""
+    match = _HELD_ONLINE.search(text)
+    return match["venue"] if match and not _NOT_THE_VENUE.search(last_sentence(text[: match.start()])) else None
 
 
 def names_building(text: str) -> bool:
