@@ -13,13 +13,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form
+from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import PRESIDER
 from agendaparse.grammar.names.words import HONORARY
 from agendaparse.grammar.reports.nil_values import is_nil_value
-from agendaparse.grammar.sentences import has_open_bracket, sentences
+from agendaparse.grammar.sentences import has_open_bracket, last_sentence, sentences
 from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
 
@@ -133,6 +133,16 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
             | met\ (?:with|on) | had\ met | at\ the\ workshop | reported\ back
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     regex.IX,
+)
+_SAME_OCCASION = regex.compile(r"(?i)\bit was also\b|\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b")
+_SPECULATION = regex.compile(  # what might follow, unlike the permission in "the club could use the field"
+    rf"""\b(?: might | (?:could|may)\ be\ (?!{_PARTICIPLE})
+      | (?:[cw]ould|may)\ (?:\w+ly\ |also\ |well\ )?
+        (?: affect | attract | become | benefit | cause | create | damage | deter | (?:dis|en)courage | drive | force
+          | harm | have\ (?:\w+\ ){{0,3}}(?:effect|impact) | lead\ to | mean | pose | prove
+          | result | undermine | worsen )
+      | (?<=\b\p{{Ll}}+\ )could\ (?: cost | fall | help | improve | increase | push | reduce | rise | save ) )\b""",
+    regex.VERBOSE,
 )
 _NEXT_POINT = regex.compile(
     r"\s*[•∑]\s*|(?<=[\p{Ll}\d]\.)(?=(?:It|The) )|"
@@ -269,16 +279,33 @@ def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]
 def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
     for one in find_predicates(sentence, past_only=True):
         verdict = _evidence(one, sentence, context)
-        before = text[max(0, start - ACCOUNT_CHARS) : start + one.start]
-        if isinstance(verdict, Evidence) and (_is_elsewhere(one, before) or context.is_subordinate(one.body or "")):
+        before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
+        if isinstance(verdict, Evidence) and (
+            _is_elsewhere(one, sentence, before) or context.is_subordinate(one.body or "")
+        ):
             verdict = Evidence.DOUBTFUL
         yield sentence[one.start : one.end], verdict
 
 
-def _is_elsewhere(one: Predicate, before: str) -> bool:
-    """Whether a verb is in an account of another meeting, where "it was agreed" and "the committee" mean that one."""
-    is_vague = one.agent is None or one.subject.lower().endswith(("the committee", "the board", "the meeting"))
-    return is_vague and not _MINUTES.match(one.subject) and _ELSEWHERE.search(before) is not None
+def _is_elsewhere(verb: Predicate, sentence: str, before: str) -> bool:
+    """Whether a verb is in an account of another meeting, where "it was agreed" and "the committee" mean that one.
+
+    `before` is the text of the paragraph before the verb's sentence.
+    """
+    is_vague = verb.agent is None or verb.subject.lower().endswith(("the committee", "the board", "the meeting"))
+    if not is_vague or _MINUTES.match(verb.subject):
+        return False
+    if _ELSEWHERE.search(sentence, 0, verb.start):
+        return True
+    return _ELSEWHERE.search(before) is not None and _continues_account(verb, sentence, last_sentence(before))
+
+
+def _continues_account(verb: Predicate, sentence: str, previous: str) -> bool:
+    """Whether a later sentence is still about another meeting. The formula "It was agreed" returns to this one."""
+    if not (verb.is_impersonal or sentence.startswith("Agreed ")) or _SAME_OCCASION.search(sentence):
+        return True
+    follows_mention = _ELSEWHERE.search(previous) is not None
+    return follows_mention and (verb.verb == "decide" or is_dated(previous))  # "At the last meeting, ..."
 
 
 def statements(text: str) -> Iterator[tuple[int, str]]:
@@ -328,6 +355,11 @@ def is_opinion(sentence: str) -> bool:
         return False
     kind, text = _complement(first)
     return kind == "clause" and _is_view(text)
+
+
+def is_speculation(text: str) -> bool:
+    """Return whether a text says what might happen: "higher rents could deter tenants"."""
+    return _SPECULATION.search(text) is not None
 
 
 def _is_view(clause: str) -> bool:
@@ -442,7 +474,7 @@ def _evidence_of_view(one: Predicate, kind: str | None, text: str) -> Verdict | 
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Objection.OPINION
     if kind == "clause" and one.verb != "resolve" and _is_view(text):
-        if one.is_impersonal and _INTENTION.search(_APPRAISED.sub("", text)):  # nearly a formula
+        if one.is_impersonal and _INTENTION.search(_SPECULATION.sub("", _APPRAISED.sub("", text))):  # nearly a formula
             return Evidence.DECISION
         return Evidence.DOUBTFUL if one.verb == "decide" else Objection.OPINION
     is_praise = one.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0])

@@ -13,12 +13,12 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import find_moves, has_move
-from agendaparse.grammar.debates.paragraph_kinds import is_proceedings
+from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER
+from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, PRESIDER, VICE
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
@@ -234,6 +234,14 @@ _NO_DECISION = regex.compile(
 )
 _OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
 _TASK = regex.compile(r"(?:\p{Lu}[\p{L}.]*\s){1,3}(?:agreed\s)?to\s(?!be\b|the\b)\p{Ll}")  # "Clerk to write"
+_EVENT = regex.compile(  # "Cllr Ash left the room", but not the task in "Cllr Ash offered to write"
+    rf"""(?: {ANY_TITLE}\.? | The\s(?:{VICE}?{PRESIDER}|Clerk) | He | She | Members )
+    (?: \s (?:\p{{Lu}}[\w.'’-]*+|and) ){{0,6}} (?: \s (?:then|duly|also) )? \s
+    (?! agreed | approved | resolved | noted | requested | authorised | appointed | elected )
+    (?: returned | left | took | spoke | said | gave | withdrew | (?:was|were)\sthanked
+      | (?:re-)?\p{{Ll}}{{3,}}ed (?!\sto\b) ) \b""",
+    regex.VERBOSE,
+)
 _UNANIMOUS = regex.compile(r"unanimous|nem\.?\s*con", regex.IGNORECASE)
 
 
@@ -375,7 +383,24 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     if cue.starts_paragraph and not (cue.formal or cue.in_text):
         later = islice(sentences(text[cue.end : limit]), 1, None)
         return next((cue.end + at for at, one in later if is_proceedings(one) or _TASK.match(one)), limit)
-    return limit if cue.starts_paragraph or cue.capitals else min(limit, sentence_end(text, cue.end))
+    if cue.starts_paragraph or cue.capitals:
+        return next_event_start(text[:limit], cue.end)
+    return min(limit, sentence_end(text, cue.end))
+
+
+def next_event_start(text: str, start: int) -> int:
+    """Return where the decision at `start` gives way to what somebody did next; the length of the text if nowhere.
+
+    Narrative belongs to the decision if it is quoted, or if more of the decision follows it.
+    """
+    end = len(text)
+    for offset, sentence in islice(sentences(text[start:]), 1, None):
+        if _EVENT.match(sentence):
+            end = min(end, start + offset)
+        elif is_operative(sentence):
+            end = len(text)
+    is_quoted = text.count("“", start, end) > text.count("”", start, end) or text.count('"', start, end) % 2
+    return len(text) if is_quoted or text.endswith(":") else end
 
 
 @cached(maxsize=2048)

@@ -26,6 +26,7 @@ from agendaparse.grammar.debates.decisions import (
     Cue,
     Verb,
     decision_end,
+    next_event_start,
     opening_cue,
     trailer_start,
 )
@@ -132,7 +133,10 @@ class Decision:
         text = text_of_blocks(self.continuation, inline_text.strip())
         reasons_started = "reason" in text_of_blocks(self.continuation[:-1]).lower()
         if self.continuation and self.continuation[-1].table is None and not reasons_started:
-            text = text[: trailer_start(text, len(text) - len(self.continuation[-1].text) + 1)].rstrip()
+            last_start = len(text) - len(self.continuation[-1].text)
+            text = text[: trailer_start(text, last_start + 1)].rstrip()
+            if is_operative(self.continuation[-1].text):
+                text = text[: next_event_start(text, last_start)].rstrip()
         return quoted["text"] if (quoted := _ONE_QUOTATION.fullmatch(text)) else text
 
 

@@ -16,16 +16,17 @@ from agendaparse.grammar.debates.advice import (
     recommends_formally,
     repeats_advice,
 )
-from agendaparse.grammar.debates.decision_sentences import ItemContext, is_opinion
+from agendaparse.grammar.debates.decision_sentences import ItemContext, is_opinion, is_speculation
 from agendaparse.grammar.debates.motions import find_moves, has_move, mentions_move
 from agendaparse.grammar.debates.predicates import find_predicates, is_dated
-from agendaparse.grammar.sentences import last_sentence
+from agendaparse.grammar.sentences import is_unfinished, last_sentence
 
 if TYPE_CHECKING:
     from agendaparse.extractors.minutes.body.decisions import Decision
 
 MAX_BLOCKS_AFTER_NOTING = 2  # with more text after it, "The Committee noted the report" only introduces the item
 
+_DISCUSSION = regex.compile(r"\b(?:points|comments|discussion|debate)\b", regex.IGNORECASE)
 _NO_SUBJECT = regex.compile(r"it was|^agreed", regex.IGNORECASE)
 
 
@@ -64,14 +65,27 @@ def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list
         if one.cue.in_text:
             introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
             return one.start < last_decided or introduces
-        has_subject = one.cue.starts_paragraph and not _NO_SUBJECT.search(one.printed_cue)
-        if has_subject and not one.cue.formal and not one.continuation and is_opinion(one.first.text):
+        if _is_shared_opinion(one, body):
             return True
         if _is_formal(one) or not formal or mentions_move(one.first.text):
             return False
         return one.first.label is not None or one.start < formal[-1].start
 
     return [one for one in decisions if not is_narrative(one)]
+
+
+def _is_shared_opinion(decision: Decision, body: Sequence[Block]) -> bool:
+    """Return whether an informal cue introduces a view: "Members agreed that it was a pity".
+
+    "It was agreed that" is nearly a formula, so its view must also be speculation, or a point in a discussion.
+    """
+    cue = decision.cue
+    if not cue.starts_paragraph or cue.formal or decision.continuation or not is_opinion(decision.first.text):
+        return False
+    if not _NO_SUBJECT.search(decision.printed_cue) or is_speculation(decision.inline_text):
+        return True
+    lead_in = next((block.text for block in reversed(body[: decision.start]) if block.label is None), "")
+    return decision.first.label is not None and is_unfinished(lead_in) and _DISCUSSION.search(lead_in) is not None
 
 
 def _is_formal(decision: Decision) -> bool:
