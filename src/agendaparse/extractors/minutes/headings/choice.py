@@ -29,6 +29,7 @@ from agendaparse.extractors.minutes.headings.weights import weights
 from agendaparse.grammar.numbers.references import find_reference
 
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
+MAX_QUANTITIES = 4  # lines that start with one, between two minutes
 MIN_FOR_SECOND_PASS = 0.006  # the probability in the first pass from which the second is worth running
 
 
@@ -85,7 +86,7 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     candidates = [] if is_listed else find_candidates(blocks, business)
     chance = with_plain_outline(blocks, candidates, _with_exclusions(candidates, score(candidates)), business)
     chance = with_examples(blocks, candidates, chance) | dict.fromkeys(stated, 1.0)
-    found = _with_numbers(blocks, _choose(candidates, chance))
+    found = _with_numbers(blocks, _without_quantities(blocks, _choose(candidates, chance)))
     groups = _group_headings(blocks, candidates, found) - stated.keys()
     for index in groups:
         blocks[index].set_role(Role(RoleName.GROUP_HEADING, "is directly above a plainer heading", RoleName.ITEM))
@@ -147,6 +148,36 @@ def _stray_paragraphs(candidates: Sequence[Candidate], chosen: Set[int]) -> Iter
     return (
         one.heading.index for one in candidates if not one.heading.title and 2 * taken[one.chain] < sizes[one.chain]
     )
+
+
+def _without_quantities(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Drop the lines that start with a house number or a quantity: "2 Mill Row" between minutes 5 and 6.
+
+    A minute that was taken out of order, or misnumbered, has its number printed like those around it.
+    """
+    numbered = [heading for heading in headings if heading.number is not None]
+    quantities: set[int] = set()
+    before: HeadingCandidate | None = None
+    for at, heading in enumerate(numbered):
+        if before is not None and _is_quantity(blocks, heading, before, numbered[at + 1 : at + 1 + MAX_QUANTITIES]):
+            quantities.add(heading.index)
+        else:
+            before = heading
+    return [heading for heading in headings if heading.index not in quantities]
+
+
+def _is_quantity(
+    blocks: Sequence[Block], heading: HeadingCandidate, before: HeadingCandidate, following: Sequence[HeadingCandidate]
+) -> bool:
+    """Whether a plain number interrupts a series, and is set differently from it."""
+    if heading.number is None or before.number is None or heading.number.style or not heading.value.isdecimal():
+        return False
+    if blocks[heading.index].bullet and not blocks[before.index].bullet:
+        return True
+    if heading.value in ("1", before.value) or _counts_on(before, heading):
+        return False
+    is_set_alike = not before.number.style and (heading.column, heading.emphasis) == (before.column, before.emphasis)
+    return (not is_set_alike or heading.title[:1].islower()) and any(_is_next(before, after) for after in following)
 
 
 def _group_headings(
@@ -214,7 +245,9 @@ def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]
         elif found[-1].level and _counts_on(found[-1], one) and not _extends(found[-1], parent):
             is_part = not _is_next(parent, one) or (one.column, one.emphasis) != (parent.column, parent.emphasis)
         else:
-            is_part = _extends(one, parent) or _counts_afresh(parent, headings[at:])
+            is_part = _extends(one, parent) or (
+                _counts_afresh(parent, headings[at:]) and not _is_taken_first(parent, headings)
+            )
         found.append(replace(one, level=1 if is_part else 0))
         parent = parent if is_part or one.number is None else one
     return found
@@ -245,6 +278,13 @@ def _counts_afresh(parent: HeadingCandidate, following: Sequence[HeadingCandidat
         if not _counts_on(before, after):
             break
     return False
+
+
+def _is_taken_first(item: HeadingCandidate, headings: Sequence[HeadingCandidate]) -> bool:
+    """Whether an item only fills a gap in the series that follows it in the same style: 3 in "3, 1, 2, 4"."""
+    alike = [heading for heading in headings if (heading.column, heading.emphasis) == (item.column, item.emphasis)]
+    after = next((heading for heading in headings if heading.index > item.index), None)
+    return after in alike and sorted(heading.ordinal for heading in alike) == list(range(1, len(alike) + 1))
 
 
 def _is_next(before: HeadingCandidate, after: HeadingCandidate) -> bool:

@@ -34,11 +34,17 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
     r"welcomed|thanked|informed|stated|conveyed|explained|confirmed)\b"
 )
 """Verbs that no title has."""
+_ABBREVIATION_STOP = r"""  # in "S.106", "P.C. Meetings" and "St. Ann’s", but not in "A.O.B. The Clerk ..."
+    \. (?: (?<=\b\p{Lu}\.) (?=\w) | (?<=\b(?:\p{Lu}|St|Rd|No)\.) (?=[^.:;–—]{0,40}(?:[:–—]|\s-\s))
+                                  (?!\s(?:The|There|It|No|None|Cllr|Mrs?)\b) )"""
 _PUNCTUATED_TITLE = regex.compile(
-    r"""
-      (?= [^.:;…–—-]{0,111}+ \s*+ [.:…–—-] . )                                          # a quick test for the next line
-      (?P<title>\p{Lu}[^.:;…]{2,110}?) (?: \s*[:.…]+[-–—]?\s+ | \s+[-–—]\s+ ) (?=\S)    # Finance: The bills were paid.
-    | (?P<title>\p{Lu}[^.:;]{2,110}+) [:.]?$                                            # Finance.
+    rf"""
+      (?= [^.:;…–—-]{{0,111}}+ \s*+ [.:…–—-] . )                    # a quick test for the next lines
+      (?P<title> \p{{Lu}} (?: [^.:;…] | {_ABBREVIATION_STOP} ){{2,110}}? )
+      (?: \s* (?!{_ABBREVIATION_STOP}) [:.…]+[-–—]?\s+ | \s+[-–—]\s+  # Finance: The bills were paid.
+        | (?: :[-–]? | \s[-–—] | [–—]\s | — ) (?=\p{{Lu}}\p{{Ll}}*\.?\s.*\.)   # Finance –The bills were paid.
+      ) (?=\S)
+    | (?P<title>\p{{Lu}}[^.:;]{{2,110}}+) [:.]?$                    # Finance.
     """,
     regex.VERBOSE,
 )
