@@ -171,7 +171,7 @@ _LIST_LINK = regex.compile(r"\s*(?:(?:,|;|&|[-–—]|\band\b|\bto\b|\bor\b|\bun
 
 _TIME = regex.compile(
     r"""
-    (?: (?<![\d.,/£$€\p{L}]|\d:) | (?<=\bat) )                                             # also "at7.30pm"
+    (?: (?<![\d.,/£$€\p{L}]|\d:) | (?<=\b(?:at\.?|closed)) )                               # also "at7.30pm"
     (?: (?P<hour>\d{1,2}) (?: [.:]\s?(?P<minute>[0-5]\d) | -(?P<minute>00|15|30|45) )? \s*
         (?P<meridiem> [ap]\.\s?m\. | [ap]\.?\s?m\b | y\.\s?[bph]\. | y\.?\s?[bph]\b )      # "7.30 pm", "7 y.h."
       | (?:12(?:[.:]00)?\s*)? (?P<word>noon|midday|midnight|hanner\s+dydd|hanner\s+nos) \b     # "12 noon"

@@ -67,7 +67,7 @@ _STARTED = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ENDED = regex.compile(
-    r"\b(?:conclud|finish|clos|end)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
+    r"\b(?:conclud|finish|clos|end|terminat)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
     regex.IGNORECASE,
 )
 _NOT_A_NAME = regex.compile(

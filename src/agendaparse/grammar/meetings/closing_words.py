@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
 from agendaparse.grammar.meetings.minutes_words import CONCLUDED, MAY_CONCLUDE, SIGNATURE
 from agendaparse.grammar.meetings.times import find_meeting_times, may_have_time
+from agendaparse.grammar.sentences import sentence_end
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import make_date
 
@@ -16,8 +17,14 @@ EARLIEST_END_HOUR = 10  # a meeting that ends "at 9.30" ends in the evening
 MAX_DAYS_TO_NEXT_MEETING = 730  # a later date has a misprinted year
 
 _BEGAN = regex.compile(
-    r"\bmeeting,?\s+(?:(?:was|having)\s+)?(?:started|commenced|opened|began|convened)[\s:–-]+(?:at\s+)?",
-    regex.IGNORECASE,
+    r"""
+    \b(?: meeting,?\s+ (?:(?:was|having)\s+)? (?:started|commenced|opened|began|convened)  # The meeting began
+        | (?<!re-) (?:opened|started|commenced) \s (?:the\s)? (?:meeting|proceedings)      # She opened the meeting
+        | declared \s (?:the\smeeting\s)? open (?<=meeting.{0,20})
+        | called \s (?:the\s(?:\w+\s)?meeting\s)? to\sorder )
+    (?! \s (?:to|for) \s (?:the\s)? (?:public|floor) ) [\s,:–-]+ (?:at\s+)?
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
 )
 _ENDED = regex.compile(
     r"""
@@ -58,7 +65,11 @@ NEXT_LABEL = regex.compile(
 def start_time(text: str) -> dt.time | None:
     """Return the time after words such as "The meeting started at"."""
     began = _BEGAN.search(text)
-    return next((one.time for one in find_times(text) if one.start >= began.end() - 3), None) if began else None
+    if began is None:
+        return None
+    sentence = text[: sentence_end(text, began.end())]
+    after = (found for found in find_meeting_times(sentence) if found.end > began.end())
+    return next((found.time for found in after if not _ENDED.search(text, began.end(), found.start)), None)
 
 
 def end_time(text: str) -> TimeText | None:

@@ -16,7 +16,9 @@ _WITHOUT_SUFFIX = regex.compile(
     r"""
       (?<=\b(?:at|from|time|commencing|starting|start|starts|commences|am|@)\s?:?\s*)            # at 7.30
       (?P<hour>\d{1,2}) (?:[.:](?P<minute>[0-5]\d))? (?:\s*o\s?['’]?\s?clock)?
-      (?=\s*(?:$|[,;)]|\.(?!\d)|\b(?:on|in|at|sharp|prompt|yn|ar|nos)\b))
+      (?=\s*(?:$|[,;)]|\.(?!\d)|[-–]\s?\d\d?[.:]\d\d|\b(?:on|in|at|sharp|prompt|yn|ar|nos)\b))
+    | (?<=\b(?:opened|commenced|started|began|closed|ended|concluded|finished)\s(?:the\smeeting\s)?at\s)
+      (?: (?P<hour>\d{1,2})[.:] | (?P<hour>[01]\d|2[0-3]) ) (?P<minute>[0-5]\d) \b (?![.,]\d|%)  # closed at 8.50
     | \b(?P<hour>\d{1,2}) (?:[.:](?P<minute>[0-5]\d))? \s*o\s?['’]?\s?(?:clock|r\s+gloch)\b     # 8 o'clock, 8 o'r gloch
     | (?<=^|[-–—,|]\s*) (?P<hour>[01]\d|2[01])\.(?P<minute>[0-5]\d) (?=\s*(?:$|[-–—,|]))     # 5 May – 19.30 – Mill Hall
     | (?<=\b20\d\d,?\s+) (?P<hour>\d{1,2})[.:](?P<minute>[0-5]\d)\b                              # 5 May 2031 19.30
@@ -26,6 +28,7 @@ _WITHOUT_SUFFIX = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 
+_RANGE_END = regex.compile(r"\s*(?:[-–—]|to|until)\s*(?P<hour>\d{1,2})[.:](?P<minute>[0-5]\d)\b(?!\.\d)")
 _HOURS = "one two three four five six seven eight nine ten eleven twelve".split()
 _HOUR = "|".join(_HOURS)
 _IN_WORDS = regex.compile(
@@ -62,7 +65,7 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
         value = make_time(parse_int(match["hour"]), parse_int(match["minute"] or "0"))
         if value is not None and not any(match.start() < end and start < match.end() for start, end in taken):
             found.append(TimeText(value, match.group(), match.start(), match.end()))
-    found = [_in_meeting_hours(time, earliest) for time in found]
+    found = [_with_range_end(text, _in_meeting_hours(time, earliest)) for time in found]
     found.extend(_parse_words(match, earliest) for match in _IN_WORDS.finditer(text))
     return sorted(found, key=lambda time: time.start)
 
@@ -75,6 +78,17 @@ def _parse_words(match: regex.Match[str], earliest: int) -> TimeText:
     late = match["late"] or (not match["early"] and minutes < 60 * earliest)
     minutes += 12 * 60 if late and minutes < 12 * 60 else 0
     return TimeText(dt.time(minutes // 60, minutes % 60), match.group(), match.start(), match.end())
+
+
+def _with_range_end(text: str, found: TimeText) -> TimeText:
+    """Add the end of a range that has no "am" or "pm": "19.30 – 20.50", "7.30 pm to 8.50"."""
+    match = _RANGE_END.match(text, found.end) if found.until is None else None
+    until = make_time(parse_int(match["hour"]), parse_int(match["minute"])) if match else None
+    if until is None:
+        return found
+    if until < found.time and until.hour < 12:
+        until = until.replace(hour=until.hour + 12)
+    return replace(found, until=until) if until > found.time else found
 
 
 def _in_meeting_hours(found: TimeText, earliest: int) -> TimeText:

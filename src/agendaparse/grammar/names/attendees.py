@@ -8,6 +8,7 @@ from functools import lru_cache
 from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.names.boundaries import is_one_long_name, tokenise
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
@@ -41,6 +42,9 @@ _MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," br
     (?: (?= (?P<post> {VICE}? (?:{CHAIR}|Clerk|{HONORARY}) ) )
       | [ ] (?! {PRESIDER}|Clerk|{HONORARY} ) (?= \p{{Lu}}\p{{Ll}}+ (?:,|\sand\s) ) )"""
 )
+_SPACED_HYPHEN = regex.compile(  # "Cllr A Ash – Elm,"
+    r"(?<=\p{Lu}[\p{L}.]* \p{Lu}\p{Ll}+) [-–] (?=(?P<word>\p{Lu}\p{Ll}+)(?:[,;]| and | \(|\.?$))"
+)
 _SUBJECT_OF_POST = regex.compile(r"[^,]*\s(?:of|for|Council)\s")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note
 _INITIAL = regex.compile(r"\p{Lu}\.?")
@@ -63,6 +67,7 @@ def _people_listed(text: str) -> list[PersonText]:
         text = text.removesuffix(").").removesuffix(")")
     if "-" in text:
         text = _MISPLACED_HYPHEN.sub(_with_hyphen_fixed, text)
+    text = _with_surname_joined(text)
     people = parse_people("\n".join(map(_with_post_apart, text.split("\n"))), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
@@ -71,6 +76,17 @@ def _people_listed(text: str) -> list[PersonText]:
 
 def _with_hyphen_fixed(hyphen: regex.Match[str]) -> str:
     return hyphen.group() if not name_shaped(hyphen["name"]) else " - " if hyphen["post"] else "-"
+
+
+def _with_surname_joined(text: str) -> str:
+    """Close the only dash in a line of several names, if the one word after it can be the rest of a surname."""
+    dash = _SPACED_HYPHEN.search(text) if text.count(" - ") + text.count(" – ") == 1 else None
+    if dash is None or "\n" in text or tokenise(dash["word"]).classes != "N" or is_party(dash["word"]):
+        return text
+    people = parse_people(text, listed=True)
+    if len(people) < 2 or any(person.position and person.position != dash["word"] for person in people):
+        return text
+    return f"{text[: dash.start()]}-{text[dash.end() :]}"
 
 
 def _with_post_apart(line: str) -> str:

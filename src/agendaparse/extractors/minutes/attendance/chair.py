@@ -17,8 +17,8 @@ from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.members import mentions_committee, roles_at
 from agendaparse.grammar.names.parse import PersonText, find_people
 from agendaparse.grammar.names.person import OFFICE
-from agendaparse.grammar.names.titles import CHAIR, CHAIR_OF, CIVIC_HEAD, CIVIC_STYLE, VICE
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.names.titles import CHAIR, CHAIR_OF, CIVIC_HEAD, CIVIC_STYLE, PRESIDER, VICE
+from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
 if TYPE_CHECKING:
@@ -64,6 +64,20 @@ _MAX_BEFORE_CUE = 120  # characters of `_OPENED_MEETING` before the word for the
 _MAYOR = regex.compile(
     rf"""(?ix) (?:{CIVIC_STYLE}\s+|the\s+)?
     (?:(?:town|lord|city|civic|madam|mr)\s+)? (?: {CIVIC_HEAD} (?:\s+of\s.*)? | speaker | president )"""
+)
+_THIS_MEETING = r"(?:the\s(?:rest|remainder)\sof\s)?(?:the|this|tonight['’]s)\smeeting\b(?!\s(?:of|on|with|held)\b)"
+_PRESIDES = regex.compile(  # after a name
+    rf"""(?ix) (?: ,[^,.;]{{3,40}}, | \s\([^()]{{3,40}}\) | ,?\s{VICE}{CHAIR} )? \s \(?
+    (?: (?: then | therefore | should | would | (?:agreed|(?:was|be)\s(?:elected|appointed|chosen))\sto ) \s )?
+    (?: (?:took|takes?|assumed)\sthe\schair | chair(?:s|ed)?\s{_THIS_MEETING} | act(?:s|ed|ing)?\sas\s{CHAIR} ) \b
+    (?! \s (?:for|of|at|until|during) \s (?!{_THIS_MEETING}|\d) )"""
+)
+_PRESIDED_BY = regex.compile(  # before a name; `(?r)` matches backwards
+    rf"""(?irx) \b (?: chair\swas\staken | the\smeeting (?:,\swhich)? \swas\schaired ) \sby\s
+    (?: (?:the\s)? {VICE}{PRESIDER} ,?\s )?"""
+)
+_DID_NOT_PRESIDE = regex.compile(
+    r"(?i)\b(?:declined|lost|defeated|if|(?:at|of|for)\sthe\s(?:last|previous|next)\s(?:\w+\s)?meeting)\b"
 )
 _DEPUTY_PRESIDED = regex.compile(rf"(?i)\bthe\s{VICE}{CHAIR}\s(?:took\sthe\schair|chaired\sthe\smeeting|presided)")
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
@@ -157,6 +171,26 @@ def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
         at = roster.find(election.person)
         if at is not None and roster.entries[at].status in ("present", "virtual"):
             roster.entries[at].role = "chair" if roster.entries[at].role == "chair" else election.role
+
+
+def apply_chair_from_sentence(blocks: Iterable[Block], roster: Roster) -> None:
+    """Give the chair to the attendee in "Cllr Ash took the chair" or "that Cllr Ash should chair the meeting"."""
+    if roster.has_presider:
+        return
+    for text in (block.text for block in blocks if _mentions_chair(block.text)):
+        for person in find_known(text, roster.people, find_people(text)):
+            at = roster.find(person) if _presides(person, text) else None
+            if at is not None and roster.entries[at].status in ("present", "also_present", "virtual"):
+                roster.entries[at].role = "chair"
+                return
+
+
+def _presides(person: PersonText, text: str) -> bool:
+    """Whether a paragraph puts a person in the chair of this meeting, and the next sentence does not undo that."""
+    if not (_PRESIDES.match(text, person.end) or _PRESIDED_BY.match(text, 0, person.start)):
+        return False
+    start = person.start - len(last_sentence(text[: person.start]))
+    return not _DID_NOT_PRESIDE.search(text, start, sentence_end(text, sentence_end(text, person.end)))
 
 
 def apply_chair_from_welcome(blocks: Iterable[Block], roster: Roster) -> None:

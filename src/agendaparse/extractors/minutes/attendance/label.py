@@ -14,6 +14,7 @@ from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.minutes.attendance.chair import (
     Election,
     apply_body,
+    apply_chair_from_sentence,
     apply_chair_from_welcome,
     apply_chair_label,
     apply_civic_office,
@@ -137,12 +138,19 @@ def _settle_chair(outline: Outline, elections: Sequence[Election], roster: Roste
     apply_elections(elections, roster)
     opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
+    formalities = [block for item in outline.items[:OPENING_ITEMS] if _is_formality(item) for block in item.body]
+    apply_chair_from_sentence([*outline.preamble, *formalities], roster)
     apply_chair_from_welcome([*outline.preamble, *opening], roster)
     apply_deputy([*outline.preamble, *opening], roster)
     apply_listed_post(outline.preamble, roster)
     if not _is_committee_meeting(outline):
         apply_civic_office(roster)
     remove_absent_chair(body, roster)
+
+
+def _is_formality(item: OutlineItem) -> bool:
+    """Whether an early item is about this meeting, as the welcome and the apologies are, and reports on no other."""
+    return not item.title or any(words.search(item.title) for words in (_OPENING, _ABSENCE, _PRESENCE))
 
 
 def _is_committee_meeting(outline: Outline) -> bool:

@@ -24,7 +24,7 @@ FIRST_BLOCKS = 2  # of the first item, which may give the start time
 MAX_CLOSING_CHARS = 300  # of a block that gives the end time
 BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
 
-_CLOSING_TITLE = regex.compile(r"clos|duration", regex.IGNORECASE)
+_CLOSING_TITLE = regex.compile(r"clos|duration|meeting (?:was )?(?:concluded|ended|adjourned)", regex.IGNORECASE)
 _THIS_MEETING = regex.compile(r"(?i)(?:^\W?|, |\bthe (?:council )?)meeting\b(?! of\b)|^closed|^(?:the )?\w+ rose\b")
 
 
@@ -53,8 +53,8 @@ def read_closing(outline: Outline, date: dt.date | None) -> Closing:
     found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
     ending = [block.text for block in (*last, *outline.closing)]
     found.concluded = found.concluded or time_above_signature(ending)
-    opening = (start_time(block.text) for item in outline.items[:1] for block in item.body[:FIRST_BLOCKS])
-    found.commenced = found.commenced or next((time for time in opening if time is not None), None)
+    opening = [*outline.preamble, *(block for item in outline.items[:1] for block in item.body[:FIRST_BLOCKS])]
+    found.commenced = found.commenced or next(filter(None, (start_time(block.text) for block in opening)), None)
     dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body[:-LAST_BLOCKS], ending))
     found.next_meeting = next(filter(None, dates), None)
     return found
