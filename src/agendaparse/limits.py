@@ -5,7 +5,12 @@
 
 from typing import Final
 
+from agendaparse.errors import TooLargeError
+
 MB: Final = 2**20
+
+# Any format
+MAX_MATCHING_PAIRS: Final = 10_000  # of a paper without an item and an agenda item
 
 # PDF
 MAX_PAGES: Final = 20_000
@@ -20,6 +25,7 @@ MAX_CHARACTERS: Final = 16_000_000  # a pack of 1,000 pages has about 3 million
 MAX_LINES: Final = 500_000  # and about 60,000 lines
 MAX_TAGS: Final = 4_000_000
 MAX_TABLE_CELLS: Final = 200_000
+MAX_LINE_BARS: Final = 10_000
 MAX_MIME_PARTS: Final = 5_000
 MAX_MIME_DEPTH: Final = 20
 
@@ -31,3 +37,9 @@ MAX_TABLE_DEPTH: Final = 12
 MAX_EMBEDDING_DEPTH: Final = 4
 MAX_HEADER_LINES: Final = 40
 MAX_CONVERSION_SECONDS: Final = 120  # LibreOffice takes 1 to 5
+
+
+def check_table_size(cells: int) -> None:
+    """Raise `TooLargeError` for a table with too many cells."""
+    if cells > MAX_TABLE_CELLS:
+        raise TooLargeError.beyond("The file", MAX_TABLE_CELLS, "cells in one table")

@@ -83,6 +83,11 @@ CASES = {
         "200,000 cells",
     ),
     "ragged table": (lambda _: b"# A\n\n# B\n\n" + b"| a " * 5000 + b"|\n" + b"| a | b |\n" * 5000, "200,000 cells"),
+    "typed table": (
+        lambda _: b"Action; Owner; Target; Status\n" + b"Dredge; Ash; May; Red\n" * 100_000,
+        "200,000 cells",
+    ),
+    "bars": (lambda _: b"Green | " * 100_000, "10,000 vertical bars"),
     "long Markdown paragraph": (lambda _: b"# Minutes\n\n## Rents\n\n" + SENTENCE * 5000, "parsed"),
     "nested MIME parts": (lambda _: nested_mime(2000), "20 levels of MIME parts"),
     "MIME parts": (lambda _: nested_mime(1) + b"\n--b0\nContent-Type: image/png\n\n" * 5001, "5,000 MIME parts"),

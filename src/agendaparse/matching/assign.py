@@ -5,10 +5,12 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Final
 
+from agendaparse.matching.candidates import CandidateItems
 from agendaparse.matching.evidence import WEIGHTS, Clues, Dossier, Scorer
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.papers import MeetingName, Paper
 from agendaparse.models.common import number_key
+from agendaparse.runtime.deadline import checkpoint
 
 THRESHOLDS: Final = ((0.9, 0.4), (0.6, 0.25), (0.33, 0.12))
 """The least score, and the least margin over the next item. The surest papers are matched first."""
@@ -36,13 +38,20 @@ def assign_papers(
     for paper, item in known.items():
         dossiers[item].papers.append(paper)
     matches: dict[Paper, Match] = {}
+    candidates = CandidateItems(dossiers.values(), len(papers))
+    scorer = Scorer(meeting, ())  # a paper's own clues do not depend on the other items
     for paper in (one for one in papers if one.is_main_report and not complete):
-        scorer = Scorer(meeting, list(dossiers.values()))
-        clues = {dossier: scorer.own_clues(paper, dossier) for dossier in dossiers.values()}
+        clues = _own_clues(paper, candidates, scorer)
         if not scorer.is_reprint(paper) and not _clear(clues, THRESHOLDS[0][0], 0):
             item = items.add(paper.named_number or paper.number, next(iter(paper.titles), paper.name))
             dossiers[item], matches[paper] = Dossier(item, [paper]), Match(item, ("report",))
+            candidates.add(dossiers[item])
     return matches | _Rounds([one for one in papers if one not in matches], list(dossiers.values()), meeting).run()
+
+
+def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict[Dossier, Clues]:
+    checkpoint()
+    return {dossier: scorer.own_clues(paper, dossier) for dossier in candidates.for_paper(paper)}
 
 
 class _Rounds:
@@ -50,7 +59,8 @@ class _Rounds:
 
     def __init__(self, papers: Sequence[Paper], dossiers: Sequence[Dossier], meeting: MeetingName) -> None:
         self._scorer = Scorer(meeting, dossiers, papers)
-        self._own = {paper: {one: self._scorer.own_clues(paper, one) for one in dossiers} for paper in papers}
+        candidates = CandidateItems(dossiers, len(papers))
+        self._own = {paper: _own_clues(paper, candidates, self._scorer) for paper in papers}
         self._matches: dict[Paper, Match] = {}
         self._reprints = {paper for paper in papers if not paper.is_bound and self._scorer.is_reprint(paper)}
         self._reports = {paper for paper in papers if paper.is_main_report} - self._reprints
@@ -78,11 +88,11 @@ class _Rounds:
 
     def _all_clues(self, reports_only: bool) -> dict[Paper, dict[Dossier, Clues]]:
         self._scorer.start_round()
-        return {
-            paper: {dossier: self._scorer.shared_clues(paper, dossier) | clues for dossier, clues in own.items()}
-            for paper, own in self._own.items()
-            if paper in self._reports or not reports_only
-        }
+        return {paper: self._clues_of(paper) for paper in self._own if paper in self._reports or not reports_only}
+
+    def _clues_of(self, paper: Paper) -> dict[Dossier, Clues]:
+        checkpoint()
+        return {dossier: self._scorer.shared_clues(paper, dossier) | own for dossier, own in self._own[paper].items()}
 
     def _accept(
         self,

@@ -149,12 +149,13 @@ class Scorer:
         self._common = terms_of(meeting.council) | terms_of(meeting.committee)
         self._has_ranges = sum(dossier.page_count is not None for dossier in dossiers) > 1
         self._content: _Content | None = None
-        self._free_pages: dict[Dossier, int] = {}
+        self._with_room: dict[int, set[Dossier]] = {}  # by the number of pages
         self._fits: dict[Listed, dict[Paper, float]] = {}
 
     def start_round(self) -> None:
         """Forget what was computed from the papers of the items, because more have been matched."""
-        self._content, self._free_pages = None, {}
+        self._content = None
+        self._with_room = {}
 
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
@@ -292,9 +293,10 @@ class Scorer:
         """-1 if the item's page range cannot hold the paper, 1 if no other item's can, else 0."""
         if not self._has_ranges:
             return 0.0
-        if not self._free_pages:
-            self._free_pages = {one: one.free_pages() for one in self._dossiers}
-        fitting = [one for one, free in self._free_pages.items() if free >= max(paper.pages, 1)]
+        pages = max(paper.pages, 1)
+        if pages not in self._with_room:
+            self._with_room[pages] = {other for other in self._dossiers if other.free_pages() >= pages}
+        fitting = self._with_room[pages]
         if dossier not in fitting:
             return -1.0
         return 1.0 if len(fitting) == 1 else 0.0

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
-from agendaparse.readers.html.tables import check_table_size
+from agendaparse.limits import check_table_size
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
 MIN_COLUMNS = 3  # two may be a number and its paragraph, or a label and its value

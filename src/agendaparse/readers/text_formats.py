@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import groupby
 
 from agendaparse import limits
 from agendaparse.document import Document, Notice
@@ -14,6 +15,7 @@ from agendaparse.readers.source import Source, decode, decode_page, without_marg
 LINE_FORMATS = ("text/plain", "text/markdown")
 """The media types whose lines are cited."""
 
+_CELL_SEPARATORS = {"|": re.compile(r"\|"), "\t": re.compile("\t"), ";": re.compile(";"), "  ": re.compile("  +")}
 _MARKUP = re.compile(r"<(?:script|style)[^<]*|<[^<>]*>|;base64,[\w+/]+")
 
 
@@ -64,12 +66,26 @@ def _check_size(text: str, kind: str, name: str) -> None:
     counts = [(text.count("\f"), limits.MAX_PAGES, "pages"), (text.count("<"), limits.MAX_TAGS, "tags")]
     if kind in LINE_FORMATS:
         counts.append((text.count("\n"), limits.MAX_LINES, "lines"))
+        most_bars = max(line.count("|") for line in text.split("\n"))
+        counts.append((most_bars, limits.MAX_LINE_BARS, "vertical bars in one line"))
+        _check_regular_tables(text)
     if len(text) > limits.MAX_CHARACTERS:
         markup = sum(match.end() - match.start() for match in _MARKUP.finditer(text)) if kind != "text/plain" else 0
         counts.append((len(text) - markup, limits.MAX_CHARACTERS, "characters"))
     for count, limit, unit in counts:
         if count > limit:
             raise TooLargeError.beyond(name, limit, unit)
+
+
+def _check_regular_tables(text: str) -> None:
+    """Refuse a huge run of lines with equally many cells. The table finders take seconds to reach the limit."""
+    for separator, pattern in _CELL_SEPARATORS.items():
+        if 2 * text.count(separator) <= limits.MAX_TABLE_CELLS:
+            continue
+        widths = (len(pattern.split(line.strip(" \t|"))) for line in text.split("\n"))
+        for width, rows in groupby(widths):
+            if width > 1:
+                limits.check_table_size(sum(rows))
 
 
 def _read(text: str, kind: str) -> Document:

@@ -13,7 +13,7 @@ from agendaparse.grammar.values import has_digits
 
 _CODE = regex.compile(
     r"""(?x)
-      \(? (?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3} \d+(?:[.:/_ -]\d+)* [\s./-]?\(?\p{L}{0,3}\d?[.)]?    # ENV 01a, 2.1(b)
+      \(? (?:[\p{L}&]{1,8}[ .:/_-]{0,3}){0,3} \d++(?:[.:/_ -]\d++)*+ [\s./-]?\(?\p{L}{0,3}\d?[.)]? # ENV 01a, 2.1(b)
     | \(? \p{L} [.)]?                                                                           # (a)"""
 )
 _WORD = regex.compile(r"\p{Ll}{4}")

@@ -174,7 +174,7 @@ def _follows(
     header: regex.Pattern[str], column: RagColumn, rated: Sequence[RagColumn], columns: Sequence[RagColumn]
 ) -> bool:
     """Whether an unrated column with such a header is between the first rated column and this one."""
-    return any(header.search(c.header) for c in columns[rated[0].index : column.index] if c not in rated)
+    return any(header.search(c.header) and c not in rated for c in columns[rated[0].index : column.index])
 
 
 def _is_product(column: RagColumn, columns: Sequence[RagColumn]) -> bool:

@@ -33,7 +33,7 @@ _COLUMN_ENTRY = regex.compile(
     regex.VERBOSE,
 )
 _INFINITIVE = regex.compile(r"\bto\s+\p{Ll}")  # "ACTION BY: Clerk to write to the club"
-_NAMES_ONLY = regex.compile(r"\p{Lu}[\p{L}'’.-]*(?:(?:\s|\s?[,/&+]\s?)(?:and|of|the|\p{Lu}[\p{L}'’.-]*))*\s*\.?")
+_NAMES_ONLY = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?:(?:\s|\s?[,/&+]\s?)(?:and|of|the|\p{Lu}[\p{L}'’.-]*+))*+\s*\.?")
 _STATUS = regex.compile(  # in the action column, but not an owner
     r"on[\s-]*going|(?:to\s+)?noted?|complet(?:ed?|ion)|done|closed|open|pending|in\s+progress", regex.IGNORECASE
 )

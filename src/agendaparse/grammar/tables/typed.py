@@ -19,6 +19,8 @@ from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, re
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
 from agendaparse.grammar.text import contains_any
+from agendaparse.limits import check_table_size
+from agendaparse.runtime.deadline import checkpoint
 
 MAX_HEADER_CHARS = 40  # in one cell
 MAX_SKIPPED_LINES = 3  # empty lines and rules between two rows
@@ -177,6 +179,8 @@ class _Rows:
                 continue
             if not self._add(index):
                 break
+            check_table_size(self._width * len(self._rows))
+            checkpoint()
         if self._is_spaced and self._width >= MIN_COLUMNS and not self._is_whole():
             return []
         body = [join_cells(row, self._width) for row in self._rows[1:]]
@@ -207,8 +211,8 @@ class _Rows:
         if cells == self._header:
             return True
         return (
-            _is_header(cells)
-            and not _is_rated(cells)
+            not _is_rated(cells)
+            and _is_header(cells)
             and ("status" in map(column_role, cells) or all(map(may_be_header, cells)))
         )
 

@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import TYPE_CHECKING
 
-from agendaparse import limits
 from agendaparse.document import Block, Box, Cell, Shape, Spans, Table
-from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
+from agendaparse.limits import check_table_size
 from agendaparse.readers.html.styles import background_of, read_colour
 from agendaparse.readers.invisible import WHITE
 
@@ -65,12 +64,6 @@ def check_table_sizes(root: HtmlElement) -> None:
     """Raise `TooLargeError` if a table in a tree has too many cells, before any time is spent on them."""
     for table in root.iter("table"):
         check_table_size(int(table.xpath(_CELL_COUNT)))
-
-
-def check_table_size(cells: int) -> None:
-    """Raise `TooLargeError` for a table with too many cells."""
-    if cells > limits.MAX_TABLE_CELLS:
-        raise TooLargeError.beyond("The file", limits.MAX_TABLE_CELLS, "cells in one table")
 
 
 def continues_table(element: HtmlElement, above: Table, table: Table) -> bool:

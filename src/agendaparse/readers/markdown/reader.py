@@ -20,9 +20,9 @@ from agendaparse.document import Document
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_wrapped_number
 from agendaparse.grammar.tables.typed import find_typed_tables
+from agendaparse.limits import check_table_size
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
-from agendaparse.readers.html.tables import check_table_size
 from agendaparse.readers.markdown.emphasis import tag_emphasis, with_explicit_emphasis
 from agendaparse.readers.markdown.tables import (
     FENCE,

@@ -17,6 +17,7 @@ from agendaparse.grammar.meetings.closing_words import end_time
 from agendaparse.grammar.meetings.paper_words import cues_in
 from agendaparse.split.pages.first_pages import HEAD_BLOCKS, looks_like_minutes
 
+MAX_TITLE_CHARS = 2000  # the pattern is slow on a much longer block
 MAX_PAGES_BEFORE_RECORD = 4  # a cover, a disclaimer and the contents
 
 _OTHER_TITLES = frozenset(
@@ -86,7 +87,7 @@ def _opens_with_title(texts: Sequence[str]) -> bool:
     for text in texts[:HEAD_BLOCKS]:
         if is_agenda_heading(text) or starts_present_list(text) or not _OTHER_TITLES.isdisjoint(cues_in(text)):
             return False
-        if _TITLE.fullmatch(text):
+        if _TITLE.fullmatch(text[:MAX_TITLE_CHARS]):
             return True
     return False
 

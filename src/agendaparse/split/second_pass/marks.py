@@ -109,7 +109,10 @@ class Titles:
         return None
 
     def _entries_about(self, words: Set[str]) -> list[Entry]:
-        indexes = {index for word in words for index in self._with_word.get(word, ())}
+        # An entry needs more than half of the words, so it has one of the rarer half.
+        by_rarity = sorted(words, key=lambda word: len(self._with_word.get(word, ())))
+        rarer = by_rarity[: (len(words) + 1) // 2]
+        indexes = {index for word in rarer for index in self._with_word.get(word, ())}
         entries = (self._entries[index] for index in sorted(indexes))
         return [entry for entry in entries if _is_same_subject(words, entry.words)]
 
