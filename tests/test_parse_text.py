@@ -39,3 +39,15 @@ def test_parse_points_to_parse_text(text):
         parse(text)
     assert len(str(caught.value)) < 150
     assert len("".join(traceback.format_exception(caught.value))) < 3000
+
+
+def test_json_without_nulls_loads_again():
+    pack = parse_text(TEXT)
+    assert pack.from_json(pack.model_dump_json(exclude_none=True)) == pack
+
+
+@pytest.mark.parametrize("text", ["Hello", "The ferry leaves at noon.", "This report is to follow."])
+def test_a_short_text_without_records_says_so_but_needs_no_review(text):
+    pack = parse_text(text)
+    assert "nothing-recognised" in [diagnostic.code for diagnostic in pack.diagnostics]
+    assert not pack.needs_review

@@ -5,6 +5,7 @@ import json
 
 import pikepdf
 import pytest
+from reportlab.pdfgen.canvas import Canvas
 from typer.testing import CliRunner
 
 import agendaparse
@@ -87,3 +88,28 @@ def test_corrections_to_other_parts_raise_no_warning(tmp_path):
     pack, full = (agendaparse.parse(FILES[0], parts=parts, corrections=saved) for parts in (["agenda"], None))
     assert (pack.diagnostics, pack.quality) == (full.diagnostics, full.quality)
     assert (len(pack.corrections), len(full.corrections)) == (0, 1)
+
+
+@pytest.mark.parametrize(("part", "count"), [("meeting", 1), ("agenda", 0)])
+def test_the_first_pages_give_the_warnings_of_a_full_parse(part, count):
+    undated = [
+        "Elmbury Town Council",
+        "Pier Committee",
+        "You are summoned to a meeting.",
+        "AGENDA",
+        "1. Apologies",
+        "2. Fees",
+    ]
+    report = ["Agenda Item 2", "Report to: Pier Committee", "Subject: Fees", "Recommendation: That the fees rise."]
+    pages = [undated, report, *([f"Kiosk {letter} pays by the week."] for letter in "ABCDEFGH")]
+    canvas = Canvas(io.BytesIO())
+    for lines in pages:
+        for row, line in enumerate(lines):
+            canvas.drawString(72, 720 - 30 * row, line)
+        canvas.showPage()
+    data = canvas.getpdfdata()
+    pack = agendaparse.parse(data, parts=part)
+    expected = [found for found in agendaparse.parse(data).diagnostics if found.part == part]
+    assert (pack.quality, len(expected)) == (None, count)
+    assert [found for found in pack.diagnostics if found.part] == expected
+    assert pack.needs_review is bool(count)

@@ -151,7 +151,7 @@ class Where(Model):
     geometry (Markdown, file properties), those fields are null.
     """
 
-    page: PdfPage | None = Field(description="PDF page, from 1; null where the source has no pages.")
+    page: PdfPage | None = Field(default=None, description="PDF page, from 1; null where the source has no pages.")
     label: str | None = Field(default=None, description="Printed page number, or null.")
     bbox: BBox | None = Field(
         default=None,

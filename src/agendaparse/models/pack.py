@@ -109,6 +109,13 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         description="The parts that were requested, or null for a full parse. Other parts are then empty.",
     )
 
+    @property
+    def needs_review(self) -> bool:
+        """Whether a person should check it. Without a `quality`, it says whether what was read gave a warning."""
+        if self.quality is not None:
+            return self.quality.needs_review
+        return any(diagnostic.severity != "info" for diagnostic in self.diagnostics)
+
     def item(self, number: str | int) -> AgendaItem | None:
         """Find an agenda item by its number.
 

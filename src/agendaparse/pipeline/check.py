@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.checks.completeness.findings import about
+from agendaparse.checks.completeness.front_sheet import check_front_sheet
+from agendaparse.checks.completeness.parts import check_parts
 from agendaparse.checks.counted_pages import check_counted_pages
 from agendaparse.checks.coverage import check_coverage
 from agendaparse.checks.minutes import check_minutes
@@ -12,6 +14,7 @@ from agendaparse.checks.rag import check_rag_tables
 from agendaparse.checks.readings import check_attendance, check_minute_headings, check_outline, check_title_block
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
 
@@ -33,8 +36,17 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
         *(ctx.guarded(check_completeness, pack) or ()),
     ]
+    if pack.parts is not None:
+        found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
     diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
     return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
+
+
+def _check_front_parts(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
+    """What a full parse reports about the front sheet, for those of its parts that were requested."""
+    front = with_front_sheet(pack, labelled, ctx)
+    found = (*check_front_sheet(front), *check_parts(front))
+    return [diagnostic for diagnostic in found if diagnostic.part in (pack.parts or ())]
 
 
 def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:

@@ -56,6 +56,14 @@ def extract_pack(
     )
 
 
+def with_front_sheet(pack: models.AgendaPack, labelled: LabelledPack, ctx: Context) -> models.AgendaPack:
+    """Add the meeting and the text of the front sheet, which the checks need even if the caller does not."""
+    joins = joins_among(labelled.text_blocks())
+    sections = tuple(_section(paper, joins, ctx) for paper in labelled.papers if paper.kind == "front_sheet")
+    meeting = pack.meeting or extract_meeting(labelled.front, ctx)
+    return pack.model_copy(update={"meeting": meeting, "sections": sections})
+
+
 def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
     from agendaparse.extractors.minutes.records import extract_minutes
     from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals

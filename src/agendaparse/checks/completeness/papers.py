@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.models import AgendaPack, Diagnostic, Section
+from agendaparse.utils.plurals import plural
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
 OPENING_WORDS = 50  # about a letterhead and a title
@@ -57,11 +58,13 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
 
 def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
     """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
-    if len(words) >= MIN_WORDS:
+    if words:
+        is_expected = len(words) >= MIN_WORDS and _promises_records(" ".join(words[:OPENING_WORDS]))
+        length = f"{len(words)} {plural('word', len(words))}"
         yield Diagnostic(
             code="nothing-recognised",
-            severity="warning" if _promises_records(" ".join(words[:OPENING_WORDS])) else "info",
-            message=f"No meeting, minutes, report, RAG table or work plan was found in {len(words)} words of text.",
+            severity="warning" if is_expected else "info",
+            message=f"No meeting, minutes, report, RAG table or work plan was found in {length} of text.",
             counts={"words": len(words)},
         )
 
