@@ -26,6 +26,7 @@ nav:
       - tables.md
       - text.md
       - ocr.md
+      - in-your-application.md
   - Checking and correcting:
       - review.md
       - inspect.md

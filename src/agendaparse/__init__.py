@@ -92,6 +92,7 @@ if TYPE_CHECKING:
     )
     from agendaparse.profiles import Profile
     from agendaparse.readers.pdf.lock import pdfium_lock
+    from agendaparse.runtime.caches import clear_caches
     from agendaparse.triage import check
 
 __version__ = VERSION
@@ -159,6 +160,7 @@ __all__ = [
     "WorkPlanEntry",
     "__version__",
     "check",
+    "clear_caches",
     "extract_agenda",
     "extract_membership",
     "extract_minutes",
@@ -179,6 +181,7 @@ if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import 
 _FUNCTION_MODULES = {
     "Profile": "agendaparse.profiles",
     "check": "agendaparse.triage",
+    "clear_caches": "agendaparse.runtime.caches",
     "extract_agenda": "agendaparse.extract",
     "extract_membership": "agendaparse.extract",
     "extract_minutes": "agendaparse.extract",

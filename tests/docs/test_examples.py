@@ -21,6 +21,16 @@ NEED_AN_ARCHIVE = (
     "getting-started.md", "archives.md", "queries.md", "search.md", "export.md", "archive-linking.md",
 )  # fmt: skip
 
+BINARY_FILES = """
+import gzip, tempfile, typing, zipfile
+import agendaparse
+
+def needs_review(file: typing.IO[bytes], archive: zipfile.ZipFile) -> bool:
+    agendaparse.extract_agenda(archive.open("agenda.pdf"), timeout=5)
+    agendaparse.parse([tempfile.SpooledTemporaryFile(), tempfile.NamedTemporaryFile(), gzip.open("pack.gz")])
+    return agendaparse.parse(file).needs_review
+"""
+
 
 @pytest.fixture
 def _folder_with_a_pack(tmp_path, monkeypatch):
@@ -32,7 +42,8 @@ def _folder_with_a_pack(tmp_path, monkeypatch):
 
 
 def page_case(page):
-    return pytest.param(page, marks=[pytest.mark.extended] if "langchain_core" in PAGES[page] else [])
+    needs_dev_extra = "langchain_core" in PAGES[page] or "fastapi" in PAGES[page]
+    return pytest.param(page, marks=[pytest.mark.extended] if needs_dev_extra else [])
 
 
 @pytest.mark.sweep(every=4)
@@ -62,6 +73,7 @@ def test_mypy_accepts_the_examples_and_rejects_a_misspelt_name(tmp_path):
     for page, blocks in EXAMPLES.items():
         module = "example_" + re.sub(r"\W", "_", page)
         (tmp_path / f"{module}.py").write_text("\n".join(source_of(*block) for block in blocks), "utf8")
+    (tmp_path / "binary_files.py").write_text(BINARY_FILES)
     (tmp_path / "misspelt.py").write_text("import agendaparse\n\nagendaparse.prase('pack.pdf')\n")
     command = [sys.executable, "-m", "mypy", "--strict", "--pretty", *map(str, tmp_path.glob("*.py"))]
     output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout

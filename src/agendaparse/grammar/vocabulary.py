@@ -25,6 +25,7 @@ from typing import Any, Generic, Literal, ParamSpec, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
+from agendaparse.runtime.caches import register_cache
 
 T = TypeVar("T")
 P = ParamSpec("P")
@@ -92,7 +93,7 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
     """Like `lru_cache`, with the active vocabulary as part of the key."""
 
     def decorate(function: Callable[P, T]) -> Callable[P, T]:
-        built_in: Callable[..., T] = lru_cache(maxsize=maxsize)(function)
+        built_in = lru_cache(maxsize=maxsize)(function)
 
         @lru_cache(maxsize=maxsize)
         def by_vocabulary(_: Vocabulary, *args: Any, **kwargs: Any) -> T:
@@ -104,6 +105,8 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
                 return built_in(*args, **kwargs) if kwargs else built_in(*args)  # which copies no dictionary
             return by_vocabulary(vocabulary, *args, **kwargs)
 
+        register_cache(built_in.cache_clear)
+        register_cache(by_vocabulary.cache_clear)
         return look_up
 
     return decorate

@@ -1,0 +1,39 @@
+"""Empty the caches that hold text from papers.
+
+The rules memoise their answers about a line, because several stages ask the same question. By convention, a cache with
+a size limit (`lru_cache`) depends on the input, and one without (`cache`) holds only the library's own data.
+"""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Callable
+from functools import lru_cache
+
+_CACHE_TYPE = type(lru_cache(len))
+_PARSING_PACKAGES = tuple(
+    f"agendaparse.{package}."
+    for package in "checks document extractors grammar layout matching merge models pipeline readers split".split()
+)
+
+_inner_caches: list[Callable[[], None]] = []
+
+
+def register_cache(clear: Callable[[], None]) -> None:
+    """Add a cache that is not a global of its module, and so would not be found."""
+    _inner_caches.append(clear)
+
+
+def clear_caches() -> None:
+    """Forget the lines and names that earlier parses left in the parser's caches.
+
+    The caches have a fixed number of entries and make later parses a little faster. Call this after a confidential
+    paper. It is safe while another thread parses.
+    """
+    for clear in _inner_caches:
+        clear()
+    for name, module in sys.modules.copy().items():
+        if name.startswith(_PARSING_PACKAGES):
+            for value in vars(module).copy().values():
+                if type(value) is _CACHE_TYPE and value.cache_info().maxsize is not None:
+                    value.cache_clear()

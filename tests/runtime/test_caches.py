@@ -1,0 +1,29 @@
+"""`clear_caches` leaves no text of a paper in the parser."""
+
+import gc
+
+import pytest
+
+import agendaparse
+from tests.runtime.papers import TEXT
+
+SURNAME = "Quillfeather"
+
+
+def is_in_memory(word):
+    """Whether any object refers to a longer string with a word. The collector does not list tuples of strings."""
+    gc.collect()
+    objects = gc.get_objects()
+    while objects:
+        objects = [child for child in gc.get_referents(*objects) if not gc.is_tracked(child)]
+        if any(type(child) is str and word.lower() in child.lower() and child != word for child in objects):
+            return True
+    return False
+
+
+@pytest.mark.extended
+def test_a_name_is_forgotten():
+    agendaparse.parse_text(TEXT.decode().replace("Finch", SURNAME).replace("slipway", SURNAME))
+    assert is_in_memory(SURNAME)
+    agendaparse.clear_caches()
+    assert not is_in_memory(SURNAME)

@@ -1,0 +1,60 @@
+"""The caller's exceptions pass through the guards that contain our own failures."""
+
+import signal
+
+import pytest
+
+import agendaparse
+from tests.runtime.papers import PDF, TEXT
+from tests.systems import needs_signals
+
+LABEL_ITEM = "agendaparse.extractors.minutes.label._label_item"
+GUARDED = [
+    LABEL_ITEM,
+    "agendaparse.extractors.minutes.attendance.label._roster_of",
+    "agendaparse.pipeline.check.check_minutes",
+    "agendaparse.readers.pdf.guard._contents",
+    "agendaparse.readers.pdf.layers._layers_off",
+    "agendaparse.readers.pdf.read_tags",
+    "pdfplumber.pdf.PDFDocument",  # pdfplumber wraps the exception in its own
+]
+
+
+class JobCancelledError(Exception):
+    pass
+
+
+def raising(error):
+    def fail(*_):
+        raise error
+
+    return fail
+
+
+@needs_signals
+@pytest.mark.parametrize("function", GUARDED)
+def test_an_exception_from_a_signal_handler_ends_the_parse(function, monkeypatch):
+    monkeypatch.setattr(function, lambda *_, **__: signal.raise_signal(signal.SIGUSR1))
+    previous = signal.signal(signal.SIGUSR1, raising(RuntimeError("time is up")))
+    try:
+        with pytest.raises(RuntimeError, match="time is up"):
+            agendaparse.parse(PDF, engine="pdfplumber")
+    finally:
+        signal.signal(signal.SIGUSR1, previous)
+
+
+@pytest.mark.parametrize("error", [JobCancelledError, TimeoutError])
+def test_an_exception_that_cannot_be_our_bug_ends_the_parse(error, monkeypatch):
+    monkeypatch.setattr(LABEL_ITEM, raising(error))
+    with pytest.raises(error):
+        agendaparse.parse(TEXT)
+
+
+def test_a_bug_is_contained_even_while_the_caller_handles_a_timeout(monkeypatch):
+    monkeypatch.setattr(LABEL_ITEM, raising(RuntimeError))
+    try:
+        raise TimeoutError
+    except TimeoutError:
+        pack = agendaparse.parse(TEXT)
+    assert pack.minutes[0].attendance
+    assert "extractor-failed" in pack.quality.reasons
