@@ -88,10 +88,9 @@ def test_foreign_keys_resolve(rows):
                 assert row[POLYMORPHIC] in ids[row["record_table"]]
 
 
-def test_every_column_is_filled_by_the_example():
+def test_every_column_is_filled_by_the_example(pack):
     limits = {"target": "<10%", "actual": "<5%"}
     bounded = m.RagRow(history=[m.RagPeriod(period="Q1 2030/31", **limits)], **limits)
-    pack = example.pack()
     tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]))
     rows = rows_of(pack.model_copy(update={"rag_tables": tables}))
     empty = {

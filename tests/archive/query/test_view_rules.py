@@ -116,7 +116,8 @@ def test_a_plan_for_distant_years_is_not_a_paper_of_the_meeting_in_its_folder(tm
     rows = f"| Meeting | Item |\n|---|---|\n| 3 June {year} | Tolls |\n| 8 July {year} | Buoys |\n"
     papers = {"all/report.md": report("Quay Sale"), "all/plan.md": f"Appendix 1\n\n# Work Programme\n\n{rows}"}
     with archive_of(tmp_path, papers) as opened:
-        assert [bool(row["meeting_date"]) for row in opened.tables.work_plan_entries.rows()] == [is_placed] * 2
+        assert len(opened.tables.work_plan_entries) == 2
+        assert bool(opened.tables.work_plan_entries.where(meeting_date="2030-06-04")) == is_placed
 
 
 def test_a_decision_has_the_number_of_its_minute(archive):

@@ -205,7 +205,7 @@ def _may_be_in(file: StoredFile, meeting: MeetingName) -> bool:
     own = _main_meeting(file)
     if own.council and meeting.council and own.council != meeting.council:
         return False
-    if own.date is None and _plans_other_years(file, meeting.date):
+    if own.date in (None, *file.planned_dates) and _plans_other_years(file, meeting.date):
         return False
     is_earlier = bool(own.date and meeting.date and own.date < meeting.date)
     return file.is_appendix or is_earlier or own.date is None or own.agrees(meeting) or bool(file.minutes)

@@ -34,6 +34,9 @@ _DATE = regex.compile(r"\d{1,2}/\d{1,2}/\d{2,4}")
 _BREAK_IN_WORD = regex.compile(r"(?<=\p{L}{4}) (?=(?:[b-hj-z]|[bcdfghjklmnpqrstvwxz]{2})(?:\s|$))")
 _NO_FIGURE = regex.compile(r"(?i)[-–—]|n/?a|nil|none|tb[acd]|free(?: of charge)?|no (?:charge|fee|cost)")
 _AMOUNT = regex.compile(r"[-(]?(?:\d{1,3}(?:,\d{3})+(?:\.\d+)?|(?:0|\d{3,9})\.\d+)\)?")  # unlike "1.2" or "31.03"
+_GROUP_LABEL = regex.compile(
+    r"(?:\p{L}{1,12} ?){0,2}\d\d?(?:\.\d\d?)?[.:)]?|(?:\p{L}{1,12} )?\p{Lu}[.:)]?"
+)  # "2", "Aim B"
 _MINUS_SIGNS = ("-", "–", "−")
 MAX_HEADER_ROWS = 3
 MAX_ROWS_TO_UNITS = 7  # in a header that ends with a row of units
@@ -255,6 +258,8 @@ def _count_header_rows(rows: Sequence[Sequence[Cell]]) -> int:
         count = above_numbers
     while count and is_heading_row(rows[count - 1]) and not (_spans_table(rows[count - 1]) and first >= count):
         count -= 1  # the heading of the first group, unless it is a caption above the column headers
+    if count > first + 1 and is_labelled_heading_row(rows[count - 1]):
+        count -= 1
     return count
 
 
@@ -291,6 +296,15 @@ def is_heading_row(row: Sequence[Cell]) -> bool:
     if len(filled) != 1 or len(filled[0].text.split()) > MAX_GROUP_WORDS or names_unit(filled[0].text):
         return False
     return _spans_table(row) or (filled[0].bold and not is_period(filled[0].text))
+
+
+def is_labelled_heading_row(row: Sequence[Cell]) -> bool:
+    """Whether a row has only a label in its first column and an emphasised heading beside it: "B | Safer streets"."""
+    if len(row) < 2 or row[0].column or any(cell.text for cell in row[2:]):
+        return False
+    label, heading = row[:2]
+    is_emphasised = heading.bold or (heading.fill is not None and heading.fill == label.fill)
+    return is_emphasised and _GROUP_LABEL.fullmatch(label.text) is not None and is_heading_row(row[1:])
 
 
 def _spans_table(row: Sequence[Cell]) -> bool:

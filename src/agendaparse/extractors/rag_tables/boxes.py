@@ -173,6 +173,8 @@ def _is_value(cell: Cell, label: str) -> bool:
         )
     if _is_value_label(label):
         return _VALUE_TEXT.fullmatch(text) is not None
+    if read_named(cell, standalone=True) and not is_known_header(label):
+        return False  # the title "Letters answered within timescale" beside "RED"
     return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _is_value_label(text)
 
 

@@ -27,10 +27,16 @@ def fill_name(cell: Cell) -> str | None:
 
 
 def text_colour_status(cell: Cell) -> Status | None:
-    """Red, amber or green, if a short text is printed in that colour."""
+    """Red, amber or green, if a short text is printed in that colour. A line in each of the three is a key."""
     style = cell.blocks[0].style if cell.blocks and len(cell.text) <= MAX_COLOURED_TEXT else None
     colour = name_colour(style.colour) if style is not None and style.colour else None
-    return colour if colour in GRADES else None
+    if colour not in GRADES:
+        return None
+    runs = (
+        run for block in cell.blocks for line in block.lines for run in line.runs if any(map(str.isalnum, run.text))
+    )
+    styles = [*(run.style for run in runs), *(block.style for block in cell.blocks if block.style)]
+    return None if {name_colour(other.colour) for other in styles} >= GRADES else colour
 
 
 def light_in(cell: Cell) -> Status | None:

@@ -12,6 +12,9 @@ _PREFIX_AND_NUMBER = regex.compile(r"(?P<prefix>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]
 _NUMBERED = regex.compile(
     r"""(?:
           (?P<ref>\p{Lu}{1,6}(?:[ /-]\p{Lu}{1,4})?[ ._/-]?\d+(?:[._/-]\d+)*\p{L}?)[.:]?     # KPI 4, CS-01a
+        | (?P<ref>\p{Lu}{1,6}\ (?i:ref)[.:]?\ ?\d+(?:[._/-]\d+)*\p{L}?)[.:]?                # HP Ref 4
+        | (?i:ref(?:erence)?(?:\.?\ no)?)[.:\ ]{1,3}
+            (?P<ref>(?:\p{Lu}{1,6}[ ._/-]?)?\d+(?:[._/-]\d+)*\p{L}?)[.:]?                   # Ref: HP4
         | (?P<ref>\d+(?:\.\d+)+\p{L}?)[.:]?                                                 # 1.2
         | (?P<ref>\d{1,3}\.?\ ?\(?\p{L})\)                                                  # 1. A)  2(b)
         | (?P<ref>\d{1,3}\.\p{L})[.:]?                                                      # 1.a

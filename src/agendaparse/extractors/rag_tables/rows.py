@@ -18,6 +18,7 @@ from agendaparse.extractors.common.printed_tables import (
     cells_by_column,
     has_content,
     is_heading_row,
+    is_labelled_heading_row,
     read_header,
 )
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
@@ -165,8 +166,8 @@ class _BodyReader:
             self.rows[-1].own = [*self.rows[-1].own, *own]
         elif self.rows and len(own) < len(cells) and (columns := self._columns_around(own)):
             self._add_inner_row(own, columns)
-        elif len(own) == len(cells) and _is_group_heading(own):
-            self._group = CONTINUED.sub("", next(cell.text for cell in own if cell.text))
+        elif len(own) == len(cells) and (_is_group_heading(own) or _is_labelled_group(own, below)):
+            self._group = CONTINUED.sub("", " ".join(cell.text for cell in own if cell.text))
         else:
             self.rows.append(BodyRow(dict(cells), own, self._group))
             self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
@@ -256,6 +257,15 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
         return False  # a bold title beside a blank coloured cell is a row with a status
     banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
     return is_heading_row(row) or banded
+
+
+def _is_labelled_group(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
+    """Whether a row is a heading with a label. Where every title is bold, it may be an action that has no rating."""
+    if not is_labelled_heading_row(row) or not _is_group_heading(row[1:]):
+        return False
+    if len(row) == 2:
+        return row[1].colspan > 1
+    return len(below) > 1 and not below[1].bold
 
 
 def _remove_banding(rows: Sequence[BodyRow]) -> None:

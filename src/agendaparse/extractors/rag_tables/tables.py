@@ -25,6 +25,7 @@ from agendaparse.extractors.rag_tables.wide_sheets import with_sheets_joined
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.split import Paper
@@ -32,6 +33,7 @@ from agendaparse.split import Paper
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
 _STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", regex.IGNORECASE)
 _CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
+_CLOSING_SECTIONS = ("background_papers", "contacts")
 _BOX_LABELS = ("status", "rag", "rating", "target")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
@@ -66,8 +68,10 @@ class FoundRagTable:
         if header.captions:
             return CONTINUED.sub("", header.captions[-1]), None
         nearest = next((block for block in self.headings if block.label or not _is_front_matter(block.text)), None)
+        if nearest is not None and heading_kind(nearest.text) in _CLOSING_SECTIONS:
+            nearest = None  # the table is attached after the report
         first = next(filter(None, header.columns), "")
-        heads_titles = first == header.columns[self.structure.fields["title"]]
+        heads_titles = first == header.columns[self.structure.fields["title"]] and column_role(first) != "ref"
         if heads_titles and names_subject(first) and (" " in first or nearest is None):
             return first, None
         return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)

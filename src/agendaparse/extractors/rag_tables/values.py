@@ -12,6 +12,7 @@ from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
+from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
 from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.structure import RagStructure
@@ -19,15 +20,18 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
-from agendaparse.grammar.tables.status import Direction, Status, has_words, read_status
+from agendaparse.grammar.tables.status import Direction, Status, has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import has_digits
 from agendaparse.models.rag import StatusSource
 
 _TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cyfanswm", regex.IGNORECASE)
 _ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
-_WORDED_FIELDS: tuple[ColumnRole, ...] = ("title", "commentary", "lead", "partners")
+_NAME_FIELDS: tuple[ColumnRole, ...] = ("lead", "partners")
+_WORDED_FIELDS: tuple[ColumnRole, ...] = ("title", "commentary", *_NAME_FIELDS)
+_NO_DATE = regex.compile(r"[-–—]*|n/?a|none|no change|unchanged", regex.IGNORECASE)
 MIN_CONTRADICTIONS = 2  # rows whose words and colour disagree; one is a slip
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
 
@@ -106,11 +110,15 @@ def _row_values(structure: RagStructure) -> list[Values]:
     group: str | None = None
     worded = {role: column for role in _WORDED_FIELDS if (column := structure.column(role))}
     themed = {role for role, column in worded.items() if start_with_themes(column.cells)}
+    leads = LeadSeparator([column.cells for role, column in worded.items() if role in _NAME_FIELDS])
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
         for role, column in worded.items():
             if values[role]:
-                values[role] = separated_text(row.cells[column.index], has_themes=role in themed)
+                cell = row.cells[column.index]
+                text = separated_text(cell, has_themes=role in themed)
+                values[role] = leads.separate(text, cell) if role in _NAME_FIELDS else text
+        values["due"] = _due(row, structure)
         values["title"] = _full_title(values["title"], row, structure)
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
@@ -119,6 +127,17 @@ def _row_values(structure: RagStructure) -> list[Values]:
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
+
+
+def _due(row: BodyRow, structure: RagStructure) -> str | None:
+    """A row's last deadline, which is the original one unless it was revised. "Red" in that column is not one."""
+    last = structure.fields.get("due")
+    if last is None:
+        return None
+    earlier = [column.index for column in structure.columns[:last] if column.role == "due"]
+    texts = [row.text(index) for index in (last, *reversed(earlier))]
+    due = next((text for text in texts if not _NO_DATE.fullmatch(text)), texts[0])
+    return due if due and (has_digits(due) or not rag_grade(due)) else None
 
 
 def _full_title(title: str | None, row: BodyRow, structure: RagStructure) -> str | None:

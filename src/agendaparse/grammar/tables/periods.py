@@ -57,8 +57,9 @@ _NAMED_PERIOD = regex.compile(
 )
 _DATED_PERIOD = regex.compile(
     rf"""\b(?:
-          (?:as\ at|as\ of|position\ at|(?:ending|ended|end\ of|up\ to)(?:\ the\ end\ of)?)
-          \ {_DAY},?\ {_ONE_OR_TWO_YEARS}                       # as at 30 June 2031
+          (?:(?:as\ |position\ )?at|as\ o[fn]|(?:ending|ended|end\ of|up\ to)(?:\ the\ end\ of)?)
+          \ (?: {_DAY},?\ {_ONE_OR_TWO_YEARS}                   # as at 30 June 2031
+              | \d\d?[/.-]\d\d?[/.-](?:20)?\d\d\b )             # at 30/06/31
         | {_DAY}(?:\ \d{{4}})?\s*(?:-|–|to)\s*{_DAY}\ {_ONE_OR_TWO_YEARS}  # April to June 2031
     )""",
     regex.IX,

@@ -5,6 +5,7 @@ The statuses show where such a table is and where it ends. Every format uses thi
 
 from __future__ import annotations
 
+import csv
 from bisect import bisect
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
@@ -32,7 +33,8 @@ _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
 _CUE_HINTS = ("red", "amber", "green", "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
-_DELIMITERS = tuple(map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";", r"(?<!\d),|,(?!\d{3})")))
+_COMMA = regex.compile(r"(?<!\d),|,(?!\d{3})")  # not that of "1,200"
+_DELIMITERS = (*map(regex.compile, (rf"(?<!\\)[{_BARS}]", r"\t", r" [-–—] ", ";")), _COMMA)
 _GAP = regex.compile(r"\s{2,}|\t")
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
 _NOT_A_HEADER = regex.compile(r": |\p{L}{4}\.$|^\d{1,3}[.)]?$")
@@ -123,10 +125,20 @@ def _with_borders(lines: Sequence[str], first: int, last: int) -> range:
 def _split(lines: Sequence[str], delimiter: regex.Pattern[str], header: int, index: int) -> list[str]:
     """The cells between the delimiters of a line, without outer bars if the header has them."""
     line = lines[index].strip(" ")
+    if delimiter is _COMMA and len(cells := _csv_cells(line)) == len(_csv_cells(lines[header])):
+        return cells
     if lines[header].lstrip()[0] in _BARS:
         bar = lines[header].lstrip()[0]
         line = line.removeprefix(bar).removesuffix(bar)
     return [cell.strip().replace("\\|", "|") for cell in delimiter.split(line)]
+
+
+def _csv_cells(line: str) -> list[str]:
+    """The cells of a line as a spreadsheet saves it, with quotes around any that has a comma."""
+    try:
+        return [cell.strip() for cell in next(csv.reader([line], skipinitialspace=True))]
+    except csv.Error:  # an overlong field
+        return []
 
 
 def _align_characters(lines: Sequence[str], header: int, index: int) -> list[str]:

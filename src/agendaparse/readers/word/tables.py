@@ -20,6 +20,8 @@ MAX_SPAN = 200
 PADDING = 5.4  # points between the side of a cell and its text
 VERTICAL_PADDING = 1.5  # points above and below the text
 BORDER_WIDTH = 0.5  # points
+MAX_SHADED_CHARS = 24  # of a text whose background colours its cell; a highlighted sentence is only emphasis
+_HIGHLIGHTS = {"red": 0xFF0000, "yellow": 0xFFFF00, "green": 0x00FF00, "darkGreen": 0x008000, "blue": 0x0000FF}
 
 
 class TableSetter:
@@ -80,6 +82,8 @@ class TableSetter:
             ruled = _is_ruled(None if direct is None else direct.find(f"{W}tcBorders"), self._ruled)
             merge = None if direct is None else direct.find(f"{W}vMerge")
             fill = _fill(direct) or (self._fill if index == 0 else None)
+            if fill in (None, WHITE):
+                fill = _text_background(cell) or fill
             if merge is not None and attribute_of(merge) != "restart" and column in self._merged:
                 above, fill = self._merged[column]
                 above.rowspan += 1
@@ -190,3 +194,21 @@ def _is_ruled(borders: Element | None, otherwise: bool) -> bool:
 def _fill(properties: Element | None) -> int | None:
     """Return the background colour of a cell, or None."""
     return None if properties is None else shading(properties.find(f"{W}shd"))
+
+
+def _text_background(cell: Element) -> int | None:
+    """The colour behind all of a cell's short text: its highlight, or the shading of its runs or paragraphs."""
+    if next(cell.iter(f"{W}shd", f"{W}highlight"), None) is None:
+        return None
+    colours = set()
+    length = 0
+    for paragraph in cell.iter(f"{W}p"):
+        for run in paragraph.iter(f"{W}r"):
+            if text := (run.findtext(f"{W}t") or "").strip():
+                properties = run.find(f"{W}rPr")
+                highlight = _HIGHLIGHTS.get(child_value(properties, "highlight") or "")
+                colours.add(highlight or _fill(properties) or _fill(paragraph.find(f"{W}pPr")))
+                length += len(text)
+            if length > MAX_SHADED_CHARS:
+                return None
+    return colours.pop() if len(colours) == 1 else None

@@ -1,0 +1,94 @@
+"""The fields beside the status: reference, group, due date, leads, and the table's title and period."""
+
+import pytest
+
+import agendaparse
+from agendaparse.document import Block, Box, Cell, Line, Segment, Style
+from agendaparse.extractors.rag_tables.cells import text_colour_status
+from agendaparse.extractors.rag_tables.leads import LeadSeparator
+from agendaparse.grammar.text_widths import length_of
+from tests.extractors.rag_tables.builders import COLOURS, heading, read_one, table
+
+HEADER = ["Ref", "Action", "Lead", "Status"]
+ROWS = [["1.1", "Paint the buoys", "Works", "Green"], ["2.1", "Let the berths", "Estates", "Red"]]
+
+
+@pytest.mark.parametrize(("first", "second", "rest"), [("A", "B", "<"), ("Aim 1:", "Aim 2:", "<"), ("1.0", "2.0", "")])
+def test_a_heading_beside_a_label_is_a_group(first, second, rest):
+    safe = [f"**{first}**", "**Safe water**", rest, rest]
+    busy = [f"**{second}**", "**Busy quays**", rest, rest]
+    found = read_one(table(HEADER, safe, ROWS[0], busy, ROWS[1]))
+    assert list(found.columns) == HEADER
+    assert [row.group for row in found.rows] == [f"{first} Safe water", f"{second} Busy quays"]
+
+
+def test_an_unrated_action_among_bold_titles_is_not_a_group():
+    rows = [[ref, f"**{title}**", *rest] for ref, title, *rest in (ROWS[0], ["1.2", "Buy a tug", "", ""], ROWS[1])]
+    assert [row.ref for row in read_one(table(HEADER, *rows)).rows] == ["1.1", "1.2", "2.1"]
+
+
+@pytest.mark.parametrize(("printed", "ref"), [("Ref: QS", "QS1"), ("QS Ref ", "QS Ref 1"), ("Ref. No. ", "1")])
+def test_a_reference_may_have_the_word_ref(printed, ref):
+    rows = [[f"{printed}1|Paint the buoys", "Green"], [f"{printed}2|Let the berths", "Red"]]
+    row = read_one(table(["Action", "Status"], *rows)).rows[0]
+    assert (row.ref, row.title) == (ref, "Paint the buoys")
+
+
+@pytest.mark.parametrize(("revised", "due"), [("", "May 2031"), ("n/a", "May 2031"), ("TBC", "TBC"), ("Red", None)])
+def test_the_original_date_stands_unless_it_is_revised(revised, due):
+    rows = [["Paint the buoys", "May 2031", revised, "Red"], ["Let the berths", "May 2031", "July 2031", "Green"]]
+    found = read_one(table(["Action", "Original date", "Revised date", "Status"], *rows))
+    assert [row.due for row in found.rows] == [due, "July 2031"]
+
+
+@pytest.mark.parametrize("title", ["Permits issued by the deadline", "Boats with a known owner"])
+def test_the_title_of_a_box_does_not_label_its_status(title):
+    found = read_one(table([title, "<", "RED"], ["Latest: 61%", "Target: 75%", "Previous: 60%"], header=False))
+    assert found.columns == ("Latest", "Target", "Previous")
+
+
+def printed_cell(text):
+    boxes = {line: Box(0, 0, 10 * length_of(line, "Arial", False), 10) for line in text.split("/")}
+    lines = [Line(1, [Segment(line, box, [])]) for line, box in boxes.items()]
+    return Cell(0, 0, [Block(text=" ".join(boxes), lines=lines, style=Style("Arial", 10))])
+
+
+@pytest.mark.parametrize(
+    ("column", "expected"),
+    [
+        (["Coastguard/Works", "The Harbour and Marina Office"], "Coastguard; Works"),
+        (["Head of/Works", "The Harbour and Marina Office"], "Head of Works"),
+        (["Harbour/Master", "Harbour"], "Harbour Master"),
+        (["Harbour/Master/Coastguard", "Harbour/Master", "Coastguard"], "Harbour Master; Coastguard"),
+        (["Coastguard/RNLI", "Coastguard"], "Coastguard; RNLI"),
+    ],
+)
+def test_leads_on_separate_lines_stay_apart_unless_the_line_wrapped(column, expected):
+    cells = list(map(printed_cell, column))
+    assert LeadSeparator([cells]).separate(cells[0].text, cells[0]) == expected
+
+
+def test_a_cell_with_a_line_in_each_colour_has_no_status():
+    bands = {"R": ">9", "A": "5-9", "G": "<5"}
+    blocks = [Block(text=text, style=Style("Arial", 10, colour=COLOURS[name])) for name, text in bands.items()]
+    assert [text_colour_status(Cell(0, 0, shown)) for shown in (blocks, blocks[:1])] == [None, "red"]
+
+
+@pytest.mark.parametrize("text", ["Background Documents", "Contact Officer"])
+def test_a_closing_section_does_not_name_the_table_after_it(text):
+    assert read_one(heading(text), table(HEADER, *ROWS)).title is None
+
+
+@pytest.mark.parametrize("date", ["as of 9.7.31", "at 9th July 2031", "as at 09/07/2031"])
+def test_the_date_in_a_title_is_the_period(date):
+    assert str(read_one(heading(f"Harbour log {date}"), table(HEADER, *ROWS)).period_end) == "2031-07-09"
+
+
+def test_a_table_with_commas_is_read_as_csv():
+    text = 'Measure,Target,Actual,Status\n"Berths, let",250,200,Red\nTrips,"1,200",900,Amber\nDues,1,500,80,Green\n'
+    (found,) = agendaparse.extract_rag_tables(text=text)
+    assert [(row.title, row.target) for row in found.rows] == [
+        ("Berths, let", "250"),
+        ("Trips", "1,200"),
+        ("Dues", "1,500"),
+    ]
