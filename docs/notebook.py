@@ -16,11 +16,13 @@ from PIL import Image
 from fixtures.archive import make
 
 NOTEBOOK = Path(__file__).with_suffix(".ipynb")
+MONITORING = Path(__file__).parents[1] / "fixtures/monitoring"
 
 
-def run(folder: Path, papers: Path) -> NotebookNode:
-    """Run the notebook in a folder, on a copy of some papers. A failing cell raises an error."""
-    shutil.copytree(papers, folder / "packs", dirs_exist_ok=True)
+def run(folder: Path, *papers: Path) -> NotebookNode:
+    """Run the notebook in a folder, on a copy of some folders of papers. A failing cell raises an error."""
+    for source in papers:
+        shutil.copytree(source, folder / "packs", dirs_exist_ok=True)
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
@@ -43,5 +45,5 @@ def _reduce_colours(picture: str) -> str:
 if __name__ == "__main__":
     with tempfile.TemporaryDirectory() as scratch:
         make(Path(scratch, "samples"))
-        nbformat.write(run(Path(scratch), Path(scratch, "samples/larkholme")), NOTEBOOK)
+        nbformat.write(run(Path(scratch), Path(scratch, "samples/larkholme"), MONITORING), NOTEBOOK)
     print(f"{NOTEBOOK} ({NOTEBOOK.stat().st_size // 1024} kB)")

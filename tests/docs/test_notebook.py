@@ -23,11 +23,12 @@ def maker():
 
 
 def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) -> None:
-    stored, now = nbformat.read(maker["NOTEBOOK"], as_version=4), maker["run"](tmp_path, all_samples() / "larkholme")
+    stored = nbformat.read(maker["NOTEBOOK"], as_version=4)
+    now = maker["run"](tmp_path, all_samples() / "larkholme", maker["MONITORING"])
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
-    assert shown[1].count(["text/html"]) == 6
-    assert shown[1].count(["image/png"]) == 3
+    assert shown[1].count(["text/html"]) == 10
+    assert shown[1].count(["image/png"]) == 4
 
 
 def test_the_notebook_runs_on_a_paper_without_a_meeting(maker, tmp_path: Path) -> None:
