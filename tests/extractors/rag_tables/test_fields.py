@@ -9,6 +9,7 @@ from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.grammar.text_widths import length_of
 from tests.extractors.rag_tables.builders import COLOURS, heading, read_one, table
 
+PLAIN = Style("Arial", 10, bold=False, italic=False, colour=0)
 HEADER = ["Ref", "Action", "Lead", "Status"]
 ROWS = [["1.1", "Paint the buoys", "Works", "Green"], ["2.1", "Let the berths", "Estates", "Red"]]
 
@@ -50,7 +51,7 @@ def test_the_title_of_a_box_does_not_label_its_status(title):
 def printed_cell(text):
     boxes = {line: Box(0, 0, 10 * length_of(line, "Arial", False), 10) for line in text.split("/")}
     lines = [Line(1, [Segment(line, box, [])]) for line, box in boxes.items()]
-    return Cell(0, 0, [Block(text=" ".join(boxes), lines=lines, style=Style("Arial", 10))])
+    return Cell(0, 0, [Block(text=" ".join(boxes), lines=lines, style=PLAIN)])
 
 
 @pytest.mark.parametrize(
@@ -70,7 +71,7 @@ def test_leads_on_separate_lines_stay_apart_unless_the_line_wrapped(column, expe
 
 def test_a_cell_with_a_line_in_each_colour_has_no_status():
     bands = {"R": ">9", "A": "5-9", "G": "<5"}
-    blocks = [Block(text=text, style=Style("Arial", 10, colour=COLOURS[name])) for name, text in bands.items()]
+    blocks = [Block(text=text, style=PLAIN._replace(colour=COLOURS[name])) for name, text in bands.items()]
     assert [text_colour_status(Cell(0, 0, shown)) for shown in (blocks, blocks[:1])] == [None, "red"]
 
 

@@ -78,6 +78,8 @@ def test_a_frame_knows_the_unit_of_an_amount_column():
         ("Works (£m)", "£000|Old|New £", "Quay|1|2", [1e3, 2]),
         ("Works (£m)", "Site|Spend to date|FTE|Height|Rise %", "Quay|1|2|3.5m|4", [1e6]),
         ("Works (£m)", "Line|Old", "Levy|1;Band D (£)|2;Number of homes|3;Rise (%)|4;Cut of 2%|5", [1e6, 2, 5e6]),
+        ("Budget (£000)", "Service|Budget|Staff|Pupil numbers|Staff in post", "Quay|1|2|3|4", [1e3]),
+        ("Budget (£000)", "Service|Employees|Premises", "Quay|1|2", [1e3, 2e3]),
         ("Works after a 3% rise", "Site|Cost|Budget", "Quay|1|2.5m", [1, 2.5e6]),
         ("Works to the nearest £000", "Site|Cost", "Quay|4,000", [4000]),
         (None, "Site|Cost (000s)|Visitors (000s)", "Quay|1|2", [1e3]),

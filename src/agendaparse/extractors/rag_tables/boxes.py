@@ -154,6 +154,8 @@ def _labelled_values(box: BoxRows) -> Iterator[tuple[str, Cell]]:
             match = _LABELLED.fullmatch(block.text)
             if match and _is_value(part := replace(cell, blocks=[block.excerpt(match["value"])]), match["name"]):
                 yield match["name"], part
+        if cell is box[0][0]:
+            continue  # the title is not a label, even if it ends in "timescale"
         adjacent = ((cell.row + cell.rowspan, cell.column), (cell.row, cell.column + cell.colspan))
         values = (cells[position] for position in adjacent if position in cells)
         if (value := next((one for one in values if _is_value(one, cell.text)), None)) is not None:
@@ -173,8 +175,6 @@ def _is_value(cell: Cell, label: str) -> bool:
         )
     if _is_value_label(label):
         return _VALUE_TEXT.fullmatch(text) is not None
-    if read_named(cell, standalone=True) and not is_known_header(label):
-        return False  # the title "Letters answered within timescale" beside "RED"
     return column_role(label) in _TEXT_ROLES and bool(text) and column_role(text) is None and not _is_value_label(text)
 
 

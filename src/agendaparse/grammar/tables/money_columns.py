@@ -65,9 +65,11 @@ _MENTIONS_MONEY = regex.compile(
 _MEASURE = r"f\.?t\.?e | headcount | ratio | tax\ ?base | metres | sq\.?\ ?(?:m|ft) | m² | km | hectares | tonnes | yrs"
 _MEASURE_HEADER = regex.compile(
     rf"""(?ix) \b(?: {_MEASURE} | height | length | width | depth | distance | population
-                  | visit(?:or)?s | rate\b )s?(?!\w)
+                  | visit(?:or)?s | rate\b | (?<=\w\ ) numbers | in\ post | wte )s?(?!\w)
     | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
 )
+_STAFF_HEADER = regex.compile(r"(?i)(?:total )?(?:staff|employees|officers|people|workforce)")
+_KIND_OF_COST = regex.compile(r"(?i)\b(?:premises|transport|supplies|running|other|non|overheads|income)\b|^total$")
 _PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\brate per\b")
 _WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
 _NAMES_YEAR = regex.compile(r"(?i)\d\d|\w year\b")  # accounts may put last year's figures before the names
@@ -504,7 +506,12 @@ class _MoneyColumns:
         """Whether a column holds cheque numbers, counts or the like. Pound signs outrank a misplaced header."""
         if column == 0 and self._has_row_numbers:
             return True
-        return counts_or_measures(self._headers[column]) and not self._has_pound_signs(column)
+        header = self._headers[column]
+        return (counts_or_measures(header) or self._counts_staff(header)) and not self._has_pound_signs(column)
+
+    def _counts_staff(self, header: str) -> bool:
+        """Whether a column counts people. "Staff" does beside "Budget", but beside "Premises" it is what they cost."""
+        return _STAFF_HEADER.fullmatch(header) is not None and not any(map(_KIND_OF_COST.search, self._headers))
 
     @cached_property
     def _has_row_numbers(self) -> bool:
