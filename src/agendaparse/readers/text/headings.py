@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.titles import ANY_TITLE, NOBLE_HONORIFIC
 from agendaparse.grammar.numbers.labels import Label, parse_label
@@ -54,14 +55,14 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
         if label is None and _is_row_of_amounts(words, "" if above is None else lines[above], lines[below]):
             continue
         is_usual = read_heading(words.removesuffix(".")) is not None or is_opening_heading(words)
-        after_gap = above is None or row - above > 1 or above in found
+        after_gap = above is None or row - above > 1 or above in found or GROUP_HEADING.fullmatch(lines[above])
         after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))
         if starts_block and _heads_next_line(label, is_usual, lines[below], margins[row] - _printed_end(lines[row])):
             found.add(row)
-    for row in filled:
+    for index, row in enumerate(filled):
         if _ITEM_NOTE.fullmatch(lines[row].strip()):
-            found.update(_title_above(lines, row))
+            found.update(_title_above(lines, filled[max(index - MAX_LINES, 0) : index]))
     return found
 
 
@@ -99,11 +100,16 @@ def _is_parent(label: Label, below: Label) -> bool:
     return below.kind != label.kind and label.kind != "decimal"
 
 
-def _title_above(lines: Sequence[str], row: int) -> range:
-    """The lines of a minute's title, from its "(Item 3)" up to an empty line; empty if there are too many."""
-    top = next((at + 1 for at in range(row - 1, -1, -1) if not lines[at]), 0)
-    titled = row - top <= MAX_LINES and not any(map(_ends_as_prose, lines[top:row]))
-    return range(top if titled else row, row)
+def _title_above(lines: Sequence[str], rows: Sequence[int]) -> list[int]:
+    """The last of some rows, which are a minute's title if "(Item 3)" follows; empty if its start is not among them."""
+    title: list[int] = []
+    for row in reversed(rows):
+        if _ends_as_prose(lines[row]) and (not title or ends_clause(lines[row])):
+            return title
+        title.append(row)
+        if row == 0 or not lines[row - 1] or _split_label(lines[row])[0] is not None:
+            return title
+    return []
 
 
 def right_margins(lines: Sequence[str]) -> list[float]:

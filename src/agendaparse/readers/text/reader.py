@@ -19,11 +19,20 @@ from agendaparse.readers.printed_lines import has_printed_lines, printed_paragra
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.items import BOLD, PLAIN, text_table
+from agendaparse.readers.text.lone_labels import with_labels_joined
 from agendaparse.readers.text.member_tables import find_member_tables
+from agendaparse.readers.text.narrow_columns import with_whole_titles
+from agendaparse.readers.text.page_edges import with_furniture_apart
 from agendaparse.readers.text.pasted_pages import read_pasted_page
 from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
+from agendaparse.readers.text.spaces import (
+    with_justified_lines,
+    with_plain_spaces,
+    with_whole_first_words,
+    with_whole_ordinals,
+)
 from agendaparse.readers.text.title_grids import find_title_grids
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_rows_of_amounts
 
@@ -53,11 +62,13 @@ def read_text(text: str) -> Document:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
         A pasted meeting page has `items` instead.
     """
-    text = text.replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE)
+    text = with_plain_spaces(text).replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE)
     if items := read_pasted_page(text):
         return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
     text, tables = _take_tables(text)
-    text = with_underlined_headings(as_columns(text))
+    text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
+    if "\f" not in text:
+        text = with_furniture_apart(text)
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
     parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
     breaks = iter(_BREAK.findall(text))
@@ -96,13 +107,15 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
 
 def _with_layout_restored(text: str) -> str:
     """A text that lost its layout, with broken lines rejoined and lone labels beside their text."""
+    text = with_justified_lines(text)
     if is_ragged(text):
         # With only one empty line between all its lines, layout would take the text for double-spaced and join them.
         return "\f".join("\n\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
     if has_printed_lines(text):
         pages = map(printed_paragraphs, text.split("\f"))
         text = "\f".join("\n\n".join(join_lines(paragraph.lines) for paragraph in page) for page in pages)
-    return with_side_labels(_SPACES.sub(" ", text))
+    text = with_whole_first_words(with_labels_joined(_SPACES.sub(" ", text)))
+    return "\f".join(map(with_whole_titles, with_side_labels(text).split("\f")))
 
 
 def _lines(page_text: str) -> list[str]:

@@ -12,17 +12,18 @@ from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_cross_reference
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.values import parse_int
+from agendaparse.readers.text.early_labels import in_reading_order
+from agendaparse.readers.text.lone_labels import FIELD_LABEL, MIN_LONE_LABELS, NUMBER, is_lone_label
 
 MIN_COLUMN_SHARE = 0.1  # of the lines have columns or indents, in a text that kept its layout
-MIN_LONE_LABELS = 2  # in a text that lost it
 LABEL_GAP_CHARS = 3  # between the longest label and the values
 NUMBER_INDENT_CHARS = 7  # of the text beside a number
 MIN_PROSE_CHARS = 40
 
 _COLUMN_GAP = regex.compile(r"^ {3,}\S|\S {3,}\S")
-_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
-_LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 _DATE = regex.compile(r"\d{1,2} \p{L}+,? \d{4}\b")  # a date, whose day is not a paragraph number
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
 
@@ -36,28 +37,29 @@ def lacks_layout(text: str) -> bool:
 def with_side_labels(text: str) -> str:
     """The text with lone numbers and labels beside their text; unchanged if it has few."""
     pages = [page.split("\n") for page in text.split("\f")]
-    lone_labels = sum(_is_label(a.strip()) and not b.strip() for lines in pages for a, b in pairwise(lines[:-2]))
+    lone_labels = sum(_is_above_gap(a.strip(), b.strip()) for lines in pages for a, b in pairwise(lines[:-2]))
     indented = sum(line.startswith("  ") for lines in pages for line in lines)
     if lone_labels < MIN_LONE_LABELS or indented >= lone_labels:
         return text
     return "\f".join("\n".join(_rearranged([_GAP.sub("  ", line) for line in lines])) for lines in pages)
 
 
-def _is_label(line: str) -> bool:
-    return _NUMBER.fullmatch(line) is not None or _LABEL.fullmatch(line) is not None
+def _is_above_gap(line: str, below: str) -> bool:
+    """Whether a line is a label that an empty line, or the next number of its column, separates from its text."""
+    return is_lone_label(line) and (not below or (is_lone_label(below) and is_next_label(line, below)))
 
 
 def _is_numbered(line: str) -> bool:
     """Whether a line has its own number, and so does not belong to a number above it."""
     head = line.partition(" ")[0]
-    return not head.isalpha() and _NUMBER.fullmatch(head) is not None
+    return not head.isalpha() and NUMBER.fullmatch(head) is not None
 
 
 def _rearranged(lines: list[str]) -> list[str]:
     """The lines of a page with labels beside their text. Consecutive lone numbers take the next texts in turn."""
-    width = max((len(line) for line in lines if _LABEL.fullmatch(line)), default=0) + LABEL_GAP_CHARS
+    width = max((len(line) for line in lines if FIELD_LABEL.fullmatch(line)), default=0) + LABEL_GAP_CHARS
     page = _Page(width)
-    for group in _line_groups(lines):
+    for group in in_reading_order(list(_line_groups(lines))):
         page.add(group)
     return [*page.lines, *page.waiting]
 
@@ -76,7 +78,10 @@ class _Page:
         line = group[0]
         is_value = len(self.waiting) == 1 and self.waiting[0].endswith(":") and _DATE.match(line) is not None
         is_page_number = line.isdecimal() and not self.lines
-        if len(group) == 1 and _is_label(line) and not (is_value or is_page_number):
+        is_title = (
+            len(self.waiting) == 1 and not self.waiting[0].endswith(":") and line.endswith(":")
+        )  # "4.", "Finance:"
+        if len(group) == 1 and is_lone_label(line) and not (is_value or is_page_number or is_title):
             self._add_label(line)
         elif self.waiting and (is_value or not _is_numbered(line)):
             self._add_beside_label(group)
@@ -86,17 +91,27 @@ class _Page:
             self._add_paragraph(group)
 
     def _add_label(self, label: str) -> None:
-        if self.waiting and (label.endswith(":") or self.waiting[-1].endswith(":")):
+        if len(self.waiting) == 1 and self.waiting[0].endswith(":") and not label.endswith(":"):
+            self.lines += ("", *self.waiting)  # it introduces a list
+            self.waiting = [label]
+        elif self.waiting and (label.endswith(":") or self.waiting[-1].endswith(":")):
             self.lines += ("", *self.waiting, "", label)  # it is unclear which of them the next text belongs to
             self.waiting = []
         else:
             self.waiting.append(label)
 
     def _add_beside_label(self, group: Sequence[str]) -> None:
-        label = self.waiting.pop(0)
+        label = self.waiting.pop(-1 if self._is_clause_before_title(group) else 0)
         self._indent = self._label_width if label.endswith(":") else NUMBER_INDENT_CHARS
         self.lines += ("", label.ljust(self._indent) + group[0])
         self._add_indented(group[1:])
+
+    def _is_clause_before_title(self, group: Sequence[str]) -> bool:
+        """Whether a sentence follows "41.", "2.": it is clause 2 of the minute above, and the title of 41 is later."""
+        values = [parse_int(label.strip("().")) for label in self.waiting]
+        if len(values) != 2 or values[0] is None or values[1] is None:
+            return False
+        return values[1] < values[0] and len(group[0]) > MIN_PROSE_CHARS and ends_clause(group[-1])
 
     def _add_indented(self, group: Sequence[str]) -> None:
         self.lines += (" " * self._indent + line for line in group)
@@ -114,12 +129,17 @@ class _Page:
 
 
 def _line_groups(lines: Sequence[str]) -> Iterator[list[str]]:
-    """The groups of lines between empty lines. A label at the end of a group is a group of its own."""
+    """The groups of lines between empty lines. The labels at the end of a group are a group of their own."""
     for has_text, group in groupby(lines, lambda line: bool(line.strip())):
-        if has_text:
-            *words, last = [line.rstrip() for line in group]
-            if words and _is_label(last.strip()) and not is_cross_reference(words[-1], ""):
-                yield words
-                yield [last]
-            else:
-                yield [*words, last]
+        if not has_text:
+            continue
+        texts = [line.rstrip() for line in group]
+        end = len(texts)
+        while end and is_lone_label(texts[end - 1].strip()):
+            end -= 1
+        if end and is_cross_reference(texts[end - 1], ""):
+            end += 1
+        if end:
+            yield texts[:end]
+        if texts[end:]:
+            yield [label.strip() for label in texts[end:]]

@@ -1,0 +1,102 @@
+"""Move the labels that pdftotext writes too early, because it reads their column before the text beside it.
+
+These functions work on groups: the lines between two empty ones. A group has either lone labels or text.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import groupby, pairwise, takewhile
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import is_label as is_attendance_label
+from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.names.attendees import people_listed
+from agendaparse.grammar.numbers.labels import is_next_label, parse_label
+from agendaparse.readers.text.lone_labels import is_lone_label
+
+_ENDS_IN_DAY = regex.compile(r"\d(?:st|nd|rd|th)$")
+
+Group = list[str]
+
+
+def in_reading_order(groups: Sequence[Group]) -> Iterator[Group]:
+    """The groups, with each run of labels distributed over the texts after it where their number shows how."""
+    columns: list[Group] = []
+    for are_labels, run in groupby(groups, lambda group: all(map(is_lone_label, group))):
+        if are_labels:
+            columns = list(run)
+        else:
+            yield from _distributed(columns, list(run))
+            columns = []
+    yield from columns
+
+
+def _distributed(columns: Sequence[Group], texts: Sequence[Group]) -> list[Group]:
+    labels = [label for column in columns for label in column]
+    if groups := _with_names(labels, texts):
+        return groups
+    # Numbers on consecutive lines were beside texts on consecutive lines, which are now one group.
+    is_close_set = any(is_next_label(*pair) for column in columns for pair in pairwise(column))
+    if is_close_set and (groups := _with_titles(labels, texts)):
+        return groups
+    return [*(part for column in columns for part in (column[:-1], column[-1:]) if part), *texts]
+
+
+def _alone(labels: Sequence[str]) -> list[Group]:
+    return [[label] for label in labels]
+
+
+def _with_names(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
+    """Give "Present:" and "In attendance:" a list of names each, and put the first minute's number after them."""
+    fields = [label for label in labels if label.endswith(":")]
+    numbers = [label for label in labels if not label.endswith(":")]
+    if len(labels) < 2 or not fields or not all(map(is_attendance_label, fields)):
+        return []
+    lists = list(takewhile(lambda group: not group[0].isupper() and people_listed(group[0]), texts))
+    rest = texts[len(lists) :]
+    if not lists or (numbers and not rest):  # "1.", "Apologies:" and the names are one minute
+        return []
+    if len(lists) < len(fields):
+        lists = [entry for names in lists for entry in _entries(names)]
+    if len(lists) < len(fields):
+        return [*_alone(fields), *lists, *_alone(numbers), *rest]
+    members = len(lists) - len(fields) + 1  # the first list is the longest, and may be in several columns
+    first = [line for names in lists[:members] for line in names]
+    return [*_paired(fields, [first, *lists[members:]]), *_alone(numbers), *rest]
+
+
+def _with_titles(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
+    """Pair the first series among the labels with the entries of a list, if there are equally many."""
+    first = next(at for at, pair in enumerate(pairwise(labels)) if is_next_label(*pair))
+    end = first + 1
+    while end < len(labels) and is_next_label(labels[end - 1], labels[end]):
+        end += 1
+    if not all(label.endswith(":") for label in labels[:first]):
+        return []
+    entries: list[Group] = []
+    for count, group in enumerate(texts, 1):
+        entries += _entries(group)
+        if len(entries) == end - first:
+            return [
+                *_alone(labels[:first]),
+                *_paired(labels[first:end], entries),
+                *_alone(labels[end:]),
+                *texts[count:],
+            ]
+    return []
+
+
+def _paired(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
+    return [group for label, text in zip(labels, texts, strict=True) for group in ([label], text)]
+
+
+def _entries(lines: Group) -> list[Group]:
+    """Split lines where a new entry starts: not in a sentence, nor at a point with a label of its own."""
+    entries = [[lines[0]]]
+    for above, line in pairwise(lines):
+        runs_on = judge_break(above, line) > Break.UNKNOWN or _ENDS_IN_DAY.search(above)
+        if line[0].isupper() and parse_label(line) is None and not runs_on:
+            entries.append([])
+        entries[-1].append(line)
+    return entries

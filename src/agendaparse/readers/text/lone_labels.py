@@ -1,0 +1,43 @@
+"""Recognise a number or label that is alone on its line, and join it to a text that is directly below it."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import is_cross_reference, needs_next_word
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.reports.labels import label_field
+
+NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
+FIELD_LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
+MIN_LONE_LABELS = 2  # in a text that lost its layout
+
+
+def is_lone_label(line: str) -> bool:
+    """Whether a line is only a number, a bullet or the label of a field."""
+    return NUMBER.fullmatch(line) is not None or FIELD_LABEL.fullmatch(line) is not None
+
+
+def with_labels_joined(text: str) -> str:
+    """A text with each lone number before the line below it. PyMuPDF starts a new line at the gap between them."""
+    lines = text.split("\n")
+    texts = ["", *(line.strip(" \xa0") for line in lines), ""]
+    lone = {row: texts[row + 1] for row in range(len(lines)) if _labels_next_line(*texts[row : row + 3])}
+    if len(lone) < MIN_LONE_LABELS:
+        return text
+    bare = {int(label) for label in lone.values() if label.isdecimal()}
+    joined = set()
+    for row, label in lone.items():
+        if not label.isdecimal() or bare & {int(label) - 1, int(label) + 1}:  # otherwise it may be a quantity
+            lines[row + 1] = f"{label} {lines[row + 1].lstrip()}"
+            joined.add(row)
+    return "\n".join(line for row, line in enumerate(lines) if row not in joined)
+
+
+def _labels_next_line(above: str, line: str, below: str) -> bool:
+    if not below or "\f" in below or not is_lone_label(line) or NUMBER.fullmatch(below) or NUMBER.fullmatch(above):
+        return False
+    if line.endswith(":"):
+        return label_field(line[:-1]) == "title" and ":" not in below
+    if parse_label(f"{line}  {below}") is None or (line.isdecimal() and parse_label(below)):
+        return False
+    return not (is_cross_reference(above, "") or (needs_next_word(above) and not above.endswith((" and", " or"))))

@@ -1,0 +1,86 @@
+"""Rejoin the titles that wrapped in a narrow column, in plain text that lost its layout.
+
+Their lines stop well before the margin, so layout would take each for a line that its author ended.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise, takewhile
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.labels import read_label
+from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.text import join_lines
+
+MAX_TITLE_LINES = 5
+MIN_COLUMN_CHARS = 32
+FULL_SHARE = 0.85  # of the longest line of a title, which each line would have passed with the next word
+
+_PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
+_ITEM_NOTE = regex.compile(r"\(Item \w+\)")
+_DESCRIPTION = regex.compile(r"(?:To|The|A|An|This|Members|Reports?|See|Please) \p{Ll}")
+_PAPER_NUMBER = regex.compile(r" (?=(?:Paper|Report|Agenda Item) No\b[.:]* ?\S*\d\S*$)")
+
+
+def with_whole_titles(text: str) -> str:
+    """A text with each report's subject, and each item's title that is beside a page range, on one line."""
+    lines = text.split("\n")
+    result: list[str] = []
+    at = 0
+    while at < len(lines):
+        window = [line.strip() for line in lines[at : at + MAX_TITLE_LINES + 1]]
+        title = _subject_lines(window) or _item_title_lines(window)
+        result.append(_one_line(title) if title else lines[at])
+        at += len(title) or 1
+    return "\n".join(result)
+
+
+def _subject_lines(lines: Sequence[str]) -> list[str]:
+    """The lines of a field such as "Subject:", if the first is one."""
+    label = read_label(lines[0]) if ": " in lines[0] else None
+    if label is None or label.field != "title" or not label.value:
+        return []
+    rest = _continuation(lines)
+    return [lines[0], *rest] if _fill_column([label.value, *rest]) else []
+
+
+def _item_title_lines(lines: Sequence[str]) -> list[str]:
+    """The lines of a numbered title. A page range beside or below it shows that it is one, as does "(Item 3)"."""
+    if not lines[0][:1].isdecimal() or parse_label(lines[0]) is None:
+        return []
+    title = [lines[0], *_continuation(lines)]
+    below = next(filter(None, lines[len(title) :]), "")
+    if len(title) == 1 or ends_clause(title[-1]):
+        return []
+    is_marked = _PAGE_RANGE.match(below) or _ITEM_NOTE.fullmatch(below) or _PAGE_RANGE.search(title[-1])
+    return title if is_marked and _fill_column([_PAGE_RANGE.sub("", line) for line in title]) else []
+
+
+def _continuation(lines: Sequence[str]) -> list[str]:
+    """The lines after the first, until something else starts; empty if there are too many for a title."""
+    rest = list(takewhile(_may_continue_title, lines[1:]))
+    return rest if len(rest) < MAX_TITLE_LINES else []
+
+
+def _may_continue_title(line: str) -> bool:
+    if not line or ":" in line or _PAGE_RANGE.match(line) or _ITEM_NOTE.match(line) or _DESCRIPTION.match(line):
+        return False
+    return parse_label(line) is None and read_label(line) is None and read_heading(line) is None
+
+
+def _fill_column(lines: Sequence[str]) -> bool:
+    """Whether each line but the last is unfinished, and has no room for the next word."""
+    width = max(FULL_SHARE * max(map(len, lines)), MIN_COLUMN_CHARS)
+    return all(
+        len(f"{above} {below.partition(' ')[0]}") >= width and not ends_clause(above)
+        for above, below in pairwise(lines)
+    )
+
+
+def _one_line(title: Sequence[str]) -> str:
+    """Join the lines of a title. A paper's number that was in the column beside it gets a line of its own."""
+    first, *beside = _PAPER_NUMBER.split(title[0], maxsplit=1)
+    return "\n".join([join_lines([first, *title[1:]]), *beside])

@@ -1,0 +1,71 @@
+"""Find the page numbers and running heads of a text whose pages were joined without form feeds.
+
+They are lines like any other there, so they would become the number of a title or a part of a sentence. Each is made a
+paragraph of its own, which `layout.conversion` then takes as furniture.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from itertools import pairwise, takewhile
+
+from agendaparse.grammar.numbers.pages import bare_page_number, page_stamp
+from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.values import parse_int
+from agendaparse.utils.grouping import group_pairs
+
+MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
+MAX_EDGE_LINES = 3  # of a header or footer, with its page number
+MIN_PAGE_LINES = 6
+
+
+def with_furniture_apart(text: str) -> str:
+    """A text with empty lines around its page numbers, and around the lines that recur beside them."""
+    lines = text.split("\n")
+    rows = [row for row, line in enumerate(lines) if line.strip()]
+    texts = [" ".join(lines[row].split()) for row in rows]
+    numbers = _page_numbers(texts)
+    for at in {*numbers, *_running_lines(texts, numbers)}:
+        furniture = f"- {texts[at]} -" if texts[at].isdecimal() else texts[at]  # so that it is no item's number
+        lines[rows[at]] = f"\n\n{furniture}\n\n"
+    return "\n".join(lines)
+
+
+def _page_numbers(texts: Sequence[str]) -> list[int]:
+    """The positions of the page numbers. Bare ones must count the pages from the top or to the bottom of the text."""
+    short = {at: text for at, text in enumerate(texts) if len(text) <= MAX_NUMBER_CHARS}
+    bare = {at: parse_int(text) or 0 for at, text in short.items() if text.isdecimal()}
+    worded = [at for at, text in short.items() if at not in bare and (bare_page_number(text) or page_stamp(text))]
+    if any(below - above < MIN_PAGE_LINES for above, below in pairwise(worded[:-1])):  # a list of contents
+        worded = []
+    from_top = [_series(bare, at, 1) for at in bare if at < MAX_EDGE_LINES]
+    from_bottom = [_series(bare, at, -1) for at in bare if at >= len(texts) - MAX_EDGE_LINES]
+    series = max([*from_top, *from_bottom], key=len, default=[])
+    return worded + series if len(series) > 1 else worded
+
+
+def _series(numbers: dict[int, int], first: int, step: int) -> list[int]:
+    """The positions of the numbers that count up or down from one, a page apart, while there is no doubt."""
+    positions = group_pairs((number, at) for at, number in numbers.items())
+    series = [first]
+    while True:
+        last = series[-1]
+        following = [at for at in positions.get(numbers[last] + step, ()) if (at - last) * step > 0]
+        if len(following) != 1:
+            return series
+        if abs(following[0] - last) < MIN_PAGE_LINES and 1 < len(series) < len(numbers) - 1:  # the last may be short
+            return []
+        series += following
+
+
+def _running_lines(texts: Sequence[str], numbers: Sequence[int]) -> set[int]:
+    """The positions of the lines that are beside most page numbers."""
+    above = [range(at - 1, max(at - MAX_EDGE_LINES, -1), -1) for at in numbers]
+    below = [range(at + 1, min(at + MAX_EDGE_LINES, len(texts))) for at in numbers]
+    copies = Counter(texts[at] for at in {at for side in above + below for at in side})
+
+    def recurs(at: int) -> bool:
+        return copies[texts[at]] > max(1, len(numbers) / 2) and not ends_clause(texts[at])
+
+    return {at for side in above + below for at in takewhile(recurs, side)}

@@ -1,0 +1,53 @@
+"""Repair the spaces between words, which the text of a PDF may have as tabs or as line breaks."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+
+MIN_SPLIT_CAPITALS = 2
+
+_MAC_SPACE = regex.compile(r"\t[\r\n] \xa0")  # each space in a PDF from Word for Mac
+_TABBED_PROSE = regex.compile(r"\t(?:the|of|and|to|that|be|was)\t\p{L}++\t\p{Ll}")
+_TAB_BETWEEN_WORDS = regex.compile(r"(?<=\S)\t(?=\S)")
+_WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+")
+_RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
+_RAISED_ABOVE = regex.compile(
+    r"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
+        (?P<day> .{0,200}? \b\d{1,2} ) \ {1,4}+ (?=Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"""
+)
+_RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
+_SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=\p{Ll}{2})")
+
+
+def with_plain_spaces(text: str) -> str:
+    """A text with a space for each tab that only separates two words of a sentence."""
+    if "\t" not in text:
+        return text
+    text = _MAC_SPACE.sub(" ", text)
+    lines = text.split("\n")
+    if not any(_TABBED_PROSE.search(line) for line in lines if " " not in line.strip()):
+        return text
+    return "\n".join(line if " " in line.strip() else _TAB_BETWEEN_WORDS.sub(" ", line) for line in lines)
+
+
+def with_whole_ordinals(text: str) -> str:
+    """Rejoin the raised letters of "4th May", which pdftotext writes on the line above and pypdf after a space."""
+    return _RAISED_AFTER.sub("", _RAISED_ABOVE.sub(r"\g<day>\g<suffix> ", text))
+
+
+def with_justified_lines(text: str) -> str:
+    """Rejoin each justified line whose spaces were so wide that PyMuPDF wrote every word on a line of its own."""
+
+    def joined(words: regex.Match[str]) -> str:
+        return words[0].replace("\n", "") if _RUNS_ON.search(words[0]) else words[0]
+
+    return _WORD_ON_EACH_LINE.sub(joined, text)
+
+
+def with_whole_first_words(text: str) -> str:
+    """Repair "12. H arbour Fees", where pdfplumber puts the padding of a number inside its title.
+
+    "A" and "I" are words, so other capitals must show that the text has this fault.
+    """
+    split = [found for found in _SPLIT_CAPITAL.finditer(text) if found["capital"] not in "AI"]
+    return _SPLIT_CAPITAL.sub(r"\g<start>", text) if len(split) >= MIN_SPLIT_CAPITALS else text
