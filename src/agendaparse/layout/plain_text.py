@@ -16,6 +16,7 @@ _VENUE_START = re.compile(r"\b(?:Council|Committee|Board|Town|Village|Parish|Chu
 _VENUE_END = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
 _HELD_AT = re.compile(r"\bheld\b.{0,80} at(?: the)?(?: [A-Z][\w'’-]+){1,3}$")
 _UPPER_CASE_WORD = re.compile(r"[^\W\d_a-z]{4,}\b")
+_COUNTED_LABEL = re.compile(r"[A-Z][A-Za-z]+ \(\d{1,3}\):?")  # above a list: "Against (12)"
 _LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
 
@@ -40,6 +41,8 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     verdict = judge_break(last.text, segment.text)
     if verdict is Break.PHRASE or _splits_venue(last.text, segment.text):
         return False
+    if verdict <= Break.UNKNOWN and _COUNTED_LABEL.fullmatch(segment.text):
+        return True
     character_width = last.box.width / max(printed_length(last.text), 1)
     spare = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * character_width
     if verdict is not Break.END:

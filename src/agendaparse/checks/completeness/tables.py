@@ -114,6 +114,8 @@ def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
             blocks = max(loose, labelled, key=len)
             count = len(blocks)
             message = f"The text has {count} RAG statuses that are in no RAG table, from {quoted(blocks[0].full_text)}."
+            if pack.source.media_type in ("text/plain", "text/markdown"):
+                message += " If it was taken from a PDF, pass the PDF itself, which keeps the cells of its tables."
             yield Diagnostic(
                 code="table-unclaimed", message=message, where=blocks[0].where[:1], counts={"statuses": count}
             )

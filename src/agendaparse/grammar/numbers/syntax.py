@@ -12,6 +12,7 @@ NUMBER: regex.Pattern[str] = regex.compile(
     (?: [*†\#]\s? | E\d?\s(?=\d{1,3}\.) )?          # a mark: *4 is a key decision, E1 4. is exempt
     (?i:(?:(?:agenda\s+)?(?:item|eitem)|minute|min|cofnod|no|rhif)\b\.?\s*(?:(?:no|number|rhif)(?!\p{L})\.?\s*)?)?
     (?!\p{L}\p{Ll}{2,}+\s\p{L})                     # a quick test for ordinary words
+    (?![012]?\d[.:][0-5][05]\s?[-–—]\s?[012]?\d[.:][0-5][05](?![.\d]\d))      # not the times "18.30 – 20.00"
     (?: (?P<open>[(\[]) \s* )?
     (?P<value>
         (?:

@@ -17,6 +17,7 @@ from agendaparse.grammar.text import join_lines
 
 MAX_TITLE_LINES = 5
 MIN_COLUMN_CHARS = 32
+MIN_FULL_TITLE_CHARS = 55
 FULL_SHARE = 0.85  # of the longest line of a title, which each line would have passed with the next word
 
 _PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
@@ -29,10 +30,11 @@ def with_whole_titles(text: str) -> str:
     """A text with each report's subject, and each item's title that is beside a page range, on one line."""
     lines = text.split("\n")
     result: list[str] = []
+    has_ranges = "(Pages " in text
     at = 0
     while at < len(lines):
         window = [line.strip() for line in lines[at : at + MAX_TITLE_LINES + 1]]
-        title = _subject_lines(window) or _item_title_lines(window)
+        title = _subject_lines(window) or _item_title_lines(window, has_ranges=has_ranges)
         result.append(_one_line(title) if title else lines[at])
         at += len(title) or 1
     return "\n".join(result)
@@ -47,8 +49,11 @@ def _subject_lines(lines: Sequence[str]) -> list[str]:
     return [lines[0], *rest] if _fill_column([label.value, *rest]) else []
 
 
-def _item_title_lines(lines: Sequence[str]) -> list[str]:
-    """The lines of a numbered title. A page range beside or below it shows that it is one, as does "(Item 3)"."""
+def _item_title_lines(lines: Sequence[str], *, has_ranges: bool) -> list[str]:
+    """The lines of a numbered title. A page range beside or below it shows that it is one, as does "(Item 3)".
+
+    If an agenda `has_ranges`, their column narrows the other titles too. Those must be long to count as wrapped.
+    """
     if not lines[0][:1].isdecimal() or parse_label(lines[0]) is None:
         return []
     title = [lines[0], *_continuation(lines)]
@@ -56,7 +61,9 @@ def _item_title_lines(lines: Sequence[str]) -> list[str]:
     if len(title) == 1 or ends_clause(title[-1]):
         return []
     is_marked = _PAGE_RANGE.match(below) or _ITEM_NOTE.fullmatch(below) or _PAGE_RANGE.search(title[-1])
-    return title if is_marked and _fill_column([_PAGE_RANGE.sub("", line) for line in title]) else []
+    texts = [_PAGE_RANGE.sub("", line) for line in title]
+    is_long = has_ranges and len(title) == 2 and len(texts[0]) >= MIN_FULL_TITLE_CHARS
+    return title if (is_marked or is_long) and _fill_column(texts) else []
 
 
 def _continuation(lines: Sequence[str]) -> list[str]:
@@ -81,6 +88,8 @@ def _fill_column(lines: Sequence[str]) -> bool:
 
 
 def _one_line(title: Sequence[str]) -> str:
-    """Join the lines of a title. A paper's number that was in the column beside it gets a line of its own."""
+    """Join the lines of a title. A page range or paper's number that was beside its first line goes after it."""
+    if pages := _PAGE_RANGE.search(title[0]):
+        return join_lines([title[0][: pages.start()], *title[1:], pages[0].strip()])
     first, *beside = _PAPER_NUMBER.split(title[0], maxsplit=1)
     return "\n".join([join_lines([first, *title[1:]]), *beside])

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise, takewhile
+from statistics import median
 
 from agendaparse.grammar.numbers.pages import bare_page_number, page_stamp
 from agendaparse.grammar.sentences import ends_clause
@@ -18,6 +19,7 @@ from agendaparse.utils.grouping import group_pairs
 MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
 MAX_EDGE_LINES = 3  # of a header or footer, with its page number
 MIN_PAGE_LINES = 6
+FULL_PAGE_LINES = 20
 
 
 def with_furniture_apart(text: str) -> str:
@@ -42,11 +44,19 @@ def _page_numbers(texts: Sequence[str]) -> list[int]:
     from_top = [_series(bare, at, 1) for at in bare if at < MAX_EDGE_LINES]
     from_bottom = [_series(bare, at, -1) for at in bare if at >= len(texts) - MAX_EDGE_LINES]
     series = max([*from_top, *from_bottom], key=len, default=[])
-    return worded + series if len(series) > 1 else worded
+    return worded + series if _counts_pages(sorted(series), texts) else worded
+
+
+def _counts_pages(series: Sequence[int], texts: Sequence[str]) -> bool:
+    """Whether a series numbers pages and not items. Short pages need a running head, or a number that ends the text."""
+    lengths = [below - above for above, below in pairwise(series)]
+    if not lengths or median(lengths) < MIN_PAGE_LINES:
+        return False
+    return median(lengths) >= FULL_PAGE_LINES or series[-1] == len(texts) - 1 or bool(_running_lines(texts, series))
 
 
 def _series(numbers: dict[int, int], first: int, step: int) -> list[int]:
-    """The positions of the numbers that count up or down from one, a page apart, while there is no doubt."""
+    """The positions of the numbers that count up or down from one, while there is no doubt."""
     positions = group_pairs((number, at) for at, number in numbers.items())
     series = [first]
     while True:
@@ -54,8 +64,6 @@ def _series(numbers: dict[int, int], first: int, step: int) -> list[int]:
         following = [at for at in positions.get(numbers[last] + step, ()) if (at - last) * step > 0]
         if len(following) != 1:
             return series
-        if abs(following[0] - last) < MIN_PAGE_LINES and 1 < len(series) < len(numbers) - 1:  # the last may be short
-            return []
         series += following
 
 

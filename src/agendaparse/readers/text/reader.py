@@ -17,6 +17,7 @@ from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
+from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.items import BOLD, PLAIN, text_table
 from agendaparse.readers.text.lone_labels import with_labels_joined
@@ -67,8 +68,7 @@ def read_text(text: str) -> Document:
         return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
     text, tables = _take_tables(text)
     text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
-    if "\f" not in text:
-        text = with_furniture_apart(text)
+    text = with_whole_heading(text) if "\f" in text else with_furniture_apart(text)
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
     parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
     breaks = iter(_BREAK.findall(text))

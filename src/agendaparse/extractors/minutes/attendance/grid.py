@@ -373,7 +373,8 @@ def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
 def gives_organisations(rows: Sequence[ListRow]) -> bool:
     """Whether many lines of a block have the form "Ann Ash, Hazelmoor Trust"."""
     after_names = [parts[1] for row in rows if (parts := _name_and_rest(row.spans[-1].text)) is not None]
-    known = sum(is_description(text) and not is_job_title(text) and not parse_role(text) for text in after_names)
+    not_posts = [text for text in after_names if not is_job_title(text.title() if text.islower() else text)]
+    known = sum(is_description(text) and not parse_role(text) for text in not_posts)
     return len(after_names) >= MIN_DESCRIBED and known >= DESCRIPTION_SHARE * len(after_names)
 
 

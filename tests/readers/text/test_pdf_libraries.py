@@ -1,0 +1,158 @@
+"""The text that pdfplumber, pypdf, PyMuPDF and pdftotext take from a PDF."""
+
+import pytest
+
+import agendaparse
+from agendaparse.readers.text.covers import with_whole_heading
+from agendaparse.readers.text.lone_labels import with_labels_joined
+from agendaparse.readers.text.page_edges import with_furniture_apart
+from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
+
+PROSE = """\
+The Clerk said that the boards at the far end of the pier had been lifted in March and that
+the beams under them were sound, although two of the bolts would have to be drawn and
+replaced before the summer.
+"""
+TOP = "Ambry Town Council\nMinutes of the Pier Committee held on 4 June 2030\n"
+PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Oak\n"
+SUMMONS = """\
+Ambry Town Council
+A meeting of the Pier Committee will be held on 4 June 2030 at 7.00 pm in the Town Hall, to which all of
+its members are summoned for the business below, and which anybody who lives in the town is free to
+attend.
+AGENDA
+"""
+
+
+def minutes_of(text):
+    (minutes,) = agendaparse.parse_text(TOP + text).minutes
+    return minutes
+
+
+def titles(items):
+    return "; ".join(f"{item.number} {item.title}" for item in items)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"{PRESENT}\n41 \nLamps\n\n{PROSE}\n42 \nKiosks\n\n{PROSE}",
+        f"{PRESENT}41. L amps\n{PROSE}42. K iosks\n{PROSE}",
+        f"\n41.\n\nPresent:\n\nCouncillor Ann Ash\nCouncillor Bo Elm\n\nLamps\n{PROSE}\n42.\n\nKiosks\n{PROSE}",
+        f"{PRESENT}\n41.\n\nLamps\n{PROSE}\n42.\n\n1.\n\n{PROSE}\nKiosks\n{PROSE}",
+    ],
+    ids=["number above", "split capital", "number before the names", "number before a clause"],
+)
+def test_minutes_keep_their_numbers(text):
+    assert titles(minutes_of(text).items) == "41 Lamps; 42 Kiosks"
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("1.\n2.\n3.\n\nApologies\nLamps\nKiosks\n", "1 Apologies; 2 Lamps; 3 Kiosks"),
+        ("1.\n\nFINANCE\na)\nb)\n\n2.\n\nRents\nWages\n\nLAMPS\n", "1 FINANCE; a Rents; b Wages; 2 LAMPS"),
+        ("1. Finance –\n(a) Rents\n(b) Wages\n2. Lamps\n", "1 Finance; a Rents; b Wages; 2 Lamps"),
+        ("1. \nLamps \n2. \nLetting \nof \nthe \nNorth \nKiosk \n \n", "1 Lamps; 2 Letting of the North Kiosk"),
+        (
+            "1. Lamps\n2. Ambry Pier and Promenade \nLighting Plan\n(Pages 5 - 9)\n",
+            "1 Lamps; 2 Ambry Pier and Promenade Lighting Plan",
+        ),
+        (
+            "1. Lamps\n2. Ambry Pier and Promenade Lighting\nTo choose a design\n(Pages 5 - 9)\n",
+            "1 Lamps; 2 Ambry Pier and Promenade Lighting",
+        ),
+    ],
+)
+def test_agenda_titles(text, expected):
+    assert titles(agendaparse.parse_text(SUMMONS + text).agenda) == expected
+
+
+@pytest.mark.parametrize(
+    "field",
+    [
+        "Subject: Letting the Kiosks beside the Northern\nLanding Stage",
+        "Subject: Letting the Kiosks beside the Northern Paper No. 30-2\nLanding Stage",
+        "Title: Letting the Kiosks beside the Northern Landing Stage Report No: PC/4",
+    ],
+)
+def test_report_title(field):
+    text = (
+        f"Report to: Pier Committee\n{field}\nDate: 4 June 2030\n1. Recommendation\nThat they be let.\n2. Background\n"
+    )
+    (report,) = agendaparse.parse_text(text + PROSE).reports
+    assert report.title == "Letting the Kiosks beside the Northern Landing Stage"
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        "\nPresent:\n\nOfficers:\n\nCllr Ann Ash\nCllr Bo Elm\nCllr Cy Oak\n\nDi Yew, Clerk\n",
+        "\nPresent:\nOfficers:\n\nCllr Ann Ash\nCllr Bo Elm\n\nCllr Cy Oak\n\nDi Yew, Clerk\n",
+        PRESENT + "\nOfficers:\nDi Yew, legal officer\nEd Fir, pier manager\nFlo Box, finance officer\n",
+    ],
+)
+def test_names_keep_their_labels(names):
+    attendance = minutes_of(f"{names}\n1.\n\nLamps\n{PROSE}\n2.\n\nKiosks\n{PROSE}").attendance
+    assert [entry.person.name for entry in attendance if entry.status == "present"] == ["Ann Ash", "Bo Elm", "Cy Oak"]
+
+
+@pytest.mark.parametrize("foot", ["{}\nPier Committee, 4 June 2030\n", "Page {} of 2\n", "{}\n"])
+def test_foot_of_a_page_is_not_in_a_decision(foot):
+    first = f"{PRESENT}1. Lamps\n{PROSE}RESOLVED that the lamps along the whole length of the pier be mended and then\n"
+    minutes = minutes_of(first + foot.format(1) + f"painted.\n2. Kiosks\n{PROSE * 2}" + foot.format(2))
+    assert minutes.items[0].resolutions[0].text.endswith("be mended and then painted.")
+
+
+def test_side_of_a_vote_after_a_full_line():
+    ayes = "Cllr Ash, Cllr Elm, Cllr Oak, Cllr Yew, Cllr Fir, Cllr Box, Cllr Bay, Cllr Lime, Cllr Hornbeam"
+    motion = "Cllr Ash proposed and Cllr Elm seconded that the pier be let.\nThe votes were as follows:\n"
+    text = f"{PRESENT}1. Pier\n{PROSE}{motion}For (9)\n{ayes}\nAgainst (1)\nCllr Pine\nMotion carried.\n"
+    vote = minutes_of(text).items[0].motions[0].vote
+    assert (vote.ayes.count, vote.noes.count) == (9, 1)
+
+
+def test_times_of_the_meeting_are_no_minute():
+    minutes = minutes_of(f"18.30 – 20.00\n{PRESENT}18.31 Lamps\n{PROSE}18.32 Kiosks\n{PROSE}")
+    assert titles(minutes.items) == "18.31 Lamps; 18.32 Kiosks"
+
+
+@pytest.mark.parametrize("space", ["\t", "\t\r \xa0"])
+def test_tabs_between_words_are_spaces(space):
+    text = f"{TOP}{PRESENT}1. Pier Lamps\n{PROSE}2. Kiosks\n{PROSE}"
+    assert agendaparse.parse_text(text.replace(" ", space)).to_markdown() == agendaparse.parse_text(text).to_markdown()
+
+
+def test_warning_for_a_table_without_cells():
+    rows = "".join(f"Share of lamps lit on deck {deck} GREEN AMBER\n\n" for deck in range(12))
+    pack = agendaparse.parse_text(f"Performance Report\n\n{PROSE}\n{rows}")
+    assert any("pass the PDF itself" in diagnostic.message for diagnostic in pack.diagnostics)
+
+
+@pytest.mark.parametrize(
+    ("repair", "text", "expected"),
+    [
+        (with_whole_ordinals, "   th\nHeld at 7 on 4  May", "Held at 7 on 4th May"),
+        (with_whole_ordinals, "Held on 21 st May", "Held on 21st May"),
+        (with_whole_heading, "Annual\nPier Review\n\n2030", "Annual Pier Review\n\n2030"),
+        (with_whole_heading, "PIERS, PROMENADES AND OPEN SPACES\nBOARD", "PIERS, PROMENADES AND OPEN SPACES BOARD"),
+    ],
+)
+def test_repairs(repair, text, expected):
+    assert repair(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("repair", "text"),
+    [
+        (with_whole_heading, "AMBRY WITH HAZELMOOR PARISH COUNCIL\nPIER COMMITTEE"),
+        (with_whole_heading, "Ambry Town Council\nPier Review"),
+        (with_whole_first_words, "1. A grant was paid.\n2. A lamp was lit."),
+        (with_plain_spaces, "Payee\tDetails\tAmount\nAsh\tpaint\t4.00"),
+        (with_labels_joined, "For\n7\nAgainst\n2\nCarried"),
+        (with_furniture_apart, "Agenda\n1\nApologies\n2\nLamps\n3\nKiosks"),
+        (with_furniture_apart, f"1\nLamps\n{PROSE}2\nKiosks\n{PROSE}"),
+    ],
+)
+def test_text_that_needs_no_repair(repair, text):
+    assert repair(text) == text
