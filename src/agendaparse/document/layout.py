@@ -19,6 +19,7 @@ class PageLayout:
         items: Blocks and tables in reading order. One that spans pages belongs to its first.
         furniture: The headers, footers and stamps that were removed from the text.
         printed_number: The printed page that the pack stamps on it ("16"), or None.
+        items_after_stamp: On an inferred page, which may span several printed ones, how many items follow its stamp.
         stamped_item: The agenda item stamped on it ("7"), or None.
         blank: Whether it has no text except furniture.
         images: Its pictures, with alternative text if known.
@@ -37,6 +38,7 @@ class PageLayout:
     blank: bool = False
     images: list[Image] = field(default_factory=list)
     marks: list[Shape] = field(default_factory=list)
+    items_after_stamp: int | None = None
     opening: list[str] | None = field(default=None, init=False, repr=False, compare=False)
     features: dict[object, object] = field(default_factory=dict, init=False, repr=False, compare=False)
 
@@ -49,7 +51,11 @@ class PageLayout:
         """The page with only some of its items, for a paper that shares it. The top part has the furniture."""
         if end - first == len(self.items):
             return self
-        part = replace(self, items=self.items[first:end])
+        part = replace(self, items=self.items[first:end], items_after_stamp=None)
+        if self.items_after_stamp is not None:
+            stamped = max(0, len(self.items) - 1 - self.items_after_stamp)
+            if not first <= stamped < end:
+                part.printed_number = None  # another paper may be on another printed page
         return replace(part, furniture=[], stamped_item=None, images=[]) if first else part
 
 

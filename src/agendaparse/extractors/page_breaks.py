@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import Block, Box, Table
-from agendaparse.document.blocks import boxes_by_page
+from agendaparse.document import Block
 from agendaparse.models import SectionBlock
 
 
@@ -34,12 +33,3 @@ def _pages_from_end(text: str, blocks: Sequence[Block]) -> Iterator[tuple[int, i
             if 0 < left < len(offsets):
                 yield text.rfind(" ", 0, offsets[left]) + 1, line.page
     yield 0, blocks[0].pages[0] if blocks else None
-
-
-def table_locations(table: Table) -> list[tuple[int | None, Box | None]]:
-    """The box of a table on each page, with the lines that run on from a cell of an earlier page."""
-    cut = (cell for cell in table.cells if cell.blocks and cell.blocks[-1].pages[-1] != cell.page)
-    lines = [(line.page, line.box) for cell in cut for block in cell.blocks for line in block.lines]
-    if not lines:
-        return table.where
-    return boxes_by_page(sorted([*((page, box) for page, box in table.where if page and box), *lines]))

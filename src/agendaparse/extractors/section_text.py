@@ -14,7 +14,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights, read_header, table_text, visible_text
-from agendaparse.extractors.page_breaks import table_locations, with_page_breaks
+from agendaparse.extractors.page_breaks import with_page_breaks
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
 from agendaparse.layout.tables.cut_rows import join_cut_rows
@@ -177,7 +177,7 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
 
 def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
-    where = ctx.cite_lines(grid) or ctx.cite_each(table_locations(grid))
+    where = ctx.where(grid)
     if len(grid.pages) > 1:
         grid = join_cut_rows(grid)
     header = read_header(grid)

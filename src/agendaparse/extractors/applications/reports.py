@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice, takewhile
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, schedule_columns, table_lines, with_values
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import OTHER_BUSINESS, field_of, mentions_permission
 from agendaparse.grammar.applications.outcomes import StatedOutcome, decision_sentences, read_decision
 from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.text import words_in
 
 OPENING_LINES = 40  # at the start of a report, among which an application's details are printed
 _BODY_HEADING = regex.compile(
@@ -63,11 +64,10 @@ def _lines(item: Item) -> Iterator[FieldLine]:
 def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[str, str]) -> Draft:
     """The references, site and proposal in the title block, and in the title if no label gives them."""
     draft = Draft()
-    source = opening[0].source
     for label, value in header.items():
         field = field_of(label)
         if field in ("site", "proposal") and value:
-            line = FieldLine(value, field, source)
+            line = FieldLine(value, field, _source_of(value, opening))
             draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
     for line in opening:
         references = [one for one in heading_references(line) if one.certain]
@@ -75,10 +75,16 @@ def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[st
             is_list = line.field is None and references and references[0].start == 0 and not line.text[0].isalpha()
             draft.add(line, references if not draft.references or is_list else [])
     if title:
-        line = FieldLine(title, None, source)
+        line = FieldLine(title, None, _source_of(title, opening))
         references = [one for one in heading_references(line, is_title=True) if one.certain]
         draft.add(line, [] if draft.references else references, is_title=True)
     return draft
+
+
+def _source_of(value: str, opening: Sequence[FieldLine]) -> Block | Cell:
+    """The first block or cell with the most words of a value of the title block."""
+    words = set(words_in(value))
+    return max(opening, key=lambda line: len(words.intersection(words_in(line.text)))).source
 
 
 def _is_application(draft: Draft, opening: Sequence[FieldLine], title: str) -> bool:

@@ -202,5 +202,16 @@ def _collect(thing: Citable, text: str | None, locations: list[Location]) -> Non
         locations.extend([(line.page, line.box) for line in lines])
     elif isinstance(thing, Line):
         locations.append((thing.page, thing.box))
+    elif isinstance(thing, Table):
+        locations.extend(_table_locations(thing))
     else:
         locations.extend(thing.where)
+
+
+def _table_locations(table: Table) -> list[Location]:
+    """The box of a table on each page, with the lines that run on from a cell of an earlier page."""
+    cut = (cell for cell in table.cells if cell.blocks and cell.blocks[-1].pages[-1] != cell.page)
+    lines = [(line.page, line.box) for cell in cut for block in cell.blocks for line in block.lines]
+    if not lines:
+        return table.where
+    return boxes_by_page(sorted([*((page, box) for page, box in table.where if page and box), *lines]))

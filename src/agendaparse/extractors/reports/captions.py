@@ -29,9 +29,9 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
             if title is not None and is_explicit:
                 reason = "is beside a table and is worded or tagged as a caption"
                 title.set_role(Role(RoleName.CAPTION, reason, RoleName.HEADING))
-            found[id(flow[index])] = Caption(
-                title, is_explicit, [blocks[at] for at in notes if blocks[at] is not title]
-            )
+            own_notes = [blocks[at] for at in notes if blocks[at] is not title]
+            is_distant = title_index is None and title is not blocks.get(min([index, *notes]) - 1)
+            found[id(flow[index])] = Caption(title, is_explicit, own_notes, is_distant)
         elif line.is_heading and read_lead_in(line.text) is None:
             heading = None if section_kind_of(blocks[index]) == "recommendations" else blocks[index]
     return found

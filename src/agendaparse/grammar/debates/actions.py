@@ -92,7 +92,14 @@ def column_actions(text: str) -> list[ActionText] | None:
         ]
     if is_nil_value(text):
         return []
-    return [_action(entry, None, "") for entry in text.split("\n")] if len(text.split()) > MAX_OWNER_WORDS else None
+    lines = text.split("\n")
+    if len(text.split()) <= MAX_OWNER_WORDS or all(map(_is_owner, lines)):
+        return None
+    return [_action(line, None, "") for line in lines]
+
+
+def _is_owner(text: str) -> bool:
+    return len(text.split()) <= MAX_OWNER_WORDS and _NAMES_ONLY.fullmatch(text) is not None
 
 
 def column_owners(text: str) -> str | None:
@@ -108,6 +115,6 @@ def _action(text: str, owner: str | None, preceding: str) -> ActionText:
     due = _DUE.search(text)
     if owner is None and (subject := _OWNER_FIRST.match(text)):
         owner = subject["owner"].strip()
-    elif owner is None and _NAMES_ONLY.fullmatch(text) and len(text.split()) <= MAX_OWNER_WORDS:
+    elif owner is None and _is_owner(text):
         owner, text = text.strip(" ."), preceding or text
     return ActionText(text, owner, due["due"] if due else None, text)

@@ -31,6 +31,7 @@ class _OpenPage:
     furniture: list[Remnant] = field(default_factory=list)
     images: list[Image] = field(default_factory=list)
     closed: bool = False
+    items_up_to_stamp: int | None = None  # only on an inferred page
 
     def add(self, item: Item) -> None:
         if isinstance(item, Block) and item.tag == "Figure":
@@ -60,6 +61,8 @@ def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]
         page.closed = is_footer
         if rest is not None:
             page.add(rest)
+        if not document.paged and any(remnant.kind == "page_stamp" for remnant in furniture):
+            page.items_up_to_stamp = len(page.items)
     pages = [_page_layout(page, number) for number, page in enumerate(open_pages, 1)]
     sizes = {item.style.size for page in pages for item in page.items if isinstance(item, Block) and item.style}
     mark_headings((page.items for page in pages), drawn=len(sizes) > 1)
@@ -111,6 +114,7 @@ def _page_layout(page: _OpenPage, number: int) -> PageLayout:
         stamped_item=next((one.value for one in furniture if one.kind == "item_stamp" and one.value), None),
         blank=not page.items,
         images=page.images,
+        items_after_stamp=None if page.items_up_to_stamp is None else len(page.items) - page.items_up_to_stamp,
     )
 
 

@@ -28,7 +28,7 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
         if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
             found.append(block)
         else:
-            above.attach(RoleName.ACTION, Block(text=match["owner"]))
+            above.attach(RoleName.ACTION, Block(text=match["owner"], sources=block.sources))
             above.sources += block.sources
             interrupted = above
     return found
