@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from agendaparse.batch import remove_papers, run_batch
     from agendaparse.display.evidence import show_evidence
     from agendaparse.display.review import review
+    from agendaparse.exporters.pdf import save_pdf
     from agendaparse.extract import (
         extract_agenda,
         extract_membership,
@@ -173,6 +174,7 @@ __all__ = [
     "remove_papers",
     "review",
     "run_batch",
+    "save_pdf",
     "show_evidence",
 ]
 if TYPE_CHECKING:  # it needs the extra `archive`, and `from agendaparse import *` must work without
@@ -194,6 +196,7 @@ _FUNCTION_MODULES = {
     "remove_papers": "agendaparse.batch",
     "review": "agendaparse.display.review",
     "run_batch": "agendaparse.batch",
+    "save_pdf": "agendaparse.exporters.pdf",
     "show_evidence": "agendaparse.display.evidence",
 }
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Unpack
 
 import typer
@@ -135,6 +136,10 @@ def sections(
     ocr: OcrOption = None,
     input_format: InputFormatOption = None,
     profile: ProfileOption = None,
+    split: Annotated[
+        Path | None, typer.Option("--split", metavar="DIR", help="Also save each paper as a PDF in this folder.")
+    ] = None,
+    overwrite: Annotated[bool, typer.Option("--overwrite", help="Let --split replace files that exist.")] = False,
 ) -> None:
     """Show which pages are the agenda, minutes and reports.
 
@@ -143,14 +148,25 @@ def sections(
       agendaparse sections pack.pdf
       agendaparse sections pack.pdf --format json
       agendaparse sections *.pdf -o sections.csv
+      agendaparse sections pack.pdf --split papers/
     """  # noqa: D301 (click needs the \b character itself)
     with exit_codes() as status:
         from agendaparse.display.sections import HEADER, sections_text
 
         options = ParseOptions(page_range(pages), password, engine, ocr, input_format, profile=load_profile(profile))
         target, output_format = choose_output(output, "json" if json else format, "table", bom=bom, sources=file)
+        if split is not None and (len(file) > 1 or file == ["-"]):
+            raise UsageError("--split takes one named file.", remedy="Run it for each pack, with a folder for each.")
+
+        def save_and_list(pack: AgendaPack) -> str:
+            if split is not None:
+                from agendaparse.cli.split import save_papers
+
+                save_papers(file[0], pack, split, password=password, overwrite=overwrite)
+            return sections_text(pack, output_format, terminal=target.on_terminal)
+
         write_each(
-            file, options, lambda pack: sections_text(pack, output_format, terminal=target.on_terminal),
+            file, options, save_and_list,
             ".txt" if output_format == "table" else f".{output_format}", target, status,
             header=HEADER if output_format == "csv" else "",
         )  # fmt: skip

@@ -27,7 +27,7 @@ def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[S
     """
     names: frozenset[str] = frozenset()
     with suppress_failures(*STRUCTURE_ERRORS):
-        if structure is None or not (off := _layers_off(structure)):
+        if structure is None or not (off := layers_off(structure)):
             return source, names
         names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}  # in case no copy can be made
         ids = {layer.objgen for layer in off}
@@ -39,7 +39,8 @@ def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[S
     return source, names
 
 
-def _layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
+def layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
+    """Return the layers that are off when the file is opened."""
     if "/OCProperties" not in structure.Root:
         return []
     properties = structure.Root.OCProperties
