@@ -9,7 +9,7 @@ from unittest.mock import Mock
 import pandas as pd
 import pytest
 
-from agendaparse import UsageError, parse_text
+from agendaparse import UsageError, parse, parse_text
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
@@ -128,3 +128,17 @@ def test_the_tables_are_built_once_and_go_with_their_pack(monkeypatch):
     del pack
     gc.collect()
     assert store() is None
+
+
+def test_a_row_of_a_merged_pack_names_its_own_file(tmp_path):
+    texts = {
+        "front.md": papers.agenda("Lido Fees"),
+        "may.md": papers.minutes({"Pier": "the pier be let"}, day=1),
+        "lido.md": papers.report("Lido Fees", "the fee be £4"),
+    }
+    for name, text in texts.items():
+        (tmp_path / name).write_text(text, "utf8")
+    pack = parse([tmp_path / name for name in texts])
+    for table, name in {"agenda": "front.md", "attendance": "may.md", "recommendations": "lido.md"}.items():
+        assert set(pack.to_frame(table, tidy=True).page_file) == {name}
+    assert pack.to_frame("decisions").file.tolist() == ["may.md"]

@@ -129,7 +129,7 @@ def _write_table(
     for row in rows(rowset, table.name):
         if written % data_rows_per_sheet == 0:
             sheet = _new_sheet(book, table, written // data_rows_per_sheet)
-        values = row if _needs_no_file(table) else {**row, "file": file_names.get(row["pack"])}
+        values = row if _needs_no_file(table) else {**row, "file": row.get("page_file") or file_names.get(row["pack"])}
         cells = [_cell(name, values[name]) for name in names]
         truncated += sum(isinstance(cell, str) and cell.endswith(TRUNCATION_MARK) for cell in cells)
         _append(sheet, cells)
@@ -141,8 +141,8 @@ def _column_names(table: ArchiveTable) -> tuple[str, ...]:
     """The columns of a table's sheet. `file` keeps its place when the table grows, because formulas refer to it."""
     if _needs_no_file(table):
         return table.names
-    following = _FIRST_AFTER_FILE.get(table.name)
-    index = table.names.index(following) if following else len(table.names)
+    following = _FIRST_AFTER_FILE.get(table.name, "first_line")
+    index = table.names.index(following) if following in table.names else len(table.names)
     return (*table.names[:index], "file", *table.names[index:])
 
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from io import BytesIO
 from itertools import groupby
 from pathlib import Path
-from typing import Final
+from typing import Final, cast
 
 import pikepdf
 
@@ -24,6 +24,7 @@ from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.opening import open_structure, reason_of
 from agendaparse.readers.source import Source, SourceLike, open_source
+from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.atomic import write_bytes
 
@@ -85,7 +86,8 @@ def save_pdf(
         raise UsageError("There are no papers to save.", remedy="Choose an item whose `sections` is not empty.")
     if any(section not in pack.sections for section in sections):
         raise UsageError("The papers are not sections of this pack.", remedy="Take them from `pack.sections`.")
-    sources = [open_source(file) for file in (source if isinstance(source, list | tuple) else [source])]
+    files = cast("Sequence[SourceLike]", source if isinstance(source, list | tuple) else [source])
+    sources = list(map(open_source, files))
     (saved,) = save_each(sources, pack, {Path(path): sections}, password=password, overwrite=overwrite)
     return saved
 
@@ -184,5 +186,6 @@ def _pdf_of(pages: Sequence[_Page], originals: Mapping[str | None, pikepdf.Pdf])
                 copy_pages(originals[file], [number for _, number in run], pdf)
             pdf.save(content, min_version=max(original.pdf_version for original in originals.values()))
     except STRUCTURE_ERRORS as error:
+        reraise_interruption(error)
         raise DamagedError(f"The PDF is too damaged for its pages to be copied: {reason_of(error)}") from error
     return content.getvalue()

@@ -185,7 +185,7 @@ class RagTable(MarkdownMixin, Record):
             One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
             `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
             number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
-            `first_line` and `last_line` of the row in a text file.
+            `first_line` and `last_line` of the row in a text file, and `page_file`, its file in a merged pack.
 
         Raises:
             ImportError: pandas is not installed.
@@ -199,9 +199,10 @@ class RagTable(MarkdownMixin, Record):
             | {"page": row.where[0].page if row.where else None, "period_end": period_end}
             | figure_columns(row.target_value, row.actual_value)
             | line_columns(row.where)
+            | {"page_file": row.where[0].file if row.where else None}
             for row in self.rows
         ]
         frame = import_pandas().DataFrame.from_records(
-            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line"]
+            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line", "page_file"]
         )
         return frame.astype(DERIVED_COLUMNS)

@@ -113,9 +113,10 @@ _EVIDENCE = (
     ("bbox", BOX, "[x0, top, x1, bottom] on that page, in points from the top-left corner."),
 )
 
-LINES: Final = (
+MORE_EVIDENCE: Final = (
     ("first_line", INTEGER, "In a text or Markdown file, the line on which the record starts, from 1."),
     ("last_line", INTEGER, "The line on which it ends."),
+    ("page_file", TEXT, "In an e-mail or a merged pack, the file that has this page or these lines; else null."),
 )
 ITEM_ID: Final = ("item_id", TEXT, "The item of business that it belongs to; null if none is certain.", "items.id")
 ITEM_EVIDENCE: Final = ("item_evidence", TEXT, "The kinds of evidence for `item_id`, separated by commas.")
@@ -139,11 +140,11 @@ def define_record_table(
     added: Iterable[ColumnSpec] = (),
     key: ColumnSpec = _ID,
 ) -> ArchiveTable:
-    """Build a table of records: the keys, the meeting, the given columns, the evidence, `added` and `LINES`.
+    """Build a table of records: the keys, the meeting, the given columns, the evidence, `added` and `MORE_EVIDENCE`.
 
-    A new column goes last, because programs may read the released ones by position. To put one after `LINES`, end
-    `added` with `*LINES` and that column.
+    A new column goes last, because programs may read the released ones by position. To put one after `MORE_EVIDENCE`,
+    end `added` with `*MORE_EVIDENCE` and that column.
     """
     return define_table(
-        name, meaning, dict.fromkeys((key, _PACK, *_MEETING, *columns, *_EVIDENCE, *added, *LINES)), label
+        name, meaning, dict.fromkeys((key, _PACK, *_MEETING, *columns, *_EVIDENCE, *added, *MORE_EVIDENCE)), label
     )

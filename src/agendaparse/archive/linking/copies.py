@@ -232,6 +232,7 @@ def _warning(copy: Copy, edition: Edition, row: Row, other: Row) -> Row:
         "id": f"{row['id']}{_EDITIONS}{other['pack'][:ID_HASH_CHARS]}",
         "code": CONFLICT, "severity": "warning", "message": copy.warning(),
         "page": where and where.page, "label": where and where.label, **line_columns(edition.record.where),
+        "page_file": where and where.file,
     }  # fmt: skip
 
 

@@ -236,7 +236,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "deferred": _is_deferred(item),
         "other_bodies": _other_bodies(item, name.committee),
         "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
-        **line_columns(first.where),
+        **line_columns(first.where), "page_file": where and where.file,
     }  # fmt: skip
 
 

@@ -27,6 +27,7 @@ class Citation:
         bbox: The box on that page, `[x0, top, x1, bottom]` in points, where known.
         url: Where the document is published, if it was fetched from a URL or a saved meeting page links to it.
         lines: The first and last line in a text or Markdown file, from 1, or None.
+        page_file: If the file is an e-mail, the attachment that has the page.
     """
 
     pack: str
@@ -36,10 +37,13 @@ class Citation:
     bbox: tuple[float, float, float, float] | None = field(default=None, repr=False, compare=False)
     url: str | None = None
     lines: tuple[int, int] | None = None
+    page_file: str | None = None
 
     def __str__(self) -> str:
         """Format as "pack.pdf, printed page 12 (PDF page 14)" or "pack.md, line 212", followed by any link."""
         text = self.file or self.pack[:16]
+        if self.page_file:
+            text += f", {self.page_file}"
         if self.page is not None:
             text += f", printed page {self.label} (PDF page {self.page})" if self.label else f", PDF page {self.page}"
         if self.lines:
@@ -63,6 +67,7 @@ def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:
         tuple(box) if box else None,
         file.url,
         lines_of_row(row),
+        row.get("page_file"),
     )
 
 

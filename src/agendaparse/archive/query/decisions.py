@@ -38,6 +38,7 @@ _PLACE: Final = (
     "bbox",
     "first_line",
     "last_line",
+    "page_file",
 )
 DECISION_SOURCES: Final = {
     "minutes": ("id", "pack", "number", "title", "matter_id"),
@@ -62,7 +63,7 @@ def combine_decisions(rows: Mapping[str, Sequence[Row]], files: Mapping[str, Pac
         is_complete = minute["pack"] in complete
         for resolution, motion in _decisions_of(*own, has_links=file.has_vote_links, is_complete=is_complete):
             row = _decision(resolution, motion)
-            cited = {"file": file.name, "url": file.url, "pounds": sums_in(row["text"])}
+            cited = {"file": file.name_for(row), "url": file.url, "pounds": sums_in(row["text"])}
             decisions.append(minute | votes.get(row["motion"], {}) | row | cited)
     return pa.Table.from_pylist(decisions, DECISIONS.schema)
 
@@ -84,8 +85,8 @@ def recorded_decisions(tables: Readers, files: Mapping[str, PackFile]) -> list[R
         rows.append(
             report | {
                 "committee": None, "meeting_key": None, "meeting_date": report["report_date"], "kind": "resolved",
-                "text": report["decision"], "pounds": sums_in(report["decision"]), "file": file.name, "url": file.url,
-                "basis": "record", "decided_by": _decided_by(report), "editions": [report, *reprints],
+                "text": report["decision"], "pounds": sums_in(report["decision"]), "file": file.name_for(report),
+                "url": file.url, "basis": "record", "decided_by": _decided_by(report), "editions": [report, *reprints],
             }
         )  # fmt: skip
     return rows

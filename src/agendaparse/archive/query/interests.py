@@ -26,7 +26,7 @@ def combine_interests(declarations: Sequence[Row], tables: Readers, files: Mappi
     rows = []
     for declaration in declarations:
         file = files.get(declaration["pack"], PackFile())
-        own = declaration | {"declaration": declaration["id"], "file": file.name, "url": file.url}
+        own = declaration | {"declaration": declaration["id"], "file": file.name_for(declaration), "url": file.url}
         printed = declaration["name"] or declaration["who"]
         name = persons.get(declaration["person_id"], {}).get("name", printed)
         own |= {"name": name, "printed_name": printed, "minute": None, "item_id": None}

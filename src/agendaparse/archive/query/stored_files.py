@@ -30,6 +30,10 @@ class PackFile(NamedTuple):
     needs_review: bool | None = None
     has_all_decisions: bool = False
 
+    def name_for(self, row: Mapping[str, Any]) -> str | None:
+        """Return the name of the file that has a row's page, which may be one file of an e-mail or a merged pack."""
+        return row.get("page_file") or self.name
+
 
 def files_by_pack(rows: Iterable[Mapping[str, Any]]) -> dict[str, PackFile]:
     """Combine the `FILE_COLUMNS` of the files that have the same content."""

@@ -285,7 +285,8 @@ def _view(name: str, tables: Tables) -> pa.Table:
     files, rows = _files(tables.catalogue), list(VIEWS[name](tables))
     for row in rows:
         file = files.get(row["pack"], PackFile())
-        row.update(file=file.name, url=file.url, needs_review=row.get("needs_review") or file.needs_review)
+        needs_review = row.get("needs_review") or file.needs_review
+        row.update(file=file.name_for(row), url=file.url, needs_review=needs_review)
     return with_paper_flags(pa.Table.from_pylist(rows, TABLES[name].schema), tables, files)
 
 

@@ -24,7 +24,9 @@ _INTERNAL: Final = frozenset(
     minute records json bbox locations""".split()
 )
 _INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
-_LAST: Final = ("meeting_date", "committee", "council", "page", "label", "file", "url", "first_line", "last_line")
+_LAST: Final = (
+    "meeting_date", "committee", "council", "page", "label", "file", "url", "first_line", "last_line", "page_file",
+)  # fmt: skip
 
 _FIRST: Final = {
     "meetings": ("meeting_date", "committee", "council", "time", "venue"),

@@ -119,6 +119,7 @@ class RowNode:
         }
         known = (node.id, self.pack, context.council, context.committee, context.date, context.key, *evidence)
         values |= line_columns(where)
+        values["page_file"] = where[0].file if where else None
         self.rows[table].append(
             {**_column_values(record, table), **parents, **values, **dict(zip(_CONTEXT_COLUMNS, known, strict=True))}
         )
