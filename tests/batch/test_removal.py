@@ -375,13 +375,14 @@ LETTER = "# Letter from a resident\n\nThe hedge beside the house of Mr Quoxford 
             for papers in [
                 (DRAFT.replace("Cabinet", "Audit Committee"), DRAFT),
                 (agenda(*DECISIONS), DRAFT),
+                (agenda("Lido Fees") + "\n" + MEETINGS["/a/lido.md"], agenda("Lido Fees")),
                 (report("Pier Repairs", "it be noted"), report("Lido Fees", "it be noted")),
                 (LETTER.replace("Mr Quoxford", "Ms Teal"), LETTER),
                 (DRAFT, "%PDF-1.7 cut short"),
             ]
         ),
     ],
-    ids=["date", "committee", "kind", "title", "undated", "unreadable"],
+    ids=["date", "committee", "kind", "pack", "title", "undated", "unreadable"],
 )
 def test_a_different_paper_that_had_the_name_stays(batch, archive, earlier, later):
     batch({"latest.md": earlier})

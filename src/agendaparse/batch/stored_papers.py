@@ -116,7 +116,9 @@ def _paper_of(pack: AgendaPack) -> _Paper:
     shingles = frozenset(map(hash, zip(words, words[1:], words[2:], strict=False)))
     meeting = pack.meeting
     if meeting and pack.agenda:
-        kind = "supplement" if meeting.supplement else "agenda"
+        kind = "agenda pack" if pack.reports or pack.minutes else "agenda"
+        if meeting.supplement:
+            kind = "supplement"
         return _Paper(kind, None, meeting.council, meeting.committee, meeting.date, shingles)
     if pack.minutes:
         minutes = pack.minutes[0]
