@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, section_kind_of
 from agendaparse.extractors.reports.structure import Caption
@@ -29,9 +31,12 @@ def find_captions(flow: Flow) -> dict[int, Caption]:
             if title is not None and is_explicit:
                 reason = "is beside a table and is worded or tagged as a caption"
                 title.set_role(Role(RoleName.CAPTION, reason, RoleName.HEADING))
-            own_notes = [blocks[at] for at in notes if blocks[at] is not title]
-            is_distant = title_index is None and title is not blocks.get(min([index, *notes]) - 1)
-            found[id(flow[index])] = Caption(title, is_explicit, own_notes, is_distant)
+            is_beside = title_index is not None or title is blocks.get(min([index, *notes]) - 1)
+            if title is not None and not is_beside:
+                title = replace(title, sources=())  # citing it would take in the text between it and the table
+            found[id(flow[index])] = Caption(
+                title, is_explicit, [blocks[at] for at in notes if blocks[at] is not title]
+            )
         elif line.is_heading and read_lead_in(line.text) is None:
             heading = None if section_kind_of(blocks[index]) == "recommendations" else blocks[index]
     return found

@@ -89,15 +89,11 @@ class BodyPart(NamedTuple):
 
 @dataclass
 class Caption:
-    """The title and notes of a table.
-
-    `explicit` is false if the title is only the nearest heading, and `is_distant` true if other text lies between.
-    """
+    """The title and notes of a table; `explicit` is false if the title is only the nearest heading."""
 
     title: Block | None
     explicit: bool = False
     notes: list[Block] = field(default_factory=list)
-    is_distant: bool = False
 
 
 class DataTable(NamedTuple):

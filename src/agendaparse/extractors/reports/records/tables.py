@@ -22,7 +22,7 @@ def extract_table(data: DataTable, ctx: Context) -> Table | None:
     title, unit = choose_title(printed.title, beside, is_explicit=caption.explicit)
     notes = " ".join(filter(None, (unit, *printed.notes, *(block.full_text for block in caption.notes))))
     around = list(caption.notes)
-    if caption.title and not caption.is_distant and beside in (title, unit):
+    if caption.title and beside in (title, unit):
         around.append(caption.title)
     where = sorted(ctx.where(data.table, sources_of(around)), key=lambda place: place.page or 0)
     return printed._replace(title=title, notes=(notes,)).to_record(tuple(where))
