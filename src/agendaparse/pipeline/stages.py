@@ -25,6 +25,7 @@ from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_pack, label_reports
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split import (
     Paper,
     Place,
@@ -93,6 +94,7 @@ def run_stages(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> SplitPack:
     """Find the agenda, and with its help the start and the kind of each paper."""
+    checkpoint()
     layout = infer_printed_pages(layout)
     layout, unmarked = break_pages(layout, unmarked_starts(layout))
     layout = without_own_numbers(layout, [start.page for start in unmarked if start.kind == "report"])
@@ -105,6 +107,7 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
 
 def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> SplitPack:
     """Cut a document at the given places, into papers of the given kinds. With None, the rules decide both."""
+    checkpoint()
     index = pack.agenda_index
     ctx = context_of(pack.layout)
     listing = index.listing

@@ -16,6 +16,7 @@ from agendaparse.grammar.paper_lines import (
 )
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.tables.plan_columns import names_plan
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.candidates import MAX_LINES, PAGE_LINES
 from agendaparse.split.pages.first_pages import (
     appendix_names,
@@ -44,6 +45,7 @@ _OWN_TOP = frozenset(
 
 def veto_of(here: Boundary) -> Veto | None:
     """The first rule that keeps a candidate in the open paper, or None."""
+    checkpoint()
     return next((veto for veto, rule in _rules_for(here) if rule(here)), None)
 
 

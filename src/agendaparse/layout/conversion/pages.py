@@ -18,6 +18,7 @@ from agendaparse.layout.conversion.labels import with_labels
 from agendaparse.layout.conversion.tables import repair_table
 from agendaparse.layout.headings import mark_headings
 from agendaparse.layout.wording import Wording
+from agendaparse.runtime.deadline import checkpoint
 
 NO_BOX = Box(0.0, 0.0, 0.0, 0.0)
 MIN_CUT_SENTENCE_CHARS = 60  # a shorter paragraph without a full stop is a line of its own
@@ -34,6 +35,7 @@ class _OpenPage:
     items_up_to_stamp: int | None = None  # only on an inferred page
 
     def add(self, item: Item) -> None:
+        checkpoint()
         if isinstance(item, Block) and item.tag == "Figure":
             self.images.append(Image(NO_BOX, item.text, source_lines=item.source_lines))
         elif not _is_empty(item := repair_table(item) if isinstance(item, Table) else item):

@@ -42,6 +42,7 @@ from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_line
 from agendaparse.readers.tab_tables import TabTable, find_tab_tables
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
+from agendaparse.runtime.deadline import checkpoint
 
 # A parser ends an HTML table at an empty line.
 _HTML_TABLE = regex.compile(r"<table\b(?:(?!<table\b).)*?</table\s*>", regex.IGNORECASE | regex.DOTALL)
@@ -124,6 +125,7 @@ def _picture(match: regex.Match[str]) -> str:
 
 def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
     """Render one chunk as HTML. A cell of a table that is drawn with dashes may have several blocks."""
+    checkpoint()
     if kind == "":
         return str(_parser().render("\n".join(with_empty_lines(lines))))
     rows, headed = _TABLE_ROWS[kind](lines)

@@ -36,6 +36,7 @@ from agendaparse.readers.text.spaces import (
 )
 from agendaparse.readers.text.title_grids import find_title_grids
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS, TAB, with_rows_of_amounts
+from agendaparse.runtime.deadline import checkpoint
 
 WIDTH = 6.0  # of a character cell, in points
 HEIGHT = 12.0
@@ -127,6 +128,7 @@ def _lines(page_text: str) -> list[str]:
 
 
 def _page(number: int, lines: Sequence[str], tables: Iterator[Table], width: float) -> Page:
+    checkpoint()
     page = Page(number, width, (len(lines) + 2 * MARGIN_LINES) * HEIGHT)
     margins = right_margins(lines)
     headings = heading_rows(lines, margins)

@@ -15,6 +15,7 @@ from agendaparse.readers.word.numbering import ParagraphLabel
 from agendaparse.readers.word.runs import LINE, FormattedText, RunReader
 from agendaparse.readers.word.styles import Formatting, RunFormat, merge_formatting, paragraph_formatting, shading
 from agendaparse.readers.word.tables import TableSetter, only_cell
+from agendaparse.runtime.deadline import checkpoint
 
 if TYPE_CHECKING:
     from lxml.etree import _Element as Element
@@ -106,6 +107,7 @@ class Story:
         self.runs.deleted = before
 
     def _paragraph(self, element: Element, left: float, right: float, tag: Tag, bold: bool) -> Iterator[PageStrip]:
+        checkpoint()
         properties = element.find(f"{W}pPr")
         style = child_value(properties, "pStyle") or self._styles.default
         list_level = self._numbering.list_level(properties, style)
