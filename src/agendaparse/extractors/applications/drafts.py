@@ -13,6 +13,7 @@ from agendaparse.grammar.applications.outcomes import (
     ApplicationOutcome,
     StatedOutcome,
     decision_sentences,
+    passes_motion,
     read_decision,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
@@ -124,7 +125,8 @@ class Draft:
             return False
         if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
             return False
-        return starts_proposal(line.text) or not _NARRATIVE.search(first_sentence(line.text))
+        opening = first_sentence(line.text)
+        return not _NARRATIVE.search(opening) or (starts_proposal(line.text) and not passes_motion(opening))
 
     def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
         """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""

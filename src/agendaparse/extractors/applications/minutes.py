@@ -14,6 +14,7 @@ from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, R
 from agendaparse.grammar.applications.outcomes import (
     StatedOutcome,
     accepts_recommendation,
+    approves_detail,
     are_opposite,
     decision_sentences,
     follows_officers,
@@ -212,7 +213,12 @@ def _decided_outcome(draft: Draft, decisions: Sequence[str], carried: Sequence[s
 
 
 def _last_outcome(outcomes: Sequence[StatedOutcome], moved: Sequence[StatedOutcome]) -> StatedOutcome:
-    """The last outcome that the decisions state. It is a conflict if every carried motion says the opposite."""
+    """The last outcome that the decisions state. It is a conflict if every carried motion says the opposite.
+
+    After a refusal, approving something other than the application, such as the notice's wording, grants nothing.
+    """
+    if outcomes[0].outcome == "refused":
+        outcomes = [stated for stated in outcomes if stated.outcome != "granted" or not approves_detail(stated.raw)]
     last = next((stated for stated in reversed(outcomes) if stated.outcome or stated.conflicts), outcomes[-1])
     if moved and all(are_opposite(motion.outcome, last.outcome) for motion in moved):
         return StatedOutcome(None, last.raw, conflicts=True)

@@ -70,6 +70,7 @@ _DESCRIBES_NOUN = regex.compile(
 )
 _OTHER_THING = r"""
     (?: authority | powers? | delegation | dispensation | recommendations? | minutes | report | objections?
+      | (?:reasons?|grounds?|wording)(?=\ (?:for|of)\ (?:\w+\ ){0,3}(?:refus|defer)) | refusal | deferral
       | representations? | motion | amendment | request\ (?:to|for\ an?)\ (?:defer|adjourn|speak)\w* )\b"""
 _OTHER_SUBJECT = regex.compile(
     rf"(?:^|\b(?:that|and)\ |,\ )(?:(?!(?:to|in|with|as|of|on|for|under|\w+ing)\ )[\w'’]+\ ){{0,3}}{_OTHER_THING}"
@@ -77,7 +78,7 @@ _OTHER_SUBJECT = regex.compile(
     regex.IX,
 )
 _OTHER_OBJECT = regex.compile(
-    rf"""\ (?:(?:the|their|its|his|her|all|delegated|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}
+    rf"""\ (?:(?:the|their|its|his|her|all|delegated|following|planning|officer[s'’]*)\ ){{0,3}}{_OTHER_THING}
        | \ (?:collection|stor|bins?\b)""",
     regex.IX,
 )
@@ -124,6 +125,12 @@ _RECOMMENDED = regex.compile(
     r"\brecommend(?:ed|ation|ing)\b(?: (?:was|is|remained))?(?= (?:for|to|that|of|\w+al)\b)", regex.I
 )
 _ACCEPTANCE = regex.compile(r"(?<=^ (?:to|for) .{1,80}) (?:be|was) approved", regex.I)  # of advice "to refuse"
+_MOTION_PASSED = regex.compile(  # the outcome is in its wording, and not in "approved"
+    r"""\b(?:motion|proposal|proposition)\ (?P<wording>(?:to|for|that)\ (?:(?!\b(?:was|not)\b)[^.;]){3,200}?)
+        \ (?:be|was(?:\ put(?:\ \w+){0,3}\ and(?:\ was)?)?)\ (?:\w+ly\ |then\ )?(?:approved|agreed|passed|accepted)\b
+      | (?<!\bnot\ (?:to\ )?)\bapproved?\ (?:the|a)\ (?:motion|proposal)\ (?P<wording>to\ .{3,200})""",
+    regex.IX,
+)
 _THIS_APPLICATION = regex.compile(  # as the subject of a narrative
     r"""(?:^|,\ |\b(?:that|vote)\ )
     (?:(?:the|this|above|planning|full|outline|temporary|premises|listed|building)\ ){0,4}
@@ -135,6 +142,9 @@ _HISTORY = regex.compile(
 )
 MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
 _VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carried)|carried)\b", regex.IGNORECASE)
+_DETAIL = regex.compile(
+    r"(?i)(?:to approve )?(?:(?!applic|permis|subject|with|for)\w+ ){0,3}(?:reasons?|wording|enforcement)\b"
+)
 _ABOUT_APPLICATION = regex.compile(r"\b(?:applications?|permission|consent|licen[cs]e|notices?|variation)\b", regex.I)
 
 
@@ -171,6 +181,9 @@ def are_opposite(*outcomes: ApplicationOutcome | None) -> bool:
 
 
 def _read_sentence(sentence: str) -> StatedOutcome:
+    passed = _MOTION_PASSED.search(sentence)
+    if passed and (moved := min(_verdicts(passed["wording"]), default=None)):
+        return StatedOutcome(moved.outcome, sentence)
     verdicts = sorted(_verdicts(sentence))
     if not verdicts:
         return StatedOutcome(None, sentence)
@@ -269,9 +282,20 @@ def read_narrative(text: str) -> StatedOutcome | None:
             moved = proposed._replace(raw=sentence) if proposed else moved
         if (result := _VOTE_RESULT.search(sentence)) is not None and moved is not None:
             found, moved = found if result["lost"] else moved, None
-        elif any(_decides_application(verb, sentence) for verb in find_predicates(sentence, past_only=True)):
+        elif _reports_decision(sentence):
             found = read_decision(sentence) or found
     return found
+
+
+def passes_motion(sentence: str) -> bool:
+    """Whether a sentence is like "A proposal to defer it was agreed", and is about this meeting."""
+    return _MOTION_PASSED.search(sentence) is not None and not _HISTORY.search(sentence)
+
+
+def _reports_decision(sentence: str) -> bool:
+    if passes_motion(sentence):
+        return True
+    return any(_decides_application(verb, sentence) for verb in find_predicates(sentence, past_only=True))
 
 
 def _decides_application(verb: Predicate, sentence: str) -> bool:
@@ -333,3 +357,8 @@ def follows_officers(decision: str) -> bool:
 def is_about_application(decision: str) -> bool:
     """Whether a decision mentions an application, a permission or a licence."""
     return _ABOUT_APPLICATION.search(decision) is not None
+
+
+def approves_detail(sentence: str) -> bool:
+    """Whether a decision is on what follows from a refusal: "the final wording be approved"."""
+    return _DETAIL.match(sentence) is not None
