@@ -17,7 +17,7 @@ from agendaparse.models.navigation import SectionIndex
 from agendaparse.pipeline.stages import SplitPack, check_pack, read_papers, split_at
 from agendaparse.split import Place
 
-MAX_FRAGMENT_WORDS = 1000  # a longer paper shows its own kind
+MAX_FRAGMENT_WORDS = 1000  # outside tables; a longer paper shows its own kind
 
 _KIND_OF_PART: Final[dict[MarkedPart, PaperKind]] = {
     "membership": "front_sheet",
@@ -73,9 +73,10 @@ def read_fragment(split: SplitPack, pack: AgendaPack, part: MarkedPart) -> Agend
 def _only_short_paper(pack: AgendaPack) -> Section | None:
     """The only paper of a document, if it is short enough to be a fragment."""
     papers = [section for section in pack.sections if section.kind != "blank"]
-    if len(papers) != 1 or len(papers[0].text.split()) > MAX_FRAGMENT_WORDS:
+    if len(papers) != 1:
         return None
-    return papers[0]
+    words = sum(len(block.text.split()) for block in papers[0].blocks if block.table is None)
+    return papers[0] if words <= MAX_FRAGMENT_WORDS else None
 
 
 def _under_agenda_heading(split: SplitPack) -> SplitPack:

@@ -16,10 +16,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.names.columns import ColumnKind, column_kinds
 from agendaparse.grammar.names.members import is_certain_member, is_role_or_party, members_in
-from agendaparse.grammar.names.person import is_clerk
+from agendaparse.grammar.names.person import is_clerk, name_shaped
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
+_SURNAME_FIRST = regex.compile(r"(?P<surname>\p{Lu}[\p{L}'’-]+), (?P<given>\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?)(?=$| \()")
 _NO_VALUE = regex.compile(r"(?i)^(?:n/a|none)$|\s*\(\d+\)$")  # and the number of seats in "Labour (3)"
 
 Row = list[TextCell]
@@ -134,7 +135,7 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
         return cell
     has_several_names = sum(_column_at(other, columns) is own for other in entry) > 1
     beside = [other for other in entry if not has_several_names or are_level(cell, other)]
-    texts = [cell.text]
+    texts = [_with_surname_last(cell.text, own)]
     values: dict[ColumnKind | None, str | None] = {}
     for column in _columns_about(own, columns):
         value = join_lines([other.text for other in beside if _column_at(other, columns) is column])
@@ -146,6 +147,15 @@ def _described(cell: TextCell, entry: Row, columns: Sequence[_Column]) -> TextCe
             texts.append(value)
     text = "\t".join(texts)
     return MemberCell(text, cell.page, cell.box, cell.block, party=values.get("party"), ward=values.get("ward"))
+
+
+def _with_surname_last(text: str, column: _Column) -> str:
+    """Turn "Elm, Bo" into "Bo Elm". Under a plural heading such as "Members", it may be two people."""
+    match = _SURNAME_FIRST.match(text)
+    if match is None or column.heading.text.lower().endswith(("s", "(s)")):
+        return text
+    name = f"{match['given']} {match['surname']}"
+    return name + text[match.end() :] if name_shaped(name, is_expected=True) else text
 
 
 def _columns_about(names: _Column, columns: Sequence[_Column]) -> Sequence[_Column]:

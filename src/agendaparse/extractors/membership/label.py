@@ -44,6 +44,7 @@ from agendaparse.grammar.names.members import (
     is_proper_officer,
     is_role_or_party,
     is_vacancy,
+    is_vacant_seat,
     members_in,
     role_of,
     roles_at,
@@ -88,7 +89,8 @@ class _MembershipSection:
         has_surnames: Whether the list gives surnames alone, without an office.
         rows: Its rows that name people.
         strays: The number of rows since the last of those.
-        fallback: The section that resumes once this one has its one person, the chair or vice-chair.
+        fallback: The section that resumes once this one has filled its seats, those of the chair or vice-chair.
+        seats: How many of those are still to be listed.
         order: Its position in reading order, which goes down each column.
     """
 
@@ -102,6 +104,7 @@ class _MembershipSection:
     rows: list[list[TextCell]] = field(default_factory=list)
     strays: int = 0
     fallback: _MembershipSection | None = None
+    seats: int = 1
     order: tuple[int, float] = (0, 0.0)
 
     def people(self, segment: TextCell) -> list[PersonText]:
@@ -214,7 +217,7 @@ def _labels_in(row: Sequence[TextCell], found: _MembershipList) -> dict[int, Mem
     labels: dict[int, MembershipLabel] = {}
     for index, segment in enumerate(row):
         label = read_list_label(segment.text)
-        if label is None:
+        if label is None or (label.role and found.active and is_vacant_seat(segment.text)):
             continue
         follows_name = _has_names(row[:index])
         is_plain_role = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
@@ -292,6 +295,7 @@ def _new_section(
     )
     section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
     if role in CHAIR_ROLES:
+        section.seats = 2 if label.is_plural else 1
         section.fallback = replace(above, rows=[], strays=0, trusted=True, left=min(above.left, section.left))
     return section
 
@@ -335,14 +339,24 @@ def _add_row(
         section.strays = 0
         section.trusted = True
         found.page = cells[0].page
-        if section.fallback is not None:
-            found.active.remove(section)
-            if not any(one.left == section.fallback.left for one in found.active):
-                _activate(found, section.fallback)
+        _fill_seats(found, section, sum(len(section.people(cell)) for cell in cells))
+    elif is_vacancy(cells[0].text):
+        _fill_seats(found, section, 1)
     elif not _is_neutral(section, cells):
         section.strays += 1
         if section.strays > MAX_STRAY_ROWS or ended:
             found.active.remove(section)
+
+
+def _fill_seats(found: _MembershipList, section: _MembershipSection, count: int) -> None:
+    """End the section of a chair or vice-chair once each of its seats has a name or is vacant."""
+    if section.fallback is None:
+        return
+    section.seats -= count
+    if section.seats <= 0:
+        found.active.remove(section)
+        if not any(other.left == section.fallback.left for other in found.active):
+            _activate(found, section.fallback)
 
 
 def _is_agenda_header(cells: Sequence[TextCell]) -> bool:
@@ -386,9 +400,9 @@ def _continues_section(section: _MembershipSection, cell: TextCell) -> bool:
 
 
 def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
-    """Whether a row without names still belongs to the list: a vacancy, column titles, the rest of a portfolio."""
+    """Whether a row without names still belongs to the list: column titles, or the rest of a portfolio."""
     first = cells[0]
-    if is_vacancy(first.text) or is_column_header(first.text):
+    if is_column_header(first.text):
         return True
     return any(row[0].box.x1 < first.box.x0 for row in section.rows[-1:]) and not any(
         in_one_column(first.box, cell.box, SAME_EDGE) and section.people(cell) for row in section.rows for cell in row

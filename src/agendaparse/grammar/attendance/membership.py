@@ -98,7 +98,7 @@ _GROUP_SUBSTITUTES = regex.compile(
     r"(?P<group>(?:\p{Lu}\p{L}++\s){1,3})(?i:substitutes|(?:substitute|reserve)\s(?:members|representatives)):\s*"
 )
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
-_CHAIR_ALONE = regex.compile(rf"{VICE}?{CHAIR}", regex.IGNORECASE)
+_CHAIR_ALONE = regex.compile(rf"{CHAIR}|{VICE}(?:{CHAIR}s?|chairmen)", regex.IGNORECASE)
 _CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s+){{0,4}}(?:\(|[-–]\s)?(?i:{CHAIR})\b")  # "Ann Ash (Chair), Bo Elm"
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
@@ -115,6 +115,7 @@ class MembershipLabel(NamedTuple):
         rest: The text after the label on the same line.
         is_heading: Whether it can head the whole list.
         names_follow: False for "To:", which may be followed by an address instead.
+        is_plural: Whether it names a role that several people hold: "Vice-Chairs".
     """
 
     role: SectionRole | None
@@ -123,6 +124,7 @@ class MembershipLabel(NamedTuple):
     office: str | None = None
     is_heading: bool = False
     names_follow: bool = True
+    is_plural: bool = False
 
     @property
     def starts_list(self) -> bool:
@@ -182,7 +184,7 @@ def _section_label(text: str) -> MembershipLabel | None:
     role, words, rest = section
     if COUNCILLOR.fullmatch(words.rstrip(".")):  # the office alone also appears under "Substitutes"
         return MembershipLabel(None, rest, office=office_in(words), is_heading=True)
-    return MembershipLabel(role, rest, office=office_in(words))
+    return MembershipLabel(role, rest, office=office_in(words), is_plural=words.lower().endswith(("s", "men")))
 
 
 def _group_substitutes_label(text: str) -> MembershipLabel | None:

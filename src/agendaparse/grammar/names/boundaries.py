@@ -52,7 +52,7 @@ MAX_NAME = 5  # words that are enough to recognise a name
 _TOKEN = regex.compile(
     rf"""(?P<B>{BRACKETS.pattern})|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"""
     rf"""|(?P<I>(?:{INITIAL})++|\p{{Lu}}(?![\w'’&]))|(?P<p>{PARTICLE}(?=\p{{Lu}}|{PARTICLE}))"""
-    r"""|(?P<number>\d{1,2}\)(?=\s?\p{Lu}))|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|[^ \n]"""
+    r"""|(?P<number>\d{1,2}\)(?=\s?\p{Lu}))|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|(?!,\s\()[^ \n]"""
 )
 _PUNCTUATION = dict(zip("-–—\t.:/|+•·\\", "----.:/|////", strict=True))
 _NAME = regex.compile(

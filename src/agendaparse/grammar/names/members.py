@@ -53,7 +53,10 @@ _COLON_BETWEEN_NAMES = regex.compile(  # "Councillor Ann Ash: Councillor Bo Elm:
 _GROUP_LABEL = regex.compile(  # "Employer representatives: Ann Ash"
     r"(?i)^(?:[\p{L}'’-]+\s){1,3}(?:members|representatives|governors|trustees)(?:\s\(\d+\))?:\s*"
 )
-_VACANCY = regex.compile(r"\b(?:vacan(?:t|cy|cies)|tbc|to be (?:confirmed|appointed|advised))\b", regex.IGNORECASE)
+_VACANCY = regex.compile(
+    r"\b(?:vacan(?:t|cy|cies)|tb[acd]|to be (?:confirmed|appointed|advised|elected))\b", regex.IGNORECASE
+)
+_VACANT_SEAT = regex.compile(rf"(?i)(?P<seat>[\p{{L}} -]{{2,60}}\p{{L}})\W+{_VACANCY.pattern}\W*")
 _CO_OPTED = regex.compile(
     r"""(?x) \b (?: co-?\s?opt
       | (?: church | diocesan | parent\s+governor | parent | independent | lay )
@@ -95,7 +98,11 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
         people = people[:1]
     elif office is not None and not starts_with_person(text):
         people = max(people, _if_line_is_list(text, read_as_members(text, office)), key=len)
-    return [one if one.office or one.honorific else replace(one, office=office) for one in people]
+    return [
+        one if one.office or one.honorific else replace(one, office=office)
+        for one in people
+        if not is_vacancy(one.name)
+    ]
 
 
 def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -244,6 +251,12 @@ def is_role_or_party(text: str) -> bool:
 def is_vacancy(text: str) -> bool:
     """Whether a line marks a vacant seat."""
     return len(text.split()) <= MAX_STRAY_WORDS and _VACANCY.search(text) is not None
+
+
+def is_vacant_seat(text: str) -> bool:
+    """Whether a line is one seat that nobody holds: "Lay Member (vacant)", but not "Lay Members (1 vacancy)"."""
+    seat = _VACANT_SEAT.fullmatch(text)
+    return seat is not None and not seat["seat"].lower().endswith(("s", "ship"))
 
 
 def is_proper_officer(text: str) -> bool:

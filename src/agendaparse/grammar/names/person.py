@@ -43,11 +43,12 @@ from agendaparse.grammar.vocabulary import WordList, cached
 
 _MISSPELT_CHAIR = r"(?=\S{8})(?:chairman|chairwoman|chairperson){e<=2}|(?:chairman){d<=1}"  # not "Chapman", "Harman"
 _CHAIR = rf"{_MISSPELT_CHAIR}|{CHAIR}"
+_ONE_OF_SEVERAL = r"(?:(?:1st|2nd|first|second|senior|junior|joint|co)[\s\-])"
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", rf"{VICE}?(?:{PRESIDER}|lord\s+{CIVIC_HEAD}|leader\s+of\s+the\s+council)\s+in\s+the\s+chair"),
-    ("vice_chair", rf"(?:{VICE}|(?:v[./]?|is)[\s\-]*)(?:{_CHAIR}|gadeirydd)"),
+    ("vice_chair", rf"{_ONE_OF_SEVERAL}?(?:{VICE}|(?:v[./]?|is)[\s\-]*)(?:{_CHAIR}|{CHAIR}s|gadeirydd)"),
     ("chair", r"(?:in|yn)[\s\-]+(?:the|y)[\s\-]+(?:chair|gadair)|presid(?:ed|ing(?:\s+(?:officer|member))?)"),
-    ("chair", rf"{_CHAIR}|(?:co|joint|independent|committee)[\s\-]{CHAIR}"),
+    ("chair", rf"{_CHAIR}|(?:co|joint)[\s\-]{CHAIR}s?|(?:independent|committee)[\s\-]{CHAIR}"),
     ("chair", r"(?-i:Ch)"),
     ("vice_chair", r"(?-i:V[./ -]?Ch)"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),

@@ -97,7 +97,7 @@ _FIELD = regex.compile(r"\p{Lu}\p{Ll}+(?:\s(?:and|of|&|\p{Lu}?\p{Ll}+))*")
 _KEY = regex.compile(r"\s*|\p{Lu}[\p{L}.'’ ]{0,5}\p{Lu}\p{Ll}?")
 _KEY_IN_BRACKETS = regex.compile(rf"\((?P<key>{_KEY.pattern})\)\.?")
 _ACRONYM = regex.compile(r"\p{Lu}{2}\p{L}{2,}(?<!C)")  # longer than initials, and no council: "Manager (SEND)"
-_POST_NEXT = regex.compile(r"\s*\(|\s+[-–—|]|[–—]|-\s")
+_POST_NEXT = regex.compile(r",?\s*\(|\s+[-–—|]|[–—]|-\s")
 _COUNCILLOR_AFTER = regex.compile(rf"(?:\p{{Lu}}\p{{Ll}}+\s+)?(?:{CLLR}\.?)")
 _REPRESENTING = regex.compile(
     r"(?:representing|from)\s+(?:the\s+)?\p{Lu}[\p{L}&'’ -]+|\p{Lu}\p{L}+\s(?:County|District|Borough|City)\sCouncil"

@@ -94,11 +94,21 @@ def _rows_from(lines: Sequence[str], start: int, separator: regex.Pattern[str]) 
     for at in range(start + 1, len(lines)):
         if "--" in lines[at] and not lines[at].strip("-+|: "):
             continue
+        if _is_gap_in_table(lines, at, separator, len(rows[0])):
+            continue
         cells = _cells(lines[at], separator)
         if len(cells) < 2 or ":" in cells[0] or _is_header(cells):
             return range(start, at), rows
         rows.append(cells)
     return range(start, len(lines)), rows
+
+
+def _is_gap_in_table(lines: Sequence[str], at: int, separator: regex.Pattern[str], width: int) -> bool:
+    """Whether a line is empty, and another member's row follows. Columns of spaces are left to layout."""
+    if lines[at].strip() or separator is _SPACES:
+        return False
+    cells = _cells(next(filter(str.strip, lines[at + 1 : at + 3]), ""), separator)
+    return len(cells) == width and not _is_header(cells) and any(map(is_one_person, cells))
 
 
 def _separator_in(line: str) -> regex.Pattern[str] | None:
