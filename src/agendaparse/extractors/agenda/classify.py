@@ -34,12 +34,14 @@ from agendaparse.grammar.meetings.exclusions import (
     mentions_exclusion,
 )
 from agendaparse.grammar.meetings.exempt import group_heading
+from agendaparse.grammar.meetings.venues import names_building
 from agendaparse.grammar.names.members import is_certain_member, members_in
 from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_range
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.values import has_digits
 
 MAX_GROUP_WORDS = 10  # of a heading that is recognised by its style alone
 MAX_LONG_TITLE_WORDS = 30  # of an unnumbered title that its wording or its table row confirms
@@ -104,6 +106,7 @@ class EntryClassifier:
         self.mastheads = set(self._mastheads())
         self.has_contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])
         self.has_ranges = any(map(has_page_range, entries))  # from a publishing system, which numbers nearly all items
+        self.parallel_parts = self._parallel_parts() if heading is not None else set()
         self.item: Block | None = None  # the current item
         self.in_points = False  # whether the last paragraphs were its lettered points
         self.item_has_pages = False
@@ -220,7 +223,30 @@ class EntryClassifier:
             return ""
         if names_part(entry) and (index < self.last or self._is_closing_part(index)):
             return "names a part of the agenda"
+        if index in self.parallel_parts:
+            return "is one of several headings that divide the items from the first on"
         return "differs in style from the titles" if self._is_styled_part(index) else ""
+
+    def _parallel_parts(self) -> set[int]:
+        """The heading above the first item and the later ones that are set like it, if there are any."""
+        top = self.first - 1
+        if top < self.start or not self._may_head_items(top):
+            return set()
+        style = (self.entries[top].emphasis, self.entries[top].size)
+        above_items = (index - 1 for index in self.numbers if self._may_head_items(index - 1))
+        alike = {index for index in above_items if (self.entries[index].emphasis, self.entries[index].size) == style}
+        return alike if len(alike) > 1 else set()
+
+    def _may_head_items(self, index: int) -> bool:
+        """Whether an entry is a short, emphasised line that nothing shows to be an item or a column's heading."""
+        entry = self.entries[index]
+        if not entry.emphasised or index in self.numbers or has_page_range(entry) or entry.position.follows_in_row:
+            return False
+        if _is_known_title(entry.text) or is_unnumbered_example(entry.text) or self._is_column_heading(entry):
+            return False
+        if has_digits(entry.text) or names_building(entry.text.partition(",")[0]):  # the meeting's time or place
+            return False
+        return _has_title_form(entry) and is_short(entry.text, MAX_GROUP_WORDS) and not is_agenda_heading(entry.text)
 
     def _is_closing_part(self, index: int) -> bool:
         """Whether a heading after the last numbered item has an unnumbered item under it."""

@@ -55,7 +55,9 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
 
     `breaks` are the positions of headings after which the numbers may restart.
     """
-    return _weighted(entries, _numbered(entries, list(_leading_numbers(entries, start))), breaks)
+    numbers = list(_leading_numbers(entries, start))
+    listed = [(index, number) for index, number in numbers if entries[index].tag == "Item"]  # on a saved meeting page
+    return _weighted(entries, _numbered(entries, listed or numbers), breaks)
 
 
 def item_series(

@@ -12,6 +12,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.exclusions import Business, considers_exclusion, find_exempt, find_possibly_closed
 from agendaparse.grammar.meetings.exempt import find_exemption, find_ground, group_heading, without_ground
+from agendaparse.grammar.meetings.withdrawals import is_withdrawal_note, is_withdrawn_title
 from agendaparse.grammar.names.posts import is_name
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.numbers.references import find_reference
@@ -20,11 +21,7 @@ from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.models.agenda import AgendaItem
 from agendaparse.models.common import Contact, PageRange
 
-_WITHDRAWN = regex.compile(
-    r"\b(?:WITHDRAWN|withdrawn(?=\s*[)\]])|(?<=(?:has\s+been|was)\s)withdrawn|Withdrawn(?=\s*$|\s*[)\]]))"
-)
 _LATER_LETTER = regex.compile(r"[b-hj-uw]")
-MAX_WITHDRAWAL_CHARS = 90  # a longer paragraph that mentions a withdrawal is about something else
 
 MAX_SKIPPED_NUMBERS = 2  # that a council may leave out by mistake
 
@@ -119,7 +116,7 @@ def _item(listed: ListedItem, details: _Details, group: str | None, causes: _Cau
 def _read_details(listed: ListedItem, ctx: Context) -> _Details:
     heading, *under = listed.entries
     details = _Details(
-        listed.title, withdrawn=bool(_WITHDRAWN.search(heading.text) or (heading.struck and not heading.text))
+        listed.title, withdrawn=is_withdrawn_title(heading.text) or bool(heading.struck and not heading.text)
     )
     if listed.ground is not None:
         details.marked, details.ground = True, listed.ground.text or None
@@ -163,7 +160,9 @@ def _read_paragraph(entry: Block, details: _Details, ctx: Context) -> None:
     if names_contact(text) and (contacts := read_contacts([entry], ctx)):
         details.contacts.extend(contacts)
         return
-    details.withdrawn = details.withdrawn or (len(text) < MAX_WITHDRAWAL_CHARS and bool(_WITHDRAWN.search(text)))
+    # Below a list of cases, "Withdrawn" is the outcome of the last one.
+    if is_withdrawal_note(text) and ("item" in text.lower() or not any(map(find_reference, details.description))):
+        details.withdrawn = True
     text = without_page_range(text)
     ground = None if details.marked else find_ground(text)
     if ground is not None and not (considers_exclusion(details.title) or considers_exclusion(text)):
