@@ -19,6 +19,7 @@ def values(archive, column):
     ("argument", "column", "names"),
     [
         ("body", "committee", ["Children's, Youth and Play Panel", "Childrens Youth & Play Panel"]),
+        ("body", "committee", ["Ferry Co-ordination Panel", "Ferry Coordination Panel"]),
         ("council", "council", ["King's Elm-on-Sea Town Council", "Kings Elm on Sea Town Council"]),
     ],
 )

@@ -80,7 +80,8 @@ class Meeting:
     def key(self) -> str | None:
         """Its `meeting_key`, if its council, committee and date are known."""
         day = meeting_key(*self.name)
-        return self.id if key_of_day(self.id) == day else day
+        is_own_key = day is not None and key_of_day(self.id).replace(" ", "") == day.replace(" ", "")  # "Well-being"
+        return self.id if is_own_key else day
 
 
 @dataclass(eq=False)

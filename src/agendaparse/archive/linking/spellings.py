@@ -14,12 +14,12 @@ from agendaparse.utils.grouping import group_pairs
 
 
 class CommitteeSpellings:
-    """The preferred spelling of each committee of each council. All spellings of one have the same `meeting_key`."""
+    """The preferred spelling of each committee of each council. A meeting keeps its stored `meeting_key`."""
 
     def __init__(self, files: Iterable[StoredFile]) -> None:
         """Choose among the spellings in the agendas, minutes and reports of some files."""
         meetings = (named.in_council(file.council).name for file in files for named in (*file.named, file.written_for))
-        spellings = group_pairs(((council, normalise_name(name)), name) for council, name, _ in meetings if name)
+        spellings = group_pairs(((council, _letters(name)), name) for council, name, _ in meetings if name)
         self._preferred = {key: max(set(names), key=spelling_rank) for key, names in spellings.items()}
 
     def rename(self, meeting: Meeting) -> Meeting:
@@ -40,4 +40,9 @@ class CommitteeSpellings:
     def _spelling(self, council: str | None, committee: str | None) -> str | None:
         if committee is None:
             return None
-        return self._preferred.get((council, normalise_name(committee)), committee)
+        return self._preferred.get((council, _letters(committee)), committee)
+
+
+def _letters(name: str) -> str:
+    """What all spellings of a name share, including "Well-being", "Well Being" and "Wellbeing"."""
+    return normalise_name(name).replace(" ", "")
