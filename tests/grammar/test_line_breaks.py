@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
+from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, is_cross_reference, judge_break
 
 
 @pytest.mark.parametrize(
@@ -56,3 +56,15 @@ def test_ends_mid_phrase(text, expected):
 def test_some_endings_are_open_only_where_the_caller_expects_them(text, ending):
     assert ends_mid_phrase(text, ending)
     assert not ends_mid_phrase(text)
+
+
+@pytest.mark.parametrize(
+    ("above", "rest", "expected"),
+    [
+        ("as required by condition", "of the lease.", True),
+        ("on the terms given in", "below.", True),
+        ("that fees be waived for boats", "below five metres;", False),
+    ],
+)
+def test_a_label_that_is_a_cross_reference(above, rest, expected):
+    assert is_cross_reference(above, rest) == expected

@@ -35,11 +35,13 @@ _NEEDS_NEXT_WORD = regex.compile(  # matched from the end
 _BEFORE_ADDRESS = regex.compile(r"(?:\b(?:outside|opposite|behind|beside|adjoining|near|between|known as)|\p{L},)$")
 _ENDS_LIST_ITEM = regex.compile(r"[,;] (?:and|or)$")
 _BEFORE_REFERENCE = regex.compile(  # without an article, so that the noun needs its number: "as in paragraph"
-    r"""\b(?:in|at|to|of|as|under|with|see|and)\s
-        (?i:annexe?|appendix|clause|paragraph|recommendation|resolution|section|table|option)$""",
+    r"""\b(?:in|at|to|of|as|by|under|with|see|and)\s
+        (?i: (?:sub-?)? (?: annexe? | appendix | clause | condition | decision | item | option | para(?:graph)? | part
+                          | point | recommendation | resolution | schedule | section | table ) s? )$""",
     regex.VERBOSE,
 )
 _AFTER_REFERENCE = regex.compile(r"(?:above|below|of|and|to\s(?:the|this))\b|$")
+_POINTS_TO_TEXT = regex.compile(r"(?:above|below)(?:[.,;)]|$| (?:and|be|is|are)\b)|of (?:this|these) ")
 _HOUSE_NUMBER = regex.compile(r"\d{1,3}\p{L}?")
 _YEAR = regex.compile(r"(?:19|20)\d\d(?:[.,;)]|\s\p{Ll}|$)")
 
@@ -117,6 +119,8 @@ def is_wrapped_number(above: str, number: str) -> bool:
 
 def is_cross_reference(above: str, rest: str) -> bool:
     """Return whether the label between two texts is a reference, as in "subject to clause / (b) below"."""
+    if above[-1:].isalpha() and _POINTS_TO_TEXT.match(rest) and not _ENDS_LIST_ITEM.search(above[-OPEN_END_CHARS:]):
+        return True
     return _AFTER_REFERENCE.match(rest) is not None and _BEFORE_REFERENCE.search(above[-OPEN_END_CHARS:]) is not None
 
 

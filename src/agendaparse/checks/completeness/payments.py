@@ -91,6 +91,8 @@ _VAT = regex.compile(r"(?i)\b(?:v\.?a\.?t|taw)\b")
 _OTHER_MONEY = regex.compile(
     r"""(?ix) \b(?: balances? | (?: bank | account | a/c )\b (?! \ (?: charge | fee | transfer ) ) | reserves | precept
                   | budget | quot(?:e|ation) | estimate | reclaim | refused | declined | deferred | withheld
+                  | receipt\ of\ (?! .{0,30} (?: invoice | bill ) ) | banked | credited
+                  | (?: last | previous )\ (?: financial\  )? year\b (?! ['’] ) | to\ date | so\ far
                   | promised | pledged | council\ tax\ support
                   | (?: per | an? )\ (?: hour | annum | year | month ) | (?-i: p\.?a )\b )"""
 )

@@ -14,6 +14,7 @@ from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.names import body_in_heading, is_full_council
+from agendaparse.grammar.meetings.venues import is_place, names_building
 from agendaparse.grammar.sentences import ends_clause
 
 _CONTINUATION = regex.compile(
@@ -27,6 +28,7 @@ _UNFINISHED = regex.compile(  # "Minutes of the Harbours and Waterways" / "Polic
     rf"\b(?:minutes?|meeting|notes)\s+(?:of|for)\s(?!.*\b(?:{NAME_ENDING}|meeting)\b)[^.:]{{3,80}}$",
     regex.IGNORECASE,
 )
+_OPEN_PLACE = regex.compile(r"\b(?:at|in)(?: the)?(?: \p{Lu}\p{Ll}+){1,3}$")
 _OPEN_NAME = regex.compile(rf"\b(?:at|by|of)\s+(?:the\s+)?\p{{Lu}}(?!.*\b{NAME_ENDING}\b)[^.:]{{3,80}}$")
 _REST_OF_NAME = regex.compile(rf"(?:\p{{Lu}}\p{{L}}+\s+){{0,3}}{NAME_ENDING}\s+meeting\b")
 _OF_COUNCIL = regex.compile(r"^minutes\s+of\s.{3,80}\scouncil$", regex.IGNORECASE)
@@ -92,9 +94,16 @@ def _continues(before: FrontStatement, last: Block, text: str, lines: Sequence[B
         return True  # "Decisions taken at Transport" / "Policy Committee meeting on 3 May"
     if _OF_COUNCIL.search(before.text) is not None and _is_committee_meeting(text):
         return True  # "Minutes of Ashby Council" / "Harbour Committee Meeting"
+    if _OPEN_PLACE.search(last.text) and _ends_place(last.text, text):
+        return True
     if is_date_split(last.text, text):
         return True
     return _UNFINISHED.search(last.text) is not None and not find_dates(last.text) and not find_dates(text)
+
+
+def _ends_place(above: str, text: str) -> bool:
+    """Whether a line has the last words of a building's name: "held at Ambry" / "Village Hall"."""
+    return text.count(" ") <= 1 and names_building(text.rstrip(".")) and not is_place(above.rpartition(" ")[2])
 
 
 def _is_committee_meeting(text: str) -> bool:

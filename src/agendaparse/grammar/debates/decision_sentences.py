@@ -136,12 +136,12 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
 )
 _SAME_OCCASION = regex.compile(r"(?i)\bit was also\b|\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b")
 _SPECULATION = regex.compile(  # what might follow, unlike the permission in "the club could use the field"
-    rf"""\b(?: might | (?:could|may)\ be\ (?!{_PARTICIPLE})
+    r"""\b(?: might | (?:could|may)\ be\ (?: an? | too | very | \w+(?:ous|ive|ful|ial|ic|cult) | costly | unsafe )
       | (?:[cw]ould|may)\ (?:\w+ly\ |also\ |well\ )?
         (?: affect | attract | become | benefit | cause | create | damage | deter | (?:dis|en)courage | drive | force
-          | harm | have\ (?:\w+\ ){{0,3}}(?:effect|impact) | lead\ to | mean | pose | prove
+          | harm | have\ (?:\w+\ ){0,3}(?:effect|impact) | lead\ to | mean | pose | prove
           | result | undermine | worsen )
-      | (?<=\b\p{{Ll}}+\ )could\ (?: cost | fall | help | improve | increase | push | reduce | rise | save ) )\b""",
+      | (?<=\b\p{Ll}+\ )could\ (?: cost | fall | help | improve | increase | push | reduce | rise | save ) )\b""",
     regex.VERBOSE,
 )
 _NEXT_POINT = regex.compile(
@@ -297,13 +297,16 @@ def _is_elsewhere(verb: Predicate, sentence: str, before: str) -> bool:
         return False
     if _ELSEWHERE.search(sentence, 0, verb.start):
         return True
-    return _ELSEWHERE.search(before) is not None and _continues_account(verb, sentence, last_sentence(before))
+    return _ELSEWHERE.search(before) is not None and _continues_account(verb, sentence, before)
 
 
-def _continues_account(verb: Predicate, sentence: str, previous: str) -> bool:
+def _continues_account(verb: Predicate, sentence: str, before: str) -> bool:
     """Whether a later sentence is still about another meeting. The formula "It was agreed" returns to this one."""
     if not (verb.is_impersonal or sentence.startswith("Agreed ")) or _SAME_OCCASION.search(sentence):
         return True
+    if "public meeting" in before:  # it takes decisions of its own
+        return True
+    previous = last_sentence(before)
     follows_mention = _ELSEWHERE.search(previous) is not None
     return follows_mention and (verb.verb == "decide" or is_dated(previous))  # "At the last meeting, ..."
 
@@ -358,8 +361,9 @@ def is_opinion(sentence: str) -> bool:
 
 
 def is_speculation(text: str) -> bool:
-    """Return whether a text says what might happen: "higher rents could deter tenants"."""
-    return _SPECULATION.search(text) is not None
+    """Return whether a text only says what might happen: "higher rents could deter tenants"."""
+    rest = _SPECULATION.sub("", text)
+    return rest != text and not _INTENTION.search(rest)
 
 
 def _is_view(clause: str) -> bool:

@@ -26,6 +26,7 @@ from agendaparse.extractors.minutes.headings.plain_outlines import with_plain_ou
 from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
 from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
+from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.references import find_reference
 
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
@@ -153,7 +154,7 @@ def _stray_paragraphs(candidates: Sequence[Candidate], chosen: Set[int]) -> Iter
 def _without_quantities(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Drop the lines that start with a house number or a quantity: "2 Mill Row" between minutes 5 and 6.
 
-    A minute that was taken out of order, or misnumbered, has its number printed like those around it.
+    A minute that was taken out of order, or misnumbered, has a usual title or is numbered like those around it.
     """
     numbered = [heading for heading in headings if heading.number is not None]
     quantities: set[int] = set()
@@ -174,7 +175,7 @@ def _is_quantity(
         return False
     if blocks[heading.index].bullet and not blocks[before.index].bullet:
         return True
-    if heading.value in ("1", before.value) or _counts_on(before, heading):
+    if heading.value in ("1", before.value) or _counts_on(before, heading) or has_standing_words(heading.title):
         return False
     is_set_alike = not before.number.style and (heading.column, heading.emphasis) == (before.column, before.emphasis)
     return (not is_set_alike or heading.title[:1].islower()) and any(_is_next(before, after) for after in following)

@@ -1,0 +1,37 @@
+"""Titles with stops in them, and numbers that are out of sequence."""
+
+import pytest
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.headings.titles import split_heading
+from tests.extractors.minutes.build import minutes_of
+
+
+@pytest.mark.parametrize(
+    ("title", "mark"),
+    [
+        ("Grant to St. Elwin School", " - "),
+        ("V.A.T. Return", ": "),
+        ("S.137 GRANTS", " – "),
+        ("Weir Repairs", "– "),
+        ("Weir Repairs", ":-"),
+        ("Plan B", ". "),
+    ],
+)
+def test_a_run_in_title(title, mark):
+    text = "Nobody had replied by the end of May."
+    assert split_heading(Block(text=title + mark + text)) == (title, text)
+
+
+def outline(*headings):
+    items = minutes_of(*(f"**{heading}**\nRESOLVED that the report be noted." for heading in headings)).items
+    return [(item.number, item.level) for item in items if item.number]
+
+
+def test_a_house_number_is_no_minute():
+    found = outline("3. Apologies", "4. Planning", "40 Weir Road", "5. Finance", "6. Correspondence")
+    assert found == [(number, 0) for number in "3456"]
+
+
+def test_an_item_that_is_taken_first_has_no_sub_items():
+    assert outline("3. Police", "1. Apologies", "2. Minutes", "4. Finance") == [(number, 0) for number in "3124"]
