@@ -115,6 +115,7 @@ def test_a_workbook_has_numbers_for_amounts_and_text_for_references(tmp_path):
     sheet = openpyxl.load_workbook(path)["printed 1"]
     assert [row[:4] for row in sheet.values][1:] == [("2.10", "Quay", 4.5, 1_200_000), ("2.11", "Slip", 3, 500_000)]
     assert sheet["C2"].number_format == '"£"#,##0.00'
+    assert sheet.column_dimensions["D"].width > len("£1,200,000")
 
 
 @pytest.mark.extended

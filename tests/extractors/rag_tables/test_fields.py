@@ -42,6 +42,11 @@ def test_the_original_date_stands_unless_it_is_revised(revised, due):
     assert [row.due for row in found.rows] == [due, "July 2031"]
 
 
+def test_a_start_date_does_not_replace_a_missing_deadline():
+    rows = [["Paint the buoys", "May 2031", "", "Red"], ["Let the berths", "May 2031", "July 2031", "Green"]]
+    assert read_one(table(["Action", "Timescale start", "Timescale end", "Status"], *rows)).rows[0].due is None
+
+
 @pytest.mark.parametrize("title", ["Permits issued by the deadline", "Boats with a known owner"])
 def test_the_title_of_a_box_does_not_label_its_status(title):
     found = read_one(table([title, "<", "RED"], ["Latest: 61%", "Target: 75%", "Previous: 60%"], header=False))

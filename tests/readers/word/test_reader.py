@@ -114,6 +114,16 @@ def test_a_deleted_paragraph_has_no_number() -> None:
     assert [text for text in texts(data) if text] == ["1. First", "2. Second"]
 
 
+def test_a_colour_behind_all_of_a_short_text_is_the_fill_of_its_cell() -> None:
+    shade = '<w:shd w:val="clear" w:fill="FFC000"/>'
+    highlight = '<w:highlight w:val="red"/>'
+    coloured = [p("61%", shade), p("62%", "", shade), p("63%", "", highlight)]
+    emphasised = [p("64%", "", highlight) + p("so far"), p("This figure has yet to be audited.", "", highlight)]
+    data = docx(table(*(row("Berths", f"<w:tc>{content}</w:tc>") for content in (*coloured, *emphasised))))
+    (found,) = [item for item in items(data) if isinstance(item, Table)]
+    assert [cells[1].fill for cells in found.rows] == [0xFFC000, 0xFFC000, 0xFF0000, None, None]
+
+
 def test_cells_that_are_merged_across_and_down() -> None:
     merged = cell("Budget", '<w:vMerge w:val="restart"/><w:shd w:val="clear" w:fill="00FF00"/>')
     data = docx(

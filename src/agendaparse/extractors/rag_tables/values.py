@@ -31,6 +31,7 @@ _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
 _NAME_FIELDS: tuple[ColumnRole, ...] = ("lead", "partners")
 _WORDED_FIELDS: tuple[ColumnRole, ...] = ("title", "commentary", *_NAME_FIELDS)
+_NAMES_START = regex.compile(r"\b(?:start|from)\b", regex.IGNORECASE)
 _NO_DATE = regex.compile(r"[-–—]*|n/?a|none|no change|unchanged", regex.IGNORECASE)
 MIN_CONTRADICTIONS = 2  # rows whose words and colour disagree; one is a slip
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
@@ -134,7 +135,11 @@ def _due(row: BodyRow, structure: RagStructure) -> str | None:
     last = structure.fields.get("due")
     if last is None:
         return None
-    earlier = [column.index for column in structure.columns[:last] if column.role == "due"]
+    earlier = [
+        column.index
+        for column in structure.columns[:last]
+        if column.role == "due" and not _NAMES_START.search(column.header)
+    ]
     texts = [row.text(index) for index in (last, *reversed(earlier))]
     due = next((text for text in texts if not _NO_DATE.fullmatch(text)), texts[0])
     return due if due and (has_digits(due) or not rag_grade(due)) else None

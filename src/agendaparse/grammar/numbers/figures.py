@@ -41,11 +41,11 @@ _SMALLER_UNITS = {("minutes", "seconds"): 60, ("hours", "minutes"): 60, ("weeks"
 
 _UNIT = regex.any_of(_UNITS)
 _QUALIFIED = regex.compile(
-    rf"""(?: (?:maintain|achieve|approx(?:imately)?|about|around|circa|c|~) \.?\ ? )?
+    rf"""(?: (?:maintain|achieve|approx(?:imately)?|average|about|around|circa|c|~) \.?\ ? )?
     (?: (?:a\ )? (?P<before>{regex.any_of(_BOUND_BEFORE)}) \.? (?:\ of)? \ ? )?
     (?P<figure>.+?)
     (?: \ ? (?P<after>{regex.any_of(_BOUND_AFTER)}) )?
-    (?: \ (?: per\ (?!cent)(?:10[0,]*\ ?)?(?:[a-z]+(?:\ [a-z]+)?)? | p\.?a | a\ year | annually | ytd ) )?
+    (?: \ (?: per\ (?!cent)(?:1[0,]+\ ?)?(?:[a-z]+(?:\ [a-z]+)?)? | p\.?a | a\ year | annually | average | ytd ) )?
     (?: \ (?P<after>{regex.any_of(_BOUND_AFTER)}) )?""",
     regex.VERBOSE,
 )

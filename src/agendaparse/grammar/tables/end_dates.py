@@ -50,7 +50,9 @@ _CALENDAR_DATE = regex.compile(
     )""",
     regex.VERBOSE,
 )
-_WEEK = regex.compile(rf"(?:w/?c|w/b|week\ (?:commencing|beginning|starting|of))\ (?P<date>{_DATE})", regex.VERBOSE)
+_WEEK = regex.compile(
+    rf"(?:w/?c|w/b|week\ (?:commencing|beginning|starting|of))\ {_LEAD_IN}(?P<date>{_DATE})", regex.VERBOSE
+)
 _PART = rf"(?:{PART_OF_YEAR}(?:{_TO}|\ ?/\ ?|\ and\ (?=year)))?(?P<part>{PART_OF_YEAR}|{_MONTH_RANGE})"
 _FINANCIAL_PERIOD = regex.compile(
     rf"""{_LEAD_IN}
@@ -68,9 +70,9 @@ _NUMBER = regex.compile(r"\d+")
 _PUNCTUATION = regex.compile(r"[\s,:()*]+")
 _NOTE = regex.compile(rf"\([^()]*\)|(?: -|\.) (?!{_MONTH})[^\d()]+$")
 _CHANGES_MEANING = regex.compile(
-    r"""\b(?: onwards? | start\w* | commenc\w+ | present | (?<=-\ )(?:on-?going|date|tbc)$     # the date is a start
+    rf"""\b(?: onwards? | start\w* | commenc\w+ | present | (?<=-\ )(?:on-?going|date|tbc)$     # the date is a start
             | spring | summer | autumn | winter | academic | municipal
-            | (?<=^\d{4}\ \() q(?:uarter\ )?[1-4]                                              # "2031 (Q3)"
+            | ^(?:{_YEAR}|{_TWO_YEARS})\ \(.*\b(?:{PART_OF_YEAR}|{_MONTH}|to\ date|ytd)        # only part of the year
             | (?:now|revised|extended|moved|delayed|deferred)(?!\ from)(?=.*\d)                # it has been replaced
     )\b""",
     regex.VERBOSE,
