@@ -46,6 +46,19 @@ def test_the_lines_of_each_block_have_its_words(path):
         assert [word for word in re.findall(r"[a-z]+", block.text.lower()) if word not in printed] == []
 
 
+@pytest.mark.parametrize(
+    ("field", "printed"),
+    [
+        ("motions", "RESOLVED, on the proposal of Cllr Ash, seconded by Cllr Elm,\n\n(1) that the bell be sold."),
+        ("actions", "The bell will be taken down and cleaned.\n\nAction: Clerk"),
+    ],
+)
+def test_a_record_cites_the_words_that_it_takes_from_the_paragraph_beside_it(field, printed):
+    (record,) = getattr(agendaparse.parse_text(TEXT.replace(DECISION, printed, 1)).minutes[0].items[0], field)
+    assert "bell" in record.text
+    assert line_span(record.where) == (11, 13)
+
+
 def test_a_diagnostic_cites_lines():
     vote = "Cllr Ash proposed that it be sold, seconded by Cllr Elm. The motion was carried: 2 for, 5 against."
     text = TEXT.replace("The Warden spoke on the Pier.", vote)

@@ -94,7 +94,7 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
             if one.text or one.label
         ),
         declarations=extract_declarations(heading.declarations, ctx),
-        motions=extract_motions(heading.motions, ctx),
+        motions=extract_motions(heading.motions, decisions, ctx),
         resolutions=resolution_records(decisions, ctx),
         applications=extract_applications(heading.applications, ctx),
         actions=read_actions(body, ctx),

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.document import Block
+from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.debate import Question, Tally, TallySide
 from agendaparse.extractors.minutes.records.people import make_person
 from agendaparse.models import Motion, Vote, VoteSide
 
 
-def extract_motions(questions: Sequence[Question], ctx: Context) -> tuple[Motion, ...]:
+def extract_motions(questions: Sequence[Question], decisions: Sequence[Decision], ctx: Context) -> tuple[Motion, ...]:
     """Return a model for each question, and report those whose outcome the minutes contradict."""
     for question in questions:
         if question.conflicts:
@@ -22,10 +25,11 @@ def extract_motions(questions: Sequence[Question], ctx: Context) -> tuple[Motion
                 f"A motion is called {question.contradicted} by {ayes} for and {noes} against, so it has no outcome."
             )
             ctx.add_diagnostic("vote-outcome-mismatch", message, question.sources)
-    return tuple(_motion(question, ctx) for question in questions)
+    decided = {decision.motion_index: decision for decision in reversed(decisions)}
+    return tuple(_motion(question, decided.get(index), ctx) for index, question in enumerate(questions))
 
 
-def _motion(question: Question, ctx: Context) -> Motion:
+def _motion(question: Question, decision: Decision | None, ctx: Context) -> Motion:
     return Motion(
         kind=question.kind,
         text=question.text,
@@ -35,8 +39,17 @@ def _motion(question: Question, ctx: Context) -> Motion:
         outcome=question.outcome,
         vote=_vote(question.tally, ctx) if question.tally else None,
         label=question.label,
-        where=ctx.where(question.sources),
+        where=ctx.where(question.sources, _borrowed_wording(question, decision)),
     )
+
+
+def _borrowed_wording(question: Question, decision: Decision | None) -> Sequence[Block]:
+    """The blocks of the resolution that a motion has its words from: "RESOLVED, on the motion of Ash: (1) that ..."."""
+    if decision is None or decision.basis != "cue" or decision.text != question.text:
+        return ()
+    if decision.text in " ".join(source.text for source in question.sources):
+        return ()
+    return sources_of([decision.first, *decision.continuation])
 
 
 def _vote(tally: Tally, ctx: Context) -> Vote:

@@ -33,7 +33,12 @@ def read_actions(body: Sequence[Block], ctx: Context) -> tuple[Action, ...]:
             continue
         if column := block.attached(RoleName.ACTION):
             found.extend(_column_actions(block, column, ctx))
-        found.extend(_record(one, [block], ctx) for one in actions_in(block.text, above.text if above else ""))
+        for action in actions_in(block.text, above.text if above else ""):
+            if above is not None and action.text == above.text:  # "Action: Clerk"
+                where = cite([above, block], ctx)
+                found.append(Action(text=action.text, owner=action.owner, due=action.due, where=where))
+            else:
+                found.append(_record(action, [block], ctx))
         above = block
     return tuple(action for action in found if not is_nil_value(action.owner or action.text))
 
