@@ -15,6 +15,8 @@ CASES = {  # the lines of the file, the texts that were read, and the lines of e
     "cells": ("Mend  Red|the pier|Tar  Red|the hut", "Mend the pier|Red|Tar the hut|Red", [[1, 2], [1], [3, 4], [3]]),
     "added": ("Ann Ash|Bo Elm", "Present:|Ann Ash|Bo Elm", [[], [1], [2]]),
     "renumbered": ("1. Pier|1. Ferry|Page 2", "1. Pier|2. Ferry", [[1], [2]]),
+    "moved far": ("8.|" + "word " * 400, "word " * 400 + "|8.", [[2], [1]]),
+    "no words": ("Signed|......|Chair", "Signed|......|Chair", [[1], [2], [3]]),
     "nothing in common": ("", "Pier|-", [[], []]),
 }  # fmt: skip
 

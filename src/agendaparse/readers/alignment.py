@@ -15,8 +15,7 @@ import re
 import unicodedata
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterator, Sequence
-from functools import cached_property
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, groupby
 
 from agendaparse.document import Block, Document, Run, SourceLine
@@ -27,6 +26,7 @@ MAX_MOVE_WORDS = 150  # how far a match may be from its expected position, for e
 MAX_CANDIDATES = 20  # occurrences of a word that are tried on each side of that position
 
 _WORD = re.compile(r"[^\W\d_]+|\d+")
+_ASCII_WORD = re.compile(r"[a-z]+|[0-9]+")
 _TAG_OR_LINK_TARGET = re.compile(r"</?[a-zA-Z]\w*+(?:\s[^<>]*+)?/?>|\]\([^()\s]++\)")
 
 
@@ -56,9 +56,10 @@ def align(texts: Sequence[str], lines: Sequence[str]) -> list[tuple[SourceLine, 
     read = [_words(text) for text in texts]
     starts = _expected_starts(read, file.words)
     found = [file.take_exactly(words, start) for words, start in zip(read, starts, strict=True)]
+    file.expect(word for words, positions in zip(read, found, strict=True) if not positions for word in words)
     previous = 0  # where the text before starts
     for index, words in enumerate(read):
-        if words and not found[index]:
+        if words and words[0].isalnum() and not found[index]:  # a dash or a rule could be any other
             found[index] = file.take_nearby(words, file.first_free(previous, near=starts[index]))
         if found[index]:
             previous = found[index][0]
@@ -66,7 +67,12 @@ def align(texts: Sequence[str], lines: Sequence[str]) -> list[tuple[SourceLine, 
 
 
 def _words(text: str) -> list[str]:
-    return _WORD.findall(unicodedata.normalize("NFKC", text).lower())
+    """The words and numbers of a text or, if it has none, its symbols."""
+    if text.isascii():  # faster, and the same result
+        words = _ASCII_WORD.findall(text.lower())
+    else:
+        words = _WORD.findall(unicodedata.normalize("NFKC", text).lower())
+    return words or text.replace("\\", "").split()
 
 
 def _expected_starts(texts: Sequence[list[str]], printed: list[str]) -> list[int]:
@@ -94,9 +100,12 @@ def _anchors(read: Sequence[str], printed: Sequence[str]) -> dict[int, int]:
     ends: list[int] = []  # the lowest last position of a subsequence of each length
     ranks = []  # the place of each pair in the longest subsequence that ends with it
     for _, position in pairs:
-        rank = bisect_left(ends, position)
-        ends[rank : rank + 1] = [position]
-        ranks.append(rank)
+        if not ends or position > ends[-1]:
+            ranks.append(len(ends))
+            ends.append(position)
+        else:
+            ranks.append(bisect_left(ends, position))
+            ends[ranks[-1]] = position
     anchors = {}
     wanted = len(ends) - 1
     for (index, position), rank in zip(reversed(pairs), reversed(ranks), strict=True):
@@ -116,9 +125,15 @@ class _FileWords:
             self.words += words
             self._line_numbers += [number] * len(words)
         self._free = self.words.copy()  # with "" for those that were taken
+        self._positions: dict[str, list[int]] = {}
+        self._only_moved: set[str] = set()
 
     def lines_of(self, positions: Sequence[int]) -> tuple[SourceLine, ...]:
         """The lines that have the words at some positions."""
+        if isinstance(positions, range) and positions:
+            number = self._line_numbers[positions[0]]
+            if number == self._line_numbers[positions[-1]]:  # most texts
+                return (SourceLine(number, " ".join(self.words[positions.start : positions.stop])),)
         by_line = groupby(positions, self._line_numbers.__getitem__)
         return tuple([SourceLine(number, " ".join([self.words[at] for at in group])) for number, group in by_line])
 
@@ -130,10 +145,19 @@ class _FileWords:
         self._free[start:end] = [""] * len(words)
         return range(start, end)
 
+    def expect(self, words: Iterable[str]) -> None:
+        """Index the free words, given those that are still to be found.
+
+        A word that both have equally often was neither added nor dropped, so it may have moved any distance.
+        """
+        self._positions = group_pairs((word, position) for position, word in enumerate(self._free) if word)
+        counts = Counter(words)
+        self._only_moved = {word for word, positions in self._positions.items() if len(positions) == counts[word]}
+
     def first_free(self, start: int, near: int) -> int:
         """The first free position from `start` on. After a cell of several lines, the next cell starts there."""
         nearby = range(max(start, near - MAX_MOVE_WORDS), min(near + MAX_MOVE_WORDS, len(self.words)))
-        return next((position for position in nearby if self._free[position]), near)
+        return next((position for position in nearby if self._free[position].isalnum()), near)
 
     def take_nearby(self, words: list[str], expected: int) -> Sequence[int]:
         """Take the words of a text in parts, each near the end of the one before, and return their positions."""
@@ -177,11 +201,7 @@ class _FileWords:
             length = 0
             while length < limit and self._free[start + length] == words[index + length]:
                 length += 1
-            if length > len(best) and abs(start - expected) <= MAX_MOVE_WORDS * length:
+            is_near = abs(start - expected) <= MAX_MOVE_WORDS * length
+            if length > len(best) and (is_near or words[index] in self._only_moved):
                 best = range(start, start + length)
         return best
-
-    @cached_property
-    def _positions(self) -> dict[str, list[int]]:
-        """The positions of the words that were free after the exact matches."""
-        return group_pairs((word, position) for position, word in enumerate(self._free) if word)

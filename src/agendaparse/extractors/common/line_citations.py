@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from functools import cached_property
 from itertools import groupby
 
-from agendaparse.document import Box, DocumentLayout, SourceLine
+from agendaparse.document import Box, DocumentLayout, PageLayout, SourceLine
 from agendaparse.document.source_lines import source_lines_around, source_lines_on
 from agendaparse.models.common import Where, on_synthetic_page, set_cited_blocks
 
@@ -14,11 +15,14 @@ class LineIndex:
     """The page that each line of a text file is on."""
 
     def __init__(self, layout: DocumentLayout) -> None:
-        """Index the lines of all pages."""
+        """Keep the pages. They are indexed at the first citation, because most stages make none."""
         self._paged = layout.paged
         self._source = layout.source
         self._pages = {page.number: page for page in layout.pages}
-        self._page_of_line = {line.number: page for page in layout.pages for line in source_lines_on(page)}
+
+    @cached_property
+    def _page_of_line(self) -> dict[int, PageLayout]:
+        return {line.number: page for page in self._pages.values() for line in source_lines_on(page)}
 
     def cite(self, lines: Iterable[SourceLine]) -> tuple[Where, ...]:
         """Return the evidence for some lines, with one entry for each page or, without pages, each printed page."""
