@@ -14,9 +14,11 @@ from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.title_block.unlabelled import choose_lines, full_title, is_running_head
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.dates import find_dates, parse_date
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
+from agendaparse.grammar.meetings.bodies import is_committee, may_name_body
+from agendaparse.grammar.meetings.names import is_generic_body
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import find_people
 from agendaparse.grammar.names.posts import has_job_word
@@ -134,6 +136,7 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
     for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
         if entry.kind == "committee":
+            bodies.append(_first_of_meetings(entry, labels))
             bodies.append(read_decision_maker(_BEFORE_SUBJECT.split(value)[0] if _subject_after_body(entry) else value))
         elif entry.kind == "date" or (entry.kind == "other" and _DATE_OF_BODY.fullmatch(entry.label)):
             bodies.append(read_meeting_line(value)[0] if _NAMES_MEETING.search(entry.label) else None)
@@ -143,6 +146,21 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
             continue
         date = date or body_and_date(value)[1]
     return chooser.choose("committee", bodies), date
+
+
+def _first_of_meetings(entry: LabelledValue, labels: Sequence[LabelledValue]) -> str | None:
+    """The first body in a value that names one for each of several dates: "Audit Committee" above "Council"."""
+    dates = max((len(find_dates(label.value)) for label in labels if label.kind == "date"), default=0)
+    if dates < 2:
+        return None
+    lines = [line.text for block in entry.blocks for line in block.lines]
+    last_words = {text.rpartition(" ")[2] for text in (*entry.texts, *lines)}
+    words = entry.value.split()
+    for end, word in enumerate(words[:-1], 1):
+        first, rest = " ".join(words[:end]), " ".join(words[end:])
+        if word in last_words and is_committee(first) and may_name_body(rest) and not is_generic_body(words[end]):
+            return read_decision_maker(first)
+    return None
 
 
 def _subject_after_body(entry: LabelledValue) -> str | None:
