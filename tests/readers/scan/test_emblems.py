@@ -2,9 +2,9 @@ from __future__ import annotations
 
 import cv2
 
-from agendaparse.readers.scan.components import find_components
+from agendaparse.readers.scan.components import Rect, find_components
 from agendaparse.readers.scan.image import to_grey
-from agendaparse.readers.scan.stamps import find_emblems, without_emblems
+from agendaparse.readers.scan.stamps import find_emblems, separate_logos, without_emblems
 from tests.readers.scan.draw import DPI, blank, word, write
 
 
@@ -27,3 +27,15 @@ def test_titles_and_page_borders_are_not_emblems() -> None:
     write(page, "Forward Plan", 60, 200, 1.6, 4)
     cv2.rectangle(page, (5, 5), (890, 690), (0, 0, 0), 4)
     assert not find_emblems([word("Forward", 60, y=200, size=45)], find_components(to_grey(page)), DPI)
+
+
+def test_the_lettering_of_a_logo_is_separated_from_the_titles_near_it() -> None:
+    lettering = word("Council", 620, y=90, line=1)
+    titles = [
+        word("Harbour", 520, y=130, line=2),
+        word("Board", 640, y=130, line=2),
+        word("AGENDA", 620, y=170, line=3),
+    ]
+    words = [lettering, *titles]
+    assert separate_logos(words, [Rect(560, 40, 760, 200)], 2000) == (titles, [lettering])
+    assert separate_logos(words, [Rect(40, 40, 240, 200)], 2000) == (words, [])

@@ -32,6 +32,7 @@ def page_with(outline: list[tuple[int, int]], *, filled: bool) -> Pixels:
         (ARROW, False, "4", True),  # an arrow drawn as an outline
         (ARROW, False, ">", True),
         (ARROW, False, "O", False),  # a letter
+        (ONE, True, "1.", False),  # the number of an item
         (ONE, True, "1", False),  # a digit alone in its cell
     ],
 )

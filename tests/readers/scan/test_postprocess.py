@@ -41,6 +41,11 @@ def texts(words: list[Word]) -> list[str]:
         (("IO", "Ill"), ["IO", "Ill"]),
         (("that", "|", "agree"), ["that", "I", "agree"]),
         (("|", "Total"), ["Total"]),  # part of a rule
+        (("Councillor", "|", "Yew"), ["Councillor", "I", "Yew"]),
+        (("Ash,", "|", "Yew"), ["Ash,", "I", "Yew"]),
+        (("Hall", "|", "Quay"), ["Hall", "Quay"]),  # a separator
+        (("lan", "Elm,", "lqbal", "Oak"), ["Ian", "Elm,", "Iqbal", "Oak"]),
+        (("late", "Mr", "Elm", "has", "lain", "ill"), ["late", "Mr", "Elm", "has", "lain", "ill"]),
         (("|tem", "ﬁve"), ["Item", "five"]),
         (("Clirs", "Foster"), ["Cllrs", "Foster"]),
     ],

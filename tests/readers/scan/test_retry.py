@@ -99,3 +99,21 @@ def test_a_digit_partly_outside_its_box_is_not_read_twice() -> None:
     engine = FakeEngine("1")
     retry_words(words, to_grey(pixels), find_components(to_grey(pixels)), engine, DPI)
     assert engine.pictures_read == 0
+
+
+class NumberEngine:
+    """Reads an uncertain list number before the context word."""
+
+    name = "Fake"
+
+    def read(self, pictures: Sequence[Pixels], shape: Shape, dpi: int) -> list[list[Word]]:
+        return [[word("7.", 0, y=40, confidence=45, size=20), word("approved", 100, y=40)] for _ in pictures]
+
+
+def test_a_skipped_number_in_the_margin_is_kept_although_it_is_uncertain() -> None:
+    pixels = blank()
+    write(pixels, "7.", 60, 100, SCALE)
+    write(pixels, "approved", 160, 100, SCALE)
+    grey = to_grey(pixels)
+    read = retry_words([word("approved", 160)], grey, find_components(grey), NumberEngine(), DPI)
+    assert [w.text for w in read] == ["approved", "7."]

@@ -6,7 +6,16 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from statistics import fmean
 
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.utils.grouping import group_by
+
+_LIST_NUMBER = regex.compile(
+    r"""  \d{1,3} [.,)]                      # "4.", whose full stop may be read as a comma
+        | \d{1,3} (?:\.\d{1,2})+ [.,]?       # "4.2"
+        | \(? [a-z] \)                       # "(b)"
+    """,
+    regex.VERBOSE,
+)
 
 
 @dataclass(slots=True)
@@ -43,6 +52,11 @@ class Word:
     def letters(self) -> int:
         """The number of its letters and digits."""
         return sum(map(str.isalnum, self.text))
+
+    @property
+    def is_list_number(self) -> bool:
+        """Whether it has the form of the number or letter of a list item."""
+        return _LIST_NUMBER.fullmatch(self.text) is not None
 
     def moved(self, x: float, y: float) -> Word:
         """Return a copy that is moved by an offset."""
