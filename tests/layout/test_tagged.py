@@ -165,3 +165,9 @@ def test_text_tagged_after_a_list_stays_between_its_items_in_one_column(left, or
     runs = [marked("Pier", 0), marked("Let.", 1, 230, x=left), marked("Ferry", 2, 260)]
     (only,) = layout_pages(page(runs), tags=[tag("L", tag("LI", 0), tag("LI", 2)), tag("P", 1)])
     assert texts(only) == order
+
+
+def test_text_directly_in_a_grouping_tag_is_laid_out_by_its_position() -> None:
+    runs = [marked("Mooring Fees", 0), marked("Pier Repairs", 1, 240)]
+    (only,) = layout_pages(page(runs), tags=[tag("Document", 0, 1)])
+    assert texts(only) == ["Mooring Fees", "Pier Repairs"]

@@ -245,3 +245,36 @@ def test_figures_stay_in_their_printed_columns_if_a_span_is_wrong():
     tag = tagger.table(rows)
     tag.children[0].children[0].rowspan = 2
     assert texts_of(tagger.reader().table(tag)) == rows
+
+
+def cell_with_lines(*lines: tuple[str, float]) -> list[str]:
+    """The paragraphs of a cell that has no tags inside it, given the text and baseline of each line."""
+    tagger = Tagger(Canvas())
+    cell = Tag("TD", [tagger.write(text, 55, y) for text, y in lines])
+    table = tagger.reader().table(Tag("Table", [Tag("TR", [cell, tagger.cell("Owner", 155, 115)])]))
+    return [block.text for block in table.cells[0].blocks]
+
+
+def test_a_space_after_the_last_line_does_not_show_a_broken_word():
+    assert cell_with_lines(("Review", 115), ("date ", 127)) == ["Review date"]
+
+
+def test_an_empty_line_separates_the_paragraphs_of_a_cell():
+    assert cell_with_lines(("Dredging", 115), ("Ferry fares", 139)) == ["Dredging", "Ferry fares"]
+    assert cell_with_lines(("1,200", 115), ("3,400", 139)) == ["1,200 3,400"]
+
+
+def test_cells_take_their_drawn_columns_if_empty_ones_have_no_tags():
+    tagger = Tagger(Canvas().grid())
+    tag = tagger.table([["", "Homes built", "Green"], ["1.2", "", "Red"], ["1.3", "Roads", ""]])
+    for row in tag.children:
+        row.children = [cell for cell in row.children if cell.children]
+    assert [cell.column for cell in tagger.reader().table(tag).cells] == [1, 2, 0, 2, 0, 1]
+
+
+def test_a_short_row_is_aligned_although_later_rows_share_a_cell():
+    tagger = Tagger(Canvas())
+    tag = tagger.table([ROWS[0], ["", "Homes built", "Green"], ROWS[2], ["", "Paths", "Red"]])
+    del tag.children[1].children[0], tag.children[3].children[0]
+    tag.children[2].children[0].rowspan = 2
+    assert [cell.column for cell in tagger.reader().table(tag).rows[1]] == [1, 2]

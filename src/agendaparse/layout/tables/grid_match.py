@@ -102,6 +102,34 @@ class GridMatch:
         """The PDF page on which a cell starts."""
         return min(cell.runs) if cell.runs else self._page_of_row[cell.row]
 
+    def restore_columns(self, cells: Sequence[TaggedCell]) -> bool:
+        """Move all cells to their drawn columns if empty cells have no tags, and return whether any moved.
+
+        A browser leaves them out, so the cells after one are tagged too far to the left.
+        """
+        grids = [match.grid for match in self.pages.values()]
+        if len({grid.columns for grid in grids}) != 1 or not all(cell.runs for cell in cells):
+            return False
+        if any(not grid.ruled or min(b - a for a, b in pairwise(grid.xs)) <= MAX_PADDING for grid in grids):
+            return False
+        columns: list[int] = []
+        for cell in cells:
+            match = self.pages.get(min(cell.runs))
+            index = match.regions.get((cell.row, cell.column)) if match else None
+            if match is None or index is None:
+                return False
+            region = match.grid.regions[index]
+            if region.colspan != cell.colspan or region.column < cell.column:
+                return False
+            columns.append(region.column)
+        if columns == [cell.column for cell in cells]:
+            return False
+        if len({(cell.row, column) for cell, column in zip(cells, columns, strict=True)}) < len(cells):
+            return False
+        for cell, column in zip(cells, columns, strict=True):
+            cell.column = column
+        return True
+
     def correct_columns(self, cells: Sequence[TaggedCell]) -> None:
         """Swap a cell with an empty one in its row if its text is printed there.
 

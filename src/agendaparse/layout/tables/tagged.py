@@ -69,7 +69,10 @@ class TaggedTables:
         if self._fragmented.issuperset(pages):
             return None
         tagged = realigned(tagged)
-        match = GridMatch(tagged, {page: self._grids(page) for page in pages})
+        grids = {page: self._grids(page) for page in pages}
+        match = GridMatch(tagged, grids)
+        if match.restore_columns(tagged):
+            match = GridMatch(tagged, grids)
         match.correct_columns(tagged)
         cells = [self._cell(cell, match, repeated=cell.row in repeated) for cell in tagged]
         ruled = match.ruled

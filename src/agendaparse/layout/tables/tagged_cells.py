@@ -85,10 +85,14 @@ def _align_short_rows(cells: Sequence[TaggedCell]) -> None:
     rows = by_row(cells).values()
     width = max(cell.column + cell.colspan for cell in cells)
     short = [row for row in rows if row[-1].column + row[-1].colspan < width]
-    if not short or any(cell.rowspan > 1 for cell in cells):
+    if not short:
         return
+    tall = (cell for cell in cells if cell.rowspan > 1)
+    spanned = {number for cell in tall for number in range(cell.row, cell.row + cell.rowspan)}
     extents = extents_of((cell.column, *cell.extent) for row in rows if len(row) == width for cell in row if cell.runs)
     for row in short:
+        if row[0].row in spanned:
+            continue
         columns = [_overlapped_columns(cell, extents) for cell in row]
         if len(row) == 1 and len(columns[0]) > 1:
             row[0].column, row[0].colspan = 0, width
