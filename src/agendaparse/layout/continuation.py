@@ -174,9 +174,17 @@ def _is_aligned(segment: Segment, paragraph: OpenParagraph, margins: Margins) ->
     elif _same_edge(box.x0, last.x0):  # the third line of a hanging indent
         return True
     if abs(box.mid_x - last.mid_x) <= limit.CENTRED_PT:
-        return True
+        return not _is_flush_left(segment, paragraph, margins)
     right_aligned = abs(box.x1 - last.x1) <= limit.RIGHT_ALIGNED_PT
     return right_aligned and shift < limit.MAX_RAGGED_LEFT_PT and paragraph.label is None
+
+
+def _is_flush_left(segment: Segment, paragraph: OpenParagraph, margins: Margins) -> bool:
+    """Whether a short new line starts at the margin of running text, and so is centred under another only by chance."""
+    if paragraph.next_left is not None or judge_break(paragraph.segments[-1].text, segment.text) > Break.UNKNOWN:
+        return False
+    left = segment.box.x0
+    return _same_edge(left, margins.left) and margins.has_wrapped_text(left) and margins.stops_short(segment)
 
 
 def _wraps_under_label(segment: Segment, paragraph: OpenParagraph, label: Segment, margins: Margins) -> bool:
