@@ -23,6 +23,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.layout.aligned_tables.headed import find_headed_tables, find_plain_text_tables
 from agendaparse.layout.aligned_tables.numeric import choose_more_complete, find_numeric_tables
+from agendaparse.layout.aligned_tables.rated import RatedTableFinder, with_rated_tables
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.columns import blocks_in_columns, find_columns
 from agendaparse.layout.conversion.labels import with_labels
@@ -104,6 +105,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
     furniture = _furniture(document, halves, grids, wording)
     tagged = read_structure_tree(document, grids)
     typed_tables = TypedTableFinder(wording)
+    rated_tables = RatedTableFinder(wording)
     pages: list[PageLayout] = []
     open_columns = 0  # of a table in plain text that reaches the bottom of the page before
     for page in document.pages:
@@ -115,7 +117,8 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
             if not document.drawn:
                 text_tables, open_columns = find_plain_text_tables(lines_of(rest, page.number), wording, open_columns)
                 rest = without(rest, text_tables)
-            found = _items_by_geometry(part, rest, tagged.table_boxes[page.number], grids, typed_tables, wording)
+            ruled = find_ruled_tables(part, rest, tagged.table_boxes[page.number], grids)
+            found = _items_by_geometry(part, rest, ruled, rated_tables, typed_tables, wording)
             for one in text_tables:
                 _insert(found, one.table)
             found = _with_source_tables(found, part, document.paged) if part.tables else found
@@ -185,18 +188,21 @@ def _attach_links(page: Page) -> None:
 def _items_by_geometry(
     page: Page,
     runs: list[Run],
-    tagged_tables: Sequence[Box],
-    grids: GridCache,
+    ruled: list[FoundTable],
+    rated_tables: RatedTableFinder,
     typed_tables: TypedTableFinder,
     wording: Wording,
 ) -> list[Item]:
     """The tables and blocks of the runs that no tag claims, from the top of the page down."""
     if not runs:
         return []
-    ruled = find_ruled_tables(page, runs, tagged_tables, grids)
-    partly_ruled = any(table.is_partly_ruled for table in ruled)
+    unruled = without(runs, [table for table in ruled if table.has_column_rules])
+    lines = lines_of(unruled, page.number)
+    ruled = with_rated_tables(ruled, rated_tables.find(lines, page.number), wording)
     rest = without(runs, [table for table in ruled if not table.is_partly_ruled])
-    lines = lines_of(rest, page.number)
+    if rest != unruled:
+        lines = lines_of(rest, page.number)
+    partly_ruled = any(table.is_partly_ruled for table in ruled)
     if not partly_ruled and (typed := typed_tables.find(lines)):
         ruled = [*ruled, *typed]
         rest = without(rest, typed)

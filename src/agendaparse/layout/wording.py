@@ -28,6 +28,7 @@ class Wording(NamedTuple):
         may_be_header: Whether a text may head a column of a table.
         is_usual_header: Whether it is a header that a cell in the body seldom resembles.
         is_specific_header: Whether it is a header that is never a value.
+        is_status_header: Whether it heads a column of statuses.
         is_list_header: Whether it heads a column beside a list, which is not a table.
         is_field_name: Whether it is the label of a field in a form, such as "Date".
         is_section_heading: Whether it is a usual heading inside a document, such as "Recommendations".
@@ -46,6 +47,7 @@ class Wording(NamedTuple):
     may_be_header: Callable[[str], bool] = _never
     is_usual_header: Callable[[str], bool] = _never
     is_specific_header: Callable[[str], bool] = _never
+    is_status_header: Callable[[str], bool] = _never
     is_list_header: Callable[[str], bool] = _never
     is_field_name: Callable[[str], bool] = _never
     is_section_heading: Callable[[str], bool] = _never

@@ -50,6 +50,7 @@ MEETING_WORDING = Wording(
     may_be_header=may_be_header,
     is_usual_header=is_usual_header,
     is_specific_header=is_known_header,
+    is_status_header=lambda text: column_role(text) == "status",
     is_list_header=is_agenda_header,
     is_field_name=lambda text: label_field(text) is not None,
     is_section_heading=_is_section_heading,

@@ -12,6 +12,7 @@ from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.text import fold
+from agendaparse.layout.tables.cut_rows import join_second_halves
 from agendaparse.layout.tables.edges import SNAP
 from agendaparse.layout.tables.stitch import column_edges
 
@@ -29,12 +30,15 @@ class TableParts:
         self._header = header
         self._cells = list(first.cells)
         self._height = len(first.rows)
+        self._breaks: set[int] = set()  # the first rows of parts that start on the page where the last one ends
 
     def joined(self) -> Table:
         """All parts as one table."""
         first = self.parts[0]
+        if len(self.parts) == 1:
+            return first
         pages = tuple(dict.fromkeys(page for part in self.parts for page in part.pages))
-        return replace(first, cells=self._cells, pages=pages) if len(self.parts) > 1 else first
+        return join_second_halves(replace(first, cells=self._cells, pages=pages), self._breaks)
 
     def add(self, table: Table, group: Block | None = None) -> bool:
         """Append a table if it continues this one, and return whether it did.
@@ -63,6 +67,8 @@ class TableParts:
             block = Block(text=group, bold=True)
             self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
             self._height += 1
+        if not groups and table.pages[0] == self.parts[-1].pages[-1]:
+            self._breaks.add(self._height)
         self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
         self._height += len(table.rows) - skipped
         self.parts.append(table)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from math import ceil
 
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.grammar import lazy_regex as regex
@@ -69,7 +70,7 @@ def could_head_group(row: ChunkRow, below: Sequence[ChunkRow]) -> bool:
 def is_group_heading(row: ChunkRow, columns: TableColumns, below: Sequence[ChunkRow]) -> bool:
     """Whether a line heads a group of rows: it crosses the columns, or is a word in a column of references."""
     text = row.line.text
-    if not could_head_group(row, below) or columns.at(row.start) > 0 or not text[0].isupper():
+    if not could_head_group(row, below) or columns.at(ceil(row.start)) > 0 or not text[0].isupper():
         return False
     is_narrow = bool(columns.gaps) and columns.gaps[0][1] - columns.starts[0] <= NARROW_COLUMN_CHARS
     is_word = len(text) > MAX_CODE and not text.isupper() and not any(map(str.isdecimal, text))

@@ -158,14 +158,19 @@ def could_have_number(line: Line) -> bool:
     return any(is_numeric(text) for text in texts if not text.lstrip()[:1].isalpha() and any(map(str.isdecimal, text)))
 
 
-def chunk_lines(lines: Sequence[Line]) -> list[ChunkRow]:
-    """The lines of a page as rows of chunks, from top to bottom."""
+def mean_size(lines: Sequence[Line]) -> float:
+    """The mean font size of the runs in some lines."""
+    return fmean([run.style.size for line in lines for segment in line.segments for run in segment.runs])
+
+
+def chunk_lines(lines: Sequence[Line], size: float | None = None) -> list[ChunkRow]:
+    """The lines of a page as rows of chunks, from top to bottom, measured by a font size or else by their own."""
     if not lines:
         return []
     if is_on_grid(lines[0].segments[0]):
         chunked = ((line, list(_plain_text_chunks(line))) for line in lines)
         return [ChunkRow(round(line.box.top / LINE_HEIGHT_POINTS), chunks, line) for line, chunks in chunked if chunks]
-    size = fmean([run.style.size for line in lines for segment in line.segments for run in segment.runs])
+    size = size or mean_size(lines)
     rows: list[ChunkRow] = []
     for line in lines:
         if chunks := _attach_currency_signs(_pdf_chunks(line, CHAR_WIDTH_EMS * size)):

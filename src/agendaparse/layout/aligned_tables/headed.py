@@ -73,7 +73,9 @@ def _find_tables(
         may_continue = continued_width and not found and index < TOP_LINES
         repeats_header = bool(may_continue and header) and len(header[-1].chunks) == continued_width
         below = rows[index + len(header) :] if header or may_continue else ()
-        table = _body_and_columns(below, header, count_header, wording, 1 if repeats_header else MIN_BODY_LINES)
+        opens_page = index == 0 and bool(header) and _is_clear_pdf_header(header[0], wording)
+        min_lines = 1 if repeats_header or opens_page else MIN_BODY_LINES  # a table's last page may have one row
+        table = _body_and_columns(below, header, count_header, wording, min_lines)
         if table is None or (not header and table[1].count != continued_width):
             index += 1
             continue
@@ -86,6 +88,10 @@ def _find_tables(
         index += len(header) + len(body)
         width_at_foot = columns.count if index >= len(rows) - 1 else 0
     return found, width_at_foot
+
+
+def _is_clear_pdf_header(row: ChunkRow, wording: Wording) -> bool:
+    return not row.is_plain_text and is_bold(row) and is_certain_header(row, wording)
 
 
 def _body_and_columns(

@@ -9,8 +9,9 @@ from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.tables.periods import is_period, year_of
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import spanned_headers
-from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
+from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES, WRAPPED_LINES
 from agendaparse.layout.labels import is_label
+from agendaparse.layout.tables.columns import Interval, merge_intervals
 from agendaparse.layout.wording import Wording
 
 MIN_COLUMNS = 3
@@ -38,6 +39,42 @@ def count_pdf_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wordin
     if is_bold(row):  # parties above lists of their members are bold too, so one header must be known
         return not any(map(is_bold, rows[index + 1 : index + 2])) and any(known)
     return _could_be_headers(row, wording) and sum(known) >= max(MIN_COLUMNS, KNOWN_SHARE * len(row.chunks))
+
+
+def count_rated_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:
+    """How many lines of a PDF, from this one on, are a header with a column of statuses; 0 if none is."""
+    header: list[ChunkRow] = []
+    for row in rows[index : index + MAX_HEADER_LINES]:
+        if not _could_be_headers(row, wording) or (header and not _wraps_header(row, header, wording)):
+            break
+        header.append(row)
+    names = stacked_headers(header).values()
+    if len(names) < MIN_COLUMNS or _is_title(header[0], _widest(header)):
+        return 0
+    is_known = 2 * sum(map(wording.may_be_header, names)) > len(names)
+    return len(header) if is_known and any(map(wording.is_status_header, names)) else 0
+
+
+def _wraps_header(row: ChunkRow, header: Sequence[ChunkRow], wording: Wording) -> bool:
+    """Whether a line is directly under a header in the same style, and is not the first row or a group's heading."""
+    above = header[-1]
+    if row.y - above.y > WRAPPED_LINES or row.chunks[0].segment.runs[0].style != above.chunks[0].segment.runs[0].style:
+        return False
+    if row.line.text[0].islower():
+        return True
+    is_under_first = row.chunks[0].overlaps(_widest(header).chunks[0])
+    if is_bold(row):
+        return len(row.chunks) > 1 or not is_under_first
+    return not is_under_first and any(wording.may_be_header(chunk.text) for chunk in row.chunks)
+
+
+def stacked_headers(header: Sequence[ChunkRow]) -> dict[Interval, str]:
+    """The extent and the text of each column's header, from left to right, with its wrapped lines joined."""
+    chunks = [chunk for row in header for chunk in row.chunks]
+    return {
+        (start, end): " ".join(chunk.text for chunk in chunks if start <= chunk.middle <= end)
+        for start, end in merge_intervals(chunk.extent for chunk in chunks)
+    }
 
 
 def count_text_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:

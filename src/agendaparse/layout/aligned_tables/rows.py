@@ -94,7 +94,9 @@ class _RowScorer:
         self._single_valued = _columns_of(lines, lambda text: len(text) == 1 or is_numeric(text) or is_status(text))
         self._required = _columns_of(lines, lambda text: is_status(text) or starts_with_date(text))
         self._weights = _column_weights(lines)
-        self._numbered = sum(_is_reference(line.cells[0]) for line in lines) >= MIN_REFERENCES
+        references = sum(_is_reference(line.cells[0]) for line in lines)
+        self._numbered = references >= MIN_REFERENCES
+        self._has_row_marks = bool(references or self._required)  # that a whole row has, and the end of one lacks
         self._full = [bool(line.cells[0]) and any(line.cells[1:]) for line in lines]
         self._one_line_gain = ONE_LINE_GAIN if sum(self._full) >= ONE_LINE_SHARE * len(lines) else 0.0
 
@@ -116,9 +118,17 @@ class _RowScorer:
                 missing = len(self._required - row.spans.keys())
                 cut_cost = CUT_COST if row.unfinished and end < count else 0.0
                 score -= MISSING_COST * missing + cut_cost
+                if start == 0 and self._is_overflow(row):
+                    score = -cut_cost
                 if score > best[end]:
                     best[end], row_start[end] = score, start
         return best[count], _trace_back(row_start)
+
+    def _is_overflow(self, row: _RowCandidate) -> bool:
+        """Whether the first lines only finish a sentence from the page before, and so need not make a full row."""
+        if not self._has_row_marks or row.references or not self._required.isdisjoint(row.spans):
+            return False
+        return "".join(self._lines[0].cells)[:1].islower()
 
     def _shape_score(self, row: _RowCandidate, top: float, bottom: float, centred: tuple[bool, bool]) -> float:
         is_first_centred, are_others_centred = centred

@@ -12,6 +12,7 @@ CHAR_WIDTH_EMS, LINE_HEIGHT_EMS = 0.45, 1.2  # on a PDF page
 WORD_SPACE_EMS = 0.35  # a wider gap beside a number separates two cells
 SAME_ROW_LINES = 0.58  # by which text may be lower than the rest of its row
 WRAPPED_LINES = 1.25  # to the next line of the same cell
+ROW_PADDING_EMS = 0.45  # more space between two lines is the padding of two rows
 BLANK_LINE_LINES = 1.5  # a larger step has a blank line in it
 
 # Columns
@@ -26,4 +27,5 @@ RUN_IN_CHARS = 4  # text that starts further left of a column of numbers and run
 # The extent of a table
 MAX_HOLE_LINES = 9  # left empty by a tall cell, or by a rotated stamp beside the table
 MAX_NUMERIC_ROW_STEP_LINES = 6.5  # between two rows of numbers
+MAX_RATED_ROW_STEP_LINES = 4.5  # between two lines of a table with statuses
 MAX_HEADER_STEP_LINES = 4.0  # between two lines of the header of a table of numbers

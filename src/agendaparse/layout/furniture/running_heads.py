@@ -15,6 +15,8 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.values import parse_int
+from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
+from agendaparse.layout.aligned_tables.rated import rated_header_runs
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
 from agendaparse.layout.furniture.title_blocks import has_title_block_at, is_title_block
@@ -32,7 +34,7 @@ from agendaparse.layout.tolerances import (
     TOP_MARGIN_SHARE,
 )
 from agendaparse.layout.wording import NO_WORDING, Wording
-from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.grouping import group_by, group_pairs
 
 MAX_PAGE_STEP = 2  # left and right pages may have different heads
 MIN_SHARED_FEET = 3  # pages that must end in the same words before these are a foot across papers
@@ -91,7 +93,18 @@ def running_heads(
                 yield strip
             else:
                 repeated.add(id(strip))
+    repeated -= _table_headers([strip for strip in upright if strip.at_top and id(strip) in repeated], wording)
     yield from _outermost([strip for strip in upright if not strip.on_tagged_page], repeated)
+
+
+def _table_headers(strips: Sequence[MarginStrip], wording: Wording) -> set[int]:
+    """The ids of the strips that are the header of a table with statuses, which repeats as a running head does."""
+    runs: set[int] = set()
+    for page, on_page in group_by(strips, lambda strip: strip.page).items():
+        if len(on_page) >= MIN_COLUMNS:
+            lines = lines_of((run for strip in on_page for run in strip.runs), page)
+            runs.update(map(id, rated_header_runs(lines, wording)))
+    return {id(strip) for strip in strips if id(strip.run) in runs}
 
 
 def _pages_with_head(

@@ -23,7 +23,11 @@ SENTENCE_WORDS = 5  # a shorter cell, such as a name, needs no full stop
 
 def join_cut_rows(table: Table) -> Table:
     """The table with each row that a page break cut joined again, where there is evidence for it."""
-    starts = _first_rows_of_pages(table)
+    return join_second_halves(table, _first_rows_of_pages(table))
+
+
+def join_second_halves(table: Table, starts: set[int]) -> Table:
+    """The table with each of the rows in `starts`, which follow a break, joined to a row that it continues."""
     if not starts:
         return table
     content = _RowContent(table, starts)
@@ -96,7 +100,7 @@ class _RowContent:
     """Which columns each row of a table fills, and which columns a complete row usually fills."""
 
     def __init__(self, table: Table, page_starts: set[int]) -> None:
-        self._is_heading = [len(row) == 1 < table.width for row in table.rows]
+        self._is_heading = [len(row) == 1 < table.width and not _is_inner_cell(row[0]) for row in table.rows]
         self._filled: list[dict[int, Cell]] = [{} for _ in table.rows]
         for cell in table.cells:
             if cell.text:
@@ -127,6 +131,11 @@ class _RowContent:
         if row == 1 and all(cell.bold for cell in (*above.values(), *below.values())):
             return True  # the header row itself was cut
         return any(_continues(above[column].text, cell.text) for column, cell in below.items())
+
+
+def _is_inner_cell(cell: Cell) -> bool:
+    """Whether a cell takes one column after the first. If it is alone in its row, the others are empty and untagged."""
+    return cell.column > 0 and cell.colspan == 1
 
 
 def _continues(above: str, below: str) -> bool:
