@@ -11,7 +11,7 @@ from agendaparse import models as m
 from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.names import meeting_key, person_key
 from agendaparse.archive.writing.rows import rows_of, to_arrow
-from agendaparse.merge.provenance import from_file
+from agendaparse.merge.provenance import from_file, map_evidence
 from tests.models.example import pack as example_pack
 
 LINKED = {
@@ -93,7 +93,8 @@ def test_every_column_is_filled_by_the_example(pack):
     limits = {"target": "<10%", "actual": "<5%"}
     bounded = m.RagRow(history=[m.RagPeriod(period="Q1 2030/31", **limits)], **limits)
     tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]))
-    rows = rows_of(from_file(pack.model_copy(update={"rag_tables": tables}), "front.pdf"))
+    merged = from_file(pack.model_copy(update={"rag_tables": tables}), "front.pdf")
+    rows = rows_of(map_evidence(merged, lambda where: where.model_copy(update={"lines": (4, 5)})))
     empty = {
         f"{name}.{column}"
         for name, table_rows in rows.items()

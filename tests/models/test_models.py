@@ -68,7 +68,8 @@ def test_json_has_the_documented_representations(pack: m.AgendaPack) -> None:
     assert data["meeting"]["time"] == "09:05"
     assert data["minutes"][0]["commenced"] == "19:00"
     assert data["agenda"][1]["pages"] == {"first": 7, "last": 36}
-    assert data["agenda"][0]["where"] == [{"page": 3, "label": "1", "bbox": [72.0, 90.5, 523.27, 104.12], "file": None}]
+    box = [72.0, 90.5, 523.27, 104.12]
+    assert data["agenda"][0]["where"] == [{"page": 3, "label": "1", "bbox": box, "file": None, "lines": None}]
     assert data["agenda"][0]["number"] is None
     assert data["agenda"][0]["contacts"] == []
     assert data["rag_tables"][0]["summary"] == {"green": 2, "missing": 1}

@@ -212,7 +212,9 @@ class _RowReader:
     def _note_repaired_ref(self, row: BodyRow, ref: str | None, printed: str | None) -> None:
         if ref != (printed and printed.rstrip(".")):
             message = f"The reference {printed or ''!r} was changed to {ref!r} to fit the sequence."
-            self._note("ref-repaired", message, row.cells.get(self._fields.get("ref", -1)) or row.own)
+            cell = row.cells.get(self._fields.get("ref", -1))
+            # An empty cell of a text file has no line to cite.
+            self._note("ref-repaired", message, cell if cell and (cell.text or cell.box) else row.own)
 
     def _previous_status(self, row: BodyRow, reading: CellStatus | None) -> Status | None:
         """The status in the column for the last period, or else the one in the status cell: "Green (was Amber)"."""
