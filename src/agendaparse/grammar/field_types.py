@@ -20,6 +20,7 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import HONORIFIC, has_name_words
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import PARTICLES
+from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import folded_words
@@ -33,7 +34,7 @@ USUAL_NAME_WORDS = 3  # not counting initials, honorifics and particles
 MAX_REFERENCE_WORDS = 8
 
 _INNER_LABEL = regex.compile(  # some of these words also end the first part of a title: "Castle Ward: Parking Review"
-    rf"""\s(?: (?:wards?(?:\(s\))?\ affected|ward\(s\)|author|report\ (?:of|by)|contact\ officer)(?:\(s\))?:
+    rf"""\s(?: (?:wards?(?:\(s\))?\ affected|ward\(s\)|author|{REPORT_OF}|contact\ officer)(?:\(s\))?:
              | date:(?=\s*(?:\p{{L}}+day,?\s)?\d)
              | wards?:(?=\s*all\b)
              | (?:contact|portfolio\ holder)(?:\(s\))?:(?=\s*{ANY_TITLE}\b) )""",

@@ -1,4 +1,7 @@
-"""The lines by which a reader knows one paper from the next: its heading, its author, its recommendation."""
+"""The lines by which a reader knows one paper from the next: its heading, its author, its recommendation.
+
+Labels and headings are looked up in the report extractor's vocabulary, so a profile's labels count too.
+"""
 
 from __future__ import annotations
 
@@ -9,6 +12,13 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.reports.appendices import APPENDIX
+from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.label_words import LABELS, REPORT_OF, Field
+from agendaparse.grammar.reports.labels import (
+    labels_responsible_officer,
+    line_field,
+    possible_label,
+)
 from agendaparse.grammar.text import contains_any, folded_words
 
 MAX_CHARS = 200  # of a line that are read
@@ -16,11 +26,11 @@ STEM_CHARS = 80  # at the start of a line, within which a mark has one of `_STEM
 
 
 class Mark(StrEnum):
-    """What a line says about its paper. The names are those of the groups in `_MARK`, which has examples."""
+    """What a line says about its paper. Most names are those of groups in `_MARK`, which has examples."""
 
     AUTHOR = auto()
     WRITER = auto()  # an `AUTHOR` such as "Author:" or "Prepared by". "Lead:" and "From:" may name a speaker.
-    SUBJECT = auto()
+    SUBJECT = auto()  # "Title: Harbour Plan"
     RECOMMENDATION = auto()
     DECISION = auto()
     PRESENT = auto()
@@ -31,6 +41,11 @@ class Mark(StrEnum):
     ACTIONS_HEADING = auto()
     ITEM_HEADING = auto()  # "Item 3 - Harbour Plan"
     CLOSE = auto()  # "The meeting closed at 9 pm"
+
+
+def _bylines(field: Field) -> str:
+    """A pattern for the labels of a field that need no colon, because they end in "by"."""
+    return regex.any_of(label for label in LABELS[field] if label.endswith(" by"))
 
 
 _LABEL_END = r"(?:\ ?:|\ [-–—]\ |\W*$)"
@@ -44,20 +59,16 @@ _PREFIX = regex.compile(
 )
 _MARK = regex.compile(
     rf"""
-      (?P<author>
-          (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\b (?::|.{{0,110}}$)                  # Report of the Clerk
-        | (?:(?:report|paper)\ )?(?:prepared|written|submitted|presented|produced|compiled)\ by\b
-        | (?:(?:report|paper|lead|document)\ )?author(?:s|\(s\))?(?:{_LABEL_END}|\ (?-i:\p{{Lu}}))  # Author: Ann Ash
-        | by\ (?:the\ )?(?-i:\p{{Lu}})[^.]{{3,60}}$                                            # By Ann Ash, Clerk
-        | (?:\w+\ )?(?:officer|director|owner)\ ?:                                # not "Chief Officer - Housing"
-        | (?:(?:lead|contact|responsible|report\w*)\ (?:officer|director)|officer|owner)\ [-–]\ (?=\w)
-        | (?:from|by|lead|sponsor|presenter)(?:\ ?:|\ [-–]\ ) )
-    | (?P<subject> (?:(?:report|paper)\ )?(?:title|subject)(?:\ of\ \w+)?{_LABEL_END} | re: | topic: )
+      (?P<writer>
+          (?:(?:report|paper)\ )?(?:{_bylines("report_author")})\b                             # Prepared by the Clerk
+        | (?:\w+\ )?author(?:s|\(s\))?\ (?-i:\p{{Lu}}) )                                       # Author Ann Ash
+    | (?P<author>
+          (?:\w+\ )?{REPORT_OF} (?::|.{{0,110}}$)                                              # Report of the Clerk
+        | (?!{REPORT_OF})(?:(?:report|paper)\ )?(?:{_bylines("author")})\b                     # Presented by the Clerk
+        | by\ (?!an?\ \w+\ )(?:the\ )?(?-i:\p{{Lu}})[^.]{{3,60}}$ )                            # By Ann Ash, Clerk
     | (?P<recommendation>
           (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}
         | recommend(?:ations?|ed)\ (?:that|to|(?-i:\p{{Lu}}\p{{Ll}}))                          # RECOMMENDED that
-        | (?:(?:decision|action)s?\ (?:required|sought|requested)|(?:proposed|suggested)\ (?:decision|resolution))
-          {_LABEL_END}
         | (?:\w+\ ){{1,4}}(?:is|are)\ (?:\w+\ )?(?:asked|recommended|invited|requested)      # Members are asked to
           (?:\ to(?!\ attend)|\ that|:)
         | (?:we|I|officers)\ recommend\b )
@@ -86,15 +97,18 @@ _MARK = regex.compile(
     """,
     regex.IX,
 )
-_STEMS = (  # a cheap test before `_MARK`
-    ":", "report", "paper", "briefing", "by", "author", "title", "subject", "recommend", "asked", "invited",
-    "requested", "deci", "action", "resol", "agreed", "present", "attend", "minute", "note", "record", "meeting",
-    " - ", " – ", "councillors ", "cllrs",
+_RECOMMENDATION_STEMS = (
+    "recommend", "argymhell", "geisir", "asked", "invited", "requested", "required", "sought", "proposed", "suggested",
 )  # fmt: skip
+_STEMS = (  # a cheap test before `_MARK`
+    "report", "paper", "briefing", "by", "author", "recommend", "asked", "invited", "requested", "deci", "action",
+    "resol", "agreed", "sent", "attend", "minute", "note", "record", "meeting", "councillors ", "cllrs",
+)  # fmt: skip
+_MARK_OF_FIELD: dict[Field | None, Mark] = {"author": Mark.AUTHOR, "report_author": Mark.WRITER, "title": Mark.SUBJECT}
 _DECIDED_STEMS = ("ED", "was ")
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
 _LATER_PAGE = regex.compile(r"[-–—,|] page (?!1\b)\d{1,3}(?: of \d{1,3})?$", regex.I)  # ends a running head
-_WRITER = regex.compile(r"(?:\w+ )?(?:authors?|(?:prepared|written|produced|compiled) by)\b", regex.I)
+_POST = regex.compile(r"(?<!lead )(?:officer|director)$", regex.I)
 _MINUTE_WORDING = regex.compile(
     rf"""^recommended\ (?:that|to)\b
     | \b(?:was|were)\ (?:noted|discussed|recommended)\b
@@ -116,8 +130,8 @@ def marks_in(text: str) -> set[Mark]:
             marks.add(Mark.ITEM_HEADING)
     if line[:1].isupper() and (mark := _opening_mark(line)):
         marks.add(mark)
-        if mark is Mark.AUTHOR and _WRITER.match(line):
-            marks.add(Mark.WRITER)
+        if mark is Mark.WRITER:
+            marks.add(Mark.AUTHOR)
     elif contains_any(text, _DECIDED_STEMS) and _DECIDED.search(text):
         marks.add(Mark.DECISION)
     elif ". It is recommended that" in text:
@@ -129,10 +143,32 @@ def marks_in(text: str) -> set[Mark]:
 
 def _opening_mark(line: str) -> Mark | None:
     """The mark that the first words of a line give it."""
+    if mark := _label_mark(line):
+        return mark
     if contains_any(line[:STEM_CHARS].lower(), _STEMS) and (found := _MARK.match(line)):
         mark = Mark(found.lastgroup or "")
         return None if mark is Mark.REPORT_HEADING and _LATER_PAGE.search(line) else mark
     return Mark.PRESENT if starts_present_list(line) and not _is_remark(line) else None
+
+
+def _label_mark(line: str) -> Mark | None:
+    """The mark of a line that is, or starts with, a label or a heading of reports."""
+    label = possible_label(line)
+    if not label:
+        return None
+    field = line_field(line)
+    if field in _MARK_OF_FIELD:
+        return _MARK_OF_FIELD[field]
+    if label != line and labels_responsible_officer(label):
+        has_colon = line[len(label) :].lstrip().startswith(":")
+        is_post = not has_colon and field != "contact" and _POST.search(label)  # "Chief Officer - Housing"
+        return None if is_post else Mark.AUTHOR
+    return Mark.RECOMMENDATION if may_recommend(label) and heading_kind(label) == "recommendations" else None
+
+
+def may_recommend(line: str) -> bool:
+    """Whether a line starts with words that ask for something. "Decision taken" heads a part of minutes too."""
+    return contains_any(line[:STEM_CHARS].lower(), _RECOMMENDATION_STEMS)
 
 
 def is_worded_as_minute(text: str) -> bool:

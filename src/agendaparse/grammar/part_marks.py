@@ -1,7 +1,8 @@
 """The plain marks of the five parts of a pack, in lines of text.
 
 A mark is two things that seldom meet by chance, such as an author and a recommendation. The patterns ignore layout.
-They add to the wordings that the split knows (`paper_marks`), so that they can show what it and the extractors missed.
+Each line is read by `paper_marks`, as in the split, but the split's conditions on the lines around it do not apply.
+So the marks can show what the split and the extractors missed.
 """
 
 from __future__ import annotations
@@ -15,7 +16,8 @@ from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, VICE
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
-from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.paper_marks import Mark, marks_in, may_recommend
+from agendaparse.grammar.reports.labels import labels_responsible_officer, line_field, starts_with_report_of
 from agendaparse.grammar.tables.status_keys import KEY_HEADING, defined_status
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
@@ -42,12 +44,8 @@ _RUN_IN_RECOMMENDATION = regex.compile(
     r"(?<=\.) (?=Recommend|RECOMMEND|It is recommended)|(?<!(?i:officer)) (?=R(?i:ecommendations?)$)"
 )
 _LABELS = frozenset({Mark.AUTHOR, Mark.RECOMMENDATION, Mark.PRESENT})
-# Cheap tests: a line with the mark has one of these near its start.
-_AUTHOR_HINTS = ("report", "author", "by", "from", "officer", "director", "owner", "lead", "sponsor", "presenter")
-_PRESENT_HINTS = ("present", "attend", "sederunt", "presennol")
-_RECOMMENDATION_HINTS = ("recommend", "asked", "invited", "requested", "decision", "action", "resolution")
-_LABEL_HINTS = (*_AUTHOR_HINTS, *_PRESENT_HINTS, *_RECOMMENDATION_HINTS, "member")
-_CLERK = regex.compile(r"(?i)(?:\w+ )?clerk\b")
+_PRESENT_HINTS = ("present", "attend", "sederunt", "presennol")  # a cheap test before `_LIST_LABEL`
+_CLERK = regex.compile(r"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: to the \w+| (?:and|&) \w+)? ?[:–—-]")
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
         (?:to:?\ )?(?:(?:{MEETING_NOUN}|parish|town|voting)\ )?
@@ -72,14 +70,7 @@ _ITEM = regex.compile(r"\W{0,3}(?i:(?:agenda )?item )?\p{Lu}{0,3}\d[\d/.]{0,8}[:
 _USUAL_ITEM = regex.compile(r"(?i)(?:to \w+ |welcome and )?(?:apologies|declarations? of|minutes|any other business)\b")
 _MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minutes?\b(?:.{{0,100}}\d{{4}})?\W*$)")
 _DECISION = regex.compile(r"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?[:–-]|(?:Resolved|was resolved) t)")
-_OTHER_AUTHOR = regex.compile(
-    rf"""{_START}(?i:
-        (?:\w+\ )?(?:officer|by|from){_LABEL_END}                                   # Lead officer
-      | (?:\w+\ )?report\ (?:of|by|from|on\ behalf\ of)\ (?:the\ )?(?-i:\p{{Lu}})   # Report of the Clerk, at any length
-      | (?:officer\ |clerk['’]s\ )?report(?:\ \w|\ title)?(?::|\ [-–—])\ \w         # Report: Harbour Plan
-    )""",
-    regex.VERBOSE,
-)
+_TITLED_REPORT = regex.compile(r"(?i)(?:officer |clerk['’]s )?report(?: \w| title)?(?::| [-–—]) \w")
 _REQUEST = regex.compile(
     rf"{_START}(?i:(?:\w+ ){{1,4}}(?:(?:is|are) (?:\w+ )?(?:asked|recommended|requested|invited)|recommend)\b)"
 )
@@ -162,8 +153,6 @@ def _label_at_end(text: str) -> str:
     words = text.split(" ")
     if len(words) < MAX_LABEL_WORDS:  # a label by itself
         return ""
-    if not contains_any(" ".join(words[-2:]).lower(), _LABEL_HINTS):
-        return ""
     labels = (" ".join(words[-count:]) for count in range(MAX_LABEL_WORDS, 0, -1))
     return next((label for label in labels if label[:1].isupper() and _is_label(label)), "")
 
@@ -183,13 +172,17 @@ def _has_mark(line: str, mark: Mark) -> bool:
 
 
 def _is_author(line: str) -> bool:
-    if not contains_any(line[:MAX_OPENING_CHARS].lower(), _AUTHOR_HINTS):
+    """Whether a line names an author, is the label of one, or is a heading such as "Report: Harbour Plan"."""
+    start = _LINE_START.match(line)
+    if start is None:
         return False
-    return _has_mark(line, Mark.AUTHOR) or _OTHER_AUTHOR.match(line) is not None
+    text = line[start.end() :]
+    is_label = " " in text and labels_responsible_officer(text) and line_field(text) == "contact"  # "Lead officer"
+    return is_label or _has_mark(line, Mark.AUTHOR) or starts_with_report_of(text) or bool(_TITLED_REPORT.match(text))
 
 
 def _is_recommendation(line: str) -> bool:
-    if not contains_any(line[:MAX_OPENING_CHARS].lower(), _RECOMMENDATION_HINTS):
+    if not may_recommend(line):
         return False
     return line.startswith("RECOMMEND") or _REQUEST.match(line) is not None or _has_mark(line, Mark.RECOMMENDATION)
 
@@ -216,12 +209,21 @@ def _lists_of_people(match_label: Callable[[str], regex.Match[str] | None], line
     """A label with names beside it, or below it and perhaps a subheading. A chair and a clerk are a letterhead."""
     for index, line in enumerate(lines):
         if found := match_label(line):
-            below = takewhile(lambda text: not _CLERK.match(text), lines[index + 1 : index + LIST_LINES])
-            listed = [_names_in(text) for text in (line[found.end() :], *below)]
+            texts = _before_clerk([line[found.end() :], *lines[index + 1 : index + LIST_LINES]])
+            listed = [_names_in(text) for text in texts]
             first = next((at for at, names in enumerate(listed[:3]) if names), 0)
             names = [name for names in takewhile(bool, listed[first:]) for name in names]
             if len(names) >= MIN_ENTRIES:
                 yield PartMark(index, line, names)
+
+
+def _before_clerk(texts: Iterable[str]) -> Iterator[str]:
+    """The texts as far as the label "Clerk", which may have run into the line above it."""
+    for text in texts:
+        if clerk := _CLERK.search(text):
+            yield text[: clerk.start()]
+            return
+        yield text
 
 
 def _membership_marks(lines: Sequence[str]) -> Iterator[PartMark]:

@@ -26,7 +26,8 @@ from agendaparse.grammar.paper_lines import (
     line_features,
 )
 from agendaparse.grammar.reports.appendices import APPENDIX, heads_appendix, lists_appendices
-from agendaparse.grammar.reports.label_features import REPORT_OPENING
+from agendaparse.grammar.reports.label_words import REPORT_OF
+from agendaparse.grammar.reports.labels import line_field
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.values import parse_int
@@ -69,6 +70,15 @@ _TITLE = frozenset(
 )
 _NOT_IN_CELLS = frozenset(
     {Feature.PROSE, Feature.CLOSING, Feature.AWAITS_VALUE, Feature.APPENDIX, Feature.END_MATTER, Feature.AGENDA}
+)
+_OPENING = regex.compile(  # the lines at the top of a paper that need no colon
+    rf"""
+      {REPORT_OF} | report\ (?:to|title|subject)\b | (?:from|by|to)$ | for\ the\ attention
+    | (?:subject|title|meeting|committee|decision\ maker|pwnc|teitl|adroddiad)\b (?!\ (?-i:[a-z]{{3}}))
+    | application\ (?:no|number|ref) | minutes?\ of
+    | (?:purpose|introduction|background|(?:executive\ )?summary|recommendation) [\p{{L}}\ ()]{{0,20}} (?::|$)
+    """,
+    regex.IX,
 )
 _TITLE_WORD = regex.compile(
     rf"\b(?:(?:19|20)\d\d|minutes?|report|{APPENDIX}|schedule|plan|programme|agenda)\b|:", regex.I
@@ -206,7 +216,10 @@ def _lines_to_read(lines: Lines, quick: bool) -> list[int]:
 
 
 def _follows_title(text: str) -> bool:
-    return REPORT_OPENING.match(text) is not None or starts_present_list(text)
+    """Whether a line has a main label, is a first heading or lists those present. Nearly every paper has one."""
+    if _OPENING.match(text) or starts_present_list(text):
+        return True
+    return ":" in text and line_field(text) in ("author", "title", "committee")
 
 
 def read_candidate(lines: Lines, first: int, limit: int = MAX_LINES) -> Candidate:

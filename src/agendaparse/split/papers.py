@@ -26,6 +26,7 @@ from agendaparse.split.pages.first_pages import (
     is_appendix,
     is_briefing,
     is_distribution_list,
+    is_short_report,
     is_slide_deck,
     is_standing_notice,
     names_report,
@@ -295,6 +296,8 @@ def _kind_in_context(
 
 def _starts_as_report(page: PageLayout) -> bool:
     """Whether a page has a report's title block, and reads like a report or says whose it is or whom it is for."""
+    if is_short_report(page):
+        return True
     return has_report_title_block(page) and (names_report(page) or page_kind(page) == "report")
 
 

@@ -15,6 +15,7 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE, COMMITTEE_O
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import RANK
 from agendaparse.grammar.numbers.labels import is_next_label
+from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_entry
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import Diagnostic, Report, SectionBlock
@@ -90,7 +91,7 @@ _AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _NOT_A_TITLE = regex.compile(
     rf"""
       (?:agenda\ item|item\ no|date|wards?|author|contact|to|from|subject|title)\ ?(?::|$)      # Subject:
-    | report\ (?:of|by|from|to)\b                                                              # Report of the Leader
+    | {REPORT_OF} | report\ to\b                                                               # Report of the Leader
     | (?:\w+\ ){{0,3}}(?P<body>{BODY_NOUN}|directorate|department)$                              # Audit Committee
     | (?:\w+\ ){{1,2}}(?:and|&)\ (?:\w+\ ){{1,2}}services$                            # Roads and Amenity Services
     | (?:(?:public|open|decision|{BODY_NOUN})\ )*(?:report|decision|details)$                  # Cabinet Report
@@ -101,9 +102,9 @@ _NOT_A_TITLE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _LABEL_IN_TITLE = regex.compile(
-    r"""
-      \b(?:date|wards?|author|report\ (?:of|by)|contact|officer|portfolio)\b[\w\ ()]{0,16}:   # Wards affected:
-    | \b\d\d/\d\d/\d{4}\b                                                                   # a date from another cell
+    rf"""
+      \b(?:date|wards?|author|{REPORT_OF}|contact|officer|portfolio)\b[\w\ ()]{{0,16}}:       # Wards affected:
+    | \b\d\d/\d\d/\d{{4}}\b                                                                 # a date from another cell
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

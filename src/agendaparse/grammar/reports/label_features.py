@@ -1,16 +1,19 @@
-"""The commonest labels of reports, as features of a page.
+"""Count the labels of a report on a page.
 
-They are tested on every page of a pack. `labels` knows many more and reads their values, at several times the cost.
+The weights for kinds of paper are fitted to this count, so do not add a label to these patterns. Add it to
+`label_words`: an author's label or a title's label from there, or from a profile, counts too.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.reports.appendices import APPENDICES
+from agendaparse.grammar.reports.label_words import Field
+from agendaparse.grammar.reports.labels import line_field
+from agendaparse.grammar.vocabulary import cached
 
 # Each pattern is one label, which counts once on a page.
 TITLE_LABELS = tuple(
@@ -67,19 +70,7 @@ REPORT_LABELS = (
     )
 )
 ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
-REPORT_OPENING = regex.compile(
-    r"""
-      (?:joint\ )?report\ (?:of|by|from|to|title|subject)\b | (?:from|by|to)\ ?(?::|$) | for\ the\ attention
-    | (?:subject|title|meeting|committee|decision\ maker|pwnc|teitl|adroddiad)\b (?!\ (?-i:[a-z]{3}))
-    | application\ (?:no|number|ref) | minutes?\ of
-    | (?:purpose|introduction|background|(?:executive\ )?summary|recommendation) [\p{L}\ ()]{0,20} (?::|$)
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-"""A main label or a first heading, one of which nearly every paper has at its top."""
-REPORT_OF = regex.either(r"^(?:joint )?report (?:of|by|from)\b")
-"""The start of the line that names the author, under the title."""
-SUBJECT_LABEL = regex.either(r"^(?:(?:report )?(?:subject|title)|pwnc|teitl)\s*(?::|$)")
+_USUAL_LABELS: dict[Field | None, str] = {"author": "From:", "report_author": "Author:", "title": "Title:"}
 
 
 def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
@@ -87,8 +78,9 @@ def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] =
     return len({label for text in texts for label in _labels_at_start(text)}.difference(besides))
 
 
-@lru_cache(maxsize=512)  # several tests read the top of each page
+@cached(maxsize=512)  # several tests read the top of each page
 def _labels_at_start(text: str) -> tuple[regex.Pattern[str], ...]:
     if not ANY_REPORT_LABEL.match(text):  # one pattern rules out most texts
-        return ()
+        usual = _USUAL_LABELS.get(line_field(text)) if ":" in text else None
+        return _labels_at_start(usual) if usual else ()
     return tuple(label for label in REPORT_LABELS if label.match(text))

@@ -1,5 +1,7 @@
 """The vocabulary of the labels in the title blocks of reports.
 
+The report extractor, the split and the checks all read labels from here, and from the active profile.
+
 Councils combine the same few words in their own order, so `COMPOSED` lists words, not whole labels. `LABELS`
 has the labels of one word, and those that mean something other than their words suggest. Labels are compared without
 case, plurals, stops, colons, "and" and "or".
@@ -28,6 +30,8 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
      " of the notice our file application planning case", ""),
     ("report_author", "author writer awdur", "report document paper lead officer name job title contact details"
      " number of the yr adroddiad", ""),
+    ("report_author", "prepared written produced compiled|by", "report paper", ""),
+    ("author", "submitted presented|by", "report paper", ""),
     ("email", "email mail", "contact officer address telephone tel e", ""),
     ("telephone", "telephone tel phone", "contact number no officer", ""),
     ("contact", "contact", "your democratic services", ""),
@@ -46,6 +50,9 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("date", "date dyddiad", f"meeting {' '.join(BODY_NOUNS)} decision authority hearing"
      " report of the time y cyfarfod to be considered", ""),
     ("title", "title subject teitl heading", "report paper item decision agenda name matter of the yr adroddiad", ""),
+    ("title", "title name subject|eqia eia dpia assessment", "of the equality impact", ""),
+    ("title", "assessed analysed|policy service function proposal project activity decision strategy", "name title of"
+     " the being to be", ""),
     ("classification", "classification", "report document security information", ""),
     ("also_considered_by", "pathway considered consideration", "past future of report paper by also to be has been"
      " previous previously", ""),
@@ -53,7 +60,7 @@ COMPOSED: tuple[tuple[Field, str, str, str], ...] = (
     ("background_papers", "background", "paper document list of", ""),
     ("status", "for|decision|information", "or discussion noting", ""),
     ("status", "status type nature", "report decision of", ""),
-    ("other", "director", "executive corporate lead strategic head of service", ""),
+    ("other", "director", "executive corporate lead strategic head of service details accountable sponsoring", ""),
     ("other", "date|received registered valid validated expiry target", "application decision of", ""),
     ("other", "call", "in subject to eligible for exempt from applies", ""),
     ("other", "priority objective aim", "corporate council strategic link to", ""),
@@ -66,11 +73,11 @@ LABELS: dict[Field, tuple[str, ...]] = {
     "author": (
         "report of", "report from", "report by", "from", "by", "joint report of", "joint report by",
         "open report on behalf of", "report on behalf of", "responsible director", "submitted by", "adroddiad gan",
-        "adroddiad", "gan", "originator", "presented by", "report presented by",
-        "reporting officer", "document owner", "report of cabinet member", "report of lead officer",
+        "adroddiad", "gan", "originator", "presented by", "reporting officer",
+        "document owner", "report of cabinet member", "report of lead officer",
     ),
-    "report_author": ("author", "awdur", "prepared by", "report prepared by", "written by", "originating officer",
-                      "officer reporting"),
+    "report_author": ("author", "awdur", "prepared by", "written by", "originating officer",
+                      "officer reporting", "produced by", "compiled by"),
     "committee": (
         "report to", "to", "to the",
         "committee", "meeting", "body", "decision level", "decision making body", "decision body",
@@ -147,6 +154,19 @@ RUN_ON_LABELS: frozenset[str] = frozenset(
     ).split("|")
 )
 """Labels that run on into their value without a colon: "Report of the Director of Finance"."""
+
+REPORT_OF = r"(?:joint\ )?report\ (?:of|by|from|on\ behalf\ of)\b"
+"""A pattern for those of them that name the author. It needs the flag that ignores case."""
+
+RESPONSIBLE_OFFICER = r"""
+      (?:\w+\ )?(?:officer|director|owner)                   # Lead officer, Accountable director
+    | lead | sponsor | presenter
+    | (?:report\ )?authorised\ by
+"""
+"""A pattern for the labels of someone who answers for a report, but need not have written it."""
+
+AUTHOR_FIELDS: tuple[Field, ...] = ("author", "report_author")
+"""Whose report it is, and who wrote it."""
 
 END_FIELDS: frozenset[Field] = frozenset(
     ("contact", "report_author", "email", "telephone", "job_title", "portfolio_holder")

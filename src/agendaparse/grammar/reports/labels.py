@@ -12,7 +12,14 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLR, RANK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
-from agendaparse.grammar.reports.label_words import COMPOSED, LABELS, RUN_ON_LABELS, Field
+from agendaparse.grammar.reports.label_words import (
+    COMPOSED,
+    LABELS,
+    REPORT_OF,
+    RESPONSIBLE_OFFICER,
+    RUN_ON_LABELS,
+    Field,
+)
 from agendaparse.grammar.reports.meeting_lines import is_date_line, title_case
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import has_digits
@@ -41,14 +48,14 @@ PROTECTIVE_MARKINGS = r"""
 GENERIC_TITLES = rf"""
       (?:(?:(?!commission|panel|forum){BODY_NOUN}                    # their reports go to another body under that title
            |officer'?s?|decision|public|open|full|covering|cover|key|delegated
-           |joint|agenda|member|scrutiny|overview|planning|report|staff|information|action|administrative
-           |city|town|corporate|briefing)\s+)*
+           |joint|agenda|(?:member|councillor)[s'’]*(?=\s+briefing)|member|scrutiny|overview|planning|report|staff
+           |information|action|administrative|discussion|city|town|corporate|briefing)\s+)*
       (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form
-        | memo(?:randum)? | (?:cover|front)\s*sheet | briefing\s+note )
+        | memo(?:randum)? | (?:cover|front)\s*sheet | briefing(?:\s+note)? )
     | index | (?:table\s+of\s+)?contents | request\s+for\s+(?:council\s+)?(?:decision|action|direction)
     | (?:corporate\s+)?report\s+(?:format|cover\s+sheet) | non-executive\s+report(?:\s+of\s+the)?
     | (?:public|open|exempt|private)?\s*report\s+to\s+.{{3,100}}                          # Open Report to Cabinet
-    | report\s+(?:of|by|from)\s+.{{3,200}} | adroddiad.{{0,20}}                           # Report of the Treasurer
+    | {REPORT_OF}\s+.{{3,200}} | adroddiad.{{0,20}}                                       # Report of the Treasurer
     | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval|action).{{0,20}}
     | for\s+(?:decision|information|noting|discussion) | decision\s+details
     | applications\s+for\s+(?:determination|decision) | this\s+(?:report|paper)\s+relates\s+to\s+item\b.{{0,30}}
@@ -91,9 +98,13 @@ _KEY_QUESTION = regex.compile(
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
 _SEPARATOR = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
+_END_OF_LABEL = regex.compile(r":| [-–—] ")
+_REPORT_OF = regex.compile(REPORT_OF, regex.IGNORECASE)
+_RESPONSIBLE_OFFICER = regex.compile(RESPONSIBLE_OFFICER, regex.IX)
 _PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
 _MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
 _MAX_LABEL_CHARS = 70
+_BARE_LABEL_CHARS = range(5, 33)  # of a label without punctuation. "To", "From" and "Item" may head columns
 _RANK = regex.compile(rf"\b{RANK}$", regex.I)
 _WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")
@@ -190,6 +201,36 @@ def _first_words() -> frozenset[str]:
     return frozenset(built_in - _ARTICLES).union(*(_label_words(label)[:1] for label in _KNOWN.added))
 
 
+def _may_start_with_label(text: str) -> bool:
+    """A cheap test of the first word."""
+    words = _label_words(text[:_MAX_LABEL_CHARS].partition(" ")[0])
+    return bool(words) and words[0] in _first_words()
+
+
+def possible_label(line: str) -> str:
+    """The words before a line's first colon or dash, or the whole of a short line. Empty for any other line."""
+    end = _END_OF_LABEL.search(line, 0, _MAX_LABEL_CHARS)
+    if end is not None:
+        return line[: end.start()].rstrip()
+    return line if len(line) in _BARE_LABEL_CHARS else ""
+
+
+def line_field(line: str) -> Field | None:
+    """The field of a line such as "Subject: Fees" or "Subject". Unlike `read_label`, it is cheap for any line."""
+    label = possible_label(line)
+    return label_field(label) if label and _may_start_with_label(label) else None
+
+
+def starts_with_report_of(text: str) -> bool:
+    """Whether a text starts like "Report of the Clerk" or "Joint report by"."""
+    return _REPORT_OF.match(text) is not None
+
+
+def labels_responsible_officer(label: str) -> bool:
+    """Whether a label is one such as "Lead officer" or "Sponsor"."""
+    return _RESPONSIBLE_OFFICER.fullmatch(label) is not None
+
+
 @cached(maxsize=1024)
 def read_label(text: str) -> LabelText | None:
     """Read the known label that a text starts with.
@@ -202,7 +243,7 @@ def read_label(text: str) -> LabelText | None:
     """
     if (question := _read_question(text)) is not None:
         return question
-    if (_label_words(text[:_MAX_LABEL_CHARS].split(" ", 1)[0]) or ("",))[0] not in _first_words():
+    if not _may_start_with_label(text):
         return None
     for separator in _SEPARATOR.finditer(text[: _MAX_LABEL_CHARS + 4]):
         label = text[: separator.start()]

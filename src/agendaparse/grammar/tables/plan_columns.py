@@ -9,6 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE
+from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.tables.columns import HEADER_SPACES, column_role, header_words, without_brackets
 from agendaparse.grammar.tables.periods import quarter_of
 from agendaparse.grammar.text import contains_any, fold
@@ -57,7 +58,7 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
     ("lead_officer", (
         r"\b(?:lead|responsible|accountable|originating|report(?:ing)?) (?:officer|author|director)",  # Lead officer
         r"^(?:(?:service )?director|author|lead|officer|owner|presenter|swyddog)\b(?! of\b)",  # Author
-        r"\bcontact\b|^report (?:of|by|from)\b|^head of service$|^further information$",  # Report of
+        rf"\bcontact\b|^{REPORT_OF}|^head of service$|^further information$",  # Report of
     )),
     ("title", (
         rf"^{_TITLE_PREFIX}(?:title|subject|matter|decision|item|topic|description of|policy/issue)s?\b",  # Agenda item

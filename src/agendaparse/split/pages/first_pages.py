@@ -17,16 +17,16 @@ from agendaparse.grammar.meetings.exclusions import mentions_exclusion
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.paper_lines import END_HEADING
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
-from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.reports.headings import heading_kind, read_heading
 from agendaparse.grammar.reports.label_features import (
     ANY_REPORT_LABEL,
     END_LABELS,
-    REPORT_OF,
-    SUBJECT_LABEL,
     label_count,
 )
-from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.reports.label_words import AUTHOR_FIELDS, REPORT_OF
+from agendaparse.grammar.reports.labels import is_generic_title, line_field, possible_label, starts_with_report_of
 from agendaparse.grammar.reports.title_lines import meeting_in_title
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.text import fold
@@ -48,15 +48,13 @@ MAX_SLIDE_WORDS = 90  # on an average page of a presentation
 MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
-_RECOMMENDS_OR_AUTHOR = regex.either(r"^(?:\d+\W*)?(?:officer )?recommend(?:ation|ed)s?\b", REPORT_OF.pattern)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
 _SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
 _NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
-_REPORT_IDENTITY = regex.compile(
-    r"""
-      (?:\w+\ )?report(?:\ (?:of|by|to|for|from|title)\b|$)    # Joint Report of
-    | (?:to|from|by)\s*(?::|$)                                 # To:
+_REPORT_IDENTITY = regex.compile(  # the lines that need no colon
+    rf"""
+      (?:\w+\ )?(?:{REPORT_OF}|report(?:\ (?:to|for|title)\b|$)) | (?:to|from|by)$
     | (?:(?:name|date)\ of\ )?(?:meeting|committee)\b          # Date of meeting
     | for\ the\ attention\ of | file\ (?:no|number|ref\w*)\b   # File Number
     | agenda\ item | item\ no | decision[- ](?:maker|taker) | adroddiad | pwyllgor
@@ -184,12 +182,14 @@ def continues_list_of_appendices(page: PageLayout, before: PageLayout) -> bool:
 
 def names_report(page: PageLayout) -> bool:
     """Whether the top of a page says whose report it is or which body it is for, as most title blocks do."""
-    return any(map(_REPORT_IDENTITY.match, opening_texts(page)[:LABEL_BLOCKS]))
+    texts = opening_texts(page)[:LABEL_BLOCKS]
+    fields = (line_field(text) for text in texts if ":" in text)
+    return any(map(_REPORT_IDENTITY.match, texts)) or any(field in ("author", "committee") for field in fields)
 
 
 def is_addressed_report(page: PageLayout) -> bool:
     """Whether the labels at the top of a page give a report's subject, and whose it is or which body it is for."""
-    return names_report(page) and any(map(SUBJECT_LABEL.match, _texts_for_labels(page)[:HEAD_BLOCKS]))
+    return names_report(page) and "title" in map(line_field, _texts_for_labels(page)[:HEAD_BLOCKS])
 
 
 def is_motion_form(page: PageLayout) -> bool:
@@ -213,7 +213,21 @@ def has_report_wording(pages: Sequence[PageLayout]) -> bool:
     """Whether a paper assigned to an agenda item is a report: it names its author or makes a recommendation."""
     first = next((page for page in pages if page.items), None)
     texts = _texts_for_labels(first) if first else []
-    return any(map(_RECOMMENDS_OR_AUTHOR.search, texts)) and label_count(texts) >= FEW_LABELS
+    if label_count(texts) < FEW_LABELS:
+        return False
+    return any(starts_with_report_of(text) or _recommends(text) for text in texts)
+
+
+def is_short_report(page: PageLayout) -> bool:
+    """Whether a page has the label of an author at its top, and a recommendation under a heading or label."""
+    texts = opening_texts(page)
+    has_author = any(line_field(text) in AUTHOR_FIELDS for text in texts[:TITLE_BLOCKS])
+    headings = (heading_kind(possible_label(_NUMBER.sub("", text))) for text in texts if _recommends(text))
+    return has_author and "recommendations" in headings and not is_enclosed_letter(page)
+
+
+def _recommends(text: str) -> bool:
+    return Mark.RECOMMENDATION in marks_in(_NUMBER.sub("", text))
 
 
 def is_briefing(pages: Sequence[PageLayout]) -> bool:
@@ -317,4 +331,4 @@ def _is_headed_as_report(texts: Sequence[str]) -> bool:
     short = [_NUMBER.sub("", text) for text in below if len(text.split()) <= SHORT_WORDS]
     headings = filter(None, (read_heading(text.partition(":")[0]) for text in short))
     has_opening = any(heading.kind in ("purpose", "recommendations", "summary") for heading in headings)
-    return has_opening and (_names_meeting(texts) or any(map(REPORT_OF.match, below)))
+    return has_opening and (_names_meeting(texts) or any(map(starts_with_report_of, below)))

@@ -13,8 +13,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.reports.appendices import read_appendix
-from agendaparse.grammar.reports.label_features import REPORT_OF
-from agendaparse.grammar.reports.labels import read_label
+from agendaparse.grammar.reports.labels import read_label, starts_with_report_of
 from agendaparse.grammar.text import fold
 from agendaparse.models.section import SectionKind
 
@@ -52,7 +51,7 @@ def main_heading(pages: Sequence[PageLayout], kind: SectionKind | None = None, *
         return _plain_title(page, blocks) if kind is not None else None
 
     def rank(block: Block) -> tuple[bool, int]:
-        return REPORT_OF.match(block.text) is not None, (block.level or NO_LEVEL) if ranked else 0
+        return starts_with_report_of(block.text), (block.level or NO_LEVEL) if ranked else 0
 
     return min(headings, key=rank).text
 

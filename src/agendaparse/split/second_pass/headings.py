@@ -9,7 +9,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.paper_lines import END_FEATURES, Feature, Labelled, labels_in
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.grammar.reports.label_features import REPORT_OF
+from agendaparse.grammar.reports.labels import starts_with_report_of
 from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES
 from agendaparse.split.second_pass.marks import Entry, Marks, Titles
@@ -201,7 +201,7 @@ def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None
 
 def _heads_title(marks: Marks, author: int, title: int) -> bool:
     """Whether "Report of the Treasurer" belongs to the title below it, which then has no author of its own."""
-    return bool(REPORT_OF.match(marks.items[author].text)) and not marks.has(Mark.AUTHOR, title, title + 3)
+    return starts_with_report_of(marks.items[author].text) and not marks.has(Mark.AUTHOR, title, title + 3)
 
 
 def _is_label(marks: Marks, at: int) -> bool:

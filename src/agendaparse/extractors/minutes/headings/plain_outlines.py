@@ -12,6 +12,7 @@ from agendaparse.extractors.minutes.headings.business import Business, is_busine
 from agendaparse.extractors.minutes.headings.features import LIKELY, Candidate
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
+from agendaparse.grammar.reports.labels import starts_with_report_of
 
 
 def with_plain_outline(
@@ -72,7 +73,7 @@ def _labels_among_numbers(blocks: Sequence[Block], candidates: Sequence[Candidat
     def is_label(index: int) -> bool:
         if index < first:
             return blocks[index].has_role(RoleName.ATTENDANCE_LABEL)
-        return index - 1 in numbered and blocks[index].text.lower().startswith(("report of ", "report by "))
+        return index - 1 in numbered and starts_with_report_of(blocks[index].text)
 
     unnumbered = likely - numbered
     return unnumbered if all(map(is_label, unnumbered)) else set()

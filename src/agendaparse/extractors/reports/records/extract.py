@@ -20,8 +20,7 @@ from agendaparse.extractors.reports.structure import (
 )
 from agendaparse.grammar.field_types import is_plausible_title
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
-from agendaparse.grammar.reports.label_features import REPORT_OF
-from agendaparse.grammar.reports.labels import is_generic_title
+from agendaparse.grammar.reports.labels import is_generic_title, starts_with_report_of
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.text import fold
@@ -108,7 +107,7 @@ def report_title(block: TitleBlock, paper: Paper) -> str | None:
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
-    names_form = is_generic_title(title) and not (paper.bookmarked and REPORT_OF.match(title))
+    names_form = is_generic_title(title) and not (paper.bookmarked and starts_with_report_of(title))
     others = (block.committee, block.author, block.wards, *block.header)
     is_taken = not paper.bookmarked and fold(title).rstrip(":") in map(fold, filter(None, others))
     is_heading = heading_kind(title) or is_opening_heading(title)
