@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from agendaparse.document import Box, Cell, Furniture, PageLayout, Style, Table
 from agendaparse.split.pages.titles import main_heading
 from tests.split.build import TEXT, block, page
@@ -60,3 +62,28 @@ def test_title_in_a_form_a_layout_table_or_a_running_head() -> None:
 def test_a_front_sheet_is_not_named_by_its_date() -> None:
     headings = [block("Thursday, 13 March 2031", heading=True), block("Summons to a Meeting", heading=True, level=2)]
     assert main_heading([PageLayout(1, 595, 842, [*headings])], "front_sheet") == "Summons to a Meeting"
+
+
+@pytest.mark.parametrize(
+    ("kind", "lines", "title"),
+    [
+        ("minutes", "#Ambry Town Council|Minutes of a meeting held on 6 May", "Minutes of a meeting held on 6 May"),
+        ("minutes", "#Ambry Town Council|#6 May 2031", "Ambry Town Council"),
+        ("minutes", "#Unconfirmed|#Parks Panel - 6 May 2031", "Parks Panel - 6 May 2031"),
+        ("minutes", "#Draft minutes, subject to approval|#AMBRY|#TOWN COUNCIL", "AMBRY TOWN COUNCIL"),
+        ("minutes", "#MINUTES OF THE|#MEETING AT|#THE HALL", "MINUTES OF THE MEETING AT THE HALL"),
+        ("minutes", "#Minutes of the Parks and Trees|#Committee", "Minutes of the Parks and Trees Committee"),
+        ("front_sheet", "#Public Document Pack|#Clerk: Jo Fir, 01632 960123|#AGENDA", "AGENDA"),
+        ("front_sheet", "#The public are welcome at the meeting|Parks Committee", "Parks Committee"),
+        ("appendix", "#Annex B|#Ambry Town Council|#Tree Survey", "Annex B: Tree Survey"),
+        ("appendix", "Appendix 2|Survey of trees|#Species", "Appendix 2: Survey of trees"),
+        ("appendix", "#Appendix 2|#Introduction|#Method", "Appendix 2"),
+        ("other", "#DRAFT|#AM1 2ZZ|#Tree Survey", "Tree Survey"),
+        ("other", "#Jo Fir MP|Dear Leader|#Grants for trees", "Grants for trees"),
+        ("other", "#Impact Form|Title of assessment|Tree Felling", "Tree Felling"),
+    ],
+)
+def test_title_among_other_lines(kind, lines, title):
+    """Bars separate the lines, and "#" marks a heading."""
+    blocks = [block(line.lstrip("#"), heading=line.startswith("#")) for line in lines.split("|")]
+    assert main_heading([PageLayout(1, 595, 842, blocks)], kind) == title

@@ -50,7 +50,7 @@ MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
-_SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
+SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
 _NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
 _REPORT_IDENTITY = regex.compile(  # the lines that need no colon
     rf"""
@@ -270,7 +270,7 @@ def _numbered_item(page: PageLayout) -> str | None:
 def is_enclosed_letter(page: PageLayout) -> bool:
     """Whether the top of a page is that of a letter. A summons is part of its front sheet."""
     texts = opening_texts(page)[:ATTENDANCE_BLOCKS]
-    return any(map(_SALUTATION.fullmatch, texts)) and not any(has_cue(text, "summons") for text in texts)
+    return any(map(SALUTATION.fullmatch, texts)) and not any(has_cue(text, "summons") for text in texts)
 
 
 @cached_on_page

@@ -1,0 +1,144 @@
+"""Find the title of an agenda or of minutes: the line at the top that names the paper, the meeting or its body."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from enum import IntEnum, auto
+from itertools import islice, pairwise
+
+from agendaparse.document import Block, PageLayout
+from agendaparse.document.texts import blocks_in
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name
+from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.labels import line_field
+from agendaparse.grammar.reports.title_lines import is_department_name, line_kind
+from agendaparse.grammar.sentences import sentences
+from agendaparse.split.pages.first_pages import running_heads
+
+NO_LEVEL = 9  # ranks below every heading level
+TOP_BLOCKS = 8  # that usually hold the title
+MAX_BLOCKS = 30  # that may hold it, after a long letterhead
+MAX_WORDS = 45  # "Minutes of ..." may go on to the date, the time and the venue
+MAX_LINES = 4  # of one heading
+
+_NAMES_PAPER = regex.compile(
+    r"""\W* (?:\S+\ ){0,8}?
+    (?: minutes? | notes | proceedings | decisions? | agenda | summons | meeting | assembly(?!\ room|\ hall)
+      | a\.?g\.?m | cofnodion | cyfarfod | rhaglen )\b""",
+    regex.IX,
+)
+_NOT_A_TITLE = regex.compile(
+    r"""
+      ^(?:to|this|these|please|dear|if|for|date|apologies|matters)\b        # To approve the minutes
+    | \b(?:is|are|had|will|may\ be|you|next\ meeting|subject\ to)\b         # The public are welcome at the meeting
+    | \b(?:agenda\ item|meeting\ (?:id|room|date|time)|minutes?\ (?:taker|taken|secretary))\b
+    """,
+    regex.IX,
+)
+_LACKS_NOUN = regex.compile(  # "Minutes of the Parks and Leisure", "Agenda for an Extraordinary"
+    rf"\b(?:of|for)\ (?:the|an?)(?:\ (?!meeting|{MEETING_NOUN})[\p{{L}}&,]+){{1,6}}$", regex.IX
+)
+_AFTER_TITLE = regex.compile(r"\s(?:(?:Present|PRESENT|Apologies) ?:|PRESENT\b)")
+
+
+class _Rank(IntEnum):
+    """What a line names. The lowest is the best title."""
+
+    HEADING_OF_MEETING = auto()  # "AUDIT COMMITTEE", "AGENDA"
+    MEETING = auto()  # "Minutes of the meeting held on 4 May", in plain type
+    COUNCIL = auto()
+
+
+def meeting_title(page: PageLayout, *, is_minutes: bool, ranked: bool) -> str | None:
+    """The best line above the business, or else a running head. `ranked` says whether heading levels are reliable."""
+    blocks = _above_business(page, is_minutes=is_minutes)
+    candidates: list[tuple[_Rank, int, int, str]] = []
+    for index, block in enumerate(blocks):
+        if candidates and index >= TOP_BLOCKS:
+            break
+        if index and _are_council_name(blocks[index - 1], block):
+            continue
+        title = _first_sentence(whole_heading(blocks[index:]))
+        if rank := _rank(title, is_heading=block.kind == "heading"):
+            if block.kind == "heading" and not is_minutes:  # the largest heading of a front sheet may be its council
+                rank = _Rank.HEADING_OF_MEETING
+            level = (block.level or NO_LEVEL) if ranked else 0
+            candidates.append((rank, level, index, title))
+    if candidates:
+        return min(candidates)[-1]
+    for block, below in pairwise(blocks[:TOP_BLOCKS]):
+        if is_department_name(block.text) and line_kind(below.full_text) == "date":
+            return block.text  # a committee without that word in its name
+    return next((text for text in running_heads([page]) if _rank(text, is_heading=False)), None)
+
+
+def whole_heading(blocks: Sequence[Block]) -> str:
+    """The text of the first block, with the lines that complete it: "MINUTES OF THE" and "ANNUAL MEETING"."""
+    text = blocks[0].text
+    for above, below in pairwise(blocks[:MAX_LINES]):
+        if not _continues(above, below):
+            break
+        text = f"{text} {below.full_text}"
+    return text
+
+
+def _continues(above: Block, below: Block) -> bool:
+    if below.word_count > MAX_WORDS or _is_item(below) or (":" in below.text and line_field(below.text)):
+        return False
+    if ends_mid_phrase(above.text, Ending.MEETING) or below.text.lower().startswith("of "):
+        return True
+    if above.emphasis != below.emphasis:
+        return False
+    if _are_council_name(above, below):
+        return True
+    is_rest_of_name = is_committee(below.text) or below.text.lower().startswith(("meeting", "committee"))
+    return is_rest_of_name and _LACKS_NOUN.search(above.text) is not None
+
+
+def _are_council_name(above: Block, below: Block) -> bool:
+    """Whether two lines are "AMBRY" and "TOWN COUNCIL"."""
+    if above.emphasis != below.emphasis or not below.text.lower().endswith(" council") or is_council_name(below.text):
+        return False
+    return is_council_name(f"{above.text} {below.text}")
+
+
+def _above_business(page: PageLayout, *, is_minutes: bool) -> list[Block]:
+    """The blocks above the first item and, in minutes, above those present."""
+    blocks: list[Block] = []
+    for block in islice(blocks_in(page.items), MAX_BLOCKS):
+        if (blocks and block.numeral == "1" and _is_item(block)) or (is_minutes and starts_present_list(block.text)):
+            break
+        if block.text and not (blocks and _is_item(block)):
+            blocks.append(block)
+    return blocks
+
+
+def _is_item(block: Block) -> bool:
+    """Whether a block has a number that is not the day of a date."""
+    return block.label is not None and not any(date.start == 0 for date in find_dates(block.full_text))
+
+
+def _first_sentence(text: str) -> str:
+    """A title without the text that ran into it."""
+    text = _AFTER_TITLE.split(text, maxsplit=1)[0]
+    if ". " in text:
+        _, text = next(iter(sentences(text)))
+    return text.rstrip(" ,:-–")
+
+
+def _rank(text: str, *, is_heading: bool) -> _Rank | None:
+    """None for a line that names no meeting, such as "DRAFT", an address or a notice to the public."""
+    if text.count(" ") >= MAX_WORDS or text[:1].islower() or find_details(text):
+        return None
+    if _NOT_A_TITLE.search(text.partition(" held ")[0]) or text.lower() == "meeting":
+        return None
+    if not (_NAMES_PAPER.match(text) or is_agenda_heading(text) or line_kind(text) == "meeting"):
+        council = find_council_name(text)
+        return _Rank.COUNCIL if line_kind(text) == "council" or (council and text.startswith(council)) else None
+    return _Rank.HEADING_OF_MEETING if is_heading else _Rank.MEETING
