@@ -38,3 +38,9 @@ def drawn(widths, top=300.0, left=72.0, fill=0):
 def test_unread_lines_are_reported(shapes, codes):
     printed = page([run("Appendix A: progress of the harbour works", y=200)], shapes=shapes)
     assert [notice.code for notice in outlined_text_notices([printed])] == codes
+
+
+def test_the_slanted_labels_of_a_chart_are_not_reported():
+    boxes = (Box(72 + 20 * at, 300, 87 + 20 * at + at % 5 / 2, 317) for at in range(20))
+    printed = page([run("Visitors by month", y=200)], shapes=[Shape("drawing", box, fill=0) for box in boxes])
+    assert list(outlined_text_notices([printed])) == []

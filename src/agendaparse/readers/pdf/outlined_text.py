@@ -7,6 +7,7 @@ text is a row of small filled shapes, each just after the one before.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.document import Box, Notice, Page, Shape
 from agendaparse.utils.grouping import group_consecutive
@@ -15,6 +16,8 @@ MIN_HEIGHT_PT = 4.0  # of a line
 MAX_HEIGHT_PT = 20.0
 MAX_GAP_PT = 12.0  # between two shapes; a letter such as "l" is a rectangle, and leaves a gap among the drawings
 MIN_WIDTHS = 4  # different widths of the shapes in a line; icons and the points of a chart are all alike
+MAX_LETTER_HEIGHT_PT = 10.0  # in body text
+MAX_STEP_VARIATION = 0.3  # between the labels of an axis, as a share of the longest step
 MIN_PATH_LENGTH = 8.0  # in heights, of a line that is drawn as one dark path
 MIN_TOTAL_LENGTH = 15.0  # in heights, of all lines: about 30 letters, which is more than most logos have
 MIN_ALIGNED_LENGTH = 3.0  # in heights, of one word or line that is aligned with real text
@@ -76,9 +79,16 @@ def _as_line(row: Sequence[Shape]) -> Box | None:
     box = Box.around(shape.box for shape in row)
     if not MIN_HEIGHT_PT <= box.height <= MAX_HEIGHT_PT:
         return None
-    has_letters = len({round(shape.box.width, 1) for shape in row}) >= MIN_WIDTHS
+    has_letters = len({round(shape.box.width, 1) for shape in row}) >= MIN_WIDTHS and not _are_axis_labels(row)
     is_one_path = len(row) == 1 and _is_dark(row[0]) and box.width >= MIN_PATH_LENGTH * box.height
     return box if has_letters or is_one_path else None
+
+
+def _are_axis_labels(row: Sequence[Shape]) -> bool:
+    """Whether shapes are taller than letters and evenly spaced, as the slanted labels under a chart are."""
+    steps = [after.box.mid_x - before.box.mid_x for before, after in pairwise(row)]
+    is_even = max(steps) - min(steps) <= MAX_STEP_VARIATION * max(steps)
+    return is_even and all(shape.box.height > MAX_LETTER_HEIGHT_PT for shape in row)
 
 
 def _is_unread(line: Box, page: Page) -> bool:
