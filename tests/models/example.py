@@ -163,6 +163,7 @@ def report() -> m.Report:
         classification="Unrestricted",
         exempt=False,
         header={"Status": "For Decision", "Key Decision": "No"},
+        council="Ambry District Council",
         key_decision=False,
         also_considered_by=(m.Consideration(body="Cabinet", date=dt.date(2031, 4, 9), where=HERE),),
         executive_summary="The budget is set out.",

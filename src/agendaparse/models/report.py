@@ -104,6 +104,7 @@ class Report(MarkdownMixin, WithRecordTuples, Record):
 
     title: str | None = Field(default=None, description="Title, verbatim, or null.")
     reference: str | None = Field(default=None, description="Decision or report number, or null.")
+    council: str | None = Field(default=None, description="The council that its own heading names, or null.")
     committee: str | None = Field(default=None, description="Body it is written for, or null.")
     date: dt.date | None = Field(default=None, description="Date of the meeting it is written for, or null.")
     agenda_item: str | None = Field(default=None, description="Number of its agenda item, or null.")

@@ -50,11 +50,12 @@ def with_profile_names(pack: AgendaPack, ctx: Context) -> AgendaPack:
     pack = _without_ignored_people(pack) if IGNORED_PEOPLE.added else pack
     if active().council is None and not COMMITTEES.added:
         return pack
+    is_standalone = pack.meeting is None and not pack.minutes  # a report in a pack need not repeat the council
     return pack.model_copy(
         update={
             "meeting": pack.meeting and _with_names(pack.meeting, ctx),
             "minutes": tuple(_with_names(one, ctx) for one in pack.minutes),
-            "reports": tuple(_with_names(one, ctx) for one in pack.reports),
+            "reports": tuple(_with_names(report, ctx, needs_council=is_standalone) for report in pack.reports),
         }
     )
 
@@ -76,10 +77,10 @@ def _without_ignored_people(value: Any) -> Any:
     return value.model_copy(update=changes) if changes else value
 
 
-def _with_names(record: Record, ctx: Context) -> Record:
+def _with_names(record: Record, ctx: Context, *, needs_council: bool = True) -> Record:
     changes: dict[str, str] = {}
     council = active().council
-    if council is not None and "council" in type(record).model_fields and getattr(record, "council", None) is None:
+    if council is not None and needs_council and record.council is None:
         changes["council"] = council
         message = f"No council is printed; {council!r} comes from the profile."
         _add_once(Diagnostic(code="council-from-profile", message=message), ctx)

@@ -38,6 +38,7 @@ def _title_block(report: Report) -> str:
     """Every printed label with its value, then the fields that were found without a label."""
     printed = {md.comparable(value) for value in report.header.values()}
     unlabelled = (
+        ("Council", report.council),
         ("Meeting", ", ".join(str(value) for value in (report.committee, report.date) if value)),
         ("Agenda item", report.agenda_item),
         ("Reference", report.reference),

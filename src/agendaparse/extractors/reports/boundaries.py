@@ -122,7 +122,7 @@ def closes_recommendations(section: ReportSection, block: Block, following: Flow
     if _heads_other_table(section, block, following):
         return True
     if block.label is not None:
-        return _is_next_numbered_heading(section, block)
+        return _is_next_numbered_heading(section, block) or _is_paragraph_after_lead_in(section, block)
     if _continues_sentence(section, block) or is_verb_subheading(block.text):
         return False
     if _starts_other_text(section, block, following):
@@ -238,6 +238,25 @@ def _is_next_numbered_heading(section: ReportSection, block: Block) -> bool:
     if section.heading is None or (clause is not None and is_next_label(clause.label, block.label)):
         return False
     return _is_plain_title(block) and is_next_label(section.heading.label, block.label)
+
+
+def _is_paragraph_after_lead_in(section: ReportSection, block: Block) -> bool:
+    """Whether a statement numbered 4.2 follows the list under "4.1 Cabinet is asked to:"."""
+    lead_in = section.heading
+    if lead_in is None or not is_next_label(lead_in.label, block.label) or read_lead_in(lead_in.text) is None:
+        return False
+    if any(is_next_label(clause.label, block.label) for clause in section.blocks):
+        return False
+    return not (reads_as_recommendation(block.text) or starts_with_lead_in(block.text) or may_be_imperative(block.text))
+
+
+def is_caption_between_clauses(section: ReportSection, block: Block, following: Flow) -> bool:
+    """Whether a heading is the title of a table that the next recommendation follows."""
+    if section.kind != "recommendations" or block.label is not None or not (following and section.blocks):
+        return False
+    if not isinstance(following[0], Table) or block.text.endswith(".") or known_heading(block) is not None:
+        return False
+    return _subheads_clause(section, block, following[1:])
 
 
 def _heads_new_list(section: ReportSection, block: Block, following: Flow) -> bool:

@@ -35,6 +35,7 @@ _LINE_KINDS = {
 _CONTACT_FIELDS = (*END_FIELDS, "author", "title")  # "Title" is the job title in a contact form
 _CLOSING_PARAGRAPHS = 4
 _SAME_EDGE_PT = 5.0
+_COMMA_OR_AND = regex.compile(r",? (?:and|&) |, ")
 _SEPARATOR = regex.compile(r"\s*(?:;|\n|\s/\s)\s*")
 
 
@@ -73,7 +74,7 @@ def _labelled_lines(labels: Sequence[LabelledValue]) -> Iterator[TextLine]:
         if kind is None or not in_contact:
             continue
         for block, text in zip(entry.blocks, entry.texts, strict=True):
-            for part in _value_parts(block, text):
+            for part in _listed_names(entry.label, text) or _value_parts(block, text):
                 yield ContactLine(part.removeprefix("Name:"), block.sources, kind)
                 kind = None
 
@@ -92,6 +93,13 @@ def _names_contact(entry: LabelledValue, following: LabelledValue | None) -> boo
     first = next(split_people(_SEPARATOR.split(value)[0]))
     is_named = name_with_role(first)[0] is not None or is_name(first, is_expected=has_details)
     return (entry.kind != "author" or has_details) and is_named
+
+
+def _listed_names(label: str, text: str) -> list[str]:
+    """The names in "Jo Elm, Sam Ash" after a plural label. After a singular one, the second may be a service."""
+    names = _COMMA_OR_AND.split(text)
+    is_list = fold(label).endswith(("officers", "authors", "contacts")) and ", " in text
+    return names if is_list and all(map(is_name, names)) else []
 
 
 def _value_parts(block: Block, text: str) -> Iterator[str]:

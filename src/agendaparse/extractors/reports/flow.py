@@ -16,6 +16,7 @@ from agendaparse.extractors.reports.grids import grid_kind, grid_kind_at_top, sp
 from agendaparse.extractors.reports.headings import mark_plain_headings
 from agendaparse.extractors.reports.label_grid import mark_labels
 from agendaparse.extractors.reports.label_lines import mark_label_rows
+from agendaparse.extractors.reports.title_block.wrapped_names import with_committee_joined
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import split_merged_sections
 from agendaparse.grammar.reports.labels import is_protective_marking, label_field
@@ -51,7 +52,7 @@ def flow_of(items: Sequence[Item]) -> Flow:
             builder.add_block(block)
         for table in (part for one in run if isinstance(one, Table) for part in split_table(one)):
             builder.add_table(table)
-    flow = _with_merged_lines_split(builder.flow)
+    flow = with_committee_joined(_with_merged_lines_split(builder.flow))
     mark_plain_headings(flow)
     mark_label_rows(flow)
     return flow

@@ -220,6 +220,10 @@ def _with_full_job_titles(fields: Sequence[tuple[str | None, str]]) -> list[tupl
         if fold(word) == "officer" and label_field(shorter) is not None and _lacks_job_word(previous_value):
             repaired[-1] = (previous_label, f"{previous_value} {word}")
             repaired.append((shorter, value))
+        elif (
+            fold(word) == "director" and fold(previous_value).split()[:1] == ["the"] and _lacks_job_word(previous_value)
+        ):
+            repaired[-1] = (previous_label, f"{previous_value} {label}: {value}")  # "the Finance Director: Fees"
         else:
             repaired.append((label, value))
     return repaired

@@ -40,6 +40,14 @@ class LabelledValue:
             return "; ".join(text.rstrip(",;") for text in self.texts)
         return " ".join(self.texts)
 
+    @property
+    def printed_lines(self) -> list[str]:
+        """The value line by line. The first line may start with the label."""
+        lines: list[str] = []
+        for block, text in zip(self.blocks, self.texts, strict=True):
+            lines += [line.text for line in block.lines] if len(block.lines) > 1 else [text]
+        return lines
+
     def add(self, block: Block, text: str) -> None:
         """Add a part of the value."""
         if text:

@@ -8,7 +8,13 @@ from functools import cached_property
 from itertools import pairwise, zip_longest
 
 from agendaparse.document import Block, Position, Role, RoleName, Table
-from agendaparse.extractors.reports.boundaries import closes_recommendations, is_next_clause, last_clause, stays_in
+from agendaparse.extractors.reports.boundaries import (
+    closes_recommendations,
+    is_caption_between_clauses,
+    is_next_clause,
+    last_clause,
+    stays_in,
+)
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
     is_heading,
@@ -232,6 +238,12 @@ class _Segmenter(LabelReader):
             return False
         self.section = recent
         return self.add_to_section(block)
+
+    def skip_caption(self, index: int, block: Block) -> bool:
+        """Leave the title of a table between two recommendations to its table."""
+        if self.section is None or not is_heading(block):
+            return False
+        return is_caption_between_clauses(self.section, block, self._following(index))
 
     def keep_in_section(self, index: int, block: Block) -> bool:
         """Keep a block that only looks like a heading in the open section."""
@@ -522,6 +534,7 @@ _STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
     (_Segmenter.read_further_contact, "is a name with its details, under a contact"),
     (_Segmenter.read_supported_aim, "says which aim the report supports"),
     (_Segmenter.resume_recommendations, "is the next clause after the reason for the previous one"),
+    (_Segmenter.skip_caption, "is the title of a table between two recommendations"),
     (_Segmenter.keep_in_section, "is emphasised, but belongs to its section"),
     (_Segmenter.start_unheaded_contacts, "is a name with a telephone number or e-mail address below it"),
     (_Segmenter.read_heading_block, "is styled or worded as a heading"),

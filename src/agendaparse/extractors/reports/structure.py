@@ -119,6 +119,7 @@ class TitleBlock:
     title_lines: Sequence[Block] = ()
     site: str | None = None
     reference: str | None = None
+    council: str | None = None
     committee: str | None = None
     date: dt.date | None = None
     agenda_item: str | None = None

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
@@ -13,6 +12,7 @@ from agendaparse.grammar.names.posts import ADDRESS_END, has_job_word, is_name, 
 from agendaparse.grammar.reports.contact_labels import has_label_word, is_team
 
 PUNCTUATION = " .:-–,;|•☎✆✉"
+_MAX_PERSON_CHARS = 150  # of a name with its post
 _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
     r"\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$) | (?<=\p{L}{2})\.\s", regex.I | regex.VERBOSE
 )
@@ -28,14 +28,24 @@ def split_people(text: str, telephones: int = 0) -> Iterator[str]:
         yield from names
         return
     start = 0
-    for link, (name, following) in zip(
-        _BETWEEN_NAMES.finditer(text), pairwise(_BETWEEN_NAMES.split(text)), strict=True
-    ):
-        if not (is_name(name) and is_name(split_name_and_role(following)[0] or "")):
+    for link, following in zip(_BETWEEN_NAMES.finditer(text), _BETWEEN_NAMES.split(text)[1:], strict=True):
+        first = text[start : link.start()]
+        if len(first) > _MAX_PERSON_CHARS:
             break
-        yield name
-        start = link.end()
+        if _are_two_people(first, following):
+            yield first.rstrip(",")
+            start = link.end()
     yield text[start:]
+
+
+def _are_two_people(first: str, second: str) -> bool:
+    """After a post, the second needs a post too: "Ann Ash, Head of Parks and Street Scene" is one person."""
+    if is_name(first):
+        return is_name(split_name_and_role(second)[0] or "")
+    if first.count("(") != first.count(")") or split_name_and_post(first)[0] is None:
+        return False
+    name, post = split_name_and_post(second)
+    return name is not None and not has_job_word(name) and (first.endswith(")") or has_job_word(post or ""))
 
 
 def split_name_and_role(

@@ -90,7 +90,8 @@ LABELS: dict[Field, tuple[str, ...]] = {
     "date": ("date", "dyddiad", "on"),
     "title": (
         "title", "subject", "heading", "report name", "name of report", "report on", "report title & author", "item",
-        "matter", "topic", "re", "teitl", "pwnc",
+        "matter", "topic", "re", "teitl", "pwnc", "title of proposal", "name of proposal", "title of policy",
+        "name of policy",
     ),
     "reference": ("reference", "reference no", "reference number", "ref", "ref no", "paper", "cyf", "cyfeirnod"),
     "agenda_item": ("agenda item", "eitem", "eitem agenda"),
@@ -161,7 +162,6 @@ REPORT_OF = r"(?:joint\ )?report\ (?:of|by|from|on\ behalf\ of)\b"
 RESPONSIBLE_OFFICER = r"""
       (?:\w+\ )?(?:officer|director|owner)                   # Lead officer, Accountable director
     | lead | sponsor | presenter
-    | (?:report\ )?authorised\ by
 """
 """A pattern for the labels of someone who answers for a report, but need not have written it."""
 

@@ -51,7 +51,7 @@ GENERIC_TITLES = rf"""
            |joint|agenda|(?:member|councillor)[s'’]*(?=\s+briefing)|member|scrutiny|overview|planning|report|staff
            |information|action|administrative|discussion|city|town|corporate|briefing)\s+)*
       (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form
-        | memo(?:randum)? | (?:cover|front)\s*sheet | briefing(?:\s+note)? )
+        | memo(?:randum)? | (?:cover|front)\s*sheet | briefing | (?:briefing|information|covering)\s+note )
     | index | (?:table\s+of\s+)?contents | request\s+for\s+(?:council\s+)?(?:decision|action|direction)
     | (?:corporate\s+)?report\s+(?:format|cover\s+sheet) | non-executive\s+report(?:\s+of\s+the)?
     | (?:public|open|exempt|private)?\s*report\s+to\s+.{{3,100}}                          # Open Report to Cabinet
@@ -104,7 +104,7 @@ _RESPONSIBLE_OFFICER = regex.compile(RESPONSIBLE_OFFICER, regex.IX)
 _PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
 _MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
 _MAX_LABEL_CHARS = 70
-_BARE_LABEL_CHARS = range(5, 33)  # of a label without punctuation. "To", "From" and "Item" may head columns
+_BARE_LABEL_CHARS = range(5, 41)  # of a label without punctuation. "To", "From" and "Item" may head columns
 _RANK = regex.compile(rf"\b{RANK}$", regex.I)
 _WORD_END = regex.compile(r"\s+|\.(?=\d)|_+|$")
 _COLON = regex.compile(r"\s*:\s*(?=\S|$)")

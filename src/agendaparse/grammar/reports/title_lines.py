@@ -13,7 +13,7 @@ from agendaparse.grammar.meetings.bodies import has_name_form, is_committee, is_
 from agendaparse.grammar.meetings.names import main_part, may_be_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS, SERVICE_WORDS
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.posts import is_name, split_name_and_post
+from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, CLLR, CLLRS, RANK
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.phrases import words_of
@@ -160,6 +160,10 @@ _FORM_PREFIX = regex.compile(
 _REPORTS_HEADING = regex.compile(r"(?i)(?:(?:part|section) \w{1,3}\W+)?(?:officers?['’]? )?reports:?")
 _ITEM_BEFORE_DATE = regex.compile(r"(?:agenda\s+)?item\s+(?:no\.?\s*)?\d{1,2}[a-z]?\s+", regex.IGNORECASE)
 _NEXT_LINE = regex.compile(rf"(?<=(?i:{BODY_NOUN})|20\d\d) (?=\p{{Lu}})")
+_POST_WITHOUT_REMIT = regex.compile(
+    rf"(?:(?:service|{RANK}) )*(?:director|chief officer|head of service|{CABINET_MEMBER})", regex.IGNORECASE
+)
+_AFTER_POST = regex.compile(r": | [-–—] ")
 _ON_SUBJECT = regex.compile(r"(?<!-)\son\s+(?!behalf\b|Sea\b|Thames\b|Trent\b)(?=\S+\s+\S)")
 
 
@@ -324,9 +328,19 @@ def split_item_prefix(title: str) -> tuple[str | None, str]:
 
 
 def split_subject(author: str) -> tuple[str, str | None]:
-    """Split "Director of Parks on the opening hours" into the author and the subject."""
+    """Split "Director of Parks on the opening hours" or "Town Clerk: Harbour Fees" into author and subject."""
+    post, *rest = _AFTER_POST.split(author, maxsplit=1)
+    if rest and has_job_word(post) and _is_subject_after(post, rest[0]):
+        return post, rest[0]
     match = _ON_SUBJECT.search(author)
     return (author[: match.start()], author[match.end() :].rstrip(".")) if match else (author, None)
+
+
+def _is_subject_after(post: str, text: str) -> bool:
+    """Whether the text after a post and a colon may be a title. It is the remit in "Director: Place"."""
+    if _POST_WITHOUT_REMIT.fullmatch(post) or has_job_word(text):
+        return False
+    return line_kind(text) in ("subject", "person") and not is_department_name(text)
 
 
 def split_merged_lines(text: str) -> list[str]:

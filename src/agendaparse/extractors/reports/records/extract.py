@@ -56,6 +56,7 @@ def extract_report(
     report = Report(
         title=report_title(block, paper),
         reference=block.reference,
+        council=block.council,
         committee=block.committee,
         date=block.date,
         agenda_item=paper.agenda_item or block.agenda_item,

@@ -11,6 +11,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.reports.sections import LabelledValue, Segmentation
 from agendaparse.extractors.reports.structure import TextLine, TitleBlock
 from agendaparse.extractors.reports.title_block.authors import author_candidates
+from agendaparse.extractors.reports.title_block.council import find_council
 from agendaparse.extractors.reports.title_block.identity import (
     Identity,
     listed_first,
@@ -72,6 +73,7 @@ def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_tit
         title=(item_title if item and not (prefix or has_listed_title) else title) or None,
         site=site_of(labels),
         reference=chooser.choose("reference", references),
+        council=find_council(segments, identity, running_heads),
         committee=identity.committee,
         date=identity.date,
         agenda_item=chooser.choose("agenda_item", numbers),

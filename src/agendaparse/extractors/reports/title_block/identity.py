@@ -12,7 +12,11 @@ from agendaparse.document import Block, RoleName
 from agendaparse.extractors.common.known_bodies import find_known_committee
 from agendaparse.extractors.reports.flow_blocks import is_heading
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
-from agendaparse.extractors.reports.title_block.unlabelled import choose_lines, full_title, is_running_head
+from agendaparse.extractors.reports.title_block.unlabelled import (
+    choose_lines,
+    full_title,
+    is_running_head,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, parse_date
 from agendaparse.grammar.field_types import FieldChooser
@@ -44,6 +48,7 @@ _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
     rf".+?{BODY_NOUN}\s+(?:meeting\s+)?date(?:\s+\d{{4}}/\d\d(?:\d\d)?)?", regex.IGNORECASE
 )
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
+_MEETING_DATE = regex.compile(rf"meeting|{BODY_NOUN}", regex.IGNORECASE)
 _SIGNATURE_LINES = 6
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
@@ -101,15 +106,22 @@ def _completed_from_other_labels(
     dates = (identity.date, later_date, _writing_date(labels), *(one.date for one in authors))
     subjects = chain(
         (subject_after_form_name(f"{entry.label}: {entry.value}") for entry in labels),  # "Report" beside the title
-        (split_subject(line.author)[1] for line in authors),
+        (_subject_after_author(entry) for entry in labels if entry.kind == "author"),
         (_subject_after_body(entry) for entry in labels if entry.kind == "committee"),
     )
+    if (identity.title is None or _is_titled_by_sentence(identity)) and (subject := chooser.choose("title", subjects)):
+        identity = replace(identity, title=subject, title_blocks=())
     return replace(
         identity,
-        title=identity.title or chooser.choose("title", subjects),
         committee=identity.committee or later_committee or chooser.choose("committee", (a.committee for a in authors)),
         date=next(filter(None, dates), None),
     )
+
+
+def _is_titled_by_sentence(identity: Identity) -> bool:
+    """Whether the best line for the title is a plain sentence without a label, which is more likely the text."""
+    lines = (line for line in identity.title_blocks if not (line.field_label or line.value_of))
+    return any(line.text.endswith(".") and not is_heading(line) for line in lines)
 
 
 def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
@@ -132,7 +144,8 @@ def _names_later_body(entry: LabelledValue) -> bool:
 def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) -> tuple[str | None, dt.date | None]:
     """The committee and the date, each from the first label that gives it."""
     bodies: list[str | None] = []
-    date: dt.date | None = None
+    dates: list[dt.date | None] = []
+    writing_dates: list[dt.date | None] = []
     for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
         if entry.kind == "committee":
@@ -144,8 +157,27 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
             bodies.append(read_meeting_line(value)[0])
         else:
             continue
-        date = date or body_and_date(value)[1]
-    return chooser.choose("committee", bodies), date
+        if _may_date_writing(entry, labels):
+            writing_dates.append(body_and_date(value)[1])
+        else:
+            dates.append(body_and_date(value)[1])
+    return chooser.choose("committee", bodies), next(filter(None, (*dates, *writing_dates)), None)
+
+
+def _may_date_writing(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
+    """Whether a label is "Report date", or is a plain "Date" in a title block that also has "Date of meeting"."""
+    if entry.kind != "date" or _NAMES_MEETING.search(entry.label):
+        return False
+    if fold(entry.label) == "date":
+        return any(other.kind == "date" and _MEETING_DATE.search(other.label) for other in labels)
+    return "report" in fold(entry.label)
+
+
+def _subject_after_author(entry: LabelledValue) -> str | None:
+    """The subject in "Report of the Clerk: Fees" or "From: Clerk on the fees", but not in "From: Clerk - Jo Fir"."""
+    author, subject = split_subject(parse_author_line(entry.value).author)
+    is_heading_line = entry.label_block.text.startswith(f"{entry.label} {entry.value}")
+    return subject if is_heading_line or f"{author} on " in entry.value else None
 
 
 def _first_of_meetings(entry: LabelledValue, labels: Sequence[LabelledValue]) -> str | None:

@@ -1,0 +1,136 @@
+"""The council, author, title and date of a report, where another line could be taken for them."""
+
+import datetime as dt
+
+import pytest
+
+import agendaparse
+
+BODY = "## 1. Summary\n\nThe roof has leaked since the winter.\n\n## 2. Recommendations\n\n"
+FIELDS = ("Report to: Cabinet", "Title: Bandstand Repairs")
+
+
+def report(*lines, advice="That the roof be mended."):
+    (found,) = agendaparse.parse_text("\n\n".join([*lines, BODY + advice])).reports
+    return found
+
+
+@pytest.mark.parametrize(
+    ("lines", "council"),
+    [
+        (("# Ambry Town Council", *FIELDS), "Ambry Town Council"),
+        (("# London Borough of Ambry - Decision Report", *FIELDS), "London Borough of Ambry"),
+        (("Report to: Ambry Parish Council", "Title: Bandstand Repairs"), "Ambry Parish Council"),
+        (("Council: Ambry Town Council", *FIELDS), "Ambry Town Council"),
+        (("Report to: Cabinet", "Title: Grant to Ambry Parish Council"), None),
+    ],
+)
+def test_council(lines, council):
+    assert report(*lines).council == council
+
+
+@pytest.mark.parametrize(
+    ("line", "author"),
+    [
+        ("Authorised by: Jo Fir, Director of Parks", "Jo Fir, Director of Parks"),
+        ("Report approved by: Jo Fir, Chief Executive", "Jo Fir, Chief Executive"),
+        ("Accountable Director: Jo Fir", "Jo Fir"),
+        ("Director responsible: Jo Fir", "Jo Fir"),
+        ("Lead officer: Jo Fir, Director of Parks", "Jo Fir, Director of Parks"),
+        ("Contact officer: Jo Fir, Director of Parks", None),
+        ("Directorate: Open Spaces", None),
+        ("Lead Director: Jo Fir\n\nFrom: Town Clerk", "Town Clerk"),
+    ],
+)
+def test_the_responsible_director_is_the_author(line, author):
+    assert report(*FIELDS, line).author == author
+
+
+@pytest.mark.parametrize(
+    ("above", "line", "author"),
+    [
+        ("DECISION TO BE MADE", "BY THE CHIEF EXECUTIVE", None),
+        ("NOTICE OF A DECISION TAKEN IN PRIVATE", "BY THE EXECUTIVE MEMBER", None),
+        ("NOTICE OF SPENDING", "BY AN EXECUTIVE AGENCY", None),
+        ("SPRING UPDATE", "BY THE CHIEF EXECUTIVE", "CHIEF EXECUTIVE"),
+    ],
+)
+def test_by_in_a_heading(above, line, author):
+    assert report(above, line, *FIELDS).author == author
+
+
+@pytest.mark.parametrize(
+    ("line", "author"),
+    [
+        ("Report of the Treasurer: Bandstand Repairs", "Treasurer"),
+        ("Report by the Head of Parks – Bandstand Repairs", "Head of Parks"),
+        ("Report of the Finance Director: Bandstand Repairs", "Finance Director"),
+        ("Bandstand Repairs\nReport of the Director: Open Spaces", "Director: Open Spaces"),
+    ],
+)
+def test_author_and_title_on_one_line(line, author):
+    (found,) = agendaparse.parse_text(f"{line}\n\nThe roof leaks badly.\n\nRecommendation: That it be mended.").reports
+    assert (found.title, found.author) == ("Bandstand Repairs", author)
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ("# Members' Briefing", "Report to: Cabinet", "## Bandstand Repairs"),
+        ("# Discussion Paper", "Report to: Cabinet", "## Bandstand Repairs"),
+        ("# Information Note", "Report to: Cabinet", "## Bandstand Repairs"),
+        ("# Equality Analysis", "Name of policy being assessed: Bandstand Repairs", "Author: Jo Fir"),
+        ("# Equality Analysis", "Title of proposal: Bandstand Repairs", "Author: Jo Fir"),
+    ],
+)
+def test_the_name_of_a_form_is_not_the_title(lines):
+    assert report(*lines).title == "Bandstand Repairs"
+
+
+def test_a_committee_on_two_lines():
+    found = report("# PARKS AND TREES", "# SCRUTINY PANEL", "# 6 MAY 2031", "# BANDSTAND REPAIRS", "From: Town Clerk")
+    assert (found.committee, found.title) == ("PARKS AND TREES SCRUTINY PANEL", "BANDSTAND REPAIRS")
+    found = report("# BANDSTAND REPAIRS", "# SCRUTINY PANEL", "# 6 MAY 2031", "From: Town Clerk")
+    assert (found.committee, found.title) == ("SCRUTINY PANEL", "BANDSTAND REPAIRS")
+
+
+def test_the_first_of_two_meetings():
+    rows = "| Meeting: | Parks Committee<br>Cabinet |\n|---|---|\n| Date: | 6 May 2031<br>3 June 2031 |"
+    assert report(f"{rows}\n| Title: | Bandstand |").committee == "Parks Committee"
+
+
+@pytest.mark.parametrize("labels", [("Date", "Date of meeting"), ("Report date", "Date"), ("Date", "Cabinet date")])
+def test_the_date_is_that_of_the_meeting(labels):
+    assert report(*FIELDS, f"{labels[0]}: 1 April 2031", f"{labels[1]}: 6 May 2031").date == dt.date(2031, 5, 6)
+
+
+@pytest.mark.parametrize(
+    ("line", "names"),
+    [
+        ("Contact officers: Jo Fir (Clerk) & Al Yew (Surveyor)", ["Jo Fir", "Al Yew"]),
+        ("Contact: Jo Fir, Head of Parks and Trees and Al Yew, Estates Manager", ["Jo Fir", "Al Yew"]),
+        ("Contact officers: Jo Fir, Al Yew and Bo Elm", ["Jo Fir", "Al Yew", "Bo Elm"]),
+        ("Contact officer: Jo Fir, Head of Parks and Street Scene", ["Jo Fir"]),
+    ],
+)
+def test_several_contacts_on_one_line(line, names):
+    assert [contact.name for contact in report(*FIELDS, line).contact_officers] == names
+
+
+@pytest.mark.parametrize(("first", "second"), [("(a)", "(b)"), ("2.1", "2.2")])
+def test_recommendations_continue_after_a_titled_table(first, second):
+    table = "**Hire charges**\n\n| Day | Now | New |\n|---|---|---|\n| Friday | £10 | £12 |\n| Sunday | £20 | £24 |"
+    found = report(*FIELDS, advice=f"{first} That the fees be set.\n\n{table}\n\n{second} That the roof be mended.")
+    assert [clause.text for clause in found.recommendations[0].clauses] == [
+        "That the fees be set.",
+        "That the roof be mended.",
+    ]
+    assert found.tables[0].title == "Hire charges"
+
+
+@pytest.mark.parametrize("lead_in", ["The Committee is asked to:", "It is recommended that Cabinet:"])
+def test_advice_after_a_repeated_request_is_no_recommendation(lead_in):
+    legal = f"## 3. Legal comments\n\n3.1 {lead_in}\n\n- Mend the roof.\n\n3.2 The lease allows such work."
+    found = report(*FIELDS, advice=f"That the roof be mended.\n\n{legal}")
+    assert found.recommendations[0].text == "That the roof be mended."
+    assert not any("lease" in recommendation.text for recommendation in found.recommendations)
