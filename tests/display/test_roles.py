@@ -136,3 +136,13 @@ def test_a_rejected_start_is_listed_with_its_rule_and_score(tmp_path: Path) -> N
         assert "no start at Committee: Scrutiny Committee: the paper above only cites this meeting; score" in output
     path.write_text("\n\n".join(report))
     assert "no start" not in inspect(path, "--roles", "--text").output
+
+
+def test_a_block_shows_its_marks_and_why_no_paper_starts_there(tmp_path: Path) -> None:
+    lines = ["Subject: Lido", "From: Clerk", "Recommendation: That a pump be bought.", "The old one has failed twice."]
+    path = tmp_path / "report.md"
+    path.write_text("\n\n".join([*lines, "Report: Boathouse", "Originator: Jo Fir", "It was painted last spring."]))
+    author, title = (" ".join(inspect(path, "--block", word).output.split()) for word in ("Originator", "Boathouse"))
+    assert "marks author, label for author" in author
+    assert "no start here: it is not the first line of a title block" in author
+    assert "no start here: a report needs an author and a recommendation" in title

@@ -151,8 +151,9 @@ def test_the_page_numbers_of_a_later_report_are_not_those_of_the_pack(report_pag
     assert [found.printed_number for found in without_own_numbers(layout, report_pages).pages[2:]] == printed
 
 
-def test_a_dated_heading_on_page_two_starts_no_minutes():
-    second = page(2, *TEXT, heading="Minutes of the Cabinet - 2 April 2035", own=2, running_head="Cabinet Minutes")
+@pytest.mark.parametrize("heading", ["Minutes of the Cabinet - 2 April 2035", "Report of the Cabinet, 2 April 2035"])
+def test_a_dated_heading_on_page_two_starts_no_paper(heading):
+    second = page(2, *TEXT, heading=heading, own=2, running_head="Cabinet Minutes")
     assert not starts_paper(second, page(1, *MINUTES))
 
 

@@ -23,6 +23,8 @@ from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decision_sentences import Objection, Verdict, judge_verbs
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.paper_words import cues_in
+from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
+from agendaparse.grammar.paper_marks import marks_in
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables.stitch import stitch
@@ -30,6 +32,8 @@ from agendaparse.models.common import cited_blocks, describe_lines
 from agendaparse.pipeline.stages import run_stages
 from agendaparse.split import Paper, infer_printed_pages, rejected_starts
 from agendaparse.split.pages.kinds import feature_contributions, kinds_of
+from agendaparse.split.second_pass.marks import texts_of
+from agendaparse.split.starts import Start, Veto
 from agendaparse.utils.grouping import group_by
 
 LINE_WIDTH = 110  # characters
@@ -164,6 +168,7 @@ class Roles:
         yield from (("field", field) for field in _collapsed(explained.fields) or [UNCLAIMED])
         yield "style", _style(block)
         yield "matches", "; ".join(_vocabulary_matches(block)) or "no vocabulary"
+        yield "marks", _describe_marks(block)
         around = self.on(explained.page)[max(explained.number - 2, 0) : explained.number + 1]
         for other in around:
             if other.number != explained.number:
@@ -171,6 +176,7 @@ class Roles:
         for paper in self._papers(explained.page):
             yield "paper", self._paper(paper)
             yield from (("start", text) for text in _describe_start(paper))
+        yield from (("no start", text) for text in self._why_no_start(block))
         yield from (("no start", text) for text in self._rejected_starts(explained.page))
         yield from (("readings", text) for text in self._readings(explained.page))
         pages = {page for page, _ in block.where}
@@ -179,15 +185,36 @@ class Roles:
             if is_on_page or any(number_of(block) in cited_blocks(where) for where in diagnostic.where):
                 yield diagnostic.severity, f"{diagnostic.code}: {diagnostic.message}"
 
+    @cached_property
+    def _rejections(self) -> list[tuple[Block, Start]]:
+        """The likely starts at which no paper starts, each with its first block."""
+        layout = infer_printed_pages(self._unsplit)
+        places = ((page.number, index) for page in layout.pages for index in range(len(page.items)))
+        split_items = (item for page in self._layout.pages for item in page.items)  # the split may add pages
+        items = dict(zip(places, split_items, strict=False))
+        marked = {paper.place for paper in self._labelled.papers} if layout.paged else set()
+        rejections = []
+        for start in rejected_starts(layout):
+            first = next(blocks_in([items[start.place]]), None)
+            if first and start.place not in marked:
+                rejections.append((first, start))
+        return rejections
+
     def _rejected_starts(self, page: int | None) -> Iterator[str]:
         """Say why no paper starts at each likely place on a page."""
-        layout = infer_printed_pages(self._unsplit)
-        items = {printed.number: printed.items for printed in layout.pages}
-        marked = {paper.place for paper in self._labelled.papers} if layout.paged else set()
-        for start in rejected_starts(layout):
-            first = next(blocks_in(items[start.page][start.index :]), None)
-            if first and start.place not in marked and (page in (None, start.page) or not layout.paged):
+        for first, start in self._rejections:
+            if start.veto is not Veto.TOO_FEW_MARKS and (page in (None, start.page) or not self._layout.paged):
                 yield f"at {_text(first, 40)}: {start.veto}; {start.reason}"
+
+    def _why_no_start(self, block: Block) -> Iterator[str]:
+        """Say why no paper starts at a block that is not even a likely place."""
+        if any(next(paper.blocks, None) is block for paper in self._labelled.papers):
+            return
+        veto = next((start.veto for first, start in self._rejections if first is block), None)
+        if veto is None:
+            yield "here: it is not the first line of a title block"
+        elif veto is Veto.TOO_FEW_MARKS:
+            yield f"here: {veto}"
 
     def _score(self, block: Block) -> Iterator[str]:
         """The probability that a block heads an item of minutes, or the reason why it was ruled out."""
@@ -243,6 +270,15 @@ class Roles:
             f"{where}{name}, probability {share:.0%} (evidence for {name}: {_strongest(weights, 1)}; "
             f"for {other.replace('_', ' ')}: {_strongest(weights, -1)})"
         )
+
+
+def _describe_marks(block: Block) -> str:
+    """List what the split sees in a block: its marks, and then its features and labels."""
+    marks = {mark for text in texts_of(block) for mark in marks_in(text)}
+    features = line_features(block.text)
+    names = [*sorted(marks), *sorted(feature for feature in features if isinstance(feature, Feature))]
+    labels = sorted(f"label for {feature.rstrip(':')}" for feature in features if isinstance(feature, Labelled))
+    return ", ".join([*names, *labels]).replace("_", " ") or "none"
 
 
 def _describe_start(paper: Paper) -> Iterator[str]:

@@ -35,6 +35,7 @@ MIN_TITLE_SCORE = 2.5  # of the lines of a candidate, below which its context is
 _NAMES_ISSUER = frozenset(
     {Labelled.COMMITTEE, Labelled.AUTHOR, Feature.BODY, Feature.FORM, Feature.ENCLOSURE, Feature.APPENDIX}
 )
+_OF_A_MINUTE = TITLE_ONLY | {Signal.AUTHOR_NAMED, Signal.NUMBERING_CONTINUES}  # "Report of the Panel, 4 May 2031"
 _NOT_IN_RUNNING_HEAD = frozenset({Signal.ATTENDANCE, Signal.REPORT_LABELS, Signal.AUTHOR_NAMED})
 
 
@@ -192,7 +193,7 @@ def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[
         if is_padded or _has_pack_numbers(here):
             is_start = not (ends_report(page) or repeats_head(before, page)) and is_first_page(page, before)
             return [Signal.FIRST_PAGE_OF_ITS_KIND] if is_start else []
-    if _is_second_page(here, before) and (title := title_signals(here.features)) and TITLE_ONLY.issuperset(title):
+    if _is_second_page(here, before) and (title := title_signals(here.features)) and _OF_A_MINUTE.issuperset(title):
         return [*title, Signal.PAGE_NUMBER_CONTINUES]
     signals = page_signals(page, before, lambda: title_signals(here.features))
     if not here.scan.paged:

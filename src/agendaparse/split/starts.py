@@ -46,6 +46,7 @@ class Veto(StrEnum):
     """Why a likely start is rejected."""
 
     LOW_SCORE = "the evidence is too weak"
+    TOO_FEW_MARKS = "a report needs an author and a recommendation, or one of them under a title of the agenda"
     AGENDA_OF_FRONT_SHEET = "it is the agenda of the front sheet above"
     INSIDE_TITLE_BLOCK = "it continues the title block above"
     INSIDE_MINUTES = "the minutes above go on after it"

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar.paper_lines import Feature
 from agendaparse.grammar.paper_marks import Mark, is_worded_as_minute, marks_in, without_prefix
+from agendaparse.grammar.reports.labels import labels_responsible_officer, possible_label
 from agendaparse.split.candidates import PAGE_LINES
 from agendaparse.split.second_pass.headings import Heading
 from agendaparse.split.second_pass.marks import Marks, Titles, texts_of
@@ -67,7 +68,7 @@ def objection_to(site: Site) -> Veto | None:
     if site.heading.kind == "minutes":
         return None if _starts_minutes(site) else Veto.CITED_MEETING
     if not _has_marks_of_report(site):
-        return Veto.LOW_SCORE
+        return Veto.TOO_FEW_MARKS
     if _is_inside_series(site):
         return Veto.NUMBERING_RESUMES
     if site.paper.kind == "front_sheet" and not _has_become_minutes(site):
@@ -211,12 +212,16 @@ def _is_next_report(site: Site) -> bool:
 
 
 def _is_subheading(site: Site) -> bool:
-    """A bare title in mid-page, between a report's "Title:" and its recommendation, and not on its template."""
+    """A bare title in mid-page, under a report's "Title:", not on its template and with no second recommendation."""
     if Mark.SUBJECT not in site.paper.marks or site.heading.is_named or site.starts_page:
         return False
     if site.titles.repeated_by(site.heading.first) is None:  # it has a letterhead
         return False
-    return site.below(Mark.RECOMMENDATION) and not (site.above(Mark.RECOMMENDATION) or _has_same_author_label(site))
+    if _has_same_author_label(site):
+        return False
+    if site.below(Mark.RECOMMENDATION):
+        return not site.above(Mark.RECOMMENDATION)
+    return any(labels_responsible_officer(possible_label(text)) for text in _text(site.marks, site.heading))
 
 
 def _is_headed_alike(site: Site) -> bool:

@@ -10,11 +10,14 @@ from agendaparse.document import Block, Item, Table
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.paper_lines import Labelled
 from agendaparse.grammar.paper_marks import Mark, marks_in, subject_words, without_prefix
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES, Lines
+from agendaparse.grammar.reports.labels import starts_with_report_of
+from agendaparse.split.candidates import NEARBY_LINES, PAGE_LINES, TITLE_LINES, Lines
 from agendaparse.split.scan import first_from
 from agendaparse.split.second_pass.numbering import Numbering, number_of
 from agendaparse.utils.grouping import group_pairs
@@ -34,7 +37,19 @@ class Marks:
         self.lines = lines
         self.items = lines.items
         self.of = [_marks_of(item) for item in lines.items]
+        for at in filter(self._is_title_like_author, range(len(self.items))):
+            self.of[at] = {Mark.REPORT_TOPIC}
         self._lines_with = group_pairs((mark, at) for at, marks in enumerate(self.of) for mark in marks)
+
+    def _is_title_like_author(self, at: int) -> bool:
+        """Whether a line such as "Report of the Harbour Panel" is a title, because the author is named below it."""
+        if Mark.AUTHOR not in self.of[at]:
+            return False
+        text = self.items[at].text
+        if ":" in text or not starts_with_report_of(text) or has_job_word(text):
+            return False
+        below = range(at + 1, min(at + 1 + NEARBY_LINES, len(self.items)))
+        return any(Labelled.AUTHOR in self.lines.features(line) for line in below)
 
     def lines_with(self, mark: Mark) -> Sequence[int]:
         """The lines that have a mark, in order."""

@@ -17,6 +17,7 @@ from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_h
 from agendaparse.split.second_pass.joins import is_email, reason_to_join
 from agendaparse.split.second_pass.marks import Marks, Titles
 from agendaparse.split.starts import Start, Veto
+from agendaparse.utils.grouping import group_by
 
 _LETTERHEAD = frozenset({Feature.ISSUER, Feature.DATE, Feature.MINUTES})
 
@@ -37,7 +38,7 @@ def revised(scan: Scan, starts: Sequence[Start]) -> list[Start]:
     judged = {start.place: start for start in starts if start.veto}
     marks = Marks(scan.lines)
     for start in _Revision(scan, accepted, marks, Titles(marks)).starts():
-        if start.veto is not Veto.LOW_SCORE:  # a heading with too few marks is no likely start
+        if start.veto is not Veto.TOO_FEW_MARKS or start.place not in judged:  # a score explains more
             judged[start.place] = start
     return [judged[place] for place in sorted(judged)]
 
@@ -97,14 +98,21 @@ class _Revision:
         self._headings.setdefault(at, replace(heading, first=at))
 
     def _drop_repeated_entries(self) -> None:
-        """An agenda title without an author is only a subheading, if a clearer heading elsewhere has that title."""
-        clear = {
-            at: found.entry for at, found in self._headings.items() if at in self._starts or Mark.AUTHOR in found.marks
-        }
-        taken = set(clear.values())
-        for at, heading in self._headings.items():
-            if at not in clear and heading.entry in taken:
-                heading.entry = None
+        """An agenda title is only a subheading, if a clearer heading elsewhere has that title."""
+        by_entry = group_by(self._headings.values(), lambda heading: heading.entry)
+        for headings in by_entry.values():
+            clearest = max(map(self._clarity, headings))
+            for heading in headings:
+                if self._clarity(heading) < clearest:
+                    heading.entry = None
+
+    def _clarity(self, heading: Heading) -> int:
+        """0 for a bare title, 1 for one that names an officer in mid-page, and 2 for a whole title block."""
+        if heading.first in self._starts:
+            return 2
+        if Mark.AUTHOR not in heading.marks:
+            return 0
+        return 2 if heading.is_named or self._scan.lines.starts_page(heading.first) else 1
 
     def _start_in(self, heading: Heading) -> int | None:
         """The start that is inside a heading's title block, or above it with no text between."""

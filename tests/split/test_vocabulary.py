@@ -1,0 +1,121 @@
+"""The split, the report extractor and the checks know the same labels, built in or from a profile."""
+
+import pytest
+
+import agendaparse
+from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.part_marks import find_marks
+from agendaparse.grammar.reports.label_words import LABELS
+from agendaparse.profiles import ReportLabels
+
+FRONT = """Ambry Town Council
+Parks Committee, 6 May 2031 at 7pm
+Members: Cllr Ash (Chair), Cllr Elm, Cllr Oak
+
+Agenda
+1. Apologies
+2. Bandstand Repairs
+3. Tree Planting
+
+"""
+MINUTES = """Minutes of the meeting held on 1 April 2031
+Present: Cllrs Ash and Elm
+21. Benches
+Resolved: That two be bought.
+
+"""
+TEXT = "\n\nThe roof has leaked since the winter.\n\n"
+ADVICE = "Recommendation\nThat the roof be mended.\n"
+AUTHOR_LABELS = [label.capitalize() for label in (*LABELS["author"], *LABELS["report_author"])]
+EXPECTED = [("Bandstand Repairs", "Town Clerk")]
+alone_and_in_a_pack = pytest.mark.parametrize("before", ["", FRONT + MINUTES], ids=["alone", "pack"])
+
+
+def reports(text, profile=None):
+    return [(report.title, report.author) for report in agendaparse.parse_text(text, profile=profile).reports]
+
+
+@pytest.mark.parametrize("label", AUTHOR_LABELS)
+def test_every_author_label(label):
+    line = f"{label}: Town Clerk"
+    assert reports(f"Bandstand Repairs\n{line}{TEXT}{ADVICE}") == EXPECTED
+    assert reports(f"{FRONT}{MINUTES}Report: Bandstand Repairs\n{line}{TEXT}") == EXPECTED
+    assert [mark.text for mark in find_marks("reports", [line, *ADVICE.splitlines()])] == [line]
+
+
+@alone_and_in_a_pack
+@pytest.mark.parametrize("label", [label for label in LABELS["title"] if "author" not in label])
+def test_every_title_label(label, before):
+    assert reports(f"{before}{label.capitalize()}: Bandstand Repairs\nAuthor: Town Clerk{TEXT}{ADVICE}") == EXPECTED
+
+
+@pytest.mark.extended
+@alone_and_in_a_pack
+@pytest.mark.parametrize("field", sorted(LABELS.keys() - {"appendices", "background_papers", "purpose"}))
+def test_every_label_is_a_field_of_the_title_block(field, before):
+    for label in map(str.capitalize, LABELS[field]):
+        text = f"{before}Report title: Bandstand Repairs\n{label}: Quay\nReport writer: Town Clerk{TEXT}{ADVICE}"
+        assert [report.header.get(label) for report in agendaparse.parse_text(text).reports] == ["Quay"], label
+
+
+@alone_and_in_a_pack
+@pytest.mark.parametrize("field", ReportLabels.model_fields)
+def test_a_label_of_a_profile_for_each_field(field, before):
+    text = f"{before}Title: Bandstand Repairs\nDocket: Quay\nAuthor: Town Clerk{TEXT}{ADVICE}"
+    pack = agendaparse.parse_text(text, profile={"report_labels": {field: ["Docket"]}})
+    assert [report.header.get("Docket") for report in pack.reports] == ["Quay"]
+
+
+@alone_and_in_a_pack
+def test_a_report_with_only_the_labels_of_a_profile(before):
+    profile = {"report_labels": {"author": ["Penned"], "title": ["Concerning"]}}
+    assert reports(f"{before}Concerning: Bandstand Repairs\nPenned: Town Clerk{TEXT}{ADVICE}", profile) == EXPECTED
+    assert marks_in("Penned: Town Clerk") == set()
+
+
+@alone_and_in_a_pack
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "Conclusions and recommendations",
+        "Options and recommendation",
+        "Decision sought from the Committee",
+        "Argymhelliad",
+    ],
+)
+def test_headings_of_recommendations(heading, before):
+    assert marks_in(heading) == {Mark.RECOMMENDATION}
+    assert reports(f"{before}Bandstand Repairs\nAuthor: Town Clerk{TEXT}{heading}\nThat it be mended.\n") == EXPECTED
+
+
+def full_report(title, more=""):
+    labels = f"Report to: Parks Committee\nDate: 6 May 2031\nTitle: {title}\nFrom: Town Clerk"
+    return f"{labels}\n\n{ADVICE}\nBackground{TEXT}{more}"
+
+
+@pytest.mark.parametrize("label", ["Lead officer", "Owner", "Author"])
+def test_a_subheading_with_the_title_of_another_report_starts_none(label):
+    first = full_report("Bandstand Repairs", f"Tree Planting\n{label}: Jo Fir{TEXT}")
+    assert reports(FRONT + first + full_report("Tree Planting")) == [*EXPECTED, ("Tree Planting", "Town Clerk")]
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Report of the Tree Panel",
+        "Report from the Youth Forum",
+        "Annual Report of the Tree Panel",
+    ],
+)
+def test_a_title_that_starts_like_an_author(title):
+    papers = (
+        f"**{name}**\n\n**Parks Committee - 6 May 2031**\n\nReport of: Town Clerk\n\nStatus: Open{TEXT}{ADVICE}\n"
+        for name in ("Bandstand Repairs", title)
+    )
+    assert reports("# " + FRONT.replace("Tree Planting", title) + "".join(papers)) == [*EXPECTED, (title, "Town Clerk")]
+
+
+@pytest.mark.parametrize("clerk", ["Clerk – Jo Fir", "Parish Clerk: Jo Fir", "Clerk to the Council: Mrs Jo Fir"])
+def test_a_letterhead_is_no_membership_list(clerk):
+    assert not any(find_marks("membership", [f"Chair: Ann Ash {clerk}", "Rose Cottage, Mill Lane"]))
+    assert any(find_marks("membership", [f"Members: Ann Ash, Bo Elm {clerk}"]))
