@@ -10,6 +10,8 @@ from agendaparse import Quantity, RagRow, RagTable
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.writing.writer import write_chunk
+from agendaparse.exporters.excel import write_excel
+from agendaparse.exporters.rowsets import PackRows
 from tests.archive import small
 
 
@@ -54,3 +56,13 @@ def test_an_older_archive_has_histories_at_once_and_the_columns_when_it_is_linke
     update_links(store)
     with agendaparse.open_archive(tmp_path) as archive:
         assert archive.sql(query).fetchall() == [(-20_000, 1)]
+
+
+@pytest.mark.extended
+def test_a_workbook_has_real_dates_and_numbers(tmp_path):
+    openpyxl = pytest.importorskip("openpyxl")
+    table = RagTable(rows=[RagRow(title="Berths let", due="May 2031", actual="71%")])
+    pack = small.pack("pack.pdf", small.CABINET, dt.date(2031, 1, 7), rag_tables=(table,))
+    (path,) = write_excel(PackRows(pack), tmp_path / "pack.xlsx")
+    row = dict(zip(*openpyxl.load_workbook(path)["rag_rows"].values, strict=True))
+    assert (row["due_date"].date(), row["actual_value"], row["actual_unit"]) == (dt.date(2031, 5, 31), 71, "%")

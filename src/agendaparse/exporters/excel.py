@@ -47,6 +47,7 @@ _FIRST_AFTER_FILE: Final = {
 }
 """The first column that each table gained after its sheet was released with `file` at the end."""
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
+_DATE_COLUMNS: Final = frozenset({"due_date", "period_end"})  # other dates were released as ISO text
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
 _LEADING_ZERO = regex.compile(r"0\d")
 _SCALE_SUFFIXES: Final = {"£000": '"k"', "£m": '"m"', "£bn": '"bn"'}
@@ -259,6 +260,8 @@ def _text_cell(sheet: Any, text: str) -> Any:
 
 def _cell(column: str, value: Any) -> Any:
     """Convert a value to a type that Excel accepts, with formulas escaped and overlong text truncated."""
+    if column in _DATE_COLUMNS:
+        return value
     if isinstance(value, str):
         value = _CONTROL.sub("", value)
         if column in _NUMERIC_COLUMNS and _NUMBER.fullmatch(value):
