@@ -34,6 +34,16 @@ def test_a_decision_that_is_printed_ten_times_cites_its_own_line_each_time(text)
     assert [where.lines for decision in decisions for where in decision.where] == lines_with(text, "be noted")
 
 
+@pytest.mark.parametrize(("decision", "per_page"), [(DECISION, 1), (DECISION, 2), ("The report was noted.", 2)])
+def test_a_decision_that_ends_every_page_is_not_a_running_foot(decision, per_page):
+    foot = "These minutes are a draft until they are signed.\n"
+    pages = ["".join(ITEMS[first : first + per_page]) + foot for first in range(0, len(ITEMS), per_page)]
+    text = HEAD + "\f".join(pages).replace(DECISION, decision).replace("The Warden", "\n" * 12 + "The Warden")
+    pack = agendaparse.parse_text(text)
+    assert [line_span(found.where) for found in pack.minutes[0].decisions()] == lines_with(text, decision)
+    assert "draft" not in pack.sections[0].text
+
+
 @pytest.mark.sweep(every=6)
 @pytest.mark.parametrize(
     "path", sorted([*FIXTURES.glob("forms/**/*.txt"), *FIXTURES.glob("forms/**/*.md")]), ids=lambda path: path.name

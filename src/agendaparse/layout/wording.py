@@ -33,6 +33,7 @@ class Wording(NamedTuple):
         is_field_name: Whether it is the label of a field in a form, such as "Date".
         is_section_heading: Whether it is a usual heading inside a document, such as "Recommendations".
         is_opening_line: Whether it belongs at the top of a document, such as "Subject: ..." or "1. Purpose".
+        is_resolution: Whether it records a decision, such as "Resolved: That the report be noted."
         is_unit: Whether it gives the unit of a column, such as "£000".
         is_status: Whether it is a status and nothing else.
         is_value: Whether it is a status that is never a header.
@@ -52,6 +53,7 @@ class Wording(NamedTuple):
     is_field_name: Callable[[str], bool] = _never
     is_section_heading: Callable[[str], bool] = _never
     is_opening_line: Callable[[str], bool] = _never
+    is_resolution: Callable[[str], bool] = _never
     is_unit: Callable[[str], bool] = _never
     is_status: Callable[[str], bool] = _never
     is_value: Callable[[str], bool] = _never

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.document import Document, DocumentLayout
 from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.numbers.units import names_unit
@@ -55,6 +56,7 @@ MEETING_WORDING = Wording(
     is_field_name=lambda text: label_field(text) is not None,
     is_section_heading=_is_section_heading,
     is_opening_line=_is_opening_line,
+    is_resolution=lambda text: opening_cue(text) is not None,
     is_unit=names_unit,
     is_status=_is_status,
     is_value=lambda text: _is_status(text) and column_role(text) is None,

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Document, DocumentLayout, Furniture, Item
 from agendaparse.document.layout import InterleavedPapers
+from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.layout.conversion.pages import NO_BOX, lay_out_conversion, on_page
 from agendaparse.layout.wording import Wording
@@ -64,7 +65,10 @@ def _interleaved(layout: DocumentLayout, copied: CopiedPage) -> DocumentLayout:
     papers = InterleavedPapers([], [])
     for page in layout.pages:
         number = page.number
-        menus = [Furniture("artifact", item.text, number, item.where[0][1] or NO_BOX) for item in site.get(number, [])]
+        menus = [
+            Furniture("artifact", item.text, number, item.where[0][1] or NO_BOX, source_lines=source_lines_of([item]))
+            for item in site.get(number, [])
+        ]
         above = agenda.get(number, [])
         below = minutes.get(number, [])
         pages.append(replace(page, items=above + below, furniture=page.furniture + menus, blank=not above + below))

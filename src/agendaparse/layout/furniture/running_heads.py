@@ -133,6 +133,7 @@ def _are_body_text(
     return (
         _is_coincidence(copies, prose)
         or _are_template_text(copies, pages, wording)
+        or _is_stock_sentence(copies, pages, wording)
         or all(_ends_text(strip, pages[strip.page]) for strip in copies)
     )
 
@@ -252,6 +253,18 @@ def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[
         for page in range(first.page - 1, copies[-1].page + 2)
         for other in prose.get(page, ())
     )
+
+
+def _is_stock_sentence(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> bool:
+    """Whether pages of plain text, which have no margins, start or end with a sentence that the text often uses.
+
+    It is a decision, or one of those pages has it twice.
+    """
+    first = copies[0]
+    if first.traits.measured or not _SENTENCE_END.search(first.text):
+        return False
+    counts = (sum(run.text == strip.run.text for run in pages[strip.page].runs) for strip in copies)
+    return wording.is_resolution(first.text) or any(count > 1 for count in counts)
 
 
 def _are_template_text(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> bool:
