@@ -2,9 +2,13 @@
 
 import gc
 import multiprocessing
+import subprocess
 import sys
 import threading
+import traceback
 from concurrent.futures import ThreadPoolExecutor
+from functools import cached_property
+from importlib import import_module
 
 import pytest
 
@@ -56,3 +60,52 @@ def test_a_fork_waits_for_the_current_step(monkeypatch):
         wait_for(lock.locked)
         assert is_true_in_child(lambda: not lock.locked())
     assert parse.result().minutes
+
+
+def test_a_fork_waits_longer_for_an_import(monkeypatch, tmp_path):
+    (tmp_path / "slow_rules.py").write_text(
+        "import time\nfrom agendaparse.runtime import forks\n"
+        "while not forks._forking_threads: time.sleep(0.01)\ntime.sleep(0.05)\nIS_READY = True\n"
+    )
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr(forks, "MAX_FORK_DELAY_SECONDS", 0)
+    threading.Thread(target=forks.delaying_forks()(import_module), args=["slow_rules"], daemon=True).start()
+    wait_for(lambda: "slow_rules" in sys.modules)
+    assert is_true_in_child(lambda: import_module("slow_rules").IS_READY)
+
+
+def test_no_checkpoint_is_under_the_lock_of_a_cached_property(monkeypatch):
+    """Such a property needs the decorator in `runtime/properties.py`."""
+    locks = {}
+
+    def record_locks():
+        for frame, _ in traceback.walk_stack(None):
+            if frame.f_code is cached_property.__get__.__code__:
+                descriptor = frame.f_locals["self"]
+                locks[descriptor.attrname] = getattr(descriptor, "lock", None)
+
+    monkeypatch.setattr("agendaparse.runtime.deadline.allow_fork", record_locks)
+    agendaparse.parse(
+        [PDF, b"Harbour Board\n\n1. Pier\n\nThe pier was let.\n\n2. Slipway\n\nIt was agreed to repair it."]
+    )
+    assert locks
+    assert [name for name, lock in locks.items() if hasattr(lock, "acquire")] == []
+
+
+FORK_DURING_FIRST_PARSE = """
+import os, signal, sys, threading, time
+import agendaparse
+
+threading.Thread(target=lambda: agendaparse.parse_text("Minutes")).start()
+while "agendaparse.api" not in sys.modules:
+    time.sleep(0.001)
+if os.fork() == 0:
+    signal.alarm(60)
+    os._exit(not agendaparse.parse_text("Minutes").sections)
+assert os.wait()[1] == 0
+"""
+
+
+@pytest.mark.extended
+def test_a_fork_during_the_first_imports():
+    assert subprocess.run([sys.executable, "-c", FORK_DURING_FIRST_PARSE], check=False).returncode == 0

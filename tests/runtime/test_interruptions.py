@@ -14,7 +14,7 @@ GUARDED = [
     "agendaparse.extractors.minutes.attendance.label._roster_of",
     "agendaparse.pipeline.check.check_minutes",
     "agendaparse.readers.pdf.guard._contents",
-    "agendaparse.readers.pdf.layers._layers_off",
+    "agendaparse.readers.pdf.layers.layers_off",
     "agendaparse.readers.pdf.read_tags",
     "pdfplumber.pdf.PDFDocument",  # pdfplumber wraps the exception in its own
 ]

@@ -7,7 +7,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING
 
@@ -24,6 +23,7 @@ from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
+from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import (
     has_report_title_block,

@@ -6,13 +6,16 @@ was changing stays half changed. That includes PDFium's state and Python's own l
 
 from __future__ import annotations
 
+import logging  # noqa: F401  # fork hooks run in reverse order, and ours must wait before logging's takes its lock
 import os
+import sys
 import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 MAX_FORK_DELAY_SECONDS = 5.0  # a busy thread may itself be waiting for the fork
+MAX_IMPORT_SECONDS = 60.0  # the first imports are slow on a busy machine, and the child could not finish them
 POLL_SECONDS = 0.002
 
 _busy_threads: set[int] = set()
@@ -57,9 +60,19 @@ def allow_fork() -> None:
 
 def _before_fork() -> None:
     _forking_threads.add(threading.get_ident())
-    end = time.monotonic() + MAX_FORK_DELAY_SECONDS
-    while _busy_threads - _forking_threads and time.monotonic() < end:
+    start = time.monotonic()
+    while others := _busy_threads - _forking_threads:
+        limit = MAX_IMPORT_SECONDS if any(map(_is_importing, others)) else MAX_FORK_DELAY_SECONDS
+        if time.monotonic() - start >= limit:
+            return
         time.sleep(POLL_SECONDS)
+
+
+def _is_importing(thread: int) -> bool:
+    frame = sys._current_frames().get(thread)
+    while frame is not None and not frame.f_code.co_filename.startswith("<frozen importlib"):
+        frame = frame.f_back
+    return frame is not None
 
 
 def _after_fork_in_parent() -> None:

@@ -7,11 +7,10 @@ job by raising an ordinary exception in the middle of that code, from a signal h
 from __future__ import annotations
 
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import suppress
 from itertools import pairwise
 from traceback import walk_tb
-from types import FrameType
+from types import FrameType, TracebackType
 
 # The packages whose exception classes a parse can raise by itself.
 _OWN_PACKAGES = sys.stdlib_module_names | {
@@ -32,13 +31,16 @@ def reraise_interruption(error: BaseException) -> None:
         reraise_interruption(wrapped)
 
 
-@contextmanager
-def suppress_failures(*kinds: type[Exception]) -> Iterator[None]:
+class suppress_failures(suppress):
     """Like `contextlib.suppress`, but let an interruption through."""
-    try:
-        yield
-    except kinds as error:
-        reraise_interruption(error)
+
+    def __exit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> bool:
+        """Return whether the exception is suppressed."""
+        if error is not None:
+            reraise_interruption(error)
+        return super().__exit__(kind, error, trace)
 
 
 def is_from_signal_handler(error: BaseException) -> bool:

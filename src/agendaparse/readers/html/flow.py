@@ -20,6 +20,7 @@ from agendaparse.readers.html.styles import HtmlStyle, style_within
 from agendaparse.readers.html.tables import cells_in_order, continues_table, is_layout, make_table, read_icon
 from agendaparse.readers.meeting_page.papers import MeetingPage
 from agendaparse.readers.numerals import BULLET
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_consecutive
 
 if TYPE_CHECKING:
@@ -232,6 +233,7 @@ class HtmlFlow:
         self._append(make_block([[TextSpan(text, style)]], tag=tag, page=self.page))
 
     def _append(self, item: Item | None) -> None:
+        checkpoint()
         if item is not None:
             self.items.append(item)
 
