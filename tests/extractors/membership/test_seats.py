@@ -35,3 +35,8 @@ def test_a_typed_table_of_a_large_council():
     rows = "\n".join(f"Cllr {name} | Labour | North Quay and Old Weir" for name in names)
     members = agendaparse.extract_membership(text=f"Name | Party | Ward\n{rows}")
     assert [member.person.name for member in members] == names
+
+
+def test_a_vacancy_within_a_line():
+    members = parse(sheet("Membership\nChair: Cllr Ann Ash; Vice-Chair: Vacant; Cllrs Bo Elm and Cy Oak")).membership
+    assert [member.role for member in members] == ["chair", "member", "member"]

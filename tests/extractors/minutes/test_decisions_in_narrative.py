@@ -16,6 +16,8 @@ def decisions(text):
     [
         ("Cllr Ash had attended a flood meeting. It was agreed to buy sandbags.", 1),
         ("A site meeting took place. The wall leaks. It was decided to mend it.", 1),
+        ("As agreed at the last meeting, prices were sought. The lowest quote was accepted.", 1),
+        ("It was agreed that dredging could stir up silt.", 0),
         ("At the last meeting the weir was discussed. It was agreed to mend it.", 0),
         ("The anglers held a meeting in May. It was agreed at that meeting to restock.", 0),
         ("Cllr Ash attended a trust meeting. The board agreed to restock.", 0),

@@ -19,6 +19,7 @@ def read(opening="", closing="", meeting="the Pier Committee held"):
         ("Cllr Elm took the chair; apologies were sent by Cllr Fir.", ["Bo Elm"]),
         ("As Cllr Fir was absent, Cllr Elm chaired the meeting.", ["Bo Elm"]),
         ("The chair was taken by the Deputy Mayor, Cllr Elm.", ["Bo Elm"]),
+        ("The meeting was chaired by Cllr Elm as Cllr Fir had sent apologies.", ["Bo Elm"]),
         ("Cllr Elm was elected to chair the meeting.", ["Bo Elm"]),
         ("Cllr Oak moved that Cllr Elm act as Chairman for this meeting. Carried.", ["Bo Elm"]),
         ("Cllr Oak moved that Cllr Elm take the chair. She declined.", []),
@@ -49,6 +50,7 @@ def test_punctuation_after_a_name(line, names):
     [
         ("Cllr Oak opened proceedings at 6.15pm.", "The meeting ended at 7.40 with thanks.", "18:15 19:40"),
         ("The Mayor declared the meeting open at 6.15.", "The meeting ended at.7.40pm", "18:15 19:40"),
+        ("Cllr Oak welcomed all to the meeting at 6.15pm.", "Meeting closed 19.40", "18:15 19:40"),
         ("Time: 6.15 - 7.40", "", "18:15 19:40"),
         ("Time: 09.15 to 13.00", "", "09:15 13:00"),
         ("Cllr Oak opened the meeting. The fair is at 2pm.", "", "None None"),

@@ -18,3 +18,4 @@ from agendaparse.grammar.tables.money_columns import read_money
 def test_the_columns_outrank_a_heading(headers, payments):
     rows = [["Expenditure", "", ""], ["Piers", "50", "60"], ["Ferries", "20", "24"]]
     assert sum(cell.payment for row in read_money(headers, rows) for cell in row) == payments
+    assert sum(cell.payment for row in read_money([], [headers, *rows]) for cell in row) == payments

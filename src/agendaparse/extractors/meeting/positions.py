@@ -34,11 +34,11 @@ MAX_NAME_LINES = 3
 
 _LETTERHEAD = regex.compile(
     rf"""(?ix) ^ (?: \w+ing \s (?: the | a | for | together | \w+ \s first ) \b   # a motto: "Serving the Village"
-    | an? \s | .* \b (?: you | y?our | we ) \b                               # "A Place to Grow", "Here for You"
+    | an? \s | .* \b (?: you | y?our | we | proud | for \s all ) \b         # "A Place to Grow", "Here for You"
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
 _SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
-    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|lth))\b"
+    r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|hood|lth))\b"
 )
 
 
@@ -101,7 +101,8 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     is_local = council is not None and is_local_council(council.name)
     if kind == "department":
         return not is_local
-    return kind in ("council", "release", "status", "year") or _is_proper_name(text)
+    may_be_place = is_local or len(text.split()) <= 2  # a district has bodies of all names: "Quay Youth Voice"
+    return kind in ("council", "release", "status", "year") or (may_be_place and _is_proper_name(text))
 
 
 def _is_proper_name(text: str) -> bool:

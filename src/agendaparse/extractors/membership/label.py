@@ -430,7 +430,8 @@ def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
     with_parties = set(councillors) if gives_parties(councillors) else set()
     people_in_cell = Counter(id(cell) for _, cell in listed)
     for person, cell in listed:
-        if (role := role_of(person, section.role)) is None:
+        is_after_holder = section.role in CHAIR_ROLES and ":" in cell.text[: person.start]  # after a second label
+        if (role := role_of(person, "member" if is_after_holder else section.role)) is None:
             continue
         party, ward = _printed_beside(person, cell, is_alone=people_in_cell[id(cell)] == 1)
         party = party or section.party or (sole_remark(person) if person in with_parties else None)

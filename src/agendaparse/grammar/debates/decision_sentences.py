@@ -134,14 +134,18 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
             | meeting\ (?:[\w'’]+\ ){0,5}(?:(?:was|been)\ held|(?:took|taken)\ place) )\b""",
     regex.IX,
 )
-_SAME_OCCASION = regex.compile(r"(?i)\bit was also\b|\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b")
+_CITES_MEETING = regex.compile(r"(?i)\b(?:as|not) \w+ed at the (?:last|previous) meeting")  # and gives no account of it
+_SAME_OCCASION = regex.compile(r"(?i)\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b")
 _SPECULATION = regex.compile(  # what might follow, unlike the permission in "the club could use the field"
     r"""\b(?: might | (?:could|may)\ be\ (?: an? | too | very | \w+(?:ous|ive|ful|ial|ic|cult) | costly | unsafe )
       | (?:[cw]ould|may)\ (?:\w+ly\ |also\ |well\ )?
         (?: affect | attract | become | benefit | cause | create | damage | deter | (?:dis|en)courage | drive | force
           | harm | have\ (?:\w+\ ){0,3}(?:effect|impact) | lead\ to | mean | pose | prove
           | result | undermine | worsen )
-      | (?<=\b\p{Ll}+\ )could\ (?: cost | fall | help | improve | increase | push | reduce | rise | save ) )\b""",
+      | could (?<! \b(?: \p{Lu}\S* | s?he | they | we | clerk | club | council | committee | group | school
+                       | \w+(?:[eo]r|ant|dent)s? ) \ could )                        # only people are given permission
+        \ (?! be\b | not | go | proceed | start | continue | wait | follow | stay | remain | use | hold | have | take )
+        \w+ )\b""",
     regex.VERBOSE,
 )
 _NEXT_POINT = regex.compile(
@@ -297,12 +301,15 @@ def _is_elsewhere(verb: Predicate, sentence: str, before: str) -> bool:
         return False
     if _ELSEWHERE.search(sentence, 0, verb.start):
         return True
+    before = _CITES_MEETING.sub("", before)
     return _ELSEWHERE.search(before) is not None and _continues_account(verb, sentence, before)
 
 
 def _continues_account(verb: Predicate, sentence: str, before: str) -> bool:
     """Whether a later sentence is still about another meeting. The formula "It was agreed" returns to this one."""
     if not (verb.is_impersonal or sentence.startswith("Agreed ")) or _SAME_OCCASION.search(sentence):
+        return True
+    if "was also" in sentence and "It was agreed" not in before:
         return True
     if "public meeting" in before:  # it takes decisions of its own
         return True

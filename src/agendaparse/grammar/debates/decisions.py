@@ -235,10 +235,11 @@ _NO_DECISION = regex.compile(
 _OBJECT = regex.compile(r"(?:and\s+\w+\s+)?(?:the|this|its|their|both|all)\b(?!\s+following)")
 _TASK = regex.compile(r"(?:\p{Lu}[\p{L}.]*\s){1,3}(?:agreed\s)?to\s(?!be\b|the\b)\p{Ll}")  # "Clerk to write"
 _EVENT = regex.compile(  # "Cllr Ash left the room", but not the task in "Cllr Ash offered to write"
-    rf"""(?: {ANY_TITLE}\.? | The\s(?:{VICE}?{PRESIDER}|Clerk) | He | She | Members )
+    rf"""(?: {ANY_TITLE}\.? | The\s(?:{VICE}?{PRESIDER}|Clerk|meeting) | He | She | Members )
     (?: \s (?:\p{{Lu}}[\w.'’-]*+|and) ){{0,6}} (?: \s (?:then|duly|also) )? \s
     (?! agreed | approved | resolved | noted | requested | authorised | appointed | elected )
-    (?: returned | left | took | spoke | said | gave | withdrew | (?:was|were)\sthanked
+    (?: returned | left | took | spoke | said | gave | made | withdrew
+      | (?:was|were) \s (?:then\s)? (?:thanked|welcomed|congratulated|adjourned)
       | (?:re-)?\p{{Ll}}{{3,}}ed (?!\sto\b) ) \b""",
     regex.VERBOSE,
 )

@@ -21,6 +21,7 @@ _BEGAN = regex.compile(
     \b(?: meeting,?\s+ (?:(?:was|having)\s+)? (?:started|commenced|opened|began|convened)  # The meeting began
         | (?<!re-) (?:opened|started|commenced) \s (?:the\s)? (?:meeting|proceedings)      # She opened the meeting
         | declared \s (?:the\smeeting\s)? open (?<=meeting.{0,20})
+        | welcomed \s \w+ \s to\sthe\smeeting (?=\sat\s\d)
         | called \s (?:the\s(?:\w+\s)?meeting\s)? to\sorder )
     (?! \s (?:to|for) \s (?:the\s)? (?:public|floor) ) [\s,:–-]+ (?:at\s+)?
     """,

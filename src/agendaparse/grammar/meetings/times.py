@@ -16,9 +16,10 @@ _WITHOUT_SUFFIX = regex.compile(
     r"""
       (?<=\b(?:at|from|time|commencing|starting|start|starts|commences|am|@)\s?:?\s*)            # at 7.30
       (?P<hour>\d{1,2}) (?:[.:](?P<minute>[0-5]\d))? (?:\s*o\s?['’]?\s?clock)?
-      (?=\s*(?:$|[,;)]|\.(?!\d)|[-–]\s?\d\d?[.:]\d\d|\b(?:on|in|at|sharp|prompt|yn|ar|nos)\b))
-    | (?<=\b(?:opened|commenced|started|began|closed|ended|concluded|finished)\s(?:the\smeeting\s)?at\s)
-      (?: (?P<hour>\d{1,2})[.:] | (?P<hour>[01]\d|2[0-3]) ) (?P<minute>[0-5]\d) \b (?![.,]\d|%)  # closed at 8.50
+      (?=\s*(?:$|[;)]|[.,](?!\d)|[-–]\s?\d\d?[.:]\d\d|\b(?:on|in|at|sharp|prompt|yn|ar|nos)\b))
+    | (?=\d) (?<= \b(?:opened|commenced|started|began|closed|ended|concluded|finished)           # closed at 8.50
+                  (?:\sthe\smeeting)? (?: \sat(?:\sabout|\sapprox\w*\.?)? | (?<=meeting\s\w+)(?::|\s[-–])? ) \s )
+      (?: (?P<hour>\d{1,2})[.:,] | (?<=at\s)(?P<hour>[01]\d|2[0-3]) ) (?P<minute>[0-5]\d) \b (?![.,]\d|%)
     | \b(?P<hour>\d{1,2}) (?:[.:](?P<minute>[0-5]\d))? \s*o\s?['’]?\s?(?:clock|r\s+gloch)\b     # 8 o'clock, 8 o'r gloch
     | (?<=^|[-–—,|]\s*) (?P<hour>[01]\d|2[01])\.(?P<minute>[0-5]\d) (?=\s*(?:$|[-–—,|]))     # 5 May – 19.30 – Mill Hall
     | (?<=\b20\d\d,?\s+) (?P<hour>\d{1,2})[.:](?P<minute>[0-5]\d)\b                              # 5 May 2031 19.30
@@ -42,7 +43,7 @@ _IN_WORDS = regex.compile(
 )
 _PARTS = {"half": 30, "quarter": 15, None: 0}
 _IN_ANY_TIME = (*"0123456789", "clock", "half", "quarter", "noon", "mid", "hanner")
-_AMBIGUOUS = regex.compile(r"(?!0\d:)[\d.:]+(?:\s*o\b.*)?$")  # without "am" or "pm", and without a leading zero
+_AMBIGUOUS = regex.compile(r"(?!0\d:)[\d.:,]+(?:\s*o\b.*)?$")  # without "am" or "pm", and without a leading zero
 
 
 def may_have_time(text: str) -> bool:

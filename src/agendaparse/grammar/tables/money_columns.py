@@ -87,7 +87,10 @@ _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
                  | proposed | forecast | weekly | per \s (?: week | hour | head ) )\b"""
 )
-_BUDGET_HEADER = regex.compile(r"(?i)\b(?:budget|estimate|out-?turn|projected|variance|actual|to date|ytd)s?\b")
+_BUDGET_HEADER = regex.compile(
+    r"""(?ix) \b(?: budget (?!\ code) | estimate | revised | out-?turn | projected | variance | actual | to\ date | ytd
+                 | (?: last | previous | this | next ) \ year )s?\b"""
+)
 _TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount|paid|payment|vat)\b|{_FIRM_HEADER.pattern}")
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")
@@ -360,10 +363,13 @@ class _MoneyColumns:
 
         Their figures are plans, are compared or are in thousands, and no column describes a single transaction.
         """
-        if names_payees(self._headers) or any(map(_TRANSACTION_HEADER.match, self._headers)):
+        headers = self._headers
+        if not any(headers):  # a plain header above a heading is among the rows
+            top = takewhile(lambda row: not any(map(read_amount, row)), self._rows)
+            headers = [" ".join(texts).strip() for texts in zip_longest(*top, fillvalue="")]
+        if names_payees(headers) or any(map(_TRANSACTION_HEADER.match, headers)):
             return False
-        headers = [header for header, numbers in zip(self._headers, self._numbers, strict=True) if numbers]
-        headers = [header for header in headers if "code" not in header.lower()]  # "Budget code"
+        headers = [header for header, numbers in zip(headers, self._numbers, strict=False) if numbers]
         return _compares_amounts(headers) or any(_BUDGET_HEADER.search(text) or scales_in(text) for text in headers)
 
     def amounts(self) -> Iterator[list[Amount | None]]:

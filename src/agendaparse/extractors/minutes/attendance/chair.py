@@ -68,8 +68,9 @@ _MAYOR = regex.compile(
 _THIS_MEETING = r"(?:the\s(?:rest|remainder)\sof\s)?(?:the|this|tonight['’]s)\smeeting\b(?!\s(?:of|on|with|held)\b)"
 _PRESIDES = regex.compile(  # after a name
     rf"""(?ix) (?: ,[^,.;]{{3,40}}, | \s\([^()]{{3,40}}\) | ,?\s{VICE}{CHAIR} )? \s \(?
-    (?: (?: then | therefore | should | would | (?:agreed|(?:was|be)\s(?:elected|appointed|chosen))\sto ) \s )?
-    (?: (?:took|takes?|assumed)\sthe\schair | chair(?:s|ed)?\s{_THIS_MEETING} | act(?:s|ed|ing)?\sas\s{CHAIR} ) \b
+    (?: (?: then | therefore | should | would | (?:agreed|(?:was|be)\s(?:elected|appointed|asked))\sto ) \s )?
+    (?: (?:took|takes?|assumed)\sthe\schair | chair(?:s|ed)?\s{_THIS_MEETING} | act(?:s|ed|ing)?\sas\s{CHAIR}
+      | presided ) \b
     (?! \s (?:for|of|at|until|during) \s (?!{_THIS_MEETING}|\d) )"""
 )
 _PRESIDED_BY = regex.compile(  # before a name; `(?r)` matches backwards
@@ -177,7 +178,7 @@ def apply_chair_from_sentence(blocks: Iterable[Block], roster: Roster) -> None:
     """Give the chair to the attendee in "Cllr Ash took the chair" or "that Cllr Ash should chair the meeting"."""
     if roster.has_presider:
         return
-    for text in (block.text for block in blocks if _mentions_chair(block.text)):
+    for text in (block.text for block in blocks if _mentions_chair(block.text) or "presided" in block.text):
         for person in find_known(text, roster.people, find_people(text)):
             at = roster.find(person) if _presides(person, text) else None
             if at is not None and roster.entries[at].status in ("present", "also_present", "virtual"):

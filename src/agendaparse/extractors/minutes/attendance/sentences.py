@@ -70,6 +70,7 @@ _NEW_SUBJECT = regex.compile(  # "Apologies came from Cllr Ash, and Cllr Elm att
     r"(?:;|,\s+and|,?\s+but)\s+(?<=(?i:apolog).*)"
     rf"(?={ANY_CLLR}\b[^,;()]{{3,60}}\s(?:attended|joined|was|were|did|had(?=\snot))\b(?<!\bwho\s\w+))"
     rf"|,?\sand\s(?={CLLRS}\b[^;()]{{3,80}}\s(?:would|will)\s(?<!\b(?:who|they)\s\w+\s))(?<=(?i:apolog).{{0,300}})"
+    rf"|,?\s(?:as|because)\s(?={ANY_CLLR}\b)(?<=\bchair.{{0,80}})"
     r"|(?:[,;]|,?\s(?:and|but))\s(?=no\sapolog)"
     r"|(?:,|,?\sand)\s(?=(?:\p{Lu}\S{1,30}\s){2,4}(?:apologi[sz]ed|(?:had\s)?sent)\s)(?<=apologi[sz]ed.{0,300})"
 )
