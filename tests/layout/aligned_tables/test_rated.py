@@ -65,6 +65,16 @@ def test_a_lone_row_on_the_last_page(repeated):
     assert read_pages([HEADER, *ROWS[:3]], [*repeated, ROWS[3]]) == [WHOLE]
 
 
+def test_a_table_without_status_words_continues_overleaf():
+    rows = [[*row[:4], "", row[5]] for row in ROWS]
+    assert read_pages([HEADER, *rows[:3]], rows[3:]) == [unwrapped([HEADER, *rows])]
+
+
+def test_a_table_continues_after_a_heading_at_the_foot_of_its_page():
+    heading = "Priority 2: A clean harbour"
+    assert read_pages([HEADER, *ROWS[:3], [heading]], ROWS[3:]) == [WHOLE[:4], heading, WHOLE[4:]]
+
+
 def test_a_lone_row_on_the_first_page():
     assert read_pages([HEADER, ROWS[0]], ROWS[1:]) == [WHOLE]
 
@@ -83,6 +93,14 @@ def test_a_cell_that_crosses_a_page_is_one_cell(repeated, padding, rest):
 def test_text_after_the_table_is_not_a_row(text):
     assert read_pages([HEADER, *ROWS, [text]]) == [WHOLE, text]
     assert read_pages([HEADER, *ROWS], [[text]]) == [WHOLE, text]
+
+
+def test_a_centred_header_may_be_clear_of_its_short_cells():
+    rows = [[*row[:5], "Done."] for row in ROWS]
+    canvas, _ = draw([HEADER, *rows])
+    comments = next(run for run in canvas.page.runs if run.text == "Comments")
+    comments.box = comments.box._replace(x0=450, x1=490)
+    assert read(canvas) == [unwrapped([HEADER, *rows])]
 
 
 def test_shaded_bands_do_not_hide_the_header_or_the_columns():

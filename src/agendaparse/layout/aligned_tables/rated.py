@@ -13,7 +13,7 @@ from itertools import chain, pairwise
 from agendaparse.document import Line, Run, Segment
 from agendaparse.layout.aligned_tables.build import build_table, could_head_group
 from agendaparse.layout.aligned_tables.chunks import ChunkRow, chunk_lines, mean_size
-from agendaparse.layout.aligned_tables.columns import find_columns
+from agendaparse.layout.aligned_tables.columns import TableColumns, find_columns
 from agendaparse.layout.aligned_tables.header_lines import (
     MAX_HEADER_WORDS,
     MIN_COLUMNS,
@@ -71,7 +71,7 @@ class RatedTableFinder:
                 continue
             found.append(table)
             index += len(printed) + len(body)
-            if index == len(rows):
+            if index >= len(rows) - 1:  # the heading of its next group may be left at the foot
                 self._open = _OpenTable(page, size, header)
         return found
 
@@ -91,12 +91,12 @@ class RatedTableFinder:
     def _table(self, body: Sequence[ChunkRow], header: Sequence[ChunkRow], *, is_headed: bool) -> FoundTable | None:
         """The table of some lines, or None unless it has a column for each header and its statuses are plausible.
 
-        Statuses may be colours without words. If the header is on an earlier page, that is too little evidence, unless
-        the lines are the end of a row that the page break cut.
+        Statuses may be colours without words. If the header is on an earlier page, the lines must then fill all the
+        other columns, or be the end of a row that the page break cut.
         """
         names = list(stacked_headers(header).values())
-        columns = find_columns([row for row in body if len(row.chunks) > 1], header)
-        if columns.count != len(names):
+        columns = _column_for_each_header(body, header)
+        if columns is None:
             return None
         rated = [column for column, name in enumerate(names) if self._wording.is_status_header(name)]
         values = [[chunk.text for chunk in row.chunks if columns.at(chunk.middle) in rated] for row in body]
@@ -105,7 +105,9 @@ class RatedTableFinder:
         is_cut = body[0].line.text[0].islower()
         if not any(has_status):
             has_other_words = any(map(str.isalnum, "".join(chain.from_iterable(values))))
-            if has_other_words or not (is_headed or (is_cut and starts_inside)):
+            filled = {columns.at(chunk.middle) for row in body for chunk in row.chunks}
+            is_full = len(filled.union(rated)) == columns.count
+            if has_other_words or not (is_headed or is_full or (is_cut and starts_inside)):
                 return None
         rows = _padded_rows(body, has_status, may_be_cut=is_cut or starts_inside)
         return build_table(header if is_headed else (), body, columns, self._wording, rows)
@@ -162,6 +164,17 @@ def _with_cells_apart(line: Line) -> Line:
         return run.box.x0 - before[-1].box.x1 > TAB_GAP * run.style.size
 
     return Line(line.page, [part for segment in line.segments for part in cut_segment(segment, starts_cell)])
+
+
+def _column_for_each_header(body: Sequence[ChunkRow], header: Sequence[ChunkRow]) -> TableColumns | None:
+    """The columns, if each has one header. A centred header that is clear of its short cells makes no column."""
+    full = [row for row in body if len(row.chunks) > 1]
+    middles = [(start + end) / 2 for start, end in stacked_headers(header)]
+    for counted in (header, ()):
+        columns = find_columns(full, counted)
+        if list(map(columns.at, middles)) == list(range(columns.count)):
+            return columns
+    return None
 
 
 def _runs_across(row: ChunkRow, headers: Sequence[Interval]) -> bool:
