@@ -212,6 +212,12 @@ class Block:
         copy.table = self.table
         return copy
 
+    def on_page(self, page: int) -> Block:
+        """Return the same block on another page. It is many times faster than `replace`."""
+        moved = Block(*_all_values(self))
+        moved.pages = (page,)
+        return moved
+
     def set_role(self, role: Role) -> None:
         """Record its role. Only a copy is given one."""
         self.role = role
@@ -247,6 +253,7 @@ class Block:
 
 
 _FIELDS = [one.name for one in fields(Block)]
+_all_values = attrgetter(*_FIELDS)
 _printed = attrgetter(*_FIELDS[: _FIELDS.index("role")])
 
 

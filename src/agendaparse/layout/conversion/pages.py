@@ -123,8 +123,6 @@ def _page_layout(page: _OpenPage, number: int) -> PageLayout:
 def on_page(item: Item, page: int) -> Item:
     """A copy of an item that is on this page, as are all its cells and blocks."""
     if isinstance(item, Block):
-        return replace(item, pages=(page,))
-    cells = [
-        replace(cell, page=page, blocks=[replace(block, pages=(page,)) for block in cell.blocks]) for cell in item.cells
-    ]
+        return item.on_page(page)
+    cells = [replace(cell, page=page, blocks=[block.on_page(page) for block in cell.blocks]) for cell in item.cells]
     return replace(item, cells=cells, pages=(page,))
