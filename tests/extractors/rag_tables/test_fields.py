@@ -74,6 +74,12 @@ def test_leads_on_separate_lines_stay_apart_unless_the_line_wrapped(column, expe
     assert LeadSeparator([cells]).separate(cells[0].text, cells[0]) == expected
 
 
+def test_a_converters_line_break_separates_leads_only_if_the_next_word_would_fit():
+    rows = "| Paint the buoys | Harbour Conservancy<br>Board | Red |\n| Let the berths | Works<br>Parks | Green |\n"
+    (found,) = agendaparse.extract_rag_tables(text=f"| Action | Lead | Status |\n|---|---|---|\n{rows}")
+    assert [row.lead for row in found.rows] == ["Harbour Conservancy Board", "Works; Parks"]
+
+
 def test_a_cell_with_a_line_in_each_colour_has_no_status():
     bands = {"R": ">9", "A": "5-9", "G": "<5"}
     blocks = [Block(text=text, style=PLAIN._replace(colour=COLOURS[name])) for name, text in bands.items()]

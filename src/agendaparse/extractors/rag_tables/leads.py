@@ -8,13 +8,25 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
-from agendaparse.document import Block, Cell, Line
+from agendaparse.document import Block, Cell
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.text_widths import GRID_FONT, length_of
 
 SPARE_EMS = 0.6  # beyond the width of a word: a space, and the error of estimating it
+ASSUMED_FONT = "Arial"
 MAX_NAME_LINES = 4
+
+
+class _CellLine(NamedTuple):
+    """A line of a cell. Widths are in points or, without geometry, in ems."""
+
+    text: str
+    page: int | None
+    width: float
+    first_word_width: float
+    starts_paragraph: bool = False
 
 
 class LeadSeparator:
@@ -24,9 +36,9 @@ class LeadSeparator:
         """Take the cells of its columns of leads and partners."""
         self._parts: dict[str, list[list[str]]] = {}
         for cells in columns:
-            lines = (line for cell in cells for block in cell.blocks for line in block.lines)
-            width = max((line.box.width for line in lines), default=0.0)  # the column has at least this much room
-            self._parts |= {cell.text: _split_at_deliberate_breaks(cell, width) for cell in cells}
+            lines = {cell.text: [line for block in cell.blocks for line in _lines(block)] for cell in cells}
+            room = max((line.width for own in lines.values() for line in own), default=0.0)
+            self._parts |= {text: _split_at_deliberate_breaks(own, room) for text, own in lines.items()}
         self._names = {" ".join(part) for parts in self._parts.values() for part in parts}
 
     def separate(self, text: str, cell: Cell) -> str:
@@ -49,39 +61,31 @@ class LeadSeparator:
         yield " ".join(lines[start:])
 
 
-def _split_at_deliberate_breaks(cell: Cell, width: float) -> list[list[str]]:
-    """The lines of a cell, in parts that end where wrapping does not explain the break."""
-    parts: list[list[str]] = []
-    for text, is_deliberate in _lines(cell, width):
-        if not parts or (is_deliberate and _may_separate(" ".join(parts[-1]), text)):
+def _split_at_deliberate_breaks(lines: Sequence[_CellLine], room: float) -> list[list[str]]:
+    """A cell's lines, split where wrapping does not explain the break. `room` is its column's widest line."""
+    parts = [[line.text] for line in lines[:1]]
+    for above, line in pairwise(lines):
+        is_deliberate = line.starts_paragraph or above.width + line.first_word_width < room
+        if is_deliberate and above.page == line.page and _may_separate(" ".join(parts[-1]), line.text):
             parts.append([])
-        parts[-1].append(text)
+        parts[-1].append(line.text)
     return parts
 
 
-def _lines(cell: Cell, width: float) -> Iterator[tuple[str, bool]]:
-    """Each line of a cell, and whether the break before it is deliberate. A converter's "<br>" may be any break."""
-    above: Line | None = None
-    for block in cell.blocks:
-        starts_paragraph = bool(block.tag) and not block.after_line_break
-        if not block.lines:
-            yield block.text, starts_paragraph
-        for line in block.lines:
-            if above is None:
-                yield line.text, False
-            elif line is block.lines[0] and starts_paragraph and line.page == above.page:
-                yield line.text, True
-            else:
-                yield line.text, _first_word_fits(line, block, width - above.box.width)
-            above = line
-
-
-def _first_word_fits(line: Line, block: Block, room: float) -> bool:
+def _lines(block: Block) -> Iterator[_CellLine]:
+    """The lines of a block. Without geometry it may not be a paragraph, as converters end every line with "<br>"."""
     style = block.style
-    if style is None or style.font == GRID_FONT:
-        return False
-    word = line.text.partition(" ")[0]
-    return style.size * (length_of(word, style.font, style.bold) + SPARE_EMS) < room
+    if not block.lines or style is None or style.font == GRID_FONT:
+        for text in [line.text for line in block.lines] or [block.text]:
+            yield _CellLine(text, block.first_page, length_of(text, ASSUMED_FONT, False), _first_word_ems(text))
+        return
+    for index, line in enumerate(block.lines):
+        first_word = style.size * _first_word_ems(line.text, style.font, bold=style.bold)
+        yield _CellLine(line.text, line.page, line.box.width, first_word, index == 0 and bool(block.tag))
+
+
+def _first_word_ems(text: str, font: str = ASSUMED_FONT, *, bold: bool = False) -> float:
+    return length_of(text.partition(" ")[0], font, bold) + SPARE_EMS
 
 
 def _may_separate(above: str, below: str) -> bool:
