@@ -35,7 +35,7 @@ def normalised(name):
         ("AT A MEETING of the PANEL held in the Mill Hall on 3 July 2023", "2023-07-03", None, "Mill Hall"),
         ("Minutes of the Events Panel 3/7/23", "2023-07-03", None, None),
         ("NOT APPROVED UNTIL\n1 August 2023\nMill Hall, Bell,3 July 2023", "2023-07-03", None, "Mill Hall, Bell"),
-        ("Final minutes\nHeld virtually at 1930hrs on 3rd July 2023", "2023-07-03", "19:30", None),
+        ("Final minutes\nHeld virtually at 1930hrs on 3rd July 2023", "2023-07-03", "19:30", "virtually"),
         ("Minutes\n3 July 2023 - Ambry Pavilion - 19.30", "2023-07-03", "19:30", "Ambry Pavilion"),
         ("Minutes of a meeting held in the Hall on Monday 3 July at 8 o'clock", "2023-07-03", "20:00", "Hall"),
         ("Minutes of the meeting at 7pm on 3 July 2023\nThe meeting opened at 7.05pm", "2023-07-03", "19:05", None),
