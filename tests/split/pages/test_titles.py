@@ -75,6 +75,8 @@ def test_a_front_sheet_is_not_named_by_its_date() -> None:
         ("minutes", "#Minutes of the Parks and Trees|#Committee", "Minutes of the Parks and Trees Committee"),
         ("front_sheet", "#Public Document Pack|#Clerk: Jo Fir, 01632 960123|#AGENDA", "AGENDA"),
         ("front_sheet", "#The public are welcome at the meeting|Parks Committee", "Parks Committee"),
+        ("minutes", "Ambry Town Council|The minutes of the meeting held in May had been sent", "Ambry Town Council"),
+        ("front_sheet", "#Parks Committee (Northern|#Area)", "Parks Committee (Northern Area)"),
         ("appendix", "#Annex B|#Ambry Town Council|#Tree Survey", "Annex B: Tree Survey"),
         ("appendix", "Appendix 2|Survey of trees|#Species", "Appendix 2: Survey of trees"),
         ("appendix", "#Appendix 2|#Introduction|#Method", "Appendix 2"),

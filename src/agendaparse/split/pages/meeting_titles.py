@@ -35,7 +35,7 @@ _NAMES_PAPER = regex.compile(
 )
 _NOT_A_TITLE = regex.compile(
     r"""
-      ^(?:to|this|these|please|dear|if|for|date|apologies|matters)\b        # To approve the minutes
+      ^(?:to|that|this|these|please|dear|if|for|date|apologies|matters)\b   # To approve the minutes
     | \b(?:is|are|had|will|may\ be|you|next\ meeting|subject\ to)\b         # The public are welcome at the meeting
     | \b(?:agenda\ item|meeting\ (?:id|room|date|time)|minutes?\ (?:taker|taken|secretary))\b
     """,
@@ -95,7 +95,7 @@ def _continues(above: Block, below: Block) -> bool:
         return True
     if above.emphasis != below.emphasis:
         return False
-    if _are_council_name(above, below):
+    if _are_council_name(above, below) or above.text.count("(") > above.text.count(")"):
         return True
     is_rest_of_name = is_committee(below.text) or below.text.lower().startswith(("meeting", "committee"))
     return is_rest_of_name and _LACKS_NOUN.search(above.text) is not None
@@ -136,7 +136,8 @@ def _rank(text: str, *, is_heading: bool) -> _Rank | None:
     """None for a line that names no meeting, such as "DRAFT", an address or a notice to the public."""
     if text.count(" ") >= MAX_WORDS or text[:1].islower() or find_details(text):
         return None
-    if _NOT_A_TITLE.search(text.partition(" held ")[0]) or text.lower() == "meeting":
+    opening = text if text.startswith("The ") else text.partition(" held ")[0]  # a note may follow the venue
+    if _NOT_A_TITLE.search(opening) or text.lower() == "meeting":
         return None
     if not (_NAMES_PAPER.match(text) or is_agenda_heading(text) or line_kind(text) == "meeting"):
         council = find_council_name(text)
