@@ -3,8 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from enum import IntEnum, auto
-from itertools import islice, pairwise
+from itertools import chain, islice, pairwise
 
 from agendaparse.document import Block, PageLayout
 from agendaparse.document.texts import blocks_in
@@ -47,35 +46,43 @@ _LACKS_NOUN = regex.compile(  # "Minutes of the Parks and Leisure", "Agenda for 
 _AFTER_TITLE = regex.compile(r"\s(?:(?:Present|PRESENT|Apologies) ?:|PRESENT\b)")
 
 
-class _Rank(IntEnum):
-    """What a line names. The lowest is the best title."""
-
-    HEADING_OF_MEETING = auto()  # "AUDIT COMMITTEE", "AGENDA"
-    MEETING = auto()  # "Minutes of the meeting held on 4 May", in plain type
-    COUNCIL = auto()
-
-
 def meeting_title(page: PageLayout, *, is_minutes: bool, ranked: bool) -> str | None:
     """The best line above the business, or else a running head. `ranked` says whether heading levels are reliable."""
     blocks = _above_business(page, is_minutes=is_minutes)
-    candidates: list[tuple[_Rank, int, int, str]] = []
-    for index, block in enumerate(blocks):
-        if candidates and index >= TOP_BLOCKS:
-            break
-        if index and _are_council_name(blocks[index - 1], block):
-            continue
-        title = _first_sentence(whole_heading(blocks[index:]))
-        if rank := _rank(title, is_heading=block.kind == "heading"):
-            if block.kind == "heading" and not is_minutes:  # the largest heading of a front sheet may be its council
-                rank = _Rank.HEADING_OF_MEETING
-            level = (block.level or NO_LEVEL) if ranked else 0
-            candidates.append((rank, level, index, title))
-    if candidates:
-        return min(candidates)[-1]
+    top = range(min(len(blocks), TOP_BLOCKS))
+    council = None
+    for index in sorted(top, key=lambda index: _prominence(blocks[index], ranked=ranked)):
+        title = _title_at(blocks, index)
+        if _names_meeting(title):
+            return title
+        if _names_council(title):
+            if blocks[index].kind == "heading" and not is_minutes:  # as on the cover of a front sheet
+                return title
+            council = council or title
+    return council or _title_elsewhere(page, blocks)
+
+
+def _prominence(block: Block, *, ranked: bool) -> tuple[bool, int]:
+    """A key that sorts headings before plain lines, and higher levels first."""
+    return block.kind != "heading", (block.level or NO_LEVEL) if ranked else 0
+
+
+def _title_at(blocks: Sequence[Block], index: int) -> str:
+    if index and _are_council_name(blocks[index - 1], blocks[index]):
+        index -= 1
+    return _first_sentence(whole_heading(blocks[index:]))
+
+
+def _title_elsewhere(page: PageLayout, blocks: Sequence[Block]) -> str | None:
+    """A title below a long letterhead or in a running head, or a name such as "Parks and Leisure" above the date."""
+    later = (_title_at(blocks, index) for index in range(TOP_BLOCKS, len(blocks)))
+    for text in chain(later, running_heads([page])):
+        if _names_meeting(text) or _names_council(text):
+            return text
     for block, below in pairwise(blocks[:TOP_BLOCKS]):
         if is_department_name(block.text) and line_kind(below.full_text) == "date":
-            return block.text  # a committee without that word in its name
-    return next((text for text in running_heads([page]) if _rank(text, is_heading=False)), None)
+            return block.text
+    return None
 
 
 def whole_heading(blocks: Sequence[Block]) -> str:
@@ -132,14 +139,21 @@ def _first_sentence(text: str) -> str:
     return text.rstrip(" ,:-–")
 
 
-def _rank(text: str, *, is_heading: bool) -> _Rank | None:
-    """None for a line that names no meeting, such as "DRAFT", an address or a notice to the public."""
-    if text.count(" ") >= MAX_WORDS or text[:1].islower() or find_details(text):
-        return None
+def _names_meeting(text: str) -> bool:
+    """Whether a line is one such as "AGENDA", "Audit Committee" or "Minutes of the meeting held on 4 May"."""
+    is_named = _NAMES_PAPER.match(text) or is_agenda_heading(text) or line_kind(text) == "meeting"
+    return bool(is_named) and not _is_notice(text)
+
+
+def _names_council(text: str) -> bool:
+    council = find_council_name(text)
+    is_named = line_kind(text) == "council" or (council is not None and text.startswith(council))
+    return is_named and not _is_notice(text)
+
+
+def _is_notice(text: str) -> bool:
+    """Whether a line only mentions the meeting or the council: it is a sentence, a label or a contact."""
+    if text.count(" ") >= MAX_WORDS or text[:1].islower() or text.lower() == "meeting" or find_details(text):
+        return True
     opening = text if text.startswith("The ") else text.partition(" held ")[0]  # a note may follow the venue
-    if _NOT_A_TITLE.search(opening) or text.lower() == "meeting":
-        return None
-    if not (_NAMES_PAPER.match(text) or is_agenda_heading(text) or line_kind(text) == "meeting"):
-        council = find_council_name(text)
-        return _Rank.COUNCIL if line_kind(text) == "council" or (council and text.startswith(council)) else None
-    return _Rank.HEADING_OF_MEETING if is_heading else _Rank.MEETING
+    return _NOT_A_TITLE.search(opening) is not None
