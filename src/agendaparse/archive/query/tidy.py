@@ -84,7 +84,8 @@ def _tidy_columns(table: ArchiveTable) -> list[str]:
     content = [name for name in shown if name not in _LAST]
     context = [name for name in _LAST if name in shown]
     names = dict.fromkeys([*_FIRST.get(table.name, ()), *content, *context])
-    added = shown[shown.index(_FIRST_ADDED[table.name]) :] if table.name in _FIRST_ADDED else []
+    first_added = _FIRST_ADDED.get(table.name, "page_file")  # any later column is defined after this one
+    added = shown[shown.index(first_added) :] if first_added in shown else []
     return sorted(names, key=lambda name: name in added)
 
 

@@ -19,10 +19,8 @@ MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings 
 _STOP_WORDS = frozenset(
     "a an and are by for in number of percentage proportion that the to were which who with".split()
 )
-_FIELDS = (
-    "ref", "previous_status", "direction", "due", "lead", "partners", "target", "tolerance", "actual", "previous",
-    "commentary",
-)  # fmt: skip
+_OWN_FIELDS = {"ref_raw", "group", "title", "status", "status_raw", "status_source", "history", "cells", "where"}
+_FIELDS = tuple(name for name in models.RagRow.model_fields if name not in _OWN_FIELDS)
 """The fields that a row takes from its repeat if it lacks them."""
 
 RowIndex = tuple[int, int]

@@ -141,12 +141,12 @@ class _Merge:
 
     def front_sheet(self) -> None:
         self._offer("agenda", completed_agenda, with_omitted_agenda)
-        members = partial(completed, key=lambda one: name_key(one.person), fields=["party", "ward"])
+        members = partial(completed, key=lambda member: name_key(member.person))
         self._offer("membership", members, with_omitted_people)
         self._heading("meeting", main="agenda")
 
     def minutes(self, placed: Sequence[PlacedMinute], text: NumberedText, cite: Cite) -> None:
-        attendance = partial(completed, key=lambda one: name_key(one.person), fields=["position", "substituting_for"])
+        attendance = partial(completed, key=lambda entry: name_key(entry.person), keep=["role"])
         self._offer("attendance", attendance, with_omitted_people, disagreements.on_attendance)
         drafts = self.reading.items.records if self.reading.items else ()
         self._offer(
@@ -160,7 +160,7 @@ class _Merge:
     def report(self) -> None:
         compare = partial(disagreements.on_texts, "A recommendation")
         self._offer("recommendations", completed_recommendations, _by("text"), compare)
-        contacts = partial(completed, key=lambda one: text_key(one.name), fields=["role", "telephone", "email"])
+        contacts = partial(completed, key=lambda contact: text_key(contact.name), keep=["name"])
         self._offer("contacts", contacts, with_omitted_contacts)
         self._offer("applications", lambda ours, _: tuple(ours), _by("reference"))
         self._heading("reports", main="recommendations")

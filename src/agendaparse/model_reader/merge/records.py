@@ -54,11 +54,14 @@ def aligned(ours: Sequence[T], theirs: Sequence[T], key: Key[T]) -> dict[int, in
     return {block.a + step: block.b + step for block in blocks for step in range(block.size)}
 
 
-def completed(records: Sequence[R], rules: Sequence[R], key: Key[R], fields: Sequence[str]) -> tuple[R, ...]:
-    """Give each record those fields of the rules' matching record that it lacks."""
+def completed(records: Sequence[R], rules: Sequence[R], key: Key[R], keep: Sequence[str] = ()) -> tuple[R, ...]:
+    """Fill the empty fields of each record from the rules' matching record.
+
+    `keep` names the fields that stay empty, because the model was asked for them: a motion may have no seconder.
+    """
     result = list(records)
     for index, partner in aligned(records, rules, key).items():
-        lacking = [name for name in fields if not getattr(records[index], name)]
+        lacking = [name for name, value in records[index] if not value and name not in ("where", *keep)]
         result[index] = records[index].model_copy(update={name: getattr(rules[partner], name) for name in lacking})
     return tuple(result)
 
@@ -86,15 +89,14 @@ def completed_agenda(
     items: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem]
 ) -> tuple[models.AgendaItem, ...]:
     """Give the model's agenda the rules' descriptions, groups and exemptions."""
-    fields = [name for name in models.AgendaItem.model_fields if name not in ("number", "title", "level", "where")]
-    return completed(items, rules, title_key, fields)
+    return completed(items, rules, title_key, keep=["number", "title", "level"])
 
 
 def completed_recommendations(
     ours: Sequence[models.Recommendation], rules: Sequence[models.Recommendation]
 ) -> tuple[models.Recommendation, ...]:
     """Give the model's recommendations the rules' addressees and lead-ins."""
-    records = completed(ours, rules, lambda record: text_key(record.text), ["to", "lead_in"])
+    records = completed(ours, rules, lambda record: text_key(record.text), keep=["text", "clauses"])
     return _with_rules_lead_ins([_with_lead_in_of_list(record, rules) for record in records], rules)
 
 
@@ -162,8 +164,13 @@ def _with_draft(
     values = heading.model_dump(include={"number", "title", "level"}) | {
         "declarations": tuple(_with_rules_details(given["declarations"], rules_declarations)),
         "resolutions": tuple(_with_rules_cues(resolutions, base.resolutions)),
-        "motions": completed(given["motions"], base.motions, lambda one: name_key(one.proposer), ["label", "struck"]),
-        "actions": completed(given["actions"], base.actions, lambda one: text_key(one.text), ["due"]),
+        "motions": completed(
+            given["motions"],
+            base.motions,
+            lambda motion: name_key(motion.proposer),
+            keep=["text", "proposer", "seconder", "outcome", "vote"],
+        ),
+        "actions": completed(given["actions"], base.actions, lambda action: text_key(action.text), keep=["owner"]),
         "applications": given["applications"],
     }
     return base.model_copy(update=values)
