@@ -35,7 +35,7 @@ class CheckedPaper:
     Attributes:
         source: The file's path or URL. For a stored result or a pack, the name of the file that was parsed.
         council: The council, if known.
-        needs_review: Whether a person should check it. None if an earlier release stored it without assessing it.
+        needs_review: Whether something may be missing. None if an earlier release stored it without assessing it.
         reasons: The diagnostic codes, most serious first. For a file that could not be parsed, the cause.
         coverage: The share of the printed words that typed records hold.
         error: Why the file could not be parsed, or None if it was.

@@ -99,7 +99,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
     )
     quality: Quality | None = Field(
         default=None,
-        description="Whether a person should check it. Null in results stored before version 1.2: not assessed.",
+        description="Whether something may be missing from it. Null if that was not assessed, as before JSON 1.2.",
     )
     corrections: tuple[Correction, ...] = Field(
         default=(), description="The corrections that were applied, each with the value it replaced."
@@ -111,7 +111,11 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
 
     @property
     def needs_review(self) -> bool:
-        """Whether a person should check it. Without a `quality`, it says whether what was read gave a warning."""
+        """True if there is a warning or error, which means that something may be missing.
+
+        The values of a flagged result are no less often right, and a result without the flag can have errors.
+        Without a `quality`, the flag covers only the pages that were read.
+        """
         if self.quality is not None:
             return self.quality.needs_review
         return any(diagnostic.severity != "info" for diagnostic in self.diagnostics)

@@ -95,7 +95,7 @@ class Section(MarkdownMixin, Record):
     )
     quality: Quality | None = Field(
         default=None,
-        description="Whether a person should check it. Null in results stored before version 1.2: not assessed.",
+        description="Whether something may be missing from it. Null if that was not assessed, as before JSON 1.2.",
     )
     model: ModelUse | None = Field(
         default=None, description="The language model that read it, or null if only the rules did."

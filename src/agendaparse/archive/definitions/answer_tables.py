@@ -18,7 +18,7 @@ from agendaparse.archive.definitions.columns import (
     define_table,
 )
 
-_SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if a file behind the row needs review."))
+_SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if something may be missing from the row's files."))
 _WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
 _PERSON: Final = (("name", TEXT, "The member's fullest spelling."), PERSON_ID)
 _OUTCOME: Final = (

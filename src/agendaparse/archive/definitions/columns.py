@@ -125,7 +125,11 @@ NOT_HELD: Final = ("not_held", TEXT, "`cancelled` or `moved` if the meeting did 
 PERSON_ID: Final = ("person_id", TEXT, "The person; null if the name may be that of several.", "persons.id")
 FILE: Final = ("file", TEXT, "Name of the file that it was read from.")
 URL: Final = ("url", TEXT, "Where that file is published, if known.")
-PAPER_NEEDS_REVIEW: Final = ("paper_needs_review", BOOLEAN, "True if its own paper needs review; null if not known.")
+PAPER_NEEDS_REVIEW: Final = (
+    "paper_needs_review",
+    BOOLEAN,
+    "True if something may be missing from its own paper; null if not known.",
+)
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
 DUE_DATE: Final = ("due_date", DATE, "Last day of the day, month or quarter that `due` names; null if ambiguous.")

@@ -50,10 +50,10 @@ FILES = define_table(
         (
             "needs_review",
             BOOLEAN,
-            "Whether a person should check the result. Null if the file was not parsed, or by a version before 0.2.",
+            "True if something may be missing. Null if the file was not parsed, or by a version before 0.2.",
         ),
         ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
-        ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1."),
+        ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1. It is not accuracy."),
         ("text_layer", TEXT, "`native`, `ocr`, `mixed` or `none`."),
         ("language", TEXT, "Language of the text."),
         ("producer", TEXT, "Program that made the file."),

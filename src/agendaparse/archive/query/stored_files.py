@@ -20,7 +20,7 @@ class PackFile(NamedTuple):
         name: Its name.
         url: Where it, or a duplicate of it, is published.
         has_vote_links: Whether its result says which motion each resolution records.
-        needs_review: Whether a person should check its result.
+        needs_review: Whether something may be missing from its result.
         has_all_decisions: Whether its resolutions are known to include narrative decisions and carried motions.
     """
 
