@@ -16,7 +16,7 @@ import unicodedata
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import accumulate, groupby
+from itertools import accumulate, chain, groupby
 
 from agendaparse.document import Block, Document, Run, SourceLine
 from agendaparse.document.texts import blocks_in
@@ -81,7 +81,7 @@ def _expected_starts(texts: Sequence[list[str]], printed: list[str]) -> list[int
     starts = list(accumulate(map(len, texts), initial=0))[:-1]
     if read == printed:
         return starts
-    anchors = _anchors(read, printed)
+    anchors = _anchors(read, printed, _anchor_words(texts, printed))
     expected = []
     shift = 0
     for start, words in zip(starts, texts, strict=True):
@@ -91,11 +91,17 @@ def _expected_starts(texts: Sequence[list[str]], printed: list[str]) -> list[int
     return expected
 
 
-def _anchors(read: Sequence[str], printed: Sequence[str]) -> dict[int, int]:
-    """Pair the occurrences of each word that both have equally often, and keep the longest increasing subsequence."""
-    counts = Counter(read)
-    positions = group_pairs((word, position) for position, word in enumerate(printed))
-    unpaired = {word: iter(found) for word, found in positions.items() if len(found) == counts[word]}
+def _anchor_words(texts: Sequence[list[str]], printed: Sequence[str]) -> set[str]:
+    """The rarest word of each text, among those that were read as often as the file has them."""
+    in_file = Counter(printed)
+    counts = {word: count for word, count in Counter(chain.from_iterable(texts)).items() if in_file[word] == count}
+    return {min(filter(counts.__contains__, words), key=counts.__getitem__, default="") for words in texts}
+
+
+def _anchors(read: Sequence[str], printed: Sequence[str], words: set[str]) -> dict[int, int]:
+    """Pair the occurrences of some words in order, and keep the longest increasing subsequence of the pairs."""
+    positions = group_pairs([(word, position) for position, word in enumerate(printed) if word in words])
+    unpaired = {word: iter(found) for word, found in positions.items()}
     pairs = [(index, next(unpaired[word])) for index, word in enumerate(read) if word in unpaired]
     ends: list[int] = []  # the lowest last position of a subsequence of each length
     ranks = []  # the place of each pair in the longest subsequence that ends with it
