@@ -62,6 +62,14 @@ def test_the_commands_of_the_text_page_write_their_file(command, tmp_path):
     assert "Community Safety Plan" in (tmp_path / arguments[-1]).read_text("utf8")
 
 
+@pytest.mark.extended
+@pytest.mark.usefixtures("_folder_with_a_pack")
+def test_inspect_prints_what_its_page_shows():
+    [(command, shown)] = re.findall(r"(?ms)^\$ agendaparse ([^\n]+)\n(.*?)^```", PAGES["inspect.md"])
+    printed = run(*shlex.split(command)).stdout
+    assert doctest.OutputChecker().check_output(shown, printed, doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE)
+
+
 def source_of(language, code):
     if language == "python":
         return code
