@@ -19,13 +19,15 @@ def source_lines_of(things: Iterable[Block | Cell | Table | Line]) -> tuple[Sour
     found: list[SourceLine] = []
     for thing in things:
         if isinstance(thing, Block):
-            found += _lines_of_block(thing)
+            is_one_line = len(thing.source_lines) == 1 and not thing.lines  # most blocks of Markdown
+            found += thing.source_lines if is_one_line else _lines_of_block(thing)
         elif isinstance(thing, Line):
             for segment in thing.segments:
                 for run in segment.runs:
                     found += run.source_lines
         else:
-            found += source_lines_of(thing.cells if isinstance(thing, Table) else thing.blocks)
+            cells = thing.cells if isinstance(thing, Table) else [thing]
+            found += source_lines_of([block for cell in cells for block in cell.blocks])
     return tuple(found)
 
 

@@ -30,7 +30,10 @@ def repair_table(table: Table) -> Table:
         if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else [], has_codes):
             cells.append(replace(row[0], row=index, colspan=table.width))
         else:
-            cells.extend(replace(cell, row=index, rowspan=min(cell.rowspan, len(rows) - index)) for cell in row)
+            for cell in row:
+                rowspan = min(cell.rowspan, len(rows) - index)
+                is_in_place = cell.row == index and cell.rowspan == rowspan
+                cells.append(cell if is_in_place else replace(cell, row=index, rowspan=rowspan))
     return replace(table, cells=with_header_spans(cells, table.width))
 
 
