@@ -89,9 +89,12 @@ def test_a_cell_that_crosses_a_page_is_one_cell(repeated, padding, rest):
     assert found == [unwrapped([HEADER, *ROWS[:3], *rest])]
 
 
-@pytest.mark.parametrize("text", ["Risks", "The harbour master will report on the lamps again in the spring."])
+@pytest.mark.parametrize(
+    "text", ["Risks", "Recommendation", "The harbour master will report on the lamps again in the spring."]
+)
 def test_text_after_the_table_is_not_a_row(text):
     assert read_pages([HEADER, *ROWS, [text]]) == [WHOLE, text]
+    assert read_pages([HEADER, *ROWS, [text]], padding=0) == [WHOLE, text]
     assert read_pages([HEADER, *ROWS], [[text]]) == [WHOLE, text]
 
 

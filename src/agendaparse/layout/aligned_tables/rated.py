@@ -20,7 +20,7 @@ from agendaparse.layout.aligned_tables.header_lines import (
     count_rated_header_lines,
     stacked_headers,
 )
-from agendaparse.layout.aligned_tables.rows import LineRange
+from agendaparse.layout.aligned_tables.rows import LineRange, breaks_off
 from agendaparse.layout.aligned_tables.tolerances import (
     ALIGNED_CHARS,
     BLANK_LINE_LINES,
@@ -86,7 +86,7 @@ class RatedTableFinder:
             if _runs_across(row, extents) and not could_head_group(row, rows[index + 1 :]):
                 break
             body.append(row)
-        return _without_next_heading(body, extents)
+        return _without_next_heading(body, extents, self._wording)
 
     def _table(self, body: Sequence[ChunkRow], header: Sequence[ChunkRow], *, is_headed: bool) -> FoundTable | None:
         """The table of some lines, or None unless it has a column for each header and its statuses are plausible.
@@ -182,12 +182,19 @@ def _runs_across(row: ChunkRow, headers: Sequence[Interval]) -> bool:
     return any(sum(start < chunk.end and chunk.start < end for start, end in headers) > 1 for chunk in row.chunks)
 
 
-def _without_next_heading(body: list[ChunkRow], headers: Sequence[Interval]) -> list[ChunkRow]:
-    """The body without the short lines that follow its last row after a space, such as "4. Next steps"."""
+def _without_next_heading(body: list[ChunkRow], headers: Sequence[Interval], wording: Wording) -> list[ChunkRow]:
+    """The body without the short lines that follow its last row, such as "4. Next steps"."""
+    first_column_end = headers[0][1]
     third_column = headers[2][0] - ALIGNED_CHARS
     last_full = max((index for index, row in enumerate(body) if row.chunks[-1].start >= third_column), default=0)
-    for index in range(last_full + 1, len(body)):
-        if body[index].y - body[index - 1].y > BLANK_LINE_LINES:
+    may_wrap = last_full == 0 or any(len(row.chunks) < len(headers) for row in body[:last_full])
+    for index, (above, row) in enumerate(pairwise(body[last_full:]), last_full + 1):
+        if row.y - above.y > BLANK_LINE_LINES:
+            return body[:index]
+        if row.start >= first_column_end or row.line.text[0].islower() or breaks_off(above.chunks[0].text):
+            continue
+        could_end_first_cell = may_wrap and above.start < first_column_end
+        if not could_end_first_cell or wording.is_section_heading(row.line.text):
             return body[:index]
     return body
 
