@@ -4,6 +4,7 @@ import datetime as dt
 import gc
 import pickle
 import weakref
+from dataclasses import replace
 from unittest.mock import Mock
 
 import pandas as pd
@@ -13,6 +14,7 @@ from agendaparse import UsageError, parse, parse_text
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tidy import _tidy_columns
 from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.display.tidy import readable
 from agendaparse.exporters import rowsets
@@ -142,3 +144,10 @@ def test_a_row_of_a_merged_pack_names_its_own_file(tmp_path):
     for table, name in {"agenda": "front.md", "attendance": "may.md", "recommendations": "lido.md"}.items():
         assert set(pack.to_frame(table, tidy=True).page_file) == {name}
     assert pack.to_frame("decisions").file.tolist() == ["may.md"]
+
+
+@pytest.mark.parametrize("name", ["members", "rag_rows"])
+def test_a_new_column_leaves_the_others_in_their_positions(name):
+    table = TABLES[name]
+    grown = replace(table, columns=(*table.columns, replace(table.columns[-1], name="seat")))
+    assert _tidy_columns(grown) == [*_tidy_columns(table), "seat"]

@@ -86,7 +86,7 @@ def _tidy_columns(table: ArchiveTable) -> list[str]:
     names = dict.fromkeys([*_FIRST.get(table.name, ()), *content, *context])
     first_added = _FIRST_ADDED.get(table.name, "page_file")  # any later column is defined after this one
     added = shown[shown.index(first_added) :] if first_added in shown else []
-    return sorted(names, key=lambda name: name in added)
+    return [name for name in names if name not in added] + added
 
 
 def _is_internal(column: ArchiveColumn) -> bool:
