@@ -14,8 +14,9 @@ nav:
       - minutes.md
       - reports.md
       - rag-tables.md
-  - Getting started: getting-started.md
-  - platforms.md
+  - First steps:
+      - getting-started.md
+      - platforms.md
   - Parsing:
       - parse.md
       - command-line.md

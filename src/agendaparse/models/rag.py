@@ -103,7 +103,7 @@ class RagRow(Record):
     commentary: str | None = Field(default=None, description="Commentary, verbatim, or null.")
     cells: TextMap = Field(
         default_factory=FrozenMap,
-        description="Every column → full cell text, a status printed in it included.",
+        description="The full text of each cell, by the header of its column.",
     )
     where: Evidence = ()
 
@@ -157,7 +157,7 @@ class RagTable(MarkdownMixin, Record):
     )
     rows: tuple[RagRow, ...] = Field(default=(), description="Its rows in printed order.")
     summary: CountMap | None = Field(
-        default=None, description="Printed totals, status or direction → number; null when none are printed."
+        default=None, description="The printed total for each status or direction; null when none are printed."
     )
     where: Evidence = ()
 
