@@ -6,8 +6,9 @@ import re
 
 from agendaparse.document import Segment
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.sentences import ends_in_abbreviation
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
-from agendaparse.layout.tolerances import TEXT_WIDTH_ERROR_SHARE
+from agendaparse.layout.tolerances import SHORT_LINE_SHARE, TEXT_WIDTH_ERROR_SHARE
 
 MIN_PROSE_SPACES = 6  # a line with fewer is not prose
 
@@ -17,6 +18,8 @@ _VENUE_END = re.compile(r"(?:Chambers?|Rooms?|Hall|Centre|Offices|Suite)\b")
 _HELD_AT = re.compile(r"\bheld\b.{0,80} at(?: the)?(?: [A-Z][\w'’-]+){1,3}$")
 _UPPER_CASE_WORD = re.compile(r"[^\W\d_a-z]{4,}\b")
 _COUNTED_LABEL = re.compile(r"[A-Z][A-Za-z]+ \(\d{1,3}\):?")  # above a list: "Against (12)"
+_HEADING = re.compile(r"(?:[A-Z][^.,:;]* )?[A-Z][a-z]+")
+_SENTENCE_START = re.compile(r"(?:It|The|There|To) [a-z]")
 _LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
 
@@ -43,6 +46,8 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
         return False
     if verdict <= Break.UNKNOWN and _COUNTED_LABEL.fullmatch(segment.text):
         return True
+    if _borders_heading(last, segment, verdict):
+        return True
     character_width = last.box.width / max(printed_length(last.text), 1)
     spare = limit - last.box.x1 - printed_length(" " + segment.text.split(" ", 1)[0]) * character_width
     if verdict is not Break.END:
@@ -52,6 +57,15 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
     if _LIST_INTRODUCTION.match(segment.text) or (_UPPER_CASE_WORD.match(segment.text) and not last.text.isupper()):
         return True
     return spare > 0
+
+
+def _borders_heading(last: Segment, segment: Segment, verdict: Break) -> bool:
+    """Whether a break is at a heading, however full the line is: "was noted. / Grants", "Small Grants / It was"."""
+    if verdict is Break.END:
+        is_short = segment.box.width < SHORT_LINE_SHARE * last.box.width
+        return is_short and _HEADING.fullmatch(segment.text) is not None and not ends_in_abbreviation(last.text)
+    ends_as_title = not last.text.rpartition(" ")[2].islower()
+    return verdict is Break.UNKNOWN and ends_as_title and _SENTENCE_START.match(segment.text) is not None
 
 
 def _splits_venue(above: str, below: str) -> bool:

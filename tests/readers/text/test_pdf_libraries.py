@@ -40,8 +40,10 @@ def titles(items):
         f"{PRESENT}41. L amps\n{PROSE}42. K iosks\n{PROSE}",
         f"\n41.\n\nPresent:\n\nCouncillor Ann Ash\nCouncillor Bo Elm\n\nLamps\n{PROSE}\n42.\n\nKiosks\n{PROSE}",
         f"{PRESENT}\n41.\n\nLamps\n{PROSE}\n42.\n\n1.\n\n{PROSE}\nKiosks\n{PROSE}",
+        f"\n41.\n\nPRESENT:\n\nCllr Ash\n\nOFFICERS\nPRESENT:\n\nMr Yew\n\nLamps\n{PROSE}\n42.\n\nKiosks\n{PROSE}",
+        f"{PRESENT}\n41.\n\nLamps\n\nResolved:\n\n42.\n\nThat they be lit.\n\nKiosks\n{PROSE}",
     ],
-    ids=["number above", "split capital", "number before the names", "number before a clause"],
+    ids=["number above", "split capital", "number before the names", "number before a clause", "two lists", "cue"],
 )
 def test_minutes_keep_their_numbers(text):
     assert titles(minutes_of(text).items) == "41 Lamps; 42 Kiosks"
@@ -52,6 +54,10 @@ def test_minutes_keep_their_numbers(text):
     [
         ("1.\n2.\n3.\n\nApologies\nLamps\nKiosks\n", "1 Apologies; 2 Lamps; 3 Kiosks"),
         ("1.\n\nFINANCE\na)\nb)\n\n2.\n\nRents\nWages\n\nLAMPS\n", "1 FINANCE; a Rents; b Wages; 2 LAMPS"),
+        (
+            "1. LAMPS\n2. LETTING OF THE KIOSKS BESIDE THE NORTHERN\nSTAGE\n",
+            "1 LAMPS; 2 LETTING OF THE KIOSKS BESIDE THE NORTHERN STAGE",
+        ),
         ("1. Finance –\n(a) Rents\n(b) Wages\n2. Lamps\n", "1 Finance; a Rents; b Wages; 2 Lamps"),
         ("1. \nLamps \n2. \nLetting \nof \nthe \nNorth \nKiosk \n \n", "1 Lamps; 2 Letting of the North Kiosk"),
         (
@@ -110,6 +116,12 @@ def test_side_of_a_vote_after_a_full_line():
     text = f"{PRESENT}1. Pier\n{PROSE}{motion}For (9)\n{ayes}\nAgainst (1)\nCllr Pine\nMotion carried.\n"
     vote = minutes_of(text).items[0].motions[0].vote
     assert (vote.ayes.count, vote.noes.count) == (9, 1)
+
+
+def test_heading_after_a_full_line():
+    full = "The Clerk said that the boards at the far end of the pier had all been lifted in the spring."
+    pack = agendaparse.parse_text(f"{TOP}{PRESENT}Lamps\n{PROSE}{full}\nKiosk Rents\n{PROSE}")
+    assert "Kiosk Rents" in [block.text for block in pack.sections[0].blocks]
 
 
 def test_times_of_the_meeting_are_no_minute():

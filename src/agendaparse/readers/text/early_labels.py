@@ -10,6 +10,7 @@ from itertools import groupby, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import is_label as is_attendance_label
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.numbers.labels import is_next_label, parse_label
@@ -23,13 +24,29 @@ Group = list[str]
 def in_reading_order(groups: Sequence[Group]) -> Iterator[Group]:
     """The groups, with each run of labels distributed over the texts after it where their number shows how."""
     columns: list[Group] = []
+    is_attendance = False
     for are_labels, run in groupby(groups, lambda group: all(map(is_lone_label, group))):
         if are_labels:
-            columns = list(run)
-        else:
-            yield from _distributed(columns, list(run))
-            columns = []
+            columns += run
+            continue
+        texts = list(run)
+        early = columns[:1] if _is_above_attendance(columns, texts, has_started=is_attendance) else []
+        yield from _distributed(columns[len(early) :], texts)
+        columns = early
+        is_attendance = bool(early)
     yield from columns
+
+
+def _is_above_attendance(columns: Sequence[Group], texts: Sequence[Group], *, has_started: bool) -> bool:
+    """Whether a number has only "Present:" or a later list of names below it, so that its title is still to come."""
+    if len(columns) < 2 or columns[0][0].endswith(":") or not all(map(_lists_people, texts)):
+        return False
+    label = columns[1][0]
+    return is_attendance_label(label) if has_started else starts_present_list(label)
+
+
+def _lists_people(group: Group) -> bool:
+    return not group[0].isupper() and bool(people_listed(group[0]))
 
 
 def _distributed(columns: Sequence[Group], texts: Sequence[Group]) -> list[Group]:
@@ -53,7 +70,7 @@ def _with_names(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
     numbers = [label for label in labels if not label.endswith(":")]
     if len(labels) < 2 or not fields or not all(map(is_attendance_label, fields)):
         return []
-    lists = list(takewhile(lambda group: not group[0].isupper() and people_listed(group[0]), texts))
+    lists = list(takewhile(_lists_people, texts))
     rest = texts[len(lists) :]
     if not lists or (numbers and not rest):  # "1.", "Apologies:" and the names are one minute
         return []

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import is_date_split
 from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
@@ -53,6 +54,8 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
         if not _may_be_heading(label, words) or below - row > MAX_BLANKS + 1:
             continue
         if label is None and _is_row_of_amounts(words, "" if above is None else lines[above], lines[below]):
+            continue
+        if below == row + 1 and is_date_split(words, lines[below].strip()):
             continue
         is_usual = read_heading(words.removesuffix(".")) is not None or is_opening_heading(words)
         after_gap = above is None or row - above > 1 or above in found or GROUP_HEADING.fullmatch(lines[above])

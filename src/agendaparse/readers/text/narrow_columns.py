@@ -18,6 +18,7 @@ from agendaparse.grammar.text import join_lines
 MAX_TITLE_LINES = 5
 MIN_COLUMN_CHARS = 32
 MIN_FULL_TITLE_CHARS = 55
+MIN_CAPITALS_CHARS = 40  # the same for a title in capitals
 FULL_SHARE = 0.85  # of the longest line of a title, which each line would have passed with the next word
 
 _PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
@@ -36,6 +37,8 @@ def with_whole_titles(text: str) -> str:
         window = [line.strip() for line in lines[at : at + MAX_TITLE_LINES + 1]]
         title = _subject_lines(window) or _item_title_lines(window, has_ranges=has_ranges)
         result.append(_one_line(title) if title else lines[at])
+        if len(title) > 1:
+            result.append("")  # the long line would seem to wrap onto the next
         at += len(title) or 1
     return "\n".join(result)
 
@@ -63,7 +66,8 @@ def _item_title_lines(lines: Sequence[str], *, has_ranges: bool) -> list[str]:
     is_marked = _PAGE_RANGE.match(below) or _ITEM_NOTE.fullmatch(below) or _PAGE_RANGE.search(title[-1])
     texts = [_PAGE_RANGE.sub("", line) for line in title]
     is_long = has_ranges and len(title) == 2 and len(texts[0]) >= MIN_FULL_TITLE_CHARS
-    return title if (is_marked or is_long) and _fill_column(texts) else []
+    is_capitals = all(map(str.isupper, texts)) and len(texts[0]) >= MIN_CAPITALS_CHARS and not texts[0][-1].isdecimal()
+    return title if (is_marked or is_long or is_capitals) and _fill_column(texts) else []
 
 
 def _continuation(lines: Sequence[str]) -> list[str]:

@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import is_label as is_attendance_label
 from agendaparse.grammar.line_breaks import is_cross_reference
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import ends_clause
@@ -57,9 +58,10 @@ def _is_numbered(line: str) -> bool:
 
 def _rearranged(lines: list[str]) -> list[str]:
     """The lines of a page with labels beside their text. Consecutive lone numbers take the next texts in turn."""
-    width = max((len(line) for line in lines if FIELD_LABEL.fullmatch(line)), default=0) + LABEL_GAP_CHARS
-    page = _Page(width)
-    for group in in_reading_order(list(_line_groups(lines))):
+    groups = list(in_reading_order(list(_line_groups(lines))))
+    width = max((len(line) for group in groups for line in group if FIELD_LABEL.fullmatch(line)), default=0)
+    page = _Page(width + LABEL_GAP_CHARS)
+    for group in groups:
         page.add(group)
     return [*page.lines, *page.waiting]
 
@@ -91,10 +93,12 @@ class _Page:
             self._add_paragraph(group)
 
     def _add_label(self, label: str) -> None:
-        if len(self.waiting) == 1 and self.waiting[0].endswith(":") and not label.endswith(":"):
-            self.lines += ("", *self.waiting)  # it introduces a list
-            self.waiting = [label]
-        elif self.waiting and (label.endswith(":") or self.waiting[-1].endswith(":")):
+        if self.waiting and self.waiting[0].endswith(":") and not label.endswith(":"):
+            is_next_item = (parse_int(label.removesuffix(".")) or 0) > 1
+            if not is_next_item:  # "Resolved:" introduces a list, and has no text beside it
+                self.lines += ("", self.waiting.pop(0))
+            self.waiting.append(label)
+        elif self.waiting and label.endswith(":"):
             self.lines += ("", *self.waiting, "", label)  # it is unclear which of them the next text belongs to
             self.waiting = []
         else:
@@ -111,7 +115,8 @@ class _Page:
         values = [parse_int(label.strip("().")) for label in self.waiting]
         if len(values) != 2 or values[0] is None or values[1] is None:
             return False
-        return values[1] < values[0] and len(group[0]) > MIN_PROSE_CHARS and ends_clause(group[-1])
+        is_sentence = ends_clause(group[-1]) and (len(group) == 1 or len(group[0]) > MIN_PROSE_CHARS)
+        return values[1] < values[0] and not group[0].isupper() and is_sentence
 
     def _add_indented(self, group: Sequence[str]) -> None:
         self.lines += (" " * self._indent + line for line in group)
@@ -134,6 +139,8 @@ def _line_groups(lines: Sequence[str]) -> Iterator[list[str]]:
         if not has_text:
             continue
         texts = [line.rstrip() for line in group]
+        if FIELD_LABEL.fullmatch(wrapped := " ".join(texts)) and is_attendance_label(wrapped):
+            texts = [wrapped]  # it wrapped in its column: "OFFICERS / PRESENT:"
         end = len(texts)
         while end and is_lone_label(texts[end - 1].strip()):
             end -= 1
