@@ -79,6 +79,7 @@ def test_agenda_titles(text, expected):
     [
         "Subject: Letting the Kiosks beside the Northern\nLanding Stage",
         "Subject: Letting the Kiosks beside the Northern Paper No. 30-2\nLanding Stage",
+        "\nItem number:\n\n12\n\nTitle:\n\nLetting the Kiosks beside the Northern Landing Stage\n",
         "Title: Letting the Kiosks beside the Northern Landing Stage Report No: PC/4",
     ],
 )

@@ -50,6 +50,13 @@ def _is_above_gap(line: str, below: str) -> bool:
     return is_lone_label(line) and (not below or (is_lone_label(below) and is_next_label(line, below)))
 
 
+def _is_value_of(label: str, line: str) -> bool:
+    """Whether a line that starts with digits is the value of a field: a date, or "12" under "Item number:"."""
+    if not label.endswith(":"):
+        return False
+    return _DATE.match(line) is not None or (line.isdecimal() and "item" in label.lower().replace(":", "").split())
+
+
 def _is_numbered(line: str) -> bool:
     """Whether a line has its own number, and so does not belong to a number above it."""
     head = line.partition(" ")[0]
@@ -78,11 +85,10 @@ class _Page:
     def add(self, group: Sequence[str]) -> None:
         """Add the lines between two empty ones."""
         line = group[0]
-        is_value = len(self.waiting) == 1 and self.waiting[0].endswith(":") and _DATE.match(line) is not None
+        is_value = len(self.waiting) == 1 and _is_value_of(self.waiting[0], line)
         is_page_number = line.isdecimal() and not self.lines
-        is_title = (
-            len(self.waiting) == 1 and not self.waiting[0].endswith(":") and line.endswith(":")
-        )  # "4.", "Finance:"
+        follows_number = len(self.waiting) == 1 and not self.waiting[0].endswith(":")
+        is_title = follows_number and line.endswith(":")  # "4.", then "Finance:"
         if len(group) == 1 and is_lone_label(line) and not (is_value or is_page_number or is_title):
             self._add_label(line)
         elif self.waiting and (is_value or not _is_numbered(line)):
