@@ -72,7 +72,7 @@ const HEADLINES = {
     one.model?.parts.length && `model chose ${one.model.parts.join(", ")}`,
   ],
   SectionBlock: (one) => [one.table.title || "(no title)"],
-  Quality: (one) => [one.needs_review ? "needs review" : "no review needed", one.reasons.join(", ")],
+  Quality: (one) => [one.needs_review ? "needs review" : "no warnings", one.reasons.join(", ")],
   RagRow: (one) => [one.ref, one.title, one.status && spaced(one.status)],
   RagPeriod: (one) => [one.period, one.actual, one.status && spaced(one.status)],
   Application: (one) => [one.reference, one.site, one.outcome],
