@@ -16,8 +16,8 @@ def page() -> str:
         "# Diagnostics and exit codes",
         "",
         "A diagnostic reports something uncertain, repaired or inconsistent in a result. A `warning` or an `error`",
-        "sets `needs_review`, which means that [something may be missing](review.md#read-the-warnings). An `info` does not.
-A diagnostic's `where` cites its page or lines.",
+        "sets `needs_review`, which means that [something may be missing](review.md#read-the-warnings).",
+        "An `info` does not. A diagnostic's `where` cites its page or lines.",
         "`agendaparse explain CODE` prints one entry of this list,",
         "which is generated from `agendaparse.diagnostics` by `python docs/make_diagnostics.py`.",
     ]

@@ -37,7 +37,7 @@ class CheckedPaper:
         council: The council, if known.
         needs_review: Whether something may be missing. None if an earlier release stored it without assessing it.
         reasons: The diagnostic codes, most serious first. For a file that could not be parsed, the cause.
-        coverage: The share of the printed words that typed records hold.
+        coverage: The share of the printed words that typed records hold. It does not measure accuracy.
         error: Why the file could not be parsed, or None if it was.
         load: Returns the result; None if there is none.
         review: Returns the review page as HTML; None if there is no result.
