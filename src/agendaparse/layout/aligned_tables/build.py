@@ -47,7 +47,10 @@ def build_table(
     has_dated_columns = bool(header) and all(is_date(chunk.text) for chunk in header[0].chunks)
     for start, end in zip([0, *(n + 1 for n in groups)], [*groups, len(body)], strict=True):
         known = rows or ([(0, end - start)] if has_dated_columns else ())
-        for low, high in known or group_into_rows(builder.text_lines(start, end), wording.is_status):
+        # In plain text, a first line in lower case is more often a raised "th" or the rest of the header.
+        may_be_cut = start == 0 and not body[0].is_plain_text
+        ranges = known or group_into_rows(builder.text_lines(start, end), wording.is_status, may_be_cut=may_be_cut)
+        for low, high in ranges:
             builder.add_row(start + low, start + high)
         if end < len(body):
             builder.add_group_heading(body[end])

@@ -89,14 +89,14 @@ class _RowCandidate:
 class _RowScorer:
     """Scores possible rows against what is usual in the whole table."""
 
-    def __init__(self, lines: Sequence[TextLine], is_status: Callable[[str], bool]) -> None:
+    def __init__(self, lines: Sequence[TextLine], is_status: Callable[[str], bool], may_be_cut: bool) -> None:
         self._lines = lines
         self._single_valued = _columns_of(lines, lambda text: len(text) == 1 or is_numeric(text) or is_status(text))
         self._required = _columns_of(lines, lambda text: is_status(text) or starts_with_date(text))
         self._weights = _column_weights(lines)
         references = sum(_is_reference(line.cells[0]) for line in lines)
         self._numbered = references >= MIN_REFERENCES
-        self._has_row_marks = bool(references or self._required)  # that a whole row has, and the end of one lacks
+        self._may_be_cut = may_be_cut and bool(references or self._required)  # the end of a row lacks these
         self._full = [bool(line.cells[0]) and any(line.cells[1:]) for line in lines]
         self._one_line_gain = ONE_LINE_GAIN if sum(self._full) >= ONE_LINE_SHARE * len(lines) else 0.0
 
@@ -126,7 +126,7 @@ class _RowScorer:
 
     def _is_overflow(self, row: _RowCandidate) -> bool:
         """Whether the first lines only finish a sentence from the page before, and so need not make a full row."""
-        if not self._has_row_marks or row.references or not self._required.isdisjoint(row.spans):
+        if not self._may_be_cut or row.references or not self._required.isdisjoint(row.spans):
             return False
         return "".join(self._lines[0].cells)[:1].islower()
 
@@ -142,11 +142,13 @@ class _RowScorer:
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
 
 
-def group_into_rows(lines: Sequence[TextLine], is_status: Callable[[str], bool]) -> list[LineRange]:
-    """The lines of each row of a table."""
+def group_into_rows(
+    lines: Sequence[TextLine], is_status: Callable[[str], bool], *, may_be_cut: bool = False
+) -> list[LineRange]:
+    """The lines of each row of a table. If `may_be_cut`, the first lines may end a row from the page before."""
     if not lines:
         return []
-    scorer = _RowScorer(lines, is_status)
+    scorer = _RowScorer(lines, is_status, may_be_cut)
     best_score, best = -inf, list[LineRange]()
     for centred in product((False, True), (False, True)):
         score, rows = scorer.best_rows(centred)
