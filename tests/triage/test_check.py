@@ -77,7 +77,7 @@ def test_an_archive_gives_the_same_groups_as_its_papers(batch):
 def test_the_command_gives_an_example_and_leads_to_the_review_page(batch, tmp_path):
     printed = run("check", batch[0]).stdout
     assert "    3  field-missing · Alderwick District Council (also mover-not-present 1)\n" in printed
-    assert "undated-worse.md\n       Not found in the minutes: date.\n" in printed
+    assert "undated-worse.md, line 1\n       Not found in the minutes: date.\n" in printed
     assert f"agendaparse check {batch[0]} --review" in printed
     assert run("check", batch[0], "--review", tmp_path / "pages").exit_code == 0
     names = sorted(path.name for path in (tmp_path / "pages").iterdir())

@@ -287,4 +287,4 @@ def test_the_links_of_a_page_match_files_and_give_citations_their_url(tmp_path):
         cited = [archive.search(word)[0].citation for word in ("otters", "herons", "apologies")]
     urls = [f"{SITE}/documents/s7/Lease%20Report.pdf", f"{SITE}/mgConvert2PDF.aspx?ID=8", f"{SITE}/meeting.html"]
     assert [one.url for one in cited] == urls
-    assert str(cited[0]) == f"Lease Report.md, {urls[0]}"
+    assert str(cited[0]) == f"Lease Report.md, line 3, {urls[0]}"

@@ -108,7 +108,9 @@ def test_a_page_with_only_preformatted_text_is_read_as_plain_text() -> None:
     text = "Marlbeck Council\n\n1.   Car parks &amp; paths      (Pages 3 - 4)\n     To note.\n\f2.   Close\n\f"
     page = f"<!DOCTYPE html><html><head><title>Agenda</title></head><body>\n<pre>\n{text}</pre>\n</body></html>"
     found, plain = read(page.encode()), read(unescape(text).encode(), form="text")
-    assert (found.pages, found.page_count, found.measured) == (plain.pages, 2, False)
+    runs = [[(run.text, run.box, run.style) for run in page.runs] for page in (*found.pages, *plain.pages)]
+    assert (runs[:2], found.page_count, found.measured) == (runs[2:], 2, False)
+    assert not any(run.source_lines for run in found.pages[0].runs)  # they would not be the lines of the HTML
     assert (found.media_type, found.properties) == ("text/html", {"Title": "Agenda"})
 
 
