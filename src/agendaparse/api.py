@@ -92,7 +92,8 @@ def parse(
         tables: "camelot" reads the cells of a PDF's tables with camelot, and `table-uncertain` reports where it
             disagrees with the default, "auto".
         corrections: A corrections file saved from a review page, a folder of them, or the result of
-            `load_corrections`. Those for this document are applied and listed in `AgendaPack.corrections`.
+            `agendaparse.corrections.load_corrections`. Those for this document are applied and listed in
+            `AgendaPack.corrections`.
         parts: The fields of `AgendaPack` to fill, such as `["agenda"]`. They get the same values as in a full parse,
             and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read;
             `quality` is then None if there are more.

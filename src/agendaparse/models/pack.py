@@ -52,7 +52,7 @@ PartName = Literal["meeting", "membership", "agenda", "minutes", "reports", "rag
 class Source(Model):
     """The document that was parsed."""
 
-    name: str | None = Field(default=None, description="File name without folder; null when bytes were given.")
+    name: str | None = Field(default=None, description="File name without folder; null for unnamed bytes.")
     sha256: str = Field(pattern="^[0-9a-f]{64}$", description="SHA-256 of the bytes, in hexadecimal.")
     media_type: str = Field(default="application/pdf", description="Internet media type.")
     page_count: int | None = Field(
