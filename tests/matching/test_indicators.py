@@ -19,6 +19,8 @@ def numbers(*reports):
         ("|No. of ferry trips in 2030/31", "|Number of ferry trips in 2031/32"),
         ("H1|Dredge the inner harbour", "H2|Dredge the inner harbour basin"),
         ("H1|Harbour lamps repaired on time", "h 1.|Harbour lamps fixed on time"),
+        ("H1|Mooring applications decided on time", "H1|Mooring applications determined within target"),
+        ("H1|Crew in harbour accomodation", "H1|Crew in harbour accommodation"),
     ],
 )
 def test_a_renumbered_or_reworded_row_continues_its_history(before, after):
@@ -35,6 +37,14 @@ def test_a_renumbered_or_reworded_row_continues_its_history(before, after):
         ("H1|Number of berths let", "H1|Percentage of berths let"),
         ("|Domestic harbour dues collected", "|Non-domestic harbour dues collected"),
         ("|Share of harbour waste sent for recycling", "|Share of harbour waste sent for burning"),
+        ("H1|Share of harbour waste sent for recycling", "H1|Share of harbour waste sent for burning"),
+        ("H1|New affordable quayside homes started", "H1|New affordable quayside homes completed"),
+        ("H1|Reported buoys inspected and made safe", "H1|Reported pier lamps inspected and made safe"),
+        ("H1|Ferry faults repaired within 2 hours", "H1|Ferry faults repaired within 2 days"),
+        ("|Class A berths needing repair", "|Class B berths needing repair"),
+        ("|Income from on-street parking", "|Income from off-street parking"),
+        ("H1|Ferry users satisfied", "H1|Ferry users dissatisfied"),
+        ("H1|Planned pier closures", "H1|Unplanned pier closures"),
         ("|", "|"),
     ],
 )

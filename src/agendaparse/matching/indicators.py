@@ -11,14 +11,15 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
+from difflib import SequenceMatcher
 from functools import cached_property, lru_cache
 from itertools import count
 
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import ONES
 
-MIN_SHARED_WITH_REF = 2 / 3  # of the longer title's words, if some were replaced
-MIN_SHARED_WITHOUT_REF = 3 / 4  # of the longer title's words, if some were only added or removed
+MIN_SHARED = 3 / 4  # of the longer title's words
+MIN_SPELLING_SIMILARITY = 0.9
 MIN_STEM_CHARS = 3
 
 Words = frozenset[str]
@@ -49,13 +50,30 @@ def _words(title: str) -> Words:
 
 
 _MEASURES = _words("% number average value cost")
-_TIME_WORDS = _words("time timescale target minutes hours working days weeks months year per")
+_TIME_UNITS = _words("minutes hours days weeks months years")
+_TIME_WORDS = _TIME_UNITS | _words("time timescale target working per")
 _CONTRASTS = _words(
     """major minor other not non without excluding adult children young older male female men women boys girls primary
     secondary urgent emergency routine internal external short long high low north south east west urban rural revenue
-    capital domestic commercial first second third"""
+    capital domestic commercial first second third off outside"""
 )
-"""Words that tell an indicator from its sisters. Titles that differ by one of them are never a rewording."""
+"""Words that make a different indicator even when they are only added to a title."""
+_CONTRASTING_PREFIXES = ("dis", "mis", "non", "pre", "over", "under")  # "un" and "re" are too short to be words
+_CLASS_LETTERS = frozenset("bcd")  # "B roads" only adds a word to "A roads", whose letter is dropped as an article
+_INTERCHANGEABLE = (
+    _words("repaired fixed mended"),
+    _words("decided determined processed handled dealt"),
+    _words("answered responded replied"),
+    _words("completed finished done undertaken carried out delivered built provided implemented"),
+    _words("produce prepare develop create write establish"),
+    _words("collected emptied cleared removed"),
+    _words("homes houses dwellings properties"),
+    _words("staff employees workforce fte"),
+    _words("people residents customers clients users"),
+    _words("lamps lights"),
+    _words("waste refuse rubbish"),
+)
+"""Words that may replace each other in the title of an indicator that keeps its reference."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -162,7 +180,7 @@ class _Indicators:
     def _with_similar_title(self, row: ReportedRow) -> list[int]:
         # Prefix filtering: a title that lacks only a few of these words has one of the rarest.
         subject = _subject(row.words)
-        may_lack = int(len(subject) * (1 - MIN_SHARED_WITHOUT_REF))
+        may_lack = int(len(subject) * (1 - MIN_SHARED))
         rarest = sorted((self._by_word[word] for word in subject), key=len)[: may_lack + 1]
         candidates = {number for numbers in rarest for number in numbers}
         return [number for number in candidates if _is_nearly_same(row.words, self._latest[number].words)]
@@ -182,16 +200,37 @@ def _are_namesakes(row: ReportedRow, other: ReportedRow) -> bool:
 
 
 def _is_reworded(first: Words, second: Words) -> bool:
-    """Whether two titles with one reference mean the same: one has all the words of the other, or they share most."""
+    """Whether two titles with one reference mean the same.
+
+    However long they are, one word in place of another makes a different indicator: "food waste" and "garden waste".
+    """
     if not first & second or _contradict(first, second):
         return False
-    return first <= second or second <= first or _shared(first, second) >= MIN_SHARED_WITH_REF
+    if first <= second or second <= first:
+        return True
+    added, removed = _subject(first - second), _subject(second - first)
+    if not added or not removed:
+        return len(_subject(first & second)) > len(added | removed)
+    if any(added | removed <= words for words in _INTERCHANGEABLE):
+        return bool(_subject(first & second))
+    if len(added) == len(removed) == 1:
+        return _are_variants(*added, *removed)
+    return _shared(first, second) >= MIN_SHARED
+
+
+def _are_variants(first: str, second: str) -> bool:
+    """Whether two words differ only by a typing error, or one is short for the other: "footpath" and "path"."""
+    shorter, longer = sorted((first, second), key=len)
+    if longer.endswith(shorter):
+        prefix = longer.removesuffix(shorter)
+        return len(prefix) >= MIN_STEM_CHARS and prefix not in _CONTRASTING_PREFIXES
+    return first[0] == second[0] and SequenceMatcher(None, first, second).ratio() >= MIN_SPELLING_SIMILARITY
 
 
 def _is_nearly_same(first: Words, second: Words) -> bool:
     """Whether one title is the other with a few more words."""
     is_extended = first <= second or second <= first
-    return is_extended and not _contradict(first, second) and _shared(first, second) >= MIN_SHARED_WITHOUT_REF
+    return is_extended and not _contradict(first, second) and _shared(first, second) >= MIN_SHARED
 
 
 def _contradict(first: Words, second: Words) -> bool:
@@ -199,7 +238,9 @@ def _contradict(first: Words, second: Words) -> bool:
     differences = (first - second, second - first)
     return (
         not _CONTRASTS.isdisjoint(first ^ second)
+        or not _CLASS_LETTERS.isdisjoint(first ^ second)
         or all(words & _MEASURES for words in differences)
+        or all(words & _TIME_UNITS for words in differences)
         or all(any(map(str.isdecimal, words)) for words in differences)
     )
 
