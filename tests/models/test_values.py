@@ -15,11 +15,13 @@ END_DATES = {
                    "End of Feb '32", "Feb 2032 (was May 2031)", "Ongoing until Feb 2032", "Month 11 2031/32"],
     "2031-12-31": ["Q3 2031-32", "2031/32 (Q3)", "Q2-Q3 2031/32", "third quarter of 2031 to 2032", "end of 2031",
                    "Qtr 3 (Oct - Dec 2031)", "Q3 2031/32 (October to December)", "April to December 2031/32"],
-    "2032-03-31": ["2031/32", "2031/2032", "Year end 2031/32", "2029/30 to 2031/32", "financial year 2031 to 2032"],
+    "2032-03-31": ["2031/32", "2031/2032", "Year end 2031/32", "2029/30 to 2031/32", "financial year 2031 to 2032",
+                   "2031/32 out-turn", "YTD March 2032"],
     None: [None, "", "Spring 2031", "Ongoing", "from May 2031", "May 2031 onwards", "May 2031 - ongoing", "March 21",
            "Q3 2031", "2031 (Q3)", "2031-2032", "2031-35", "4 June", "31 June 2031", "May 2031 and June 2032", "10/11",
            "May 2031 June 2031", "before May 2031", "2031/32 (to June)", "2031/32 (academic year)",
-           "May 2031 (revised to July 2031)", "Year end 2031", "2031 (spring)", "May 2031 - June"],
+           "May 2031 (revised to July 2031)", "Year end 2031", "2031 (spring)", "May 2031 - June",
+           "May 2031 (slipped to July 2031)", "May 2031 (new date July 2031)", "YTD 2031/32"],
 }  # fmt: skip
 FIGURES = {
     Quantity(95, "%"): ["95%", "95.0 per cent", "95% (19 of 20)", "95%*", "c. 95%"],
@@ -28,6 +30,8 @@ FIGURES = {
     Quantity(1_130_000, "£"): ["£1.13m", "£1,130k", "£1.13 million per year", "1,130 (£000)"],
     Quantity(-40_000, "£"): ["-£40k", "(£40,000)"],
     Quantity(1200): ["1,200", "1.2k", "1,200 new homes", "1200 per 1,000 homes"],
+    Quantity(8, "days"): ["8 days/FTE", "8 business days"],
+    Quantity(3, "months"): ["3 mths"],
     Quantity(150, "seconds"): ["2 mins 30 secs", "2m 30s"],
     None: [None, "1.2m", "5-10%", "3 of 7", "5% increase", "40 fewer cars", "2:30", "2031/32", "80% 85%", "(12)"],
 }  # fmt: skip

@@ -29,9 +29,9 @@ _UNITS = {
     **dict.fromkeys(("seconds", "second", "secs", "sec"), "seconds"),
     **dict.fromkeys(("minutes", "minute", "mins", "min"), "minutes"),
     **dict.fromkeys(("hours", "hour", "hrs", "hr"), "hours"),
-    **dict.fromkeys(("days", "day", "working days", "working day", "calendar days"), "days"),
+    **dict.fromkeys(("days", "day", "working days", "working day", "calendar days", "business days"), "days"),
     **dict.fromkeys(("weeks", "week", "wks"), "weeks"),
-    **dict.fromkeys(("months", "month"), "months"),
+    **dict.fromkeys(("months", "month", "mths"), "months"),
     **dict.fromkeys(("years", "year", "yrs"), "years"),
     **dict.fromkeys(("kg", "kgs", "kilograms"), "kg"),
     **dict.fromkeys(("tonnes", "tonne"), "tonnes"),
@@ -45,7 +45,9 @@ _QUALIFIED = regex.compile(
     (?: (?:a\ )? (?P<before>{regex.any_of(_BOUND_BEFORE)}) \.? (?:\ of)? \ ? )?
     (?P<figure>.+?)
     (?: \ ? (?P<after>{regex.any_of(_BOUND_AFTER)}) )?
-    (?: \ (?: per\ (?!cent)(?:1[0,]+\ ?)?(?:[a-z]+(?:\ [a-z]+)?)? | p\.?a | a\ year | annually | average | ytd ) )?
+    (?: \ (?: per\ (?!cent)(?:1[0,]+\ ?)?(?:[a-z]+(?:\ [a-z]+)?)? | p\.?a | a\ year | annually | average | ytd )
+      | (?<=kg|days) \ ?/\ ? [a-z]+                                                   # 110kg/hh
+    )?
     (?: \ (?P<after>{regex.any_of(_BOUND_AFTER)}) )?""",
     regex.VERBOSE,
 )

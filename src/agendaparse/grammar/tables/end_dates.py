@@ -35,7 +35,8 @@ _MONTH_RANGE = rf"(?:{_DAY}\ )?{_MONTH}{_TO}(?:{_DAY}\ )?{_MONTH}"
 _LEAD_IN = rf"""(?:(?:
       by | due | on | in | during | for | as | at | of | the | up | to | until | and\ including | no\ later\ than
     | end(?:ed|ing)? | (?:be\ )?complet(?:ed?|ion) | target | deadline | date | position | on-?going\ (?:to|until)
-    | week\ end(?:ed|ing) | w/e | (?:\d\d?\ |three\ |six\ |nine\ |twelve\ )months\ (?:to|end(?:ed|ing))
+    | week\ end(?:ed|ing) | w/e | ytd(?=\ {_MONTH})
+    | (?:\d\d?\ |three\ |six\ |nine\ |twelve\ )months\ (?:to|end(?:ed|ing))
     | (?:financial\ )?(?:year|quarter|month|period)(?!\ end\ \d{{4}}$|\ \d\d?\b) | {regex.any_of(WEEKDAYS)}
 )[\ -]){{0,8}}"""
 
@@ -59,7 +60,7 @@ _FINANCIAL_PERIOD = regex.compile(
     (?: {_PART} (?:\ {_MONTH_RANGE})? [\ -]{{1,3}} {_LEAD_IN} (?P<years>{_TWO_YEARS})     # Q3 of 2031/32
       | (?P<years>{_TWO_YEARS}) [\ -]{{1,3}} {_PART}                                      # 2031/32 Q2-Q3
       | (?: {_TWO_YEARS}{_TO} )? (?P<years>{_TWO_YEARS})                                  # 2030/31 to 2031/32
-    ) (?: \ (?:financial\ year|fy|outturn) )? (?(part) (?: [\ -]{{1,3}} {_MONTH_RANGE} )? )""",
+    ) (?: \ (?:financial\ year|fy|out-?turn) )? (?(part) (?: [\ -]{{1,3}} {_MONTH_RANGE} )? )""",
     regex.VERBOSE,
 )
 _UNCERTAIN_YEARS = regex.compile(  # two calendar years, or a day and a month
@@ -73,7 +74,8 @@ _CHANGES_MEANING = regex.compile(
     rf"""\b(?: onwards? | start\w* | commenc\w+ | present | (?<=-\ )(?:on-?going|date|tbc)$     # the date is a start
             | spring | summer | autumn | winter | academic | municipal
             | ^(?:{_YEAR}|{_TWO_YEARS})\ \(.*\b(?:{PART_OF_YEAR}|{_MONTH}|to\ date|ytd)        # only part of the year
-            | (?:now|revised|extended|moved|delayed|deferred)(?!\ from)(?=.*\d)                # it has been replaced
+            | (?: now | revised | extended | moved | delayed | deferred | slipped | postponed | rescheduled
+                | new\ (?:date|target|deadline) ) (?!\ from)(?=.*\d)                           # it has been replaced
     )\b""",
     regex.VERBOSE,
 )
