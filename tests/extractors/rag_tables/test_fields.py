@@ -1,5 +1,7 @@
 """The fields beside the status: reference, group, due date, leads, and the table's title and period."""
 
+from dataclasses import replace
+
 import pytest
 
 import agendaparse
@@ -42,9 +44,10 @@ def test_the_original_date_stands_unless_it_is_revised(revised, due):
     assert [row.due for row in found.rows] == [due, "July 2031"]
 
 
-def test_a_start_date_does_not_replace_a_missing_deadline():
+@pytest.mark.parametrize("header", ["Timescale start", "Review date"])
+def test_another_kind_of_date_does_not_replace_a_missing_deadline(header):
     rows = [["Paint the buoys", "May 2031", "", "Red"], ["Let the berths", "May 2031", "July 2031", "Green"]]
-    assert read_one(table(["Action", "Timescale start", "Timescale end", "Status"], *rows)).rows[0].due is None
+    assert read_one(table(["Action", header, "Timescale end", "Status"], *rows)).rows[0].due is None
 
 
 @pytest.mark.parametrize("title", ["Permits issued by the deadline", "Boats with a known owner"])
@@ -78,6 +81,12 @@ def test_a_converters_line_break_separates_leads_only_if_the_next_word_would_fit
     rows = "| Paint the buoys | Harbour Conservancy<br>Board | Red |\n| Let the berths | Works<br>Parks | Green |\n"
     (found,) = agendaparse.extract_rag_tables(text=f"| Action | Lead | Status |\n|---|---|---|\n{rows}")
     assert [row.lead for row in found.rows] == ["Harbour Conservancy Board", "Works; Parks"]
+
+
+def test_a_merged_cell_does_not_make_a_wrapped_name_look_like_two():
+    name = printed_cell("Harbour/Master")
+    merged = replace(printed_cell("This action has moved to the next plan"), colspan=3)
+    assert LeadSeparator([[name, merged]]).separate(name.text, name) == "Harbour Master"
 
 
 def test_a_cell_with_a_line_in_each_colour_has_no_status():

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.text_widths import GRID_FONT, length_of
+from agendaparse.utils.grouping import group_by
 
 SPARE_EMS = 0.6  # beyond the width of a word: a space, and the error of estimating it
 ASSUMED_FONT = "Arial"
@@ -35,7 +36,8 @@ class LeadSeparator:
     def __init__(self, columns: Sequence[Sequence[Cell]]) -> None:
         """Take the cells of its columns of leads and partners."""
         self._parts: dict[str, list[list[str]]] = {}
-        for cells in columns:
+        equally_wide = (cells for column in columns for cells in group_by(column, lambda cell: cell.colspan).values())
+        for cells in equally_wide:
             lines = {cell.text: [line for block in cell.blocks for line in _lines(block)] for cell in cells}
             room = max((line.width for own in lines.values() for line in own), default=0.0)
             self._parts |= {text: _split_at_deliberate_breaks(own, room) for text, own in lines.items()}

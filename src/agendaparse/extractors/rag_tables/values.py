@@ -31,7 +31,7 @@ _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
 _NAME_FIELDS: tuple[ColumnRole, ...] = ("lead", "partners")
 _WORDED_FIELDS: tuple[ColumnRole, ...] = ("title", "commentary", *_NAME_FIELDS)
-_NAMES_START = regex.compile(r"\b(?:start|from)\b", regex.IGNORECASE)
+_NOT_A_DEADLINE = regex.compile(r"\b(?:start|from|review)\b", regex.IGNORECASE)
 _NO_DATE = regex.compile(r"[-–—]*|n/?a|none|no change|unchanged", regex.IGNORECASE)
 MIN_CONTRADICTIONS = 2  # rows whose words and colour disagree; one is a slip
 MAX_STATUS_WORDS = 6  # of a printed status whose meaning is unknown
@@ -138,7 +138,7 @@ def _due(row: BodyRow, structure: RagStructure) -> str | None:
     earlier = [
         column.index
         for column in structure.columns[:last]
-        if column.role == "due" and not _NAMES_START.search(column.header)
+        if column.role == "due" and not _NOT_A_DEADLINE.search(column.header)
     ]
     texts = [row.text(index) for index in (last, *reversed(earlier))]
     due = next((text for text in texts if not _NO_DATE.fullmatch(text)), texts[0])
