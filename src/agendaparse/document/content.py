@@ -30,11 +30,13 @@ class SourceLine(NamedTuple):
         number: The number of the line, from 1.
         text: The words from that line.
         block: The number of the block, if `display/tracing.py` gave it one.
+        form_feeds: How many the file has before it. A line with a form feed in it is on two pages.
     """
 
     number: int
     text: str
     block: int = 0
+    form_feeds: int = 0
 
 
 @dataclass(slots=True)

@@ -18,7 +18,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate, chain, groupby
 
-from agendaparse.document import Block, Document, Run, SourceLine
+from agendaparse.document import Block, Document, Page, Run, SourceLine
 from agendaparse.document.texts import blocks_in
 from agendaparse.utils.grouping import group_pairs
 
@@ -32,25 +32,40 @@ _TAG_OR_LINK_TARGET = re.compile(r"</?[a-zA-Z]\w*+(?:\s[^<>]*+)?/?>|\]\([^()\s]+
 
 def set_source_lines(document: Document, text: str) -> None:
     """Set `source_lines` on the blocks and runs of a document that was read from a text."""
-    lines = text.split("\n")
-    if document.media_type == "text/markdown":
-        lines = [html.unescape(_TAG_OR_LINK_TARGET.sub(" ", line)) for line in lines]
-    parts = list(_in_file_order(document))
-    texts = [part.full_text if isinstance(part, Block) else part.text for part in parts]
-    for part, source_lines in zip(parts, align(texts, lines), strict=True):
-        part.source_lines = source_lines
+    pages = list(_lines_by_page(text, is_markdown=document.media_type == "text/markdown"))
+    if len(pages) == len(document.pages):  # so that no text takes equal words from another page
+        for page, lines in zip(document.pages, pages, strict=True):
+            _set_lines(_in_file_order(page), lines)
+    else:
+        parts = [*blocks_in(document.items), *chain.from_iterable(map(_in_file_order, document.pages))]
+        _set_lines(parts, list(chain.from_iterable(pages)))
     document.has_source_lines = True
 
 
-def _in_file_order(document: Document) -> Iterator[Block | Run]:
-    yield from blocks_in(document.items)
-    for page in document.pages:
-        placed: list[tuple[float, Block | Run]] = [(run.box.top, run) for run in page.runs]
-        placed += [(table.box.top, block) for table in page.tables if table.box for block in blocks_in([table])]
-        yield from (part for _, part in sorted(placed, key=lambda pair: pair[0]))
+def _lines_by_page(text: str, *, is_markdown: bool) -> Iterator[list[SourceLine]]:
+    """The lines between form feeds, without markup. A form feed does not start a new line."""
+    first = 1
+    for form_feeds, page in enumerate(text.rstrip().split("\f")):
+        lines = page.split("\n")
+        if is_markdown:
+            lines = [html.unescape(_TAG_OR_LINK_TARGET.sub(" ", line)) for line in lines]
+        yield [SourceLine(number, line, form_feeds=form_feeds) for number, line in enumerate(lines, first) if line]
+        first += len(lines) - 1
 
 
-def align(texts: Sequence[str], lines: Sequence[str]) -> list[tuple[SourceLine, ...]]:
+def _in_file_order(page: Page) -> list[Block | Run]:
+    placed: list[tuple[float, Block | Run]] = [(run.box.top, run) for run in page.runs]
+    placed += [(table.box.top, block) for table in page.tables if table.box for block in blocks_in([table])]
+    return [part for _, part in sorted(placed, key=lambda pair: pair[0])]
+
+
+def _set_lines(parts: Sequence[Block | Run], lines: Sequence[SourceLine]) -> None:
+    texts = [part.full_text if isinstance(part, Block) else part.text for part in parts]
+    for part, source_lines in zip(parts, align(texts, lines), strict=True):
+        part.source_lines = source_lines
+
+
+def align(texts: Sequence[str], lines: Sequence[SourceLine]) -> list[tuple[SourceLine, ...]]:
     """Return the lines that each text is from. The texts are in about the order of the lines."""
     file = _FileWords(lines)
     read = [_words(text) for text in texts]
@@ -121,15 +136,20 @@ def _anchors(read: Sequence[str], printed: Sequence[str], words: set[str]) -> di
     return anchors
 
 
+def _part_of(line: SourceLine, words: Sequence[str]) -> SourceLine:
+    return SourceLine(line.number, " ".join(words), form_feeds=line.form_feeds)
+
+
 class _FileWords:
     """The words of a file, each of which one text can take."""
 
-    def __init__(self, lines: Sequence[str]) -> None:
+    def __init__(self, lines: Sequence[SourceLine]) -> None:
         self.words: list[str] = []
-        self._line_numbers: list[int] = []
-        for number, words in enumerate(map(_words, lines), 1):
+        self._line_of_word: list[SourceLine] = []
+        for line in lines:
+            words = _words(line.text)
             self.words += words
-            self._line_numbers += [number] * len(words)
+            self._line_of_word += [line] * len(words)
         self._free = self.words.copy()  # with "" for those that were taken
         self._positions: dict[str, list[int]] = {}
         self._only_moved: set[str] = set()
@@ -137,11 +157,11 @@ class _FileWords:
     def lines_of(self, positions: Sequence[int]) -> tuple[SourceLine, ...]:
         """The lines that have the words at some positions."""
         if isinstance(positions, range) and positions:
-            number = self._line_numbers[positions[0]]
-            if number == self._line_numbers[positions[-1]]:  # most texts
-                return (SourceLine(number, " ".join(self.words[positions.start : positions.stop])),)
-        by_line = groupby(positions, self._line_numbers.__getitem__)
-        return tuple([SourceLine(number, " ".join([self.words[at] for at in group])) for number, group in by_line])
+            line = self._line_of_word[positions[0]]
+            if line is self._line_of_word[positions[-1]]:  # most texts
+                return (_part_of(line, self.words[positions.start : positions.stop]),)
+        by_line = groupby(positions, self._line_of_word.__getitem__)
+        return tuple([_part_of(line, [self.words[at] for at in group]) for line, group in by_line])
 
     def take_exactly(self, words: list[str], start: int) -> Sequence[int]:
         """Take the words of a text if they all are at a position, and return their positions."""

@@ -5,10 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable
 from functools import cached_property
 from itertools import groupby
+from operator import attrgetter
 
 from agendaparse.document import Box, DocumentLayout, PageLayout, SourceLine
 from agendaparse.document.source_lines import source_lines_around, source_lines_on
 from agendaparse.models.common import Where, on_synthetic_page, set_cited_blocks
+
+_position = attrgetter("number", "form_feeds")
 
 
 class LineIndex:
@@ -21,12 +24,12 @@ class LineIndex:
         self._pages = {page.number: page for page in layout.pages}
 
     @cached_property
-    def _page_of_line(self) -> dict[int, PageLayout]:
-        return {line.number: page for page in self._pages.values() for line in source_lines_on(page)}
+    def _page_of_line(self) -> dict[tuple[int, int], PageLayout]:
+        return {_position(line): page for page in self._pages.values() for line in source_lines_on(page)}
 
     def cite(self, lines: Iterable[SourceLine]) -> tuple[Where, ...]:
         """Return the evidence for some lines, with one entry for each page or, without pages, each printed page."""
-        known = sorted(line for line in lines if line.number in self._page_of_line)
+        known = sorted((line for line in lines if _position(line) in self._page_of_line), key=_position)
         return tuple(self._cite_range(list(group)) for _, group in groupby(known, self._cited_page))
 
     def lines_at(self, number: int | None, box: Box | None) -> list[SourceLine]:
@@ -38,11 +41,11 @@ class LineIndex:
         return in_box or source_lines_on(page)
 
     def _cited_page(self, line: SourceLine) -> int | str | None:
-        page = self._page_of_line[line.number]
+        page = self._page_of_line[_position(line)]
         return page.number if self._paged else page.printed_number
 
     def _cite_range(self, lines: list[SourceLine]) -> Where:
-        page = self._page_of_line[lines[0].number]
+        page = self._page_of_line[_position(lines[0])]
         cited = (lines[0].number, lines[-1].number) if self._source.has_source_lines else None
         if self._paged:
             where = Where(page=page.number, label=page.printed_number, lines=cited)
