@@ -326,6 +326,14 @@ def test_the_council_of_a_logo_cites_the_picture() -> None:
     assert (10, 10, 90, 40) in [where.bbox for where in meeting.where]
 
 
+def test_the_pages_of_a_meeting_are_cited_in_order() -> None:
+    paper = paper_of(f"Cabinet\n4 June 2024 at 10 am\n{ITEMS}")
+    paper.pages[0].images.append(Image(Box(10, 10, 90, 40), "Logo of Ashby Borough Council"))
+    for index, block in enumerate(paper.items):
+        block.pages = (2 if index else 1,)
+    assert [where.page for where in read_meeting([paper], context()).where] == [1, 1, 2]
+
+
 def test_a_council_named_only_in_the_text_gets_a_diagnostic() -> None:
     ctx = context()
     front = paper_of(

@@ -26,6 +26,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     ctx.note_rejected(found.rejected, lines)
     locations = [body.location for body in (found.council, found.committee) if body and body.location]
     pictures = [where for location in locations for where in ctx.cite_page(*location)]
+    evidence = (*ctx.where(lines), *dict.fromkeys(pictures))
     return Meeting(
         council=found.council.name if found.council else None,
         committee=found.committee.name if found.committee else None,
@@ -41,7 +42,7 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
             for one in {one.name: one for one in found.signatures}.values()
         ),
         notices=tuple(text for text, _ in found.notices),
-        where=(*ctx.where(lines), *dict.fromkeys(pictures)),
+        where=tuple(sorted(evidence, key=lambda place: place.page or 0)),
     )
 
 
