@@ -113,3 +113,14 @@ def test_a_table_with_commas_is_read_as_csv():
         ("Trips", "1,200"),
         ("Dues", "1,500"),
     ]
+
+
+def test_an_opening_sentence_names_neither_the_report_nor_its_table(tmp_path):
+    path = tmp_path / "report.md"
+    path.write_text(
+        "This part gives the results of the harbour survey.\n\nSummary\n\nOne of the two actions is late.\n\n"
+        "| Action | Status |\n|---|---|\n| Paint the buoys | Green |\n| Let the berths | Red |\n\n"
+        "Recommendation\n\nThat the report be noted.\n"
+    )
+    pack = agendaparse.parse(path)
+    assert (pack.reports[0].title, pack.rag_tables[0].title) == (None, None)

@@ -121,7 +121,8 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
     kind = line_kind(line.text)
     if kind not in _TITLE_SCORES or line.word_count > _MAX_TITLE_WORDS or label_field(line.text) in _MAIN_LABELS:
         return False
-    if not is_plausible_title(line.text):
+    is_introduction = line.text.startswith(("This ", "These ")) and line.text.endswith(".")
+    if is_introduction or not is_plausible_title(line.text):
         return False
     if ": " in line.text and fold(line.text.rpartition(": ")[2]) in (*EMPTY_VALUES, "yes"):  # an unknown label
         return False
