@@ -91,6 +91,7 @@ RAISED = "That the charges for hiring the {} be raised by a tenth from next Apri
     [
         ("agenda", {"number": "2"}, "title", "Context", "Lido Fees"),
         ("agenda", {}, "title", RAISED.format("hall"), RAISED.format("lido")),
+        ("agenda", {}, "title", RAISED.format("plot 4. Rents"), RAISED.format("plot 5. Rents")),
         ("membership", {"role": "chair"}, "person", {"name": "Town Hall"}, {"name": "Ann Ash"}),
     ],
 )
@@ -100,6 +101,15 @@ def test_a_change_whose_text_is_gone_is_reported(action, part, shared, field, be
     change = Change(action=action, path=path, record=shared | {field: before}, read=before, value=value)
     pack = corrected([], change, **{part: [shared | {field: now}]})
     assert (pack.corrections, len(codes(pack))) == ((), 1)
+
+
+@pytest.mark.parametrize(("before", "now"), [(("5.", "1."), ("1.", "2.")), (("(a)", "(c)"), ("(a)", "(b)"))])
+def test_a_correction_applies_although_the_clauses_have_other_labels(before, now):
+    clauses = "{} That the hall be let from next April. {} That the rent be reviewed after three years."
+    read = clauses.format(*before)
+    path = "reports[0].recommendations[0].text"
+    change = Change(action="correct", path=path, record={"text": read}, read=read, value=SOLD)
+    assert texts(corrected([report("Hall", clauses.format(*now))], change)) == [[SOLD]]
 
 
 @pytest.mark.parametrize(

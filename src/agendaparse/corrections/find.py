@@ -21,6 +21,7 @@ MIN_RESIZED_WORDS = 3  # that the longer and the shorter reading of a record sha
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
 _PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$")  # where and how a value is printed
 _WORDING_FIELDS = ("text", "title", "interest", "person")
+_CLAUSE_LABEL = re.compile(r"(?:^|(?<=[.:;)] )|(?<=[;,] and ))\(?(?:\d{1,2}|[a-z]|[ivx]+)[.)](?= )")  # "; (b) that"
 
 
 @dataclass(frozen=True, slots=True)
@@ -176,16 +177,21 @@ def has_other_wording(found: Found, sought: Found) -> bool:
     """
     if found.is_positioned and sought.is_positioned:
         return False
-    saved = {name: list(words_of(sought.record.get(name))) for name in _WORDING_FIELDS}
+    saved = {name: list(words_of(_without_labels(sought.record.get(name)))) for name in _WORDING_FIELDS}
     longest = max(saved, key=lambda name: len(saved[name]))
     before = saved[longest]
-    now = list(words_of(found.record.get(longest), sought.record.get(longest)))
+    now = list(words_of(_without_labels(found.record.get(longest)), sought.record.get(longest)))
     for _, start, end, new_start, new_end in SequenceMatcher(None, before, now).get_opcodes():
         old = "".join(before[start:end])
         new = "".join(now[new_start:new_end])
         if old not in new and new not in old:
             return True
     return False
+
+
+def _without_labels(value: Any) -> Any:
+    """Remove the labels of a text's clauses, which a later parser may place differently."""
+    return _CLAUSE_LABEL.sub("", value) if isinstance(value, str) else value
 
 
 def one_contains_other(*values: Any) -> bool:
