@@ -43,6 +43,18 @@ def test_an_exception_from_a_signal_handler_ends_the_parse(function, monkeypatch
         signal.signal(signal.SIGUSR1, previous)
 
 
+@needs_signals
+def test_a_time_limit_ends_the_check_of_a_folder(monkeypatch, tmp_path):
+    (tmp_path / "minutes.txt").write_bytes(TEXT)
+    monkeypatch.setattr(LABEL_ITEM, lambda *_: signal.raise_signal(signal.SIGUSR1))
+    previous = signal.signal(signal.SIGUSR1, raising(TimeoutError("time is up")))
+    try:
+        with pytest.raises(TimeoutError, match="time is up"):
+            agendaparse.check(tmp_path)
+    finally:
+        signal.signal(signal.SIGUSR1, previous)
+
+
 @pytest.mark.parametrize("error", [JobCancelledError, TimeoutError])
 def test_an_exception_that_cannot_be_our_bug_ends_the_parse(error, monkeypatch):
     monkeypatch.setattr(LABEL_ITEM, raising(error))

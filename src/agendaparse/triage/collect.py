@@ -34,7 +34,7 @@ from agendaparse.models.pack import minor_version
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.profiles import Profile, ProfileLike, as_profile
 from agendaparse.readers.source import decode
-from agendaparse.runtime.interruptions import reraise_interruption
+from agendaparse.runtime.interruptions import is_from_signal_handler, reraise_interruption
 from agendaparse.triage.compare import Comparer
 from agendaparse.utils.arguments import checks_types, wrong_type
 
@@ -139,6 +139,8 @@ class _FileChecker:
                 file = FoundFile(str(path), path.name)
                 yield from self._in_file(file if named else unless_working_file(file), named=named)
         except (OSError, SourceError) as cause:
+            if is_from_signal_handler(cause):
+                raise
             error = SourceError.for_path(path, cause) if isinstance(cause, OSError) else cause
             if named:
                 raise error from error.__cause__
