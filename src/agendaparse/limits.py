@@ -11,6 +11,8 @@ MB: Final = 2**20
 
 # Any format
 MAX_MATCHING_PAIRS: Final = 10_000  # of a paper without an item and an agenda item
+MAX_SUPPORTING_PAIRS: Final = 50_000  # of those pairs, the ones with an appendix or minutes
+MAX_RATED_COLUMNS: Final = 200  # ten years of monthly ratings have 120
 
 # PDF
 MAX_PAGES: Final = 20_000

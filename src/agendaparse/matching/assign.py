@@ -38,7 +38,7 @@ def assign_papers(
     for paper, item in known.items():
         dossiers[item].papers.append(paper)
     matches: dict[Paper, Match] = {}
-    candidates = CandidateItems(dossiers.values(), len(papers))
+    candidates = CandidateItems(dossiers.values(), papers)
     scorer = Scorer(meeting, ())  # a paper's own clues do not depend on the other items
     for paper in (one for one in papers if one.is_main_report and not complete):
         clues = _own_clues(paper, candidates, scorer)
@@ -59,7 +59,7 @@ class _Rounds:
 
     def __init__(self, papers: Sequence[Paper], dossiers: Sequence[Dossier], meeting: MeetingName) -> None:
         self._scorer = Scorer(meeting, dossiers, papers)
-        candidates = CandidateItems(dossiers, len(papers))
+        candidates = CandidateItems(dossiers, papers)
         self._own = {paper: _own_clues(paper, candidates, self._scorer) for paper in papers}
         self._matches: dict[Paper, Match] = {}
         self._reprints = {paper for paper in papers if not paper.is_bound and self._scorer.is_reprint(paper)}

@@ -19,10 +19,11 @@ Key = tuple[str, str]
 class CandidateItems:
     """The items of a meeting, indexed by their words, numbers and links if there are too many to try them all."""
 
-    def __init__(self, dossiers: Iterable[Dossier], paper_count: int) -> None:
-        """Prepare to find the candidates for `paper_count` papers."""
+    def __init__(self, dossiers: Iterable[Dossier], papers: Sequence[Paper]) -> None:
+        """Prepare to find the candidates for some papers."""
         self._dossiers = list(dossiers)
-        self._paper_count = paper_count
+        self._paper_count = len(papers)
+        self._supporting_count = sum(map(_is_supporting, papers))
         self._positions: defaultdict[Key, set[int]] = defaultdict(set)
         self._indexed = 0
         self._intersections: dict[frozenset[Key], set[int]] = {}
@@ -32,9 +33,8 @@ class CandidateItems:
         self._dossiers.append(dossier)
 
     def for_paper(self, paper: Paper) -> Sequence[Dossier]:
-        """The items that a paper may belong to, in order. An appendix or minutes need not name theirs, so get all."""
-        names_its_item = paper.minutes is None and (paper.is_main_report or paper.is_bound)
-        if not names_its_item or self._paper_count * len(self._dossiers) <= limits.MAX_MATCHING_PAIRS:
+        """The items that a paper may belong to, in order."""
+        if self._can_try_all(paper):
             return self._dossiers
         self._update_index()
         keys = {key for key in _keys_of_paper(paper) if key in self._positions}
@@ -43,6 +43,12 @@ class CandidateItems:
         if common:
             positions |= self._few_with_all(common)
         return [self._dossiers[position] for position in sorted(positions)]
+
+    def _can_try_all(self, paper: Paper) -> bool:
+        """Whether the meeting is small enough. The index helps a supporting paper less, so its limit is higher."""
+        if _is_supporting(paper):
+            return self._supporting_count * len(self._dossiers) <= limits.MAX_SUPPORTING_PAIRS
+        return self._paper_count * len(self._dossiers) <= limits.MAX_MATCHING_PAIRS
 
     def _few_with_all(self, keys: frozenset[Key]) -> set[int]:
         """The items that have all of some common keys, if that combination is rare."""
@@ -59,6 +65,11 @@ class CandidateItems:
         self._indexed = len(self._dossiers)
 
 
+def _is_supporting(paper: Paper) -> bool:
+    """Whether a paper is minutes or a separate appendix, whose title need not be like that of its item."""
+    return paper.minutes is not None or not (paper.is_main_report or paper.is_bound)
+
+
 def _keys_of_item(dossier: Dossier) -> Iterator[Key]:
     yield from (("term", term) for term in dossier.terms)
     yield from (("number", number) for number in dossier.item.numbers)
@@ -69,8 +80,10 @@ def _keys_of_item(dossier: Dossier) -> Iterator[Key]:
 
 
 def _keys_of_paper(paper: Paper) -> Iterator[Key]:
-    numbers = (paper.named_number, paper.printed_number, paper.leading_number)
-    yield from (("term", term) for term in paper.title_terms.union(*paper.usual_items))
+    numbers = [paper.named_number, paper.printed_number]
+    if not _is_supporting(paper):  # its true item could be left out, and a chance likeness would then win
+        numbers.append(paper.leading_number)
+        yield from (("term", term) for term in paper.title_terms.union(*paper.usual_items))
     yield from (("number", number_key(number)) for number in numbers if number)
     yield from (("reference", reference) for reference in paper.references | paper.numbers)
     yield from (("link", address_key(address)) for address in paper.addresses)

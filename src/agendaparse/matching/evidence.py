@@ -150,12 +150,14 @@ class Scorer:
         self._has_ranges = sum(dossier.page_count is not None for dossier in dossiers) > 1
         self._content: _Content | None = None
         self._with_room: dict[int, set[Dossier]] = {}  # by the number of pages
+        self._items_with_reports = 0
         self._fits: dict[Listed, dict[Paper, float]] = {}
 
     def start_round(self) -> None:
         """Forget what was computed from the papers of the items, because more have been matched."""
         self._content = None
         self._with_room = {}
+        self._items_with_reports = sum(bool(dossier.main_papers) for dossier in self._dossiers)
 
     def own_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the paper and the agenda alone."""
@@ -277,7 +279,7 @@ class Scorer:
             return 0.0  # its report refers to the appendices of another item
         if score := self._label_in_text(paper, reports):
             return score
-        if not listed and sum(bool(other.main_papers) for other in self._dossiers) == 1:
+        if not listed and self._items_with_reports == 1:
             return 1.0  # no other item has a report
         return 1.0 if any(_comes_before(paper.label or "", label) for label in labels) else 0.0
 

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.records import report_unrated_tables
 from agendaparse.extractors.rag_tables.refs import repair_refs
 from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import HEADERS
+from agendaparse.limits import MAX_RATED_COLUMNS
 from tests.extractors.rag_tables.builders import codes, paper, read_one, read_tables, table
 
 
@@ -335,3 +336,11 @@ def test_the_column_that_a_profile_names_always_gives_rows(tmp_path, text, expec
 def test_coloured_results_under_a_header_that_also_names_the_status():
     (found,) = read_tables(*tables("Measure,Target,RAG (actual); Boats moored,20,#A 19; Huts let,30,#G 33"))[0]
     assert [(row.status, row.actual) for row in found.rows] == [("amber", "19"), ("green", "33")]
+
+
+def test_a_table_with_too_many_rated_columns_is_an_ordinary_table():
+    rows = {"Indicator": "Status", "Bins": "Red", "Rents": "Green", "Parks": "Amber"}
+    lines = (title + f" | {rating}" * (MAX_RATED_COLUMNS + 1) for title, rating in rows.items())
+    pack = agendaparse.parse_text("\n".join(lines))
+    assert not pack.rag_tables
+    assert [row[0] for row in pack.reports[0].tables[0].rows] == ["Bins", "Rents", "Parks"]

@@ -17,6 +17,7 @@ from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int
+from agendaparse.limits import MAX_RATED_COLUMNS
 
 UNCONTROLLED = regex.compile(
     r"""(?ix)
@@ -60,6 +61,8 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
         return Objection.NO_COLUMN
     if is_heat_map(rated, columns):
         return Objection.HEAT_MAP
+    if len(rated) > MAX_RATED_COLUMNS:  # the choice compares them in pairs
+        return Objection.RIVAL_COLUMNS
     if has_band_columns(rated, columns):
         return Objection.CRITERIA
     unqualified = [c for c in rated if _UNQUALIFIED.fullmatch(c.header) and c.lights]  # "RAG" beside "Cost RAG"
