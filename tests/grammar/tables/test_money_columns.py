@@ -152,3 +152,20 @@ def test_income_that_was_banked_is_no_payment():
 def test_the_last_firm_is_no_total():
     money = read_money(["Contractor", "Price"], grid("Ash Ltd|£900;Oak Ltd|£950;Total Fencing|£1,200"))
     assert not any(row[0].total for row in money)
+
+
+@pytest.mark.parametrize(
+    ("title", "header", "count"),
+    [
+        ("Finance", "Item|Budget|Paid to date", 0),
+        ("Finance", "Item|Budget|Amount spent", 0),
+        ("Finance", "Item|Amount 2030/31|Amount 2031/32", 0),
+        ("Finance", "Item|Code|Estimated cost", 0),
+        ("Precept 2031/32", "Item|Code|Amount", 0),
+        ("Budget and Accounts", "Item|Code|Amount", 2),
+        ("Finance", "Name|Budget line|Total", 2),
+    ],
+)
+def test_a_budget_lists_no_payments(title, header, count):
+    rows = grid("Payments||;Mowing|4100|£900;Lighting|4250|£340")
+    assert sum(cell.payment for row in read_money(header.split("|"), rows, (), (title,)) for cell in row) == count

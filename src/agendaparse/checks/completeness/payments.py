@@ -21,6 +21,7 @@ from agendaparse.grammar.tables.money_columns import (
     MoneyCell,
     are_payment_headers,
     heading_subject,
+    is_budget_with_expenditure,
     may_list_payments,
     read_money,
     split_before_header,
@@ -221,9 +222,15 @@ def _under_payment_headings(blocks: Blocks, titles: set[str | None]) -> Iterator
                 if block is not item[0] and _starts_item(block, openings):
                     scope.start_item(max(filter(block.text.startswith, openings), key=len))
                 scope.start_block(block)
+                if not scope.is_payments and _is_budget(block.table):
+                    continue
                 for text, is_row in _texts(block):
                     if scope.covers(text, is_row=is_row):
                         yield _Candidate(block, text, is_row and (scope.is_payments or block.table is not None))
+
+
+def _is_budget(table: Table | None) -> bool:
+    return table is not None and is_budget_with_expenditure(table.columns, table.rows, table.title)
 
 
 def _up_to_last_amount(blocks: Blocks) -> Blocks:

@@ -81,17 +81,21 @@ _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE"
 )
 _LABEL_UNIT = regex.compile(r"(?i)^(?:%|percentage\b)|\bas an? (?:%|percentage)|(?<!\d )(?<![^ (])(?:%\)?|£.{0,10})$")
 _OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
-_PAYEE_HEADER = regex.compile(r"(?i)\b(?:payees?|paid\s+to|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b")
+_PAYEE_HEADER = regex.compile(
+    r"(?i)\b(?:payees?|paid\s+to(?!\s+date)|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b"
+)
 _FIRM_HEADER = regex.compile(r"(?i)(?:firm|company|supplier|contractor|tenderer|bidder)s?\b")
 _COMPARING_HEADER = regex.compile(
     r"""(?ix) \b(?: average | median | quartile | highest | lowest | increase | decrease | difference | change
                  | proposed | forecast | weekly | per \s (?: week | hour | head ) )\b"""
 )
 _BUDGET_HEADER = regex.compile(
-    r"""(?ix) \b(?: budget (?!\ code) | estimate | revised | out-?turn | projected | variance | actual | to\ date | ytd
+    r"""(?ix) \b(?: budget (?!\ (?: code | line | head | ref | remaining | balance )) | budgeted | estimated? | planned
+                 | revised | out-?turn | projected | variance | actual (?!\ cost) | to\ date | ytd | q1
                  | (?: last | previous | this | next ) \ year )s?\b"""
 )
-_TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount|paid|payment|vat)\b|{_FIRM_HEADER.pattern}")
+_TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount(?! spent)|paid|payment|vat|to$)\b|{_FIRM_HEADER.pattern}")
+_FINANCIAL_YEAR = regex.compile(r"(?<![\d/-])(?:20)?\d\d[/–-](?:20)?\d\d(?![\d/-])")
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")
 _NOT_PAID_HEADER = regex.compile(
@@ -312,6 +316,13 @@ def may_list_payments(
     return _subject(headers, captions, context) == "payments" or _has_payments_heading(rows, *captions, *context)
 
 
+def is_budget_with_expenditure(headers: Sequence[str], rows: Sequence[Sequence[str]], title: str | None) -> bool:
+    """Whether a table is a budget in which only a row such as "Expenditure" suggests payments."""
+    if subject_of(title) == "payments" or not _has_payments_heading(rows):
+        return False
+    return _MoneyColumns(headers, rows, (title,)).is_budget()
+
+
 def _has_payments_heading(rows: Sequence[Sequence[str]], *above: str | None) -> bool:
     return any(may_mention_payments(" ".join(row)) and heading_subject(row, *above) == "payments" for row in rows)
 
@@ -351,14 +362,14 @@ class _MoneyColumns:
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
         self.subject = _subject(headers, captions, context)
         is_headed_payments = self.subject == "payments" or _has_payments_heading(rows, *captions, *context)
-        self._payments = is_headed_payments and not self._is_budget()
+        self._payments = is_headed_payments and not self.is_budget()
         self.units = [self._unit(column) for column in range(width)]
         if self._payments and self.last_money_column() is None and not any(map(self._is_foreign, range(width))):
             whole_pounds = self._column_of_whole_pounds()
             if whole_pounds is not None:
                 self.units[whole_pounds] = "£"
 
-    def _is_budget(self) -> bool:
+    def is_budget(self) -> bool:
         """Whether the columns are those of a budget or of accounts, which outranks a heading such as "Expenditure".
 
         Their figures are plans, are compared or are in thousands, and no column describes a single transaction.
@@ -367,10 +378,18 @@ class _MoneyColumns:
         if not any(headers):  # a plain header above a heading is among the rows
             top = takewhile(lambda row: not any(map(read_amount, row)), self._rows)
             headers = [" ".join(texts).strip() for texts in zip_longest(*top, fillvalue="")]
-        if names_payees(headers) or any(map(_TRANSACTION_HEADER.match, headers)):
+        if names_payees(headers):
+            return False
+        if any(_TRANSACTION_HEADER.match(header) and not self._heads_budget(header) for header in headers):
             return False
         headers = [header for header, numbers in zip(headers, self._numbers, strict=False) if numbers]
-        return _compares_amounts(headers) or any(_BUDGET_HEADER.search(text) or scales_in(text) for text in headers)
+        return _compares_amounts(headers) or any(map(self._heads_budget, headers))
+
+    def _heads_budget(self, header: str) -> bool:
+        """Whether a header is that of plans or of a year's sums. A table that is called payments may name its year."""
+        if self.subject != "payments" and _FINANCIAL_YEAR.search(header):
+            return True
+        return bool(_BUDGET_HEADER.search(header) or scales_in(header))
 
     def amounts(self) -> Iterator[list[Amount | None]]:
         """Yield the amounts of each row."""

@@ -40,6 +40,7 @@ _SUBJECT = regex.compile(
                     (?: received | banked | into | in (?= \W*$ | \s*[:(\t–-] | \s+ (?: to | at | since | on )\b ) )
                   | receipts | income | incomings | deposits | ^credits (?= \W*$ ) | derbyniadau )
     | (?P<other> budgets? | quotes | quotations | tenders | estimates | unpresented | uncleared
+               | (?: budgeted | estimated | forecast | projected ) \s+ payments
                | (?: charges | fees | rents? | allowances ) \s+ payable
                | (?: ^ | (?: payments | invoices | cheques | grants ) \s+ (?: (?: are | were ) \s+ )? )
                  (?: on \s+ hold | withheld | not \s+ approved ) {_STILL}
@@ -71,6 +72,13 @@ _OTHER_PAYER = regex.compile(
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(
     r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates|forecast|out-?turn)\b"
+)
+_PAYMENTS = regex.compile(r"(?i)payments\W*")
+_BUDGET_ALONE = regex.compile(  # unlike "Budget and Accounts", it leaves no room for a list of payments
+    r"""(?ix) [\d\W]*+ (?: (?: draft | proposed | annual | medium[ -]term )\  )?
+        (?: budget (?:\ and\ precept)? | precept (?:\ and\ budget)? | financial\ (?: plan | strategy ) )
+        (?:\ setting)? (?:\ for)? [\d\W]*+
+      | the\ following\ (?:draft\ )? budget\ was\ \w+ \W*"""
 )
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£|(?:agenda )?item \d)))\b")
 _POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
@@ -247,8 +255,13 @@ def subject_of(text: str | None) -> Subject | None:
 
 def subject_under(heading: str | None, *above: str | None) -> Subject | None:
     """The subject of a heading under some others. In a budget, "Expenditure" is planned and not paid."""
-    is_planned = _EXPENDITURE.fullmatch(heading or "") and any(_BUDGET.search(one) for one in above if one)
-    return "other" if is_planned else subject_of(heading)
+    is_expenditure = _EXPENDITURE.fullmatch(heading or "")
+    if is_expenditure and any(_BUDGET.search(text) for text in above if text):
+        return "other"
+    is_spending = is_expenditure or _PAYMENTS.fullmatch(heading or "")
+    if is_spending and any(_BUDGET_ALONE.fullmatch(text) for text in above if text):
+        return "other"
+    return subject_of(heading)
 
 
 def sentence_on_money(text: str) -> str:
