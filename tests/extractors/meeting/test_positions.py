@@ -69,6 +69,7 @@ def test_other_lines_of_a_heading_are_no_committee(line):
         ("# A Place to Grow", None),
         ("# Putting Residents First", None),
         ("# Nether Wessex", None),
+        ("# Best Value", "Best Value"),
         ("# Democratic Services", None),
         ("# Annual Meeting", "Council"),
         ("# quayside folk / # Annual Meeting", None),

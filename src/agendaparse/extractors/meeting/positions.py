@@ -37,6 +37,11 @@ _LETTERHEAD = regex.compile(
     | an? \s | .* \b (?: you | y?our | we | proud | for \s all ) \b         # "A Place to Grow", "Here for You"
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
+_PLACE_FORM = regex.compile(
+    r"""(?ix) \S+
+    | (?: little | great | upper | lower | nether | north | south | east | west | mid | old | market | st\.? ) \s \S+
+    | \S+ \s \S* (?: shire | ton | ham | bury | borough | by | ford | field | ley | wick | worth | green | cross )"""
+)
 _SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
     r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|hood|lth))\b"
 )
@@ -101,7 +106,7 @@ def _is_letterhead(text: str, council: NamedBody | None) -> bool:
     is_local = council is not None and is_local_council(council.name)
     if kind == "department":
         return not is_local
-    may_be_place = is_local or len(text.split()) <= 2  # a district has bodies of all names: "Quay Youth Voice"
+    may_be_place = is_local or bool(_PLACE_FORM.fullmatch(text))  # a district has bodies of all names: "Best Value"
     return kind in ("council", "release", "status", "year") or (may_be_place and _is_proper_name(text))
 
 

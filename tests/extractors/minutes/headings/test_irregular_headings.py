@@ -23,6 +23,15 @@ def test_a_run_in_title(title, mark):
     assert split_heading(Block(text=title + mark + text)) == (title, text)
 
 
+@pytest.mark.parametrize("text", ["P.C.S.O. Ann Ash reported two thefts.", "A.B.C. Weir Survey - noted."])
+def test_initials_start_no_title(text):
+    assert not split_heading(Block(text=text))[0]
+
+
+def test_a_title_keeps_its_address():
+    assert "Mill Farm" in split_heading(Block(text="To note an appeal -Mill Farm, Weir Road, Ambry."))[0]
+
+
 def outline(*headings):
     items = minutes_of(*(f"**{heading}**\nRESOLVED that the report be noted." for heading in headings)).items
     return [(item.number, item.level) for item in items if item.number]

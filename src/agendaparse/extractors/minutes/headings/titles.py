@@ -36,13 +36,16 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
 """Verbs that no title has."""
 _ABBREVIATION_STOP = r"""  # in "S.106", "P.C. Meetings" and "St. Ann’s", but not in "A.O.B. The Clerk ..."
     \. (?: (?<=\b\p{Lu}\.) (?=\w) | (?<=\b(?:\p{Lu}|St|Rd|No)\.) (?=[^.:;–—]{0,40}(?:[:–—]|\s-\s))
+                                  (?!.{0,45}[-–—]\s(?:\p{Ll}+\s)?noted)  # a letter in a list: "A.B.C. Survey - noted"
                                   (?!\s(?:The|There|It|No|None|Cllr|Mrs?)\b) )"""
 _PUNCTUATED_TITLE = regex.compile(
     rf"""
       (?= [^.:;…–—-]{{0,111}}+ \s*+ [.:…–—-] . )                    # a quick test for the next lines
       (?P<title> \p{{Lu}} (?: [^.:;…] | {_ABBREVIATION_STOP} ){{2,110}}? )
+      (?! (?<=\.\p{{Lu}}) \.\s (?![-–—]) )                          # not "P.C.S.O. Ann Ash spoke."
       (?: \s* (?!{_ABBREVIATION_STOP}) [:.…]+[-–—]?\s+ | \s+[-–—]\s+  # Finance: The bills were paid.
         | (?: :[-–]? | \s[-–—] | [–—]\s | — ) (?=\p{{Lu}}\p{{Ll}}*\.?\s.*\.)   # Finance –The bills were paid.
+          (?! (?<=^To\s.*) (?:\p{{Lu}}\p{{Ll}}++\s?){{2,3}} , )      # not "To note an appeal -Mill Farm, Ambry."
       ) (?=\S)
     | (?P<title>\p{{Lu}}[^.:;]{{2,110}}+) [:.]?$                    # Finance.
     """,
