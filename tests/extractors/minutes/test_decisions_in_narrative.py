@@ -27,6 +27,10 @@ def decisions(text):
         ("It was agreed that the anglers could use the bank.", 1),
         ("It was agreed that £40 could be spent, as signs might help.", 1),
         ("It was agreed that the fence could be painted.", 1),
+        ("It was agreed that the chapel could borrow the pump.", 1),
+        ("It was agreed that the Council would encourage anglers to reply.", 1),
+        ("The Clerk met with the mason. It was agreed that he would start in May.", 0),
+        ("At the last meeting the weir was discussed. Two quotes were seen. It was agreed to mend it.", 0),
     ],
 )
 def test_what_this_meeting_decided(text, count):
@@ -90,3 +94,9 @@ def test_a_remark_below_a_list_of_payments(sentence, is_flagged):
     text = f"These payments were approved:\nA Fir, mowing £61.20\nB Box, ink £14.35\n{sentence}"
     pack = short_papers.parse(short_papers.minutes(text, title="Finance"))
     assert ("payments-unclaimed" in pack.quality.reasons) == is_flagged
+
+
+def test_a_budget_has_no_unclaimed_payments():
+    table = "| Item | Budget |\n|---|---|\n| Rents | £700 |\n| Expenditure | |\n| Mowing | £900 |\n| Ink | £40 |"
+    text = short_papers.minutes("TABLE", title="Finance").replace("\n", "\n\n").replace("TABLE", table)
+    assert "payments-unclaimed" not in agendaparse.parse_text(text).quality.reasons

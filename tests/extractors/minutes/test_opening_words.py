@@ -36,7 +36,11 @@ def test_the_chair_in_a_sentence(sentence, chairs):
     [
         ("Officers: Una Sorrel, (Team Manager, Piers and Ferries)", ["Una Sorrel"]),
         ("Officers: Di Yew (Clerk) Una Sorrel, (Head of Piers)", ["Di Yew", "Una Sorrel"]),
-        ("Also present: Cllr D Yew and Cllr U Sorrel - Tansy", ["D Yew", "U Sorrel-Tansy"]),
+        ("Also present: Cllr U Sorrel - Tansy and Cllr D Yew", ["U Sorrel-Tansy", "D Yew"]),
+        ("Also present: Cllr D Yew and Cllr U Sorrel - Jones", ["D Yew", "U Sorrel-Jones"]),
+        ("Also present: Cllr D Yew and Cllr U Sorrel - Ambry", ["D Yew", "U Sorrel"]),
+        ("Apologies: Cllr U Sorrel - Holiday, Cllr D Yew", ["U Sorrel", "D Yew"]),
+        ("Also present: District Cllr U Sorrel - Ambry, Cllr D Yew", ["U Sorrel", "D Yew"]),
         ("Also present: Cllr D Yew - Ambry, Cllr U Sorrel - Tansy", ["D Yew", "U Sorrel"]),
         ("Also present: Cllr D Yew, Mrs U Sorrel - Clerk", ["D Yew", "Mrs U Sorrel"]),
     ],
@@ -54,6 +58,8 @@ def test_punctuation_after_a_name(line, names):
         ("Time: 6.15 - 7.40", "", "18:15 19:40"),
         ("Time: 09.15 to 13.00", "", "09:15 13:00"),
         ("Cllr Oak opened the meeting. The fair is at 2pm.", "", "None None"),
+        ("Cllr Oak opened the meeting and said that the hall shuts at 9.30pm.", "", "None None"),
+        ("Cllr Oak said that the last meeting started at 6pm.", "", "None None"),
     ],
 )
 def test_the_start_and_the_end(opening, closing, times):

@@ -135,15 +135,16 @@ _ELSEWHERE = regex.compile(  # what follows in the paragraph is an account of an
     regex.IX,
 )
 _CITES_MEETING = regex.compile(r"(?i)\b(?:as|not) \w+ed at the (?:last|previous) meeting")  # and gives no account of it
-_SAME_OCCASION = regex.compile(r"(?i)\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b")
+_SAME_OCCASION = regex.compile(r"(?i)\bat th(?:e|at) meeting\b|\bagreed there (?:that|to)\b|\bto meet again\b")
+_PERFECT_TENSE = regex.compile(r"\bha(?:d|s|ve) (?!an? )")  # gives the background to this meeting: "She had met them"
+_ACTOR = r"\b(?:\p{Lu}\S*|s?he|they|we|clerk|club|council|committee|group|school)"  # is given tasks and permission
 _SPECULATION = regex.compile(  # what might follow, unlike the permission in "the club could use the field"
-    r"""\b(?: might | (?:could|may)\ be\ (?: an? | too | very | \w+(?:ous|ive|ful|ial|ic|cult) | costly | unsafe )
-      | (?:[cw]ould|may)\ (?:\w+ly\ |also\ |well\ )?
+    rf"""\b(?: might | (?:could|may)\ be\ (?: an? | too | very | \w+(?:ous|ive|ful|ial|ic|cult) | costly | unsafe )
+      | (?:[cw]ould|may) (?<! {_ACTOR} \ \w+ ) \ (?:\w+ly\ |also\ |well\ )?
         (?: affect | attract | become | benefit | cause | create | damage | deter | (?:dis|en)courage | drive | force
-          | harm | have\ (?:\w+\ ){0,3}(?:effect|impact) | lead\ to | mean | pose | prove
+          | harm | have\ (?:\w+\ ){{0,3}}(?:effect|impact) | lead\ to | mean | pose | prove
           | result | undermine | worsen )
-      | could (?<! \b(?: \p{Lu}\S* | s?he | they | we | clerk | club | council | committee | group | school
-                       | \w+(?:[eo]r|ant|dent)s? ) \ could )                        # only people are given permission
+      | could (?<! (?: {_ACTOR} | \b\w+(?:[eo]r|ant|dent)s? | \bthe\ (?:\w+\ )?\w+ ) \ could )  # not a permission
         \ (?! be\b | not | go | proceed | start | continue | wait | follow | stay | remain | use | hold | have | take )
         \w+ )\b""",
     regex.VERBOSE,
@@ -313,9 +314,11 @@ def _continues_account(verb: Predicate, sentence: str, before: str) -> bool:
         return True
     if "public meeting" in before:  # it takes decisions of its own
         return True
+    if any(is_dated(earlier) and _ELSEWHERE.search(earlier) for _, earlier in sentences(before)):
+        return True  # "At the last meeting, ..."
     previous = last_sentence(before)
     follows_mention = _ELSEWHERE.search(previous) is not None
-    return follows_mention and (verb.verb == "decide" or is_dated(previous))  # "At the last meeting, ..."
+    return follows_mention and (verb.verb == "decide" or not _PERFECT_TENSE.search(previous))
 
 
 def statements(text: str) -> Iterator[tuple[int, str]]:

@@ -18,7 +18,8 @@ MAX_DAYS_TO_NEXT_MEETING = 730  # a later date has a misprinted year
 
 _BEGAN = regex.compile(
     r"""
-    \b(?: meeting,?\s+ (?:(?:was|having)\s+)? (?:started|commenced|opened|began|convened)  # The meeting began
+    \b (?<! (?:last|previous)\s )
+      (?: meeting,?\s+ (?:(?:was|having)\s+)? (?:started|commenced|opened|began|convened)  # The meeting began
         | (?<!re-) (?:opened|started|commenced) \s (?:the\s)? (?:meeting|proceedings)      # She opened the meeting
         | declared \s (?:the\smeeting\s)? open (?<=meeting.{0,20})
         | welcomed \s \w+ \s to\sthe\smeeting (?=\sat\s\d)
@@ -27,6 +28,7 @@ _BEGAN = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_REMARK = regex.compile(r"\b(?:that|who|said|would|will)\b")  # a time after it is that of something else
 _ENDED = regex.compile(
     r"""
     (?: \b(?:and|then)      # was adjourned from 1.00 pm to 1.45 pm and ended at 4.00 pm
@@ -68,7 +70,9 @@ def start_time(text: str) -> dt.time | None:
     began = _BEGAN.search(text)
     if began is None:
         return None
-    sentence = text[: sentence_end(text, began.end())]
+    end = sentence_end(text, began.end())
+    remark = _REMARK.search(text, began.end(), end)
+    sentence = text[: remark.start() if remark else end]
     after = (found for found in find_meeting_times(sentence) if found.end > began.end())
     return next((found.time for found in after if not _ENDED.search(text, began.end(), found.start)), None)
 

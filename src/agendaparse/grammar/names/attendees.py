@@ -9,6 +9,7 @@ from itertools import islice, pairwise, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
+from agendaparse.grammar.meetings.venues import ONLINE
 from agendaparse.grammar.names.boundaries import is_one_long_name, tokenise
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, parse_people
@@ -16,7 +17,7 @@ from agendaparse.grammar.names.person import is_job_title, is_listed_member, nam
 from agendaparse.grammar.names.shared_words import write_out
 from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.titles import CHAIR, PRESIDER, VICE
-from agendaparse.grammar.names.words import HONORARY, SECOND_SURNAMES
+from agendaparse.grammar.names.words import HONORARY, PRINCIPAL_COUNCILS, SECOND_SURNAMES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import cached
 
@@ -42,9 +43,15 @@ _MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," br
     (?: (?= (?P<post> {VICE}? (?:{CHAIR}|Clerk|{HONORARY}) ) )
       | [ ] (?! {PRESIDER}|Clerk|{HONORARY} ) (?= \p{{Lu}}\p{{Ll}}+ (?:,|\sand\s) ) )"""
 )
-_SPACED_HYPHEN = regex.compile(  # "Cllr A Ash – Elm,"
-    r"(?<=\p{Lu}[\p{L}.]* \p{Lu}\p{Ll}+) [-–] (?=(?P<word>\p{Lu}\p{Ll}+)(?:[,;]| and | \(|\.?$))"
+_SPACED_HYPHEN = regex.compile(  # "Cllr A Ash – Elm,"; at the end of a list, the word is more often a ward or a note
+    r"(?<=\p{Lu}[\p{L}.]* \p{Lu}\p{Ll}+) [-–] (?=(?P<word>\p{Lu}\p{Ll}+)"
+    rf"(?:[,;]| and | \(|(?<= (?:{SECOND_SURNAMES}))\.?$))"
 )
+_ATTENDANCE_NOTE = regex.compile(
+    rf"""(?ix) {ONLINE} | late | part | absent | excused | away | abroad | holidays? | vacation | ill | unwell | sick
+    | hospital | medical | personal | family | \w+ness | \w{{5,}}ing | working"""
+)
+_HAS_WARD = regex.compile(rf"(?i)\b(?:ward|{'|'.join(PRINCIPAL_COUNCILS)}) [^,;]*$")  # "District Cllr A Ash"
 _SUBJECT_OF_POST = regex.compile(r"[^,]*\s(?:of|for|Council)\s")
 _CHAMBER_OR_REMOTE = (("C",), ("R",))  # as the first note
 _INITIAL = regex.compile(r"\p{Lu}\.?")
@@ -82,6 +89,8 @@ def _with_surname_joined(text: str) -> str:
     """Close the only dash in a line of several names, if the one word after it can be the rest of a surname."""
     dash = _SPACED_HYPHEN.search(text) if text.count(" - ") + text.count(" – ") == 1 else None
     if dash is None or "\n" in text or tokenise(dash["word"]).classes != "N" or is_party(dash["word"]):
+        return text
+    if _ATTENDANCE_NOTE.fullmatch(dash["word"]) or _HAS_WARD.search(text, 0, dash.start()):
         return text
     people = parse_people(text, listed=True)
     if len(people) < 2 or any(person.position and person.position != dash["word"] for person in people):
