@@ -73,6 +73,8 @@ def test_a_front_sheet_is_not_named_by_its_date() -> None:
         ("minutes", "#Draft minutes, subject to approval|#AMBRY|#TOWN COUNCIL", "AMBRY TOWN COUNCIL"),
         ("minutes", "#MINUTES OF THE|#MEETING AT|#THE HALL", "MINUTES OF THE MEETING AT THE HALL"),
         ("minutes", "#Minutes of the Parks and Trees|#Committee", "Minutes of the Parks and Trees Committee"),
+        ("minutes", "#MEETING HELD AT ST. ANNE'S HALL", "MEETING HELD AT ST. ANNE'S HALL"),
+        ("minutes", "Parks Panel|#Agenda", "Parks Panel"),
         ("front_sheet", "#Public Document Pack|#Clerk: Jo Fir, 01632 960123|#AGENDA", "AGENDA"),
         ("front_sheet", "#The public are welcome at the meeting|Parks Committee", "Parks Committee"),
         ("minutes", "Ambry Town Council|The minutes of the meeting held in May had been sent", "Ambry Town Council"),

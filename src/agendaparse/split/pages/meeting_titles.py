@@ -17,7 +17,7 @@ from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.labels import line_field
 from agendaparse.grammar.reports.title_lines import is_department_name, line_kind
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import sentence_end
 from agendaparse.split.pages.first_pages import running_heads
 
 NO_LEVEL = 9  # ranks below every heading level
@@ -121,6 +121,8 @@ def _above_business(page: PageLayout, *, is_minutes: bool) -> list[Block]:
     for block in islice(blocks_in(page.items), MAX_BLOCKS):
         if (blocks and block.numeral == "1" and _is_item(block)) or (is_minutes and starts_present_list(block.text)):
             break
+        if is_minutes and block.text.lower() == "agenda":  # notes that were typed into the agenda
+            continue
         if block.text and not (blocks and _is_item(block)):
             blocks.append(block)
     return blocks
@@ -135,7 +137,7 @@ def _first_sentence(text: str) -> str:
     """A title without the text that ran into it."""
     text = _AFTER_TITLE.split(text, maxsplit=1)[0]
     if ". " in text:
-        _, text = next(iter(sentences(text)))
+        text = text[: sentence_end(text.replace(" ST. ", " St. "), 0)]  # "HELD AT ST. ANNE'S HALL"
     return text.rstrip(" ,:-–")
 
 
