@@ -16,8 +16,8 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import LABELS, REPORT_OF, Field
 from agendaparse.grammar.reports.labels import (
     labels_responsible_officer,
-    line_field,
     possible_label,
+    quick_label_field,
 )
 from agendaparse.grammar.text import contains_any, folded_words
 
@@ -108,7 +108,7 @@ _MARK_OF_FIELD: dict[Field | None, Mark] = {"author": Mark.AUTHOR, "report_autho
 _DECIDED_STEMS = ("ED", "was ")
 _DECIDED = regex.compile(r"RESOLVED|AGREED|CARRIED|was (?:carried|resolved)\b(?! out| forward| over)")
 _LATER_PAGE = regex.compile(r"[-–—,|] page (?!1\b)\d{1,3}(?: of \d{1,3})?$", regex.I)  # ends a running head
-_POST = regex.compile(r"(?<!lead )(?:officer|director)$", regex.I)
+_POST = regex.compile(r"(?<!lead |reporting )(?:officer|director)$", regex.I)
 _MINUTE_WORDING = regex.compile(
     rf"""^recommended\ (?:that|to)\b
     | \b(?:was|were)\ (?:noted|discussed|recommended)\b
@@ -132,6 +132,8 @@ def marks_in(text: str) -> set[Mark]:
         marks.add(mark)
         if mark is Mark.WRITER:
             marks.add(Mark.AUTHOR)
+        elif mark is Mark.SUBJECT and line.lower().startswith("report on"):
+            marks.add(Mark.REPORT_HEADING)
     elif contains_any(text, _DECIDED_STEMS) and _DECIDED.search(text):
         marks.add(Mark.DECISION)
     elif ". It is recommended that" in text:
@@ -156,7 +158,7 @@ def _label_mark(line: str) -> Mark | None:
     label = possible_label(line)
     if not label:
         return None
-    field = line_field(line)
+    field = quick_label_field(label)
     if field in _MARK_OF_FIELD:
         return _MARK_OF_FIELD[field]
     if label != line and labels_responsible_officer(label):

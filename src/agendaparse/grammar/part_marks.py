@@ -157,6 +157,7 @@ def _label_at_end(text: str) -> str:
     return next((label for label in labels if label[:1].isupper() and _is_label(label)), "")
 
 
+@cached(maxsize=512)  # the same few words come before most colons
 def _is_label(words: str) -> bool:
     return words.lower() in ("members", "membership") or not _LABELS.isdisjoint(marks_in(f"{words}:"))
 

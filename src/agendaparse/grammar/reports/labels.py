@@ -217,7 +217,12 @@ def possible_label(line: str) -> str:
 
 def line_field(line: str) -> Field | None:
     """The field of a line such as "Subject: Fees" or "Subject". Unlike `read_label`, it is cheap for any line."""
-    label = possible_label(line)
+    return quick_label_field(possible_label(line))
+
+
+@cached(maxsize=1024)  # the split and the checks read the same lines
+def quick_label_field(label: str) -> Field | None:
+    """`label_field` for words that are seldom a label. It tests the first word before the rest."""
     return label_field(label) if label and _may_start_with_label(label) else None
 
 

@@ -37,14 +37,13 @@ class Marks:
         self.lines = lines
         self.items = lines.items
         self.of = [_marks_of(item) for item in lines.items]
-        for at in filter(self._is_title_like_author, range(len(self.items))):
-            self.of[at] = {Mark.REPORT_TOPIC}
+        for at, marks in enumerate(self.of):
+            if Mark.AUTHOR in marks and self._is_title_like_author(at):
+                self.of[at] = {Mark.REPORT_TOPIC}
         self._lines_with = group_pairs((mark, at) for at, marks in enumerate(self.of) for mark in marks)
 
     def _is_title_like_author(self, at: int) -> bool:
         """Whether a line such as "Report of the Harbour Panel" is a title, because the author is named below it."""
-        if Mark.AUTHOR not in self.of[at]:
-            return False
         text = self.items[at].text
         if ":" in text or not starts_with_report_of(text) or has_job_word(text):
             return False
