@@ -44,7 +44,7 @@ def test_every_author_label(label):
 
 
 @alone_and_in_a_pack
-@pytest.mark.parametrize("label", [label for label in LABELS["title"] if "author" not in label])
+@pytest.mark.parametrize("label", LABELS["title"])
 def test_every_title_label(label, before):
     assert reports(f"{before}{label.capitalize()}: Bandstand Repairs\nAuthor: Town Clerk{TEXT}{ADVICE}") == EXPECTED
 
@@ -56,6 +56,17 @@ def test_every_label_is_a_field_of_the_title_block(field, before):
     for label in map(str.capitalize, LABELS[field]):
         text = f"{before}Report title: Bandstand Repairs\n{label}: Quay\nReport writer: Town Clerk{TEXT}{ADVICE}"
         assert [report.header.get(label) for report in agendaparse.parse_text(text).reports] == ["Quay"], label
+
+
+@pytest.mark.extended
+@alone_and_in_a_pack
+@pytest.mark.parametrize("field", ["appendices", "background_papers", "purpose"])
+def test_every_label_of_a_section_fills_its_field(field, before):
+    value = "To mend the quay" if field == "purpose" else "Survey of the quay"
+    for label in map(str.capitalize, LABELS[field]):
+        text = f"{before}Report title: Bandstand Repairs\nAuthor: Town Clerk\n{label}: {value}{TEXT}{ADVICE}"
+        (report,) = agendaparse.parse_text(text).reports
+        assert value in report.model_dump_json(include={field}), label
 
 
 @alone_and_in_a_pack
@@ -97,6 +108,27 @@ def full_report(title, more=""):
 def test_a_subheading_with_the_title_of_another_report_starts_none(label):
     first = full_report("Bandstand Repairs", f"Tree Planting\n{label}: Jo Fir{TEXT}")
     assert reports(FRONT + first + full_report("Tree Planting")) == [*EXPECTED, ("Tree Planting", "Town Clerk")]
+
+
+@pytest.mark.parametrize(
+    ("heading", "title"),
+    [("Tree Planting\nLead officer: Jo Fir", "Tree Planting"), ("Report on: Dog Bins\nBy: Jo Fir", "Dog Bins")],
+)
+def test_a_report_on_another_template_needs_no_recommendation(heading, title):
+    found = reports(FRONT + full_report("Bandstand Repairs") + heading + TEXT)
+    assert [title for title, _ in found] == ["Bandstand Repairs", title]
+
+
+def test_a_completed_form_is_a_report_when_it_is_published_alone():
+    form = """| Impact Screening | |
+|---|---|
+| Name of assessment | Tree Felling |
+| Responsible Officer | Di Yew |
+| Responsible Director | Jo Fir |
+| Which groups of people are affected? | Older people who walk in the park |
+| Is there evidence of the impact on protected groups? | No |
+"""
+    assert reports(form) == [("Tree Felling", "Jo Fir")]
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.runtime.properties import cached_property
@@ -153,6 +154,13 @@ class KindEvidence:
         if not _is_mostly_tables(self.paper) or self._is_titled_plan:
             return False
         return not self._has_rag_table and bool(self._report and self._report.tables)
+
+    @property
+    def is_completed_form(self) -> bool:
+        """Whether the paper is mostly a grid of labels and answers, which give a report's title and other parts."""
+        if not _is_mostly_tables(self.paper) or self._has_rag_table or self._report is None:
+            return False
+        return self.is_report and "title" in map(label_field, self._report.title_block.header)
 
     def _support(self, kind: SectionKind) -> float:
         """How much of the structure of a kind the paper has, from 0 to 1."""
@@ -311,6 +319,8 @@ def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: b
             return "report"
         return "work_plan" if evidence.has_plan else "other"
     if kind in ("appendix", "other") and evidence.is_data_tables:
+        return "report"
+    if kind == "other" and evidence.is_completed_form:
         return "report"
     if kind == "front_sheet" and not has_agenda and not evidence.names_body:
         return "other"  # a poster has a date, a time and a venue too

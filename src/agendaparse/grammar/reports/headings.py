@@ -79,7 +79,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("purpose", "issue|decision", "for", ""),
     ("reason", "reason rheswm|need angen", "the for a decision y dros yr am benderfyniad", ""),
     ("purpose", "purpose", "the of this report paper item", "and or ("),
-    ("purpose", "aim reason why what about pwrpas", "the for of is this report paper yr adroddiad", "necessary"
+    ("purpose", "aim reason why what about pwrpas diben", "the for of is this report paper yr adroddiad", "necessary"
      " needed being"),
     ("background_papers", "background|paper document documentation reading material reference", "the following list"
      " schedule source of and accessible supporting information public published statutory", "( - and used relied"
@@ -126,8 +126,8 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
 """Rows for `Phrases`: a kind of section, required words, optional words, and words that any may follow."""
 ONE_WORD_HEADINGS = (
     "content index cynnwys reason rationale justification recommendation recommended argymhelliad argymhellion"
-    " summary synopsis precis abstract crynodeb purpose appendix appendices annex annexe annexure attachment"
-    " enclosure atodiad atodiadau contact author implication goblygiadau impact"
+    " summary synopsis precis abstract crynodeb purpose pwrpas diben appendix appendices annex annexe annexure"
+    " attachment enclosure atodiad atodiadau contact author implication goblygiadau impact"
 )
 """Words that are a heading by themselves."""
 
@@ -256,6 +256,8 @@ def read_heading(text: str) -> HeadingText | None:
     rest = _LAW.sub("", plain) if contains_any(plain.lower(), ("section", "government")) else plain
     rest = plain if rest == plain else rest.strip(" :()–-") or "background papers"
     kind = _KINDS.read(words_of(rest))
+    if kind == "contacts" and rest.lower().startswith("report title"):  # not a job title: "Report title and author"
+        return None
     if _GROUP_HEADING.fullmatch(rest):
         kind = "implications"
     elif kind is None and _IMPLICATION_HEADING.fullmatch(rest):

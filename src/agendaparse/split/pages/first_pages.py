@@ -48,6 +48,7 @@ MAX_SLIDE_WORDS = 90  # on an average page of a presentation
 MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
+_RECOMMEND = regex.compile(r"(?:\d+\W*)?R(?i:ecommend(?:ation|ed)s?)\b")  # in lower case, it continues a sentence
 _NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
 SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
@@ -215,7 +216,7 @@ def has_report_wording(pages: Sequence[PageLayout]) -> bool:
     texts = _texts_for_labels(first) if first else []
     if label_count(texts) < FEW_LABELS:
         return False
-    return any(starts_with_report_of(text) or _recommends(text) for text in texts)
+    return any(starts_with_report_of(text) or _RECOMMEND.match(text) or _recommends(text) for text in texts)
 
 
 def is_short_report(page: PageLayout) -> bool:

@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from agendaparse.grammar.paper_lines import Feature
 from agendaparse.grammar.paper_marks import Mark, is_worded_as_minute, marks_in, without_prefix
-from agendaparse.grammar.reports.labels import labels_responsible_officer, possible_label
 from agendaparse.split.candidates import PAGE_LINES
 from agendaparse.split.second_pass.headings import Heading
 from agendaparse.split.second_pass.marks import Marks, Titles, texts_of
@@ -212,16 +211,12 @@ def _is_next_report(site: Site) -> bool:
 
 
 def _is_subheading(site: Site) -> bool:
-    """A bare title in mid-page, under a report's "Title:", not on its template and with no second recommendation."""
+    """A bare title in mid-page, between a report's "Title:" and its recommendation, and not on its template."""
     if Mark.SUBJECT not in site.paper.marks or site.heading.is_named or site.starts_page:
         return False
     if site.titles.repeated_by(site.heading.first) is None:  # it has a letterhead
         return False
-    if _has_same_author_label(site):
-        return False
-    if site.below(Mark.RECOMMENDATION):
-        return not site.above(Mark.RECOMMENDATION)
-    return any(labels_responsible_officer(possible_label(text)) for text in _text(site.marks, site.heading))
+    return site.below(Mark.RECOMMENDATION) and not (site.above(Mark.RECOMMENDATION) or _has_same_author_label(site))
 
 
 def _is_headed_alike(site: Site) -> bool:
