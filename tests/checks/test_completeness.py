@@ -280,6 +280,21 @@ def test_statuses_outside_any_table_are_reported():
     assert_reported(with_fault(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
 
 
+@pytest.mark.parametrize(("cited_bottom", "count"), [(200, 1), (260, 0)], ids=["left out", "joined"])
+def test_rated_rows_left_out_under_a_rag_table_are_reported(cited_bottom, count):
+    def place(top, bottom):
+        return [{"page": 1, "bbox": [50, top, 500, bottom]}]
+
+    data = result(RAG)
+    blocks = data["sections"][0]["blocks"]
+    blocks[-1]["table"]["where"] = place(100, 200)
+    rest = {"columns": [], "rows": [["T9", "Hedges laid", "June", "Green"]], "where": place(210, 260)}
+    blocks.append(blocks[-1] | {"table": rest})
+    data["rag_tables"][0]["where"] = place(100, cited_bottom)
+    found = check_completeness(AgendaPack.model_validate(data))
+    assert sum("Hedges laid" in diagnostic.message for diagnostic in found) == count
+
+
 def with_blocks_added(text, *blocks):
     return with_fault(text, "sections.0.blocks", [*result(text)["sections"][0]["blocks"], *blocks])
 

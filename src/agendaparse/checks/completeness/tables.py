@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import about, implausible, missing_fields, quoted
 from agendaparse.checks.completeness.values import MIN_ODD_TITLES
@@ -14,6 +15,7 @@ from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MIN_STATUS_CELLS = 3
+MIN_RATED_ROW_CELLS = 4  # a row of a key or of totals has fewer
 MAX_STATUS_CHARS = 20
 MAX_MEASUREMENT_WORDS = 8
 MIN_LOOSE_STATUSES = 4  # a key has three
@@ -108,6 +110,7 @@ def _check_unclaimed_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
     for section in pack.sections:
         tables = [block.table for block in section.blocks if block.table is not None]
         yield from _check_status_tables(tables, claimed_pages)
+        yield from _check_last_parts(section, pack.rag_tables)
         loose = [] if pack.rag_tables else _loose_statuses(section)
         labelled = _labelled_statuses(section, claimed_pages)
         if len(loose) >= MIN_LOOSE_STATUSES or len(labelled) >= MIN_STATUS_CELLS:
@@ -132,6 +135,31 @@ def _check_status_tables(tables: Sequence[Table], claimed_pages: set[int | None]
             header = quoted(" | ".join(table.columns or table.rows[0]))
             message = f"A table with statuses gave no RAG rows: {header}."
             yield Diagnostic(code="table-unclaimed", message=message, where=table.where)
+
+
+def _check_last_parts(section: Section, rag_tables: Sequence[RagTable]) -> Iterator[Diagnostic]:
+    """Report the rated rows directly under a RAG table that were not joined to it, because their columns differ."""
+    for above, block in pairwise(section.blocks if rag_tables else ()):
+        if above.table is None or block.table is None or any(block.table.columns):
+            continue
+        rated = list(filter(_is_rated_row, block.table.rows))
+        if rated and _is_cited(above.table, rag_tables) and not _is_cited(block.table, rag_tables):
+            message = f"Rows with a status under a RAG table were not read, from {quoted(' | '.join(rated[0]))}."
+            yield Diagnostic(
+                code="table-unclaimed", message=message, where=block.where, counts={"statuses": len(rated)}
+            )
+
+
+def _is_rated_row(row: Sequence[str]) -> bool:
+    texts = list(filter(None, row))
+    return len(texts) >= MIN_RATED_ROW_CELLS and sum(bool(_COLOUR.fullmatch(text)) for text in texts) == 1
+
+
+def _is_cited(table: Table, rag_tables: Sequence[RagTable]) -> bool:
+    """Whether a RAG table's box is level with the middle of a printed table, on any of its pages."""
+    middles = {where.page: (where.bbox[1] + where.bbox[3]) / 2 for where in table.where if where.bbox}
+    citations = (where for rag_table in rag_tables for where in rag_table.where if where.page in middles)
+    return any(where.bbox and where.bbox[1] <= middles[where.page] <= where.bbox[3] for where in citations)
 
 
 def _loose_statuses(section: Section) -> list[SectionBlock]:
