@@ -198,3 +198,15 @@ def test_numbers_in_the_agenda_text_are_not_rows():
 def test_minutes_taken_out_of_order():
     pack = agendaparse.parse_text(HEADER + with_numbers("41.\n\n", "44.\n\n", "42.\n\n"))
     assert [item.number for item in pack.minutes[0].items] == ["41", "44", "42"]
+
+
+def test_typed_agenda_with_the_same_words_keeps_its_heading():
+    text = "Ambry Town Council\nPier Committee\n4 June 2030\nAgenda\nVenue: Town Hall\nItems\n1. Apologies\n2. Lamps"
+    meeting = agendaparse.parse_text(text).meeting
+    assert (meeting.committee, str(meeting.date)) == ("Pier Committee", "2030-06-04")
+
+
+def test_typed_minutes_with_the_same_heading_are_no_agenda():
+    top = "Minutes\nCabinet - Tuesday 4 June 2030 7.00 pm\nItems\n"
+    (minutes,) = agendaparse.parse_text(top + "1. Apologies\nNone.\n2. Lamps\nIt was agreed that they be lit.").minutes
+    assert len(minutes.items[1].resolutions) == 1

@@ -75,7 +75,8 @@ def read_copied_page(items: Sequence[Item]) -> CopiedPage | None:
     if parts is None or not _fits_template(parts, has_heading=top is not None):
         return None
     site = [*menus, *parts.footer]
-    if holds_paper(site) or _has_several_meetings(items):
+    has_attendance = any(starts_present_list(item.text) for item in menus)
+    if has_attendance or holds_paper(site) or _has_several_meetings(items):
         return None
     header = list(_as_saved(parts.header))
     page = MeetingPage()
@@ -144,7 +145,16 @@ def _fits_template(parts: _Parts, *, has_heading: bool) -> bool:
     if parts.header and not (has_heading or has_caption or has_files_and_minutes):
         return False
     marked_rows = [row for row in parts.rows if any(is_template_text(item.text) for item in row.content)]
+    if not marked_rows and not any(map(_is_template_header, parts.header)):
+        return False  # anybody may type "Agenda", "Venue:" and "Items"
     return sum((has_heading, has_caption, len(marked_rows))) >= MIN_SIGNS
+
+
+def _is_template_header(item: Item) -> bool:
+    """Whether an item above the rows is one of the system's links, or the header of its table."""
+    if _is_caption(item):
+        return item.text not in ("Items", "Item", "Eitemau")
+    return bool(_HEADER_LINK.match(item.text) or _DIRECTIONS.search(item.text))
 
 
 def _as_saved(header: Sequence[Item]) -> Iterator[Item]:
