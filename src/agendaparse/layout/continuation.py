@@ -76,9 +76,9 @@ def completes_broken_word(segment: Segment, paragraph: OpenParagraph) -> bool:
     last = paragraph.segments[-1]
     if not segment.text or not _same_edge(segment.box.x0, paragraph.left):
         return False
-    if is_on_grid(segment) and not segment.text[0].isdecimal() and split_label(segment.text)[0] is not None:
-        return False  # "Finance – / (a) To approve": plain text may have lost the indent of a list
     if _ENDS_IN_DASH.search(last.text[-3:]) or _is_split_address(last.text, segment.text):
+        if is_on_grid(segment) and not segment.text[0].isdecimal() and split_label(segment.text)[0] is not None:
+            return False  # "Finance – / (a) To approve": plain text may have lost the indent of a list
         return last.runs[-1].style.bold == segment.runs[0].style.bold
     if last.text.endswith("/") and " " not in last.text + segment.text and is_reference_number(segment.text):
         return True  # a minute number in a narrow column: "CAB/", then "12/31"

@@ -169,3 +169,43 @@ def test_repairs(repair, text, expected):
 )
 def test_text_that_needs_no_repair(repair, text):
     assert repair(text) == text
+
+
+@pytest.mark.parametrize("line", ["NONE", "NOTED", "RESOLVED THAT THEY BE LET", "TUESDAY 2 JULY 2030", "PART II"])
+def test_complete_line_is_not_the_rest_of_a_title(line):
+    title = "LETTING OF THE KIOSKS BESIDE THE NORTH STAGE"
+    assert titles(minutes_of(f"{PRESENT}1. {title}\n{line}\n2. LAMPS\n{PROSE}").items) == f"1 {title}; 2 LAMPS"
+
+
+@pytest.mark.parametrize("line", ["It is recommended that they be let.", "Di Yew, Director of Finance"])
+def test_complete_line_is_not_the_rest_of_a_subject(line):
+    text = f"Report to: Cabinet\nSubject: Letting the Northern Kiosks in 2031\n{line}\n\nBackground\n{PROSE}"
+    assert agendaparse.parse_text(text).reports[0].title == "Letting the Northern Kiosks in 2031"
+
+
+def test_number_at_the_top_of_a_page():
+    assert with_labels_joined("1.\nLamps\n\f2.\nKiosks\n\f3\nRents") == "1. Lamps\n\f2. Kiosks\n\f3\nRents"
+
+
+def test_title_that_wraps_before_its_year():
+    title = "Ambry Pier and Promenade Trust, Lighting and Kiosk Letting Annual Report"
+    headings = ("Apologies\n(Item 1)", f"{title}\n2029/2030\n(Item 2)", "Kiosks\n(Item 3)")
+    minutes = minutes_of(PRESENT + "".join(f"\n{heading}\n{PROSE}" for heading in headings))
+    assert minutes.items[1].title == f"{title} 2029/2030"
+
+
+def test_count_of_votes_is_no_item_number():
+    minutes = minutes_of(f"{PRESENT}\n1. Lamps\n{PROSE}\nFor:\n\n7\n\nAgainst:\n\n2\n\n2. Kiosks\n{PROSE}")
+    assert "Against: 2" in [paragraph.text for paragraph in minutes.items[0].paragraphs]
+
+
+def test_number_of_a_heading_before_lettered_clauses():
+    clauses = "1.\n\n(a)\n\nthat the pier be let;\n\n(b)\n\nthat it be lit.\n"
+    text = f"Report to: Cabinet\nSubject: Pier\nRecommendation:\n\n{clauses}\nSummary\n\n{PROSE}"
+    (recommendation,) = agendaparse.parse_text(text).reports[0].recommendations
+    assert recommendation.text == "(a) that the pier be let; (b) that it be lit."
+
+
+def test_title_with_a_colon_does_not_take_the_next_title():
+    text = f"{SUMMONS}\nApologies:\n\n2\n\nLamps: Repairs\n\n3\n\nKiosks\n\n4\n\nRents\n"
+    assert titles(agendaparse.parse_text(text).agenda).endswith("2 Lamps: Repairs; 3 Kiosks; 4 Rents")

@@ -58,15 +58,21 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
         if below == row + 1 and is_date_split(words, lines[below].strip()):
             continue
         is_usual = read_heading(words.removesuffix(".")) is not None or is_opening_heading(words)
-        after_gap = above is None or row - above > 1 or above in found or GROUP_HEADING.fullmatch(lines[above])
+        after_gap = above is None or row - above > 1 or above in found or _heads_group(lines[above])
         after_sentence = above is not None and ends_clause(lines[above])
         starts_block = after_gap or (after_sentence and (is_usual or label is not None))
         if starts_block and _heads_next_line(label, is_usual, lines[below], margins[row] - _printed_end(lines[row])):
             found.add(row)
     for index, row in enumerate(filled):
         if _ITEM_NOTE.fullmatch(lines[row].strip()):
-            found.update(_title_above(lines, filled[max(index - MAX_LINES, 0) : index]))
+            title = _title_above(lines, filled[max(index - MAX_LINES, 0) : index])
+            found.update(range(min(title, default=row), row))  # a last line "2030/2031" resembles a page number
     return found
+
+
+def _heads_group(line: str) -> bool:
+    """Whether a line is the whole heading of a group of items, such as "EXEMPT ITEMS". A long one may wrap."""
+    return len(line.split()) < MIN_WORDS and GROUP_HEADING.fullmatch(line) is not None
 
 
 def _is_row_of_amounts(line: str, above: str, below: str) -> bool:

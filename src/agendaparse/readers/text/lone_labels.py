@@ -19,7 +19,7 @@ def is_lone_label(line: str) -> bool:
 
 def with_labels_joined(text: str) -> str:
     """A text with each lone number before the line below it. PyMuPDF starts a new line at the gap between them."""
-    lines = text.split("\n")
+    lines = text.replace("\f", "\f\n").split("\n")
     texts = ["", *(line.strip(" \xa0") for line in lines), ""]
     lone = {row: texts[row + 1] for row in range(len(lines)) if _labels_next_line(*texts[row : row + 3])}
     if len(lone) < MIN_LONE_LABELS:
@@ -30,11 +30,13 @@ def with_labels_joined(text: str) -> str:
         if not label.isdecimal() or bare & {int(label) - 1, int(label) + 1}:  # otherwise it may be a quantity
             lines[row + 1] = f"{label} {lines[row + 1].lstrip()}"
             joined.add(row)
-    return "\n".join(line for row, line in enumerate(lines) if row not in joined)
+    return "\n".join(line for row, line in enumerate(lines) if row not in joined).replace("\f\n", "\f")
 
 
 def _labels_next_line(above: str, line: str, below: str) -> bool:
     if not below or "\f" in below or not is_lone_label(line) or NUMBER.fullmatch(below) or NUMBER.fullmatch(above):
+        return False
+    if line.isdecimal() and above.endswith("\f"):  # the number of the page
         return False
     if line.endswith(":"):
         return label_field(line[:-1]) == "title" and ":" not in below

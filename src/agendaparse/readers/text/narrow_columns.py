@@ -6,12 +6,19 @@ Their lines stop well before the margin, so layout would take each for a line th
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import pairwise, takewhile
+from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.debates.decisions import opening_cue
+from agendaparse.grammar.debates.motion_lines import parts_of
+from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
+from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.labels import read_label
+from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
 
@@ -23,7 +30,7 @@ FULL_SHARE = 0.85  # of the longest line of a title, which each line would have 
 
 _PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
 _ITEM_NOTE = regex.compile(r"\(Item \w+\)")
-_DESCRIPTION = regex.compile(r"(?:To|The|A|An|This|Members|Reports?|See|Please) \p{Ll}")
+_DESCRIPTION = regex.compile(r"(?:To|The|A|An|It|That|This|Members|Reports?|See|Please|Verbal|Oral) \p{Ll}")
 _PAPER_NUMBER = regex.compile(r" (?=(?:Paper|Report|Agenda Item) No\b[.:]* ?\S*\d\S*$)")
 
 
@@ -72,7 +79,11 @@ def _item_title_lines(lines: Sequence[str], *, has_ranges: bool) -> list[str]:
 
 def _continuation(lines: Sequence[str]) -> list[str]:
     """The lines after the first, until something else starts; empty if there are too many for a title."""
-    rest = list(takewhile(_may_continue_title, lines[1:]))
+    rest = []
+    for above, line in pairwise(lines):
+        if not _may_continue_title(line) or (judge_break(above, line) <= Break.UNKNOWN and _stands_alone(line)):
+            break
+        rest.append(line)
     return rest if len(rest) < MAX_TITLE_LINES else []
 
 
@@ -80,6 +91,13 @@ def _may_continue_title(line: str) -> bool:
     if not line or ":" in line or _PAGE_RANGE.match(line) or _ITEM_NOTE.match(line) or _DESCRIPTION.match(line):
         return False
     return parse_label(line) is None and read_label(line) is None and read_heading(line) is None
+
+
+def _stands_alone(line: str) -> bool:
+    """Whether a line is complete by itself: "NONE", "RESOLVED TO PAY", "PART II", a date, or an officer."""
+    if names_nobody(line) or opening_cue(line) or line == "NOTED" or parts_of(line) or GROUP_HEADING.fullmatch(line):
+        return True
+    return starts_with_date(line) or is_job_title(line.partition(", ")[2])
 
 
 def _fill_column(lines: Sequence[str]) -> bool:

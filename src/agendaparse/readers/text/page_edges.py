@@ -36,7 +36,8 @@ def with_furniture_apart(text: str) -> str:
 
 def _page_numbers(texts: Sequence[str]) -> list[int]:
     """The positions of the page numbers. Bare ones must count the pages from the top or to the bottom of the text."""
-    short = {at: text for at, text in enumerate(texts) if len(text) <= MAX_NUMBER_CHARS}
+    # With a slash, it may be a financial year or the number of a minute.
+    short = {at: text for at, text in enumerate(texts) if len(text) <= MAX_NUMBER_CHARS and "/" not in text}
     bare = {at: parse_int(text) or 0 for at, text in short.items() if text.isdecimal()}
     worded = [at for at, text in short.items() if at not in bare and (bare_page_number(text) or page_stamp(text))]
     if any(below - above < MIN_PAGE_LINES for above, below in pairwise(worded[:-1])):  # a list of contents

@@ -26,6 +26,7 @@ MIN_PROSE_CHARS = 40
 
 _COLUMN_GAP = regex.compile(r"^ {3,}\S|\S {3,}\S")
 _DATE = regex.compile(r"\d{1,2} \p{L}+,? \d{4}\b")  # a date, whose day is not a paragraph number
+_TAKES_NUMBER = regex.compile(r"\bitem\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)  # or a count of votes
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
 
 
@@ -54,7 +55,7 @@ def _is_value_of(label: str, line: str) -> bool:
     """Whether a line that starts with digits is the value of a field: a date, or "12" under "Item number:"."""
     if not label.endswith(":"):
         return False
-    return _DATE.match(line) is not None or (line.isdecimal() and "item" in label.lower().replace(":", "").split())
+    return _DATE.match(line) is not None or (line.isdecimal() and _TAKES_NUMBER.search(label) is not None)
 
 
 def _is_numbered(line: str) -> bool:
@@ -111,6 +112,8 @@ class _Page:
             self.waiting.append(label)
 
     def _add_beside_label(self, group: Sequence[str]) -> None:
+        if len(self.waiting) > 1 and self.waiting[0].endswith(":") and FIELD_LABEL.match(group[0]):
+            self.lines += ("", self.waiting.pop(0))  # the text has its own label, so it belongs to the number
         label = self.waiting.pop(-1 if self._is_clause_before_title(group) else 0)
         self._indent = self._label_width if label.endswith(":") else NUMBER_INDENT_CHARS
         self.lines += ("", label.ljust(self._indent) + group[0])
@@ -118,6 +121,8 @@ class _Page:
 
     def _is_clause_before_title(self, group: Sequence[str]) -> bool:
         """Whether a sentence follows "41.", "2.": it is clause 2 of the minute above, and the title of 41 is later."""
+        if [label.endswith(")") for label in self.waiting] == [False, True] and group[0][0].islower():
+            return True  # "1.", "(a)", "that the pier be let"
         values = [parse_int(label.strip("().")) for label in self.waiting]
         if len(values) != 2 or values[0] is None or values[1] is None:
             return False
