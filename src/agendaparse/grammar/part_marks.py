@@ -44,7 +44,7 @@ _RUN_IN_RECOMMENDATION = regex.compile(
     r"(?<=\.) (?=Recommend|RECOMMEND|It is recommended)|(?<!(?i:officer)) (?=R(?i:ecommendations?)$)"
 )
 _LABELS = frozenset({Mark.AUTHOR, Mark.RECOMMENDATION, Mark.PRESENT})
-_PRESENT_HINTS = ("present", "attend", "sederunt", "presennol")  # a cheap test before `_LIST_LABEL`
+_PRESENT_HINTS = ("present", "attend", "sederunt", "resennol")  # a cheap test before `_LIST_LABEL`
 _CLERK = regex.compile(r"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: to the \w+| (?:and|&) \w+)? ?[:–—-]")
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:

@@ -113,7 +113,7 @@ def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
 
 
 def _may_have_grades(paper: Paper) -> bool:
-    """A quick test that spares most minutes and front sheets the search for RAG tables."""
+    """Whether a table of the paper has grades. Other minutes and front sheets give no rows and no totals."""
     tables = [item for item in paper.items if isinstance(item, Table)]
     texts = (cell.text for table in tables for cell in table.cells)
     return bool(ADDED_HEADERS.added) or any(map(has_traffic_lights, tables)) or any(map(rag_grade, texts))
