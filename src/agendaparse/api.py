@@ -84,6 +84,7 @@ def parse(
         password: The password of an encrypted PDF.
         engine: The PDF text engine: "auto", "pdfium" (which "auto" selects) or the much slower "pdfplumber".
         ocr: Whether to read scanned pages by OCR: "auto" (if it is installed), True (fail if it is not) or False.
+            True also reads again a scan that already has text.
         pages: The PDF pages to read, counted from 1, such as `range(1, 41)`. The default is all pages.
         progress: Called with the number of pages done and the total, which are equal only when the parse has finished.
             A file that is not a PDF counts as one page.

@@ -60,7 +60,7 @@ def check(
 
     Papers of one council with the same main reason form one group, shown with its worst example. The csv, json and
     jsonl formats list every paper that needs review. Papers are parsed first; archives and JSON are only read.
-    The minutes in an archive are also compared with the council's others, and lost records come first.
+    In an archive, minutes that lack something which the council's other minutes have are listed first.
 
     \b
     Examples:

@@ -23,7 +23,7 @@ def remove(
     ],
     yes: Annotated[bool, typer.Option("--yes", "-y", help="Delete without asking.")] = False,
 ) -> None:
-    """Take papers out of an archive for good.
+    """Delete papers from an archive.
 
     This deletes their text, with their identical copies, earlier versions, corrections and model answers. It lists
     these and asks first. The source files are not touched. If it is interrupted, run the same command again.

@@ -58,7 +58,9 @@ def search(
         Path | None,
         typer.Option("--review", metavar="PATH", help="Write a review page that opens at the first hit."),
     ] = None,
-    near: Annotated[bool, typer.Option("--near", help="Add near matches to CSV, JSON and --since-run too.")] = False,
+    near: Annotated[
+        bool, typer.Option("--near", help="Include near matches, which CSV, JSON and --since-run otherwise omit.")
+    ] = False,
 ) -> None:
     """Search an archive's text. Decisions come first, and hits are grouped by item.
 

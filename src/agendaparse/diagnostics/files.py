@@ -61,7 +61,7 @@ ENTRIES = (
     CatalogueEntry(
         "pages-skipped",
         "info",
-        "Only the requested pages were read.",
+        "Only the requested pages were read. This code is reserved: `parse` does not report it.",
         "Parse without a page limit.",
     ),
     CatalogueEntry(

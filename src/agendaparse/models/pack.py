@@ -92,7 +92,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
     )
     work_plans: tuple[WorkPlan, ...] = Field(default=(), description="Work programmes and forward plans.")
     sections: tuple[Section, ...] = Field(
-        default=(), description="How the document was split: every page in exactly one section."
+        default=(), description="The papers of the document, in order. Two may share a page."
     )
     diagnostics: tuple[Diagnostic, ...] = Field(
         default=(), description="Everything that was uncertain, repaired or inconsistent."

@@ -178,7 +178,7 @@ class Report(MarkdownMixin, WithRecordTuples, Record):
 
     @checks_types()
     def implication(self, kind: str) -> Implication | None:
-        """Find an implication by its printed heading.
+        """Find an implication by a word of its heading, such as "financial".
 
         Args:
             kind: The heading or any part of it, in any case ("Legal").
