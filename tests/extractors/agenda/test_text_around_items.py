@@ -22,6 +22,11 @@ def test_the_line_below_the_last_title(line, is_joined):
     assert agendaparse.parse_text(text).agenda[2].title.endswith(line) == is_joined
 
 
+def test_a_heading_above_the_first_item_gives_the_kind_of_meeting():
+    lines = ["Annual General Meeting", "1. Rents", "2. Loans", "Seafront", "3. Pier", "4. Huts"]
+    assert agendaparse.parse_text(HEADING + "\n\n".join(f"**{line}**" for line in lines)).meeting.kind == "annual"
+
+
 def test_expected_attendees_are_no_minutes():
     text = f"{HEADING}1. Apologies\n2. Minutes\n3. Pier\n\nAttendees\n\n- Dr Ann Ash\n- Mr Bo Elm\n- Ms Cy Oak"
     assert "part-unclaimed" not in agendaparse.parse_text(text).quality.reasons

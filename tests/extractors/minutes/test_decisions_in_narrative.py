@@ -30,6 +30,7 @@ def decisions(text):
         ("It was agreed that the chapel could borrow the pump.", 1),
         ("It was agreed that the Council would encourage anglers to reply.", 1),
         ("The Clerk met with the mason. It was agreed that he would start in May.", 0),
+        ("On Monday two members met with the mason. Plans were shown. It was agreed to use granite.", 0),
         ("At the last meeting the weir was discussed. Two quotes were seen. It was agreed to mend it.", 0),
     ],
 )

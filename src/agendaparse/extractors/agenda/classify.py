@@ -41,6 +41,7 @@ from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_range
 from agendaparse.grammar.reports.contact_labels import names_contact
 from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
 
 MAX_GROUP_WORDS = 10  # of a heading that is recognised by its style alone
@@ -231,6 +232,8 @@ class EntryClassifier:
         """The heading above the first item and the later ones that are set like it, if there are any."""
         top = self.first - 1
         if top < self.start or not self._may_head_items(top):
+            return set()
+        if fold(self.entries[top].text).endswith(("meeting", "committee")):  # it says who meets, or the kind of meeting
             return set()
         style = (self.entries[top].emphasis, self.entries[top].size)
         above_items = (index - 1 for index in self.numbers if self._may_head_items(index - 1))

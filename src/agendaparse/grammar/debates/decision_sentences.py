@@ -314,8 +314,9 @@ def _continues_account(verb: Predicate, sentence: str, before: str) -> bool:
         return True
     if "public meeting" in before:  # it takes decisions of its own
         return True
-    if any(is_dated(earlier) and _ELSEWHERE.search(earlier) for _, earlier in sentences(before)):
-        return True  # "At the last meeting, ..."
+    mentions = (earlier for _, earlier in sentences(before) if _ELSEWHERE.search(earlier))
+    if any(is_dated(mention) or mention.startswith("On ") for mention in mentions):
+        return True  # "At the last meeting, ...", "On Monday they met with ..."
     previous = last_sentence(before)
     follows_mention = _ELSEWHERE.search(previous) is not None
     return follows_mention and (verb.verb == "decide" or not _PERFECT_TENSE.search(previous))
