@@ -79,11 +79,14 @@ def stacked_headers(header: Sequence[ChunkRow]) -> dict[Interval, str]:
 
 def count_text_header_lines(rows: Sequence[ChunkRow], index: int, wording: Wording) -> int:
     """How many lines of unstyled text, from this one on, are a table's header; 0 if none is."""
+    window = rows[index : index + MAX_HEADER_LINES]
+    if all(len(row.chunks) == 1 for row in window):
+        return 0
     texts = [chunk.text for chunk in rows[index].chunks]
     if any(is_date_or_label(text, wording) for text in texts):
         return len(texts) >= MIN_COLUMNS and (all(map(is_date, texts)) or all(map(wording.is_field_name, texts)))
     header: list[ChunkRow] = []
-    for row in rows[index : index + MAX_HEADER_LINES]:
+    for row in window:
         if not _extends_header(row, header, wording):
             break
         header.append(row)
