@@ -196,7 +196,7 @@ def test_the_timeline_on_the_command_line(archive):
     assert "  decision (resolved): that the wall be rebuilt." in run("timeline", archive.store.url, "wall").stdout
     assert "mention only" in run("timeline", archive.store.url, "cracked").stdout  # a word of the report's text
     events = json.loads(run("timeline", archive.store.url, f"{JULY}|3", "--format", "json").stdout)
-    assert [event["citation"] for event in events][:2] == ["agenda.md", "report.md"]
+    assert [event["citation"] for event in events][:2] == ["agenda.md, line 11", "report.md, lines 1-19"]
     assert "no match" in run("timeline", archive.store.url, "zebra").stderr
 
 
