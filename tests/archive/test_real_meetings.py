@@ -41,7 +41,7 @@ def test_the_notebook_runs_on_separately_published_papers(folder):
     notebook = runpy.run_path(str(ROOT / "docs/notebook.py"))["run"](folder, COLLECTION / "papers")
     outputs = [output.data for cell in notebook.cells for output in cell.get("outputs", ())]
     assert [list(data) for data in outputs].count(["text/html"]) == 10
-    assert sum("image/png" in data for data in outputs) == 2  # a hit, and the plot of an invented indicator
+    assert sum("image/png" in data for data in outputs) == 1  # a hit; these papers have no RAG table to plot
     assert "Kent County Council" in outputs[1]["text/html"]
 
 
