@@ -14,7 +14,7 @@ fi
 # uv, unlike pip, evaluates environment markers for the target platform.
 [ -e "$target/uv/bin/uv" ] || python3 -m pip install -q --target "$target/uv" uv
 "$target/uv/bin/uv" pip install -q --python python3 --python-platform windows --python-version 3.12 --only-binary :all: \
-    --target "$site" -r pyproject.toml --extra all --extra fixtures -c constraints.txt pip hatchling pytest hypothesis jsonschema
+    --target "$site" -r pyproject.toml --extra all --extra fixtures -c constraints.txt pip hatchling pytest hypothesis jsonschema reportlab
 
 cat > "$target/python" <<'END'
 #!/usr/bin/env bash
