@@ -5,6 +5,7 @@
 - Converters choose Markdown heading levels arbitrarily, so only a heading's number gives its level.
 - A pipe table always has a header row, whether or not it was printed in bold.
 - A converter that works from page images (the format "tabs") never sees the file's metadata.
+  It also joins the lines of a cell with spaces, so nothing separates two partners.
 - The positioned markup of `pdftohtml` has text, fonts, links and bookmarks, but no graphics: no cell colours,
   strike-through or alternative text. Its XML also lacks the metadata.
 - Plain text has no superscripts, so a footnote number is joined to the word before it.
@@ -35,6 +36,7 @@ WITHOUT_ICON_OUTLINES = frozenset({"html"})
 WITH_FORCED_HEADERS = frozenset({"pipes"})
 WITHOUT_HEADING_LEVELS = frozenset({"pipes", "tabs", "text"})
 WITHOUT_PROPERTIES = frozenset({"tabs", "text", "placed-xml"})
+WITHOUT_LINES_IN_CELLS = frozenset({"tabs"})
 TEXT_ONLY = frozenset({"text"})
 WITHOUT_GRAPHICS = frozenset({"text", "placed", "placed-xml"})
 SUPERSCRIPTS_TO_DIGITS = str.maketrans("⁰¹²³⁴⁵⁶⁷⁸⁹", "0123456789")
@@ -103,6 +105,9 @@ def comparable(pack: AgendaPack, form: str, not_compared: frozenset[str]) -> Any
         for part in (part for report in plain["reports"] for part in report["content"]):
             if not (part["number"] or "")[:1].isdigit():
                 del part["level"]
+    if form in WITHOUT_LINES_IN_CELLS:
+        for row in (row for table in plain["rag_tables"] for row in table["rows"] if row["partners"]):
+            row["partners"] = row["partners"].replace("; ", " ")
     return without_fields(plain, not_compared)
 
 
