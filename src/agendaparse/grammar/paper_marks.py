@@ -20,6 +20,7 @@ from agendaparse.grammar.reports.labels import (
     quick_label_field,
 )
 from agendaparse.grammar.text import contains_any, folded_words
+from agendaparse.grammar.vocabulary import cached
 
 MAX_CHARS = 200  # of a line that are read
 STEM_CHARS = 80  # at the start of a line, within which a mark has one of `_STEMS`
@@ -120,7 +121,8 @@ _NOT_IN_SUBJECT = frozenset(
 )
 
 
-def marks_in(text: str) -> set[Mark]:
+@cached(maxsize=4096)  # headers and labels recur, and the checks read the lines that the split has read
+def marks_in(text: str) -> frozenset[Mark]:
     """The marks of a line: "Item 2 - Minutes of 4 May" gives `ITEM_HEADING` and `MINUTES_HEADING`."""
     marks = set()
     line = text[:MAX_CHARS]
@@ -140,7 +142,7 @@ def marks_in(text: str) -> set[Mark]:
         marks.add(Mark.RECOMMENDATION)
     if closes_meeting(text):
         marks.add(Mark.CLOSE)
-    return marks
+    return frozenset(marks)
 
 
 def _opening_mark(line: str) -> Mark | None:

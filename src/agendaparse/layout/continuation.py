@@ -87,9 +87,7 @@ def completes_broken_word(segment: Segment, paragraph: OpenParagraph) -> bool:
 
 
 def _continues(line: NextSegment, paragraph: OpenParagraph, started: Sequence[OpenParagraph], margins: Margins) -> bool:
-    if completes_broken_word(line.segment, paragraph):
-        return True
-    return (
+    flows_on = (
         _has_same_style(line, paragraph)
         and _is_aligned(line.segment, paragraph, margins)
         and not _starts_new_block(line, paragraph)
@@ -97,6 +95,7 @@ def _continues(line: NextSegment, paragraph: OpenParagraph, started: Sequence[Op
         and not _follows_bullet(line.segment, paragraph)
         and not _starts_next_row(line.segment, paragraph, started)
     )
+    return flows_on or completes_broken_word(line.segment, paragraph)
 
 
 def _follows_bullet(segment: Segment, paragraph: OpenParagraph) -> bool:

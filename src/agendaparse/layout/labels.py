@@ -31,7 +31,7 @@ def split_label(text: str) -> tuple[str | None, str]:
     return (None, text) if label is not None and not rest and "tem" in label.lower() else (label, rest)
 
 
-@cached(maxsize=1024)
+@cached(maxsize=4096)
 def _split(text: str) -> tuple[str | None, str]:
     label = parse_label(text[:LABEL_SEARCH_CHARS])
     if label is None:

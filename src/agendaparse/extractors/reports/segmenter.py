@@ -241,7 +241,7 @@ class _Segmenter(LabelReader):
 
     def skip_caption(self, index: int, block: Block) -> bool:
         """Leave the title of a table between two recommendations to its table."""
-        if self.section is None or not is_heading(block):
+        if self.section is None or self.section.kind != "recommendations" or not is_heading(block):
             return False
         return is_caption_between_clauses(self.section, block, self._following(index))
 

@@ -39,7 +39,7 @@ class Amount(NamedTuple):
         return round(self.number * SCALE[self.unit], 2) if self.unit in SCALE else None
 
 
-@lru_cache(maxsize=1024)  # each reading of a list of payments tests the same cells
+@lru_cache(maxsize=4096)  # each reading of a list of payments tests the same cells
 def read_amount(text: str, unit: Unit | None = None) -> Amount | None:
     """Parse a cell that holds only an amount; None for any other cell.
 

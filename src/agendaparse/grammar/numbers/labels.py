@@ -139,7 +139,7 @@ _NAME_REST = regex.compile(  # what follows an initial: "J.", "Ash, ...", "Ash a
 )
 
 
-@cached(maxsize=1024)  # the same labels recur, and every reading of an outline asks for the same headings
+@cached(maxsize=4096)  # the same labels recur, and every reading of an outline asks for the same headings
 def read_number(text: str) -> Label | None:
     """Parse the number or letter that a text starts with, in any form and whatever follows it."""
     if (example := match_unusual_number(text)) is not None:

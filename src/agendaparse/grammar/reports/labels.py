@@ -155,7 +155,7 @@ class LabelText:
     marked: bool = True
 
 
-@cached(maxsize=1024)
+@cached(maxsize=4096)
 def label_field(text: str) -> Field | None:
     """The field of a text that is only a label; None if the vocabulary does not have it."""
     if "key" in text.lower() and _KEY_QUESTION.fullmatch(text):

@@ -22,6 +22,7 @@ from agendaparse.grammar.names.words import OFFICE_KINDS
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.nil_values import names_nobody
 from agendaparse.grammar.text import in_capitals
+from agendaparse.grammar.vocabulary import cached
 from agendaparse.layout.breaks import next_word_fitted
 
 SHORT_TITLE_CHARS = 60  # characters of a title that has no emphasis
@@ -207,6 +208,7 @@ def _emphasised_end(text: str) -> int:
     return match.end("title") if match and runs_in else len(text)
 
 
+@cached(maxsize=1024)  # minutes repeat their wording, and a heading is read again when it is split
 def _plain_end(text: str) -> int:
     """Where a title ends that is in the same style as the text after it."""
     is_purpose = text.startswith("To ")  # "To note what has been paid" is a title, although it has a verb
