@@ -7,6 +7,7 @@ from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.numbers.quantity import Bound, Quantity
 from agendaparse.grammar.numbers.units import SCALE, SCALE_WORD, SCALE_WORDS, scales_in, unit_of
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import parse_float
 
 MAX_CHARS = 120
 
@@ -111,7 +112,10 @@ def _time_in_two_units(text: str) -> Quantity | None:
         return None
     larger, smaller = (_UNITS.get(word) or _LETTER_UNITS.get(word, "") for word in (match[2], match[4]))
     factor = _SMALLER_UNITS.get((larger, smaller))
-    return Quantity(float(match[1]) * factor + float(match[3]), smaller) if factor else None
+    first, second = parse_float(match[1]), parse_float(match[3])
+    if factor is None or first is None or second is None:
+        return None
+    return Quantity(first * factor + second, smaller)
 
 
 def _negative_money(text: str, header: str) -> Quantity | None:
