@@ -46,10 +46,10 @@ def embedded(depth: int, copies: int = 1) -> bytes:
     return data
 
 
-def poster() -> bytes:
+def poster(grey: int) -> bytes:
     from PIL import Image
 
-    return pdf_of("14400 0 0 14400 0 0 cm /P Do", size=(14400, 14400), picture=Image.new("L", (64, 64), 250))
+    return pdf_of("14400 0 0 14400 0 0 cm /P Do", size=(14400, 14400), picture=Image.new("L", (64, 64), grey))
 
 
 def labelled_map() -> bytes:
@@ -98,7 +98,8 @@ CASES = {
     "paragraphs": (lambda _: docx("<w:p/>" * 200_001), "200,000 paragraphs"),
     "embedded files": (lambda _: embedded(5), "more than 4 deep"),
     "embedded copies": (lambda _: embedded(4, copies=100), "200,000 paragraphs"),
-    "poster": (lambda _: poster(), "picture without text"),
+    "poster": (lambda _: poster(120), "picture without text"),
+    "blank poster": (lambda _: poster(250), "scan of a blank page"),
     "map": (lambda _: labelled_map(), "parsed"),
     "page objects": (lambda _: pdf_of(text("Plan") + "0 0 m 1 1 l S " * 60_001), "60,000 objects"),
     "page stream": (lambda _: pdf_of(" " * (65 * limits.MB)), "more than 64 MB"),

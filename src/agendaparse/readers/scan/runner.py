@@ -169,6 +169,8 @@ def _finish(
     yield from stamps
     confidence = f"with a confidence of {page.confidence:.0f}%"
     message = f"The text of PDF page {page.number} was recognised by {engine.name} {confidence}."
+    if not read.runs:
+        message = f"PDF page {page.number} is a scan of a blank page."
     yield from with_warning(Notice("ocr-used", message, page.number), read.confidence)
 
 
