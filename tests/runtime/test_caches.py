@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from tests.runtime.papers import TEXT
 
-SURNAME = "Quillfeather"
+SURNAME = "".join(["Wrenn", "ifold"])  # in no fixture or source file, which other tests keep in memory
 
 
 def is_in_memory(word):
