@@ -106,13 +106,16 @@ def test_cited_text_is_under_its_box(path: Path) -> None:
                 if name in INHERITED and isinstance(value, str) and alphanumeric(value) not in everything:
                     wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} is not in the document")
                 if name in VERBATIM and isinstance(value, str):
+                    # A table without a caption has the title of a heading, which it does not cite.
+                    is_table_title = name == "title" and isinstance(record, agendaparse.Table)
+                    expected_in = everything if is_table_title else printed
                     seen += 1
                     if name == "name" and by_initials(record):  # the attendance list gives the full name
                         if alphanumeric(value) not in everything:
                             wrong.append(f"{type(record).__name__}.{name} {value[:60]!r} is not in the document")
                         value = record.raw
                     missing = [
-                        w for w in WORD.findall(unicodedata.normalize("NFKC", value).casefold()) if w not in printed
+                        w for w in WORD.findall(unicodedata.normalize("NFKC", value).casefold()) if w not in expected_in
                     ]
                     if len(missing) > 0.1 * len(WORD.findall(value)):
                         wrong.append(
