@@ -39,3 +39,9 @@ def test_the_lettering_of_a_logo_is_separated_from_the_titles_near_it() -> None:
     words = [lettering, *titles]
     assert separate_logos(words, [Rect(560, 40, 760, 200)], 2000) == (titles, [lettering])
     assert separate_logos(words, [Rect(40, 40, 240, 200)], 2000) == (words, [])
+
+
+def test_a_name_that_wraps_beside_a_crest_is_no_logo() -> None:
+    words = [word("Ambry", 620, y=90, line=1), word("Parish", 520, y=130, line=2), word("Council", 640, y=130, line=2)]
+    words.append(word("EXECUTIVE", 620, y=170, line=3))
+    assert separate_logos(words, [Rect(560, 40, 760, 200)], 2000) == (words, [])

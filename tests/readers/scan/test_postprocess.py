@@ -44,6 +44,7 @@ def texts(words: list[Word]) -> list[str]:
         (("Councillor", "|", "Yew"), ["Councillor", "I", "Yew"]),
         (("Ash,", "|", "Yew"), ["Ash,", "I", "Yew"]),
         (("Hall", "|", "Quay"), ["Hall", "Quay"]),  # a separator
+        (("Room", "B", "|", "Quay"), ["Room", "B", "Quay"]),
         (("lan", "Elm,", "lqbal", "Oak"), ["Ian", "Elm,", "Iqbal", "Oak"]),
         (("late", "Mr", "Elm", "has", "lain", "ill"), ["late", "Mr", "Elm", "has", "lain", "ill"]),
         (("|tem", "ﬁve"), ["Item", "five"]),

@@ -83,4 +83,6 @@ def _count_digits_before_suffix(word: Word, components: Components) -> int:
     suffix_width = right - first.x0 - digits_width
     if suffix_width < MIN_SUFFIX_WIDTH * first.height or digits_width > 2 * MAX_DIGIT_WIDTH * first.height:
         return 0
-    return 1 if digits_width <= MAX_DIGIT_WIDTH * first.height else 2
+    if digits_width > MAX_DIGIT_WIDTH * first.height:
+        return 2
+    return 0 if word.text.startswith(("30", "31")) else 1  # an old-style 3 hangs below the digit after it
