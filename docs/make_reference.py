@@ -25,6 +25,7 @@ from agendaparse import models
 from agendaparse.cli import app
 
 GENERATED = re.compile(r"(<!-- generated: (\w+)(.*?) -->\n).*?(<!-- end -->)", re.DOTALL)
+NOTES = re.compile(r"\[((?:default: |env var: |x>=|required)[^]]*)\]")  # Markdown takes two in a row for a link
 
 
 def table(header: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
@@ -93,17 +94,31 @@ def options() -> str:
     return table(("option", "default", "meaning"), rows)
 
 
+def note_in_words(note: str) -> str:
+    """A note that `--help` puts in brackets, as a sentence: "x>=1" gives "At least 1."."""
+    name, _, value = note.partition(": ")
+    if note.startswith("x>="):
+        return f"At least {note.removeprefix('x>=')}."
+    if name == "env var":
+        return f"Environment variable: `{value}`."
+    if name == "default":
+        return f"Default: {value.strip('()')}."
+    return f"{note.capitalize()}."
+
+
 def parameter_rows(command: Any) -> Iterator[tuple[str, str]]:
     """The arguments and options of a command, as `--help` gives them."""
     context = typer.Context(command)
     for parameter in command.params:
         if record := parameter.get_help_record(context):
             usage, meaning = record
+            meaning = NOTES.sub(lambda notes: " ".join(map(note_in_words, notes[1].split("; "))), meaning)
             if choices := re.search(r" [<\[](\w+(?:\|[\w-]+)+)[>\]]$", usage):
                 usage = usage[: choices.start()]
                 meaning += " One of " + ", ".join(f"`{choice}`" for choice in choices[1].split("|")) + "."
             if parameter.param_type_name == "argument":
                 usage = usage.partition(" <")[0]
+            usage = usage.replace("<str>", "TEXT").replace("<int range>", "N")
             yield f"`{usage}`".replace("|", " or "), meaning  # a bar would end the cell
 
 
