@@ -7,6 +7,7 @@ answer against what it knows of the layout. In these comments " / " marks a line
 from __future__ import annotations
 
 from enum import Enum, IntEnum
+from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import is_date_split
@@ -74,6 +75,7 @@ class Ending(Enum):
 _ENDINGS = {ending: regex.compile(rf"(?r)(?:{ending.value})$") for ending in Ending}
 
 
+@lru_cache(maxsize=1024)  # the cells of a table repeat their lines
 def judge_break(above: str, below: str) -> Break:
     """Classify the break between two lines. The caller has checked that `below` does not start with a label."""
     if needs_next_word(above):

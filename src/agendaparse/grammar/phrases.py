@@ -16,7 +16,7 @@ _TOKEN = re.compile(r"\w+|[^\w\s,'/&).-]|\.(?=\s)|(?<=\s)-(?=\s)")
 _SENTENCE_MARKS = frozenset(".:")
 
 
-@lru_cache(maxsize=512)  # a line is tried as a label and as a heading
+@lru_cache(maxsize=4096)  # a line is tried as a label and as a heading
 def words_of(text: str) -> tuple[str, ...]:
     """Split a text into lower-case, singular words and separating punctuation. "&" and "/" become "and"."""
     spelt_out = fold(text).replace("&", " and ").replace("/", " and ")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import lru_cache
 from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
@@ -75,6 +76,7 @@ def lines_of(blocks: Blocks) -> Iterator[str]:
             yield from ("\t".join(filter(None, row)) for row in (block.table.columns, *block.table.rows) if row)
 
 
+@lru_cache(maxsize=2048)  # several checks compare the same titles and labels
 def key_of(text: str | None) -> str:
     """A text without case, spaces and punctuation, for comparing a value with what is printed."""
     return "".join(lower_case_words(text)) if text else ""

@@ -156,6 +156,7 @@ def forename_last(text: str) -> list[PersonText]:
     return read_inverted(found) if found and is_person_name(name) and not is_titled(name) else []
 
 
+@cached(maxsize=512)  # each reading of a list tests the same lines
 def continues(above: str, below: str, *, full_names: bool, had_room: bool) -> bool:
     """Whether a line is the continuation of the line above it.
 

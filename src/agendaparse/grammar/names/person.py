@@ -277,6 +277,7 @@ def has_name_words(words: Sequence[str], *, is_expected: bool = False) -> bool:
     return NON_NAME_WORDS.isdisjoint(word for word in own[start:end] if len(word) > 1)
 
 
+@cached(maxsize=1024)  # each reading of a list tests the same cells
 def name_shaped(text: str, *, is_expected: bool = False) -> bool:
     """`has_name_words` for a full name that is capitalised and does not end in an initial, or a profile's member."""
     if MEMBERS.is_added(text):
@@ -417,6 +418,7 @@ def _is_possessive(word: str) -> bool:
     return word.endswith(("'s", "’s"))
 
 
+@lru_cache(maxsize=1024)  # the same names recur
 def _ends_name(word: str) -> bool:
     """Whether a word is a possessive or ends a sentence."""
     lower = word.lower().rstrip(".")

@@ -7,6 +7,7 @@ from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_nam
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.vocabulary import cached
 
 MAX_CONTACT_CHARS = 110  # in a line with a name and a post
 
@@ -24,6 +25,7 @@ def has_job_word(text: str) -> bool:
     return any(word.strip(",.").lower() in JOB_WORDS for word in text.split())
 
 
+@cached(maxsize=512)  # each reading of a title block tests the same lines
 def is_name(text: str, *, is_expected: bool = False) -> bool:
     """`name_shaped`, with any titles, for a line that may instead be a label or a part of an address."""
     if (

@@ -218,6 +218,7 @@ def follows(before: Label, after: Label) -> bool:
     return False
 
 
+@cached(maxsize=512)  # every list has the same labels
 def is_next_label(before: str | None, after: str | None) -> bool:
     """Return whether one printed label follows another and is punctuated alike: "b)" after "a)"."""
     first = parse_label(before or "")
@@ -280,6 +281,7 @@ def _rank_of_part(part: str) -> int:
     return parse_int(part) or numeral or letter_rank(part)
 
 
+@lru_cache(maxsize=512)  # every list has the same numbers
 def _number_rank(value: str) -> tuple[int, int]:
     """The value of a number, and the rank of a letter after it: "5a" is (5, 1)."""
     digits = value.rstrip(ascii_letters)

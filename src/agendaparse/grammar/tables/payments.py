@@ -449,7 +449,7 @@ def has_money(text: str) -> bool:
     return _first_amount(text) is not None
 
 
-@lru_cache(maxsize=512)  # each line is tested as a row, a heading and a sentence
+@lru_cache(maxsize=4096)  # each line is tested as a row, a heading and a sentence
 def _first_amount(text: str) -> regex.Match[str] | None:
     """Find the first amount. The full pattern is slow, so it starts near the first pound sign or pence."""
     if "£" in text:

@@ -279,6 +279,7 @@ def _combined_meaning(words: str) -> tuple[Status | None, Strength] | None:
     return graded.pop() if len(graded) == 1 else None
 
 
+@cached(maxsize=1024)  # the same words recur in different cells
 def _meaning(words: str) -> tuple[Status | None, Strength] | None:
     """The status that some words name, and the kind of wording."""
     for text in dict.fromkeys((words, _without_labels(words), words.replace("-", " "))):  # "on-track"
@@ -324,6 +325,7 @@ def read_answer(text: str, question: str) -> StatusText | None:
     return StatusText("green" if answer["yes"] else "amber" if answer["partly"] else "red", text, "word")
 
 
+@cached(maxsize=512)  # a column has few different values
 def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
     """Read a direction of travel in words: "Improving", "No change"; None if the text gives none.
 

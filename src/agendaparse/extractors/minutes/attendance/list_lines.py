@@ -183,6 +183,7 @@ def _with_joined_labels(lines: Iterable[ListLine]) -> list[ListLine]:
     return found
 
 
+@cached(maxsize=512)  # each reading of a list tests the same lines
 def _is_wrapped_label(above: str, below: str) -> bool:
     """Whether a line is the start of a label, or only qualifies the label on the next line: "Also" / "Present:"."""
     if not has_only_label_words(above) or names_a_status(above) or ":" in above or parse_role(above) is not None:
