@@ -136,6 +136,20 @@ def test_a_pack_without_stamps_is_split_and_cited(tmp_path):
     assert recommendation.where[0].bbox[3] < contact.where[0].bbox[1]
 
 
+@pytest.mark.parametrize(
+    "page",
+    [
+        "7.\nPier PDF 9 KB\nMinutes:\nIt was let.",
+        "<table id=mgItemTable><tr><td>7.<td><p>Pier<p>Minutes:<p>It was let.</table>",
+    ],
+    ids=["pasted", "saved"],
+)
+def test_the_starts_of_a_meeting_page_are_not_asked_for(tmp_path, page):
+    model = Scripted("{}")
+    assert len(agendaparse.parse(page.encode(), model=model, answers=tmp_path).sections) == 2
+    assert not any(request.key.endswith("starts") for request in model.requests)
+
+
 def test_only_flagged_papers_are_asked_about(tmp_path):
     model = Scripted(UNFAMILIAR_ANSWER)
     assert parse(MINUTES, model, tmp_path, model_for="flagged").sections[0].model is None

@@ -54,7 +54,8 @@ def _as_two_papers(document: Document, page: CopiedPage) -> Document:
 def _with_details(document: Document, page: CopiedPage) -> Document:
     """A document with the page's notes, and with the owner of the site as its author, as a saved page has."""
     author = {"Author": page.owner} if page.owner else {}
-    return replace(document, properties=document.properties | author, notes=[*document.notes, *page.notes])
+    notes = [*document.notes, *page.notes]
+    return replace(document, properties=document.properties | author, notes=notes, is_meeting_page=True)
 
 
 def _interleaved(layout: DocumentLayout, copied: CopiedPage) -> DocumentLayout:

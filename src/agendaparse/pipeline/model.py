@@ -168,10 +168,10 @@ def _needs_starts(rules: _Rules) -> bool:
     is_marked = any(stamps) and any(paper.bookmarked for paper in papers)
     if is_marked and any(item.pages for item in rules.pack.agenda):
         return False
-    if any(block.tag == "Item" for paper in papers[:1] for block in paper.blocks):
-        return False  # a meeting page is rightly two papers
+    if layout.source.is_meeting_page:
+        return False
     if not layout.paged:  # it can be cut only where the rules cut it
-        return len(papers) > 1 and layout.source.media_type != "text/html"
+        return len(papers) > 1
     return len(papers) > 1 or (len(layout.pages) > WINDOW_PAGES and any(one.kind != "minutes" for one in papers))
 
 

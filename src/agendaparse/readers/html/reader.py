@@ -79,6 +79,7 @@ def read_html(text: str) -> Document:
         for title, target in row.documents
         if row.title is not None
     ]
+    document.is_meeting_page = bool(flow.meeting.rows or flow.meeting.attendees)
     document.notes += flow.meeting.notices()
     document.page_count = flow.page_count
     document.paged = flow.page is not None
