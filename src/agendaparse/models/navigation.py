@@ -167,10 +167,24 @@ def section_at(sections: Sequence[Section], where: Where) -> Section | None:
         start = layout_page(section.where[0]) if section.where else section.first_page
         if not (page and start and start <= page and where.file in (None, file_of(section))):
             continue
-        shares_page = found is not None and found.last_page == page
-        if not (shares_page and _starts_below(section, where)):
+        if found is None or not _is_in_earlier(found, section, where):
             found = section
     return found
+
+
+def _is_in_earlier(earlier: Section, later: Section, where: Where) -> bool:
+    """Whether evidence is in the first of two sections. On a printed meeting page they alternate on the same pages."""
+    if where.page not in earlier.pages:
+        return False
+    if where.page not in later.pages or _starts_below(later, where):
+        return True
+    return _has_last_line(earlier, where) and not _has_last_line(later, where)
+
+
+def _has_last_line(section: Section, where: Where) -> bool:
+    """Whether some evidence ends in one of a section's blocks."""
+    boxes = (one.bbox for block in section.blocks for one in block.where if one.page == where.page and one.bbox)
+    return where.bbox is not None and any(box[1] < where.bbox[3] <= box[3] for box in boxes)
 
 
 def _starts_below(section: Section, where: Where) -> bool:
