@@ -9,6 +9,7 @@ from reportlab.lib.styles import getSampleStyleSheet
 from reportlab.platypus import PageBreak, Paragraph, SimpleDocTemplate
 
 import agendaparse
+from agendaparse.models.navigation import section_at
 
 MENU = "Skip to content\nBins\nParking\nHome\nAgenda and minutes\n"
 HEADER = """\
@@ -168,6 +169,9 @@ def test_print_without_tags_cites_its_pages():
     cited = [resolution.where[0] for item in pack.minutes[0].items for resolution in item.resolutions]
     assert [(where.page, where.bbox[1] < 100) for where in cited] == [(2, True), (3, True)]
     assert pack.section_of(pack.minutes[0]).kind == "minutes"
+    records = (*pack.agenda[:2], *pack.minutes[0].items[:2])
+    kinds = [section_at(pack.sections, record.where[-1]).kind for record in records]
+    assert kinds == ["front_sheet", "front_sheet", "minutes", "minutes"]
 
 
 @pytest.mark.extended
@@ -210,3 +214,29 @@ def test_typed_minutes_with_the_same_heading_are_no_agenda():
     top = "Minutes\nCabinet - Tuesday 4 June 2030 7.00 pm\nItems\n"
     (minutes,) = agendaparse.parse_text(top + "1. Apologies\nNone.\n2. Lamps\nIt was agreed that they be lit.").minutes
     assert len(minutes.items[1].resolutions) == 1
+
+
+@pytest.mark.parametrize(
+    "row",
+    [
+        "7.\n\nKiosk Rents\n\nTo set the rents.\n\nMinutes:\n\n",
+        "7.\tKiosk Rents PDF 120 KB\nMinutes:\n",
+        "7.\n\nKiosk Rents PDF 120 KB\n\nAdditional documents:\n\n07.1 Plan PDF 1 MB\n07.2 Map PDF 2 MB\nMinutes:\n\n",
+    ],
+)
+def test_one_selected_item(row):
+    pack = agendaparse.parse_text(row + "RESOLVED that the rents stay as they are.")
+    (item,) = pack.minutes[0].items
+    assert [(one.number, one.title) for one in (*pack.agenda, item)] == [("7", "Kiosk Rents")] * 2
+    assert len(item.resolutions) == 1
+
+
+def test_one_selected_item_without_minutes():
+    pack = agendaparse.parse_text("7.\n\nKiosk Rents PDF 120 KB\n\nTo set the rents.")
+    assert [(item.title, item.description) for item in pack.agenda] == [("Kiosk Rents", "To set the rents.")]
+    assert not pack.minutes
+
+
+def test_typed_agenda_with_one_label_of_the_template_is_no_selection():
+    pack = agendaparse.parse_text("1. Apologies\n2. Last meeting\nMinutes:\nTo approve them.\n3. Lamps")
+    assert not pack.minutes

@@ -360,7 +360,8 @@ class EntryClassifier:
             return False
         if entry.position.follows_in_row or (entry.label is not None and parse_lone_number(entry.label) is None):
             return True
-        return not self.titles.left_of(entry, self.item or last) and self.titles.belongs(index)
+        is_only_row = self.first == self.last and last.tag == "Item"  # of a meeting page, with no other to compare
+        return not self.titles.left_of(entry, self.item or last) and (is_only_row or self.titles.belongs(index))
 
     def _is_date_of_next_meeting(self, index: int) -> bool:
         """Whether a date is directly under the item "Date of next meeting"."""

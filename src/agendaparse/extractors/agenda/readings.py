@@ -157,6 +157,8 @@ def _is_enough(
     if len(series) != 1:
         return bool(series)
     only = series[0]
+    if entries[only.index].tag == "Item":  # a row of a meeting page
+        return True
     under_heading = heading is not None and heading < only.index and not only.shape.startswith("(")
     return (
         under_heading or has_page_range(entries[only.index]) or (supplement and (bool(only.emphasis) or only.set_off))

@@ -147,7 +147,15 @@ def _fits_template(parts: _Parts, *, has_heading: bool) -> bool:
     marked_rows = [row for row in parts.rows if any(is_template_text(item.text) for item in row.content)]
     if not marked_rows and not any(map(_is_template_header, parts.header)):
         return False  # anybody may type "Agenda", "Venue:" and "Items"
-    return sum((has_heading, has_caption, len(marked_rows))) >= MIN_SIGNS
+    return sum((has_heading, has_caption, len(marked_rows))) >= MIN_SIGNS or _is_one_selected_row(parts)
+
+
+def _is_one_selected_row(parts: _Parts) -> bool:
+    """Whether there is only a row, with the label of its minutes or with the size of a file after its title."""
+    if parts.header or sum(row.number is not None for row in parts.rows) > 1:
+        return False
+    title, *rest = parts.rows[0].content
+    return FILE_SIZE.search(title.text) is not None or any(is_minutes_label(item.text) for item in rest)
 
 
 def _is_template_header(item: Item) -> bool:

@@ -107,7 +107,8 @@ def _cuts_link(above: str, below: str) -> bool:
 def find_rows(items: Sequence[Item]) -> tuple[int, list[PrintedRow]]:
     """The position of the first numbered row among loose blocks, and all rows from there on."""
     starts = [start for at in range(len(items)) if (start := _start_at(items, at))]
-    forms = sorted({start.form for start in starts}, reverse=True)
+    is_selected_from_number = bool(starts) and starts[0].at == 0 and _row_number(items[0].text) is not None
+    forms = sorted({start.form for start in (starts[:1] if is_selected_from_number else starts)}, reverse=True)
     readings = [_best_series([start for start in starts if start.form == form], items) for form in forms]
     if not readings:
         return 0, []
