@@ -10,6 +10,7 @@ from tests.readers.scan.draw import blank, word
 
 # The strokes of each glyph: left, top, right and bottom.
 DIGIT = [(0, 0, 20, 30)]
+SHORT_DIGIT = [(0, 0, 20, 20)]  # in old-style type, where a 3 hangs below it
 RAISED_LETTER = [(0, 0, 10, 16)]
 ONE = [(8, 0, 14, 30), (0, 4, 8, 9)]
 CONDENSED_FOUR = [(9, 0, 13, 30), (0, 19, 15, 23)]
@@ -42,6 +43,13 @@ def test_a_day_keeps_its_raised_suffix(text, digits, raised, following, expected
     day, components = misread(text, [DIGIT] * digits + [RAISED_LETTER] * raised)
     fix_raised_days([day, word(following, 200)], components)
     assert day.text == expected
+
+
+@pytest.mark.parametrize("text", ["30", "31"])
+def test_a_digit_after_an_old_style_three_is_no_raised_suffix(text):
+    day, components = misread(text, [DIGIT, SHORT_DIGIT])
+    fix_raised_days([day, word("May", 200)], components)
+    assert day.text == text
 
 
 @pytest.mark.parametrize(("glyph", "expected"), [(ONE, "12."), (DIGIT, "42."), (CONDENSED_FOUR, "42.")])
