@@ -37,7 +37,7 @@ def titles(items):
     "text",
     [
         f"{PRESENT}\n41 \nLamps\n\n{PROSE}\n42 \nKiosks\n\n{PROSE}",
-        f"{PRESENT}41. L amps\n{PROSE}42. K iosks\n{PROSE}",
+        f"{PRESENT}41. L amps\n{PROSE}42. K iosks\n{PROSE}The kiosks are shut.",
         f"\n41.\n\nPresent:\n\nCouncillor Ann Ash\nCouncillor Bo Elm\n\nLamps\n{PROSE}\n42.\n\nKiosks\n{PROSE}",
         f"{PRESENT}\n41.\n\nLamps\n{PROSE}\n42.\n\n1.\n\n{PROSE}\nKiosks\n{PROSE}",
         f"\n41.\n\nPRESENT:\n\nCllr Ash\n\nOFFICERS\nPRESENT:\n\nMr Yew\n\nLamps\n{PROSE}\n42.\n\nKiosks\n{PROSE}",
@@ -161,6 +161,7 @@ def test_repairs(repair, text, expected):
         (with_whole_heading, "AMBRY WITH HAZELMOOR PARISH COUNCIL\nPIER COMMITTEE"),
         (with_whole_heading, "Ambry Town Council\nPier Review"),
         (with_whole_first_words, "1. A grant was paid.\n2. A lamp was lit."),
+        (with_whole_first_words, "1. E bikes\nTo hire ten.\n2. B roads\nTo hear about the roads."),
         (with_plain_spaces, "Payee\tDetails\tAmount\nAsh\tpaint\t4.00"),
         (with_labels_joined, "For\n7\nAgainst\n2\nCarried"),
         (with_furniture_apart, "Agenda\n1\nApologies\n2\nLamps\n3\nKiosks"),
@@ -209,3 +210,8 @@ def test_number_of_a_heading_before_lettered_clauses():
 def test_title_with_a_colon_does_not_take_the_next_title():
     text = f"{SUMMONS}\nApologies:\n\n2\n\nLamps: Repairs\n\n3\n\nKiosks\n\n4\n\nRents\n"
     assert titles(agendaparse.parse_text(text).agenda).endswith("2 Lamps: Repairs; 3 Kiosks; 4 Rents")
+
+
+def test_first_words_are_rejoined_if_the_text_prints_one_of_them_whole():
+    text = "1. A pologies\n2. H arbour Fees\nThe harbour is full.\n3. L amps"
+    assert with_whole_first_words(text) == "1. Apologies\n2. Harbour Fees\nThe harbour is full.\n3. Lamps"

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.text import fold, folded_words
 
 MIN_SPLIT_CAPITALS = 2
 
@@ -16,7 +17,7 @@ _RAISED_ABOVE = regex.compile(
         (?P<day> .{0,200}? \b\d{1,2} ) \ {1,4}+ (?=Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"""
 )
 _RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
-_SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=\p{Ll}{2})")
+_SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=(?P<rest>\p{Ll}{2,}+))")
 
 
 def with_plain_spaces(text: str) -> str:
@@ -47,7 +48,11 @@ def with_justified_lines(text: str) -> str:
 def with_whole_first_words(text: str) -> str:
     """Repair "12. H arbour Fees", where pdfplumber puts the padding of a number inside its title.
 
-    "A" and "I" are words, so other capitals must show that the text has this fault.
+    A capital may be a word, as in "B roads". The text shows that it has this fault by printing one of the words whole.
     """
     split = [found for found in _SPLIT_CAPITAL.finditer(text) if found["capital"] not in "AI"]
-    return _SPLIT_CAPITAL.sub(r"\g<start>", text) if len(split) >= MIN_SPLIT_CAPITALS else text
+    if len(split) < MIN_SPLIT_CAPITALS:
+        return text
+    if set(folded_words(text)).isdisjoint(fold(found["capital"] + found["rest"]) for found in split):
+        return text
+    return _SPLIT_CAPITAL.sub(r"\g<start>", text)
