@@ -78,9 +78,21 @@ def test_leads_on_separate_lines_stay_apart_unless_the_line_wrapped(column, expe
 
 
 def test_a_converters_line_break_separates_leads_only_if_the_next_word_would_fit():
-    rows = "| Paint the buoys | Harbour Conservancy<br>Board | Red |\n| Let the berths | Works<br>Parks | Green |\n"
+    rows = (
+        "| Paint the buoys | Harbour Conservancy<br>Board | Red |\n| Let the berths | Street Works<br>Parks | Green |\n"
+    )
     (found,) = agendaparse.extract_rag_tables(text=f"| Action | Lead | Status |\n|---|---|---|\n{rows}")
-    assert [row.lead for row in found.rows] == ["Harbour Conservancy Board", "Works; Parks"]
+    assert [row.lead for row in found.rows] == ["Harbour Conservancy Board", "Street Works; Parks"]
+
+
+@pytest.mark.parametrize(
+    ("lead", "expected"),
+    [("Ann<br>Ash", "Ann Ash"), ("Cllr Ann<br>Ash", "Cllr Ann Ash"), ("RNLI<br>Parks", "RNLI; Parks")],
+)
+def test_two_words_in_converted_text_may_be_one_name(lead, expected):
+    rows = f"| Paint the buoys | {lead} | Red |\n| Let the berths | The Harbour and Marina Office | Green |\n"
+    (found,) = agendaparse.extract_rag_tables(text=f"| Action | Lead | Status |\n|---|---|---|\n{rows}")
+    assert found.rows[0].lead == expected
 
 
 def test_a_merged_cell_does_not_make_a_wrapped_name_look_like_two():

@@ -2,6 +2,7 @@
 
 A line break separates two names if it ends a paragraph, or if the next word would have fitted on the line. In a narrow
 column hardly any word fits, so a break also counts if the table prints the names on both sides of it elsewhere.
+Without geometry the column's width is a guess, which is not enough to part two single words: "Jane<br>Smith".
 """
 
 from __future__ import annotations
@@ -11,13 +12,17 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.grammar.names.titles import COMMON_HONORIFIC
 from agendaparse.grammar.text_widths import GRID_FONT, length_of
 from agendaparse.utils.grouping import group_by
 
 SPARE_EMS = 0.6  # beyond the width of a word: a space, and the error of estimating it
 ASSUMED_FONT = "Arial"
 MAX_NAME_LINES = 4
+
+_ONE_WORD = regex.compile(rf"(?:(?:{COMMON_HONORIFIC}|Cllr|Councillor)\.? )?(?!\p{{Lu}}{{2}})\S+")
 
 
 class _CellLine(NamedTuple):
@@ -28,6 +33,7 @@ class _CellLine(NamedTuple):
     width: float
     first_word_width: float
     starts_paragraph: bool = False
+    is_measured: bool = False
 
 
 class LeadSeparator:
@@ -67,11 +73,17 @@ def _split_at_deliberate_breaks(lines: Sequence[_CellLine], room: float) -> list
     """A cell's lines, split where wrapping does not explain the break. `room` is its column's widest line."""
     parts = [[line.text] for line in lines[:1]]
     for above, line in pairwise(lines):
-        is_deliberate = line.starts_paragraph or above.width + line.first_word_width < room
+        fits = above.width + line.first_word_width < room
+        is_deliberate = line.starts_paragraph or (fits and (line.is_measured or not _may_be_one_name(above, line)))
         if is_deliberate and above.page == line.page and _may_separate(" ".join(parts[-1]), line.text):
             parts.append([])
         parts[-1].append(line.text)
     return parts
+
+
+def _may_be_one_name(above: _CellLine, below: _CellLine) -> bool:
+    """Whether each line is one word, apart from a title such as "Cllr", and neither is an acronym."""
+    return all(_ONE_WORD.fullmatch(line.text) for line in (above, below))
 
 
 def _lines(block: Block) -> Iterator[_CellLine]:
@@ -83,7 +95,8 @@ def _lines(block: Block) -> Iterator[_CellLine]:
         return
     for index, line in enumerate(block.lines):
         first_word = style.size * _first_word_ems(line.text, style.font, bold=style.bold)
-        yield _CellLine(line.text, line.page, line.box.width, first_word, index == 0 and bool(block.tag))
+        starts_paragraph = index == 0 and bool(block.tag)
+        yield _CellLine(line.text, line.page, line.box.width, first_word, starts_paragraph, is_measured=True)
 
 
 def _first_word_ems(text: str, font: str = ASSUMED_FONT, *, bold: bool = False) -> float:
