@@ -17,7 +17,9 @@ def numbers(*reports):
         ("H1|Berths let", "H7|Berths let"),
         ("|Percentage of buoys repaired within five days", "|% of buoy repairs in 5 working days"),
         ("|No. of ferry trips in 2030/31", "|Number of ferry trips in 2031/32"),
-        ("H1|Dredge the inner harbour", "H2|Dredge the inner harbour basin"),
+        ("|Dredge the inner harbour", "H2|Dredge the inner harbour basin"),
+        ("H1|Number of visits to the pier", "H1|Number of visitors to the pier"),
+        ("H1|Buoys inspected", "H1|Buoy inspections"),
         ("H1|Harbour lamps repaired on time", "h 1.|Harbour lamps fixed on time"),
         ("H1|Mooring applications decided on time", "H1|Mooring applications determined within target"),
         ("H1|Crew in harbour accomodation", "H1|Crew in harbour accommodation"),
@@ -45,6 +47,8 @@ def test_a_renumbered_or_reworded_row_continues_its_history(before, after):
         ("|Income from on-street parking", "|Income from off-street parking"),
         ("H1|Ferry users satisfied", "H1|Ferry users dissatisfied"),
         ("H1|Planned pier closures", "H1|Unplanned pier closures"),
+        ("H1|Cars on the ferry", "H1|Carers on the ferry"),
+        ("H1|Mooring applications decided in time", "H9|Houseboat mooring applications decided in time"),
         ("|", "|"),
     ],
 )
@@ -71,3 +75,14 @@ def test_two_appendices_with_different_results_for_one_date_stay_apart():
     results = {"Parks": ("red", "9"), "Harbour": ("red", "11")}
     rows = [ReportedRow(None, "Sickness", table, None, dt.date(2030, 6, 30), results[table]) for table in results]
     assert identify([row] for row in rows) == [[0], [1]]
+
+
+def test_a_row_of_a_renumbered_table_may_also_gain_a_word():
+    before = ["1|Dredge the inner harbour", "2|Berths let"]
+    assert numbers(before, ["2|Dredge the inner harbour basin", "3|Berths let"]) == [[0, 1], [0, 1]]
+
+
+@pytest.mark.parametrize("ref", ["", "H1"])
+def test_titles_that_a_later_table_lists_together_are_no_rewording(ref):
+    whole, part = f"{ref}|Mooring applications decided", f"{ref}|Houseboat mooring applications decided"
+    assert numbers([whole], [part], [whole, part]) == [[0], [1], [0, 1]]

@@ -1,7 +1,8 @@
 """Recognise the same indicator, action or risk in successive reports, although its number or wording has changed.
 
 The title decides, because references are reused. A row continues an indicator with the same words, else one with the
-same reference and most of its words, else the only one whose title has just gained or lost a few words.
+same reference and most of its words, else the only one whose title has just gained or lost a few words. Two titles
+that any table lists together are never a rewording.
 """
 
 from __future__ import annotations
@@ -9,10 +10,10 @@ from __future__ import annotations
 import datetime as dt
 import re
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
 from difflib import SequenceMatcher
-from functools import cached_property, lru_cache
+from functools import cached_property, lru_cache, partial
 from itertools import count
 
 from agendaparse.grammar.text import fold
@@ -21,6 +22,7 @@ from agendaparse.grammar.values import ONES
 MIN_SHARED = 3 / 4  # of the longer title's words
 MIN_SPELLING_SIMILARITY = 0.9
 MIN_STEM_CHARS = 3
+MIN_ROOT_CHARS = 4  # of a word that another is derived from; "carers" is not from "cars"
 
 Words = frozenset[str]
 
@@ -59,6 +61,7 @@ _CONTRASTS = _words(
 )
 """Words that make a different indicator even when they are only added to a title."""
 _CONTRASTING_PREFIXES = ("dis", "mis", "non", "pre", "over", "under")  # "un" and "re" are too short to be words
+_DERIVING_SUFFIXES = ("or", "er", "ion", "ation", "ment", "al", "anc")  # as stems: "attendance" gives "attendanc"
 _CLASS_LETTERS = frozenset("bcd")  # "B roads" only adds a word to "A roads", whose letter is dropped as an article
 _INTERCHANGEABLE = (
     _words("repaired fixed mended"),
@@ -113,14 +116,19 @@ def identify(reports: Iterable[Sequence[ReportedRow]]) -> list[list[int]]:
     Returns:
         For each report, the number of each row's indicator. Two rows of one report never share a number.
     """
-    known = _Indicators()
+    reports = list(reports)
+    known = _Indicators(reports)
     return [known.add_report(rows) for rows in reports]
 
 
 class _Indicators:
     """The indicators so far, each with its latest row, and indexed by every title and reference that it has had."""
 
-    def __init__(self) -> None:
+    def __init__(self, reports: Sequence[Sequence[ReportedRow]]) -> None:
+        self._tables_of_title: dict[Words, set[tuple[int, str | None]]] = defaultdict(set)
+        for index, rows in enumerate(reports):
+            for row in rows:
+                self._tables_of_title[row.words].add((index, row.table))
         self._latest: dict[int, ReportedRow] = {}
         self._numbers = count()
         self._by_title: dict[Words, set[int]] = defaultdict(set)
@@ -133,7 +141,8 @@ class _Indicators:
         self._match(rows, matched, self._with_same_title)
         renumbered = {row.table for row, number in matched.items() if row.key != self._latest[number].key}
         self._match([row for row in rows if row.key and row.table not in renumbered], matched, self._with_same_ref)
-        self._match(rows, matched, self._with_similar_title, only_unique=True)
+        with_similar_title = partial(self._with_similar_title, renumbered=renumbered)
+        self._match(rows, matched, with_similar_title, only_unique=True)
         numbers = [matched[row] if row in matched else next(self._numbers) for row in rows]
         for row, number in zip(rows, numbers, strict=True):
             self._latest[number] = row
@@ -175,15 +184,24 @@ class _Indicators:
         return self._by_title[row.words] & self._by_ref[row.key] if row.key else set()
 
     def _with_same_ref(self, row: ReportedRow) -> list[int]:
-        return [number for number in self._by_ref[row.key] if _is_reworded(row.words, self._latest[number].words)]
+        reworded = (number for number in self._by_ref[row.key] if _is_reworded(row.words, self._latest[number].words))
+        return [number for number in reworded if not self._are_listed_together(row, self._latest[number])]
 
-    def _with_similar_title(self, row: ReportedRow) -> list[int]:
+    def _with_similar_title(self, row: ReportedRow, renumbered: Collection[str | None]) -> list[int]:
+        """A new reference and a new word together make a new indicator, unless the table was renumbered."""
         # Prefix filtering: a title that lacks only a few of these words has one of the rarest.
         subject = _subject(row.words)
         may_lack = int(len(subject) * (1 - MIN_SHARED))
         rarest = sorted((self._by_word[word] for word in subject), key=len)[: may_lack + 1]
         candidates = {number for numbers in rarest for number in numbers}
-        return [number for number in candidates if _is_nearly_same(row.words, self._latest[number].words)]
+        if row.key and row.table not in renumbered:
+            candidates = {number for number in candidates if self._latest[number].key in ("", row.key)}
+        similar = (number for number in candidates if _is_nearly_same(row.words, self._latest[number].words))
+        return [number for number in similar if not self._are_listed_together(row, self._latest[number])]
+
+    def _are_listed_together(self, row: ReportedRow, other: ReportedRow) -> bool:
+        """Whether a table of any report, earlier or later, has both titles."""
+        return not self._tables_of_title[row.words].isdisjoint(self._tables_of_title[other.words])
 
 
 def _agreement(row: ReportedRow, earlier: ReportedRow) -> tuple[bool, bool, int, bool]:
@@ -219,8 +237,10 @@ def _is_reworded(first: Words, second: Words) -> bool:
 
 
 def _are_variants(first: str, second: str) -> bool:
-    """Whether two words differ only by a typing error, or one is short for the other: "footpath" and "path"."""
+    """Whether two words differ only by a typing error, or one is made from the other: "footpath", "visitor"."""
     shorter, longer = sorted((first, second), key=len)
+    if len(shorter) >= MIN_ROOT_CHARS and longer in (shorter + suffix for suffix in _DERIVING_SUFFIXES):
+        return True
     if longer.endswith(shorter):
         prefix = longer.removesuffix(shorter)
         return len(prefix) >= MIN_STEM_CHARS and prefix not in _CONTRASTING_PREFIXES
