@@ -14,14 +14,15 @@ END_DATES = {
     "2032-02-29": ["February 2032", "Feb-32", "Febr 2032", "02/2032", "Jan/Feb 2032", "1 May 2031 to February 2032",
                    "End of Feb '32", "Feb 2032 (was May 2031)", "Ongoing until Feb 2032", "Month 11 2031/32"],
     "2031-12-31": ["Q3 2031-32", "2031/32 (Q3)", "Q2-Q3 2031/32", "third quarter of 2031 to 2032", "end of 2031",
-                   "Qtr 3 (Oct - Dec 2031)", "Q3 2031/32 (October to December)", "April to December 2031/32"],
+                   "Qtr 3 (Oct - Dec 2031)", "Q3 2031/32 (October to December)", "April to December 2031/32",
+                   "April - Decem 2031/32", "31 Decem. 2031", "Dec2031"],
     "2032-03-31": ["2031/32", "2031/2032", "Year end 2031/32", "2029/30 to 2031/32", "financial year 2031 to 2032",
                    "2031/32 out-turn", "YTD March 2032"],
     None: [None, "", "Spring 2031", "Ongoing", "from May 2031", "May 2031 onwards", "May 2031 - ongoing", "March 21",
            "Q3 2031", "2031 (Q3)", "2031-2032", "2031-35", "4 June", "31 June 2031", "May 2031 and June 2032", "10/11",
            "May 2031 June 2031", "before May 2031", "2031/32 (to June)", "2031/32 (academic year)",
            "May 2031 (revised to July 2031)", "Year end 2031", "2031 (spring)", "May 2031 - June",
-           "May 2031 (slipped to July 2031)", "May 2031 (new date July 2031)", "YTD 2031/32"],
+           "May 2031 (slipped to July 2031)", "May 2031 (new date July 2031)", "YTD 2031/32", "12 to 13"],
 }  # fmt: skip
 FIGURES = {
     Quantity(95, "%"): ["95%", "95.0 per cent", "95% (19 of 20)", "95%*", "c. 95%"],

@@ -16,6 +16,15 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, find_dates, full_year
 from agendaparse.grammar.sentences import with_bracket_closed
+from agendaparse.grammar.tables.period_pieces import (
+    DAY,
+    DAY_AND_MONTH,
+    LONG_OR_SHORT_YEAR,
+    MONTH,
+    PART_OF_YEAR,
+    TWO_YEARS,
+    YEAR,
+)
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import look_up, make_date, parse_int
 
@@ -25,42 +34,32 @@ _NUMBER_WORDS = {
     "one": 1, "two": 2, "three": 3, "four": 4, "first": 1, "second": 2, "third": 3, "fourth": 4, "final": 4,
 }  # fmt: skip
 
-_MONTH = rf"(?:{'|'.join(MONTHS)})\b"
-_DAY = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?{_MONTH}"
-_YEAR = r"(?:(?:19|20)\d\d|'?\d\d)(?:\s*[/–-]\s*(?:20)?\d\d)?"
-_TWO_YEARS = r"(?:(?:FY\ ?)?(?:19|20)?\d\d\s?[/–-]\s?(?:20)?|20\d\d\ to\ 20)\d\d\b"
-_ONE_OR_TWO_YEARS = r"(?:19|20)\d\d(?:[/–-](?:20)?\d\d\b)?"
-PART_OF_YEAR = r"""(?:
-      (?:q(?:uarter|tr\.?)?|chwarter)\s*(?P<quarter>[1-4])\b                        # Q2, Qtr. 2
-    | quarter\ (?P<quarter>one|two|three|four)\b                                    # Quarter Two
-    | (?P<quarter>[1-4])(?:st|nd|rd|th)?\s*q(?:uarter|tr)\b                         # 2nd Quarter
-    | (?P<quarter>first|second|third|fourth|final)\ quarter\b                       # second quarter
-    | (?:half|mid)[\ -]?year(?:\s(?P<half>[12])\b|(?P<half>)) | h(?P<half>[12])\b   # Half Year 1, H2
-    | (?:month|period)\ ?(?P<count>0?[1-9]|1[0-2])\b(?!\w|\ \p{L}+\ \d{4}|[/.]\d)   # Month 6
-    | (?P<end>year[\ -]end|end[\ -]of[\ -]year)\b                                   # Year End
-)"""
-# Every match of it has one of these, and `re` scans for them much faster.
+_ANY_YEARS = rf"(?:{YEAR}|'?\d\d)(?:\s*[/–-]\s*{LONG_OR_SHORT_YEAR})?"
+_ONE_OR_TWO_YEARS = rf"{YEAR}(?:[/–-]{LONG_OR_SHORT_YEAR}\b)?"
+# Every match of `PART_OF_YEAR` has one of these, and `re` scans for them much faster.
 _PART_OF_YEAR_CUE = re.compile(r"q(?:uarter|tr|\s*\d)|chwarter|[fd][ -]?year|year[ -]end|h[12]|month ?\d|period ?\d")
 _ONLY_PERIOD = regex.compile(
     rf"""(?:end\ of\ |as\ at\ |at\ |to\ |for\ )*
-    (?:{PART_OF_YEAR}|{_DAY}\.?|fy|ytd|year|annual|{_YEAR})
-    (?:[\s,/()'–-]|to|and|of|{_MONTH}|q[1-4]|quarter|qtr|{_YEAR}|\d{{1,2}}(?:st|nd|rd|th)?)*+""",
+    (?:{PART_OF_YEAR}|{DAY_AND_MONTH}\.?|fy|ytd|year|annual|{_ANY_YEARS})
+    (?:[\s,/()'–-]|to|and|of|{MONTH}|q[1-4]|quarter|qtr|{_ANY_YEARS}|{DAY})*+""",
     regex.IX,
 )
 _NAMED_PERIOD = regex.compile(
     rf"""\m(?P<name>
-        (?:{_TWO_YEARS}[\s,:(–-]*)?                             # 2031/32 Quarter 2
+        (?:{TWO_YEARS}[\s,:(–-]*)?                    # 2031/32 Quarter 2
         {PART_OF_YEAR}
-        (?:[\s,:(–-]*(?:of\ |for\ )?{_TWO_YEARS}\)?)?           # Quarter 2 (2031/32)
-    )(?:\s*[,:(–-]*\s*(?P<days>{_DAY}.{{0,12}}?\s*(?:-|–|to)\s*{_DAY}\s*(?:{_ONE_OR_TWO_YEARS})?))?  # July to Sept""",
+        (?:[\s,:(–-]*(?:of\ |for\ )?{TWO_YEARS}\)?)?  # Quarter 2 (2031/32)
+    )(?:\s*[,:(–-]*\s*(?P<days>                       # July to Sept
+        {DAY_AND_MONTH}.{{0,12}}?\s*(?:-|–|to)\s*{DAY_AND_MONTH}\s*(?:{_ONE_OR_TWO_YEARS})?
+    ))?""",
     regex.IX,
 )
 _DATED_PERIOD = regex.compile(
     rf"""\b(?:
           (?:(?:as\ |position\ )?at|as\ o[fn]|(?:ending|ended|end\ of|up\ to)(?:\ the\ end\ of)?)
-          \ (?: {_DAY},?\ {_ONE_OR_TWO_YEARS}                   # as at 30 June 2031
-              | \d\d?[/.-]\d\d?[/.-](?:20)?\d\d\b )             # at 30/06/31
-        | {_DAY}(?:\ \d{{4}})?\s*(?:-|–|to)\s*{_DAY}\ {_ONE_OR_TWO_YEARS}  # April to June 2031
+          \ (?: {DAY_AND_MONTH},?\ {_ONE_OR_TWO_YEARS}                                       # as at 30 June 2031
+              | \d\d?[/.-]\d\d?[/.-](?:20)?\d\d\b )                                          # at 30/06/31
+        | {DAY_AND_MONTH}(?:\ \d{{4}})?\s*(?:-|–|to)\s*{DAY_AND_MONTH}\ {_ONE_OR_TWO_YEARS}  # April to June 2031
     )""",
     regex.IX,
 )
@@ -68,19 +67,19 @@ _WHOLE_YEAR = regex.compile(r"\b(?:annual|outturn|year[ -]end|end[ -]of[ -]year)
 _TOKEN = regex.compile(
     rf"""(?<![\p{{L}}\d])(?:
           {PART_OF_YEAR}
-        | \d{{1,2}}[/.](?P<month>\d{{1,2}})[/.](?P<year>(?:20)?\d\d)\b                  # 30/06/31
-        | (?P<month>0?[1-9]|1[0-2])/(?P<year>20\d\d|1[4-9]|[2-9]\d)\b                   # 06/31
-        | (?:1[3-9]|[23]\d)/(?P<month>0[1-9]|1[0-2])\b                                  # 30/06
-        | (?:FY\ ?)?(?P<first>(?:19|20)?\d\d)\s?(?:[/–-]|to(?=\ 20))\s?(?:19|20)?(?P<second>\d\d)\b  # 2031/32
-        | (?:\d{{1,2}}(?:st|nd|rd|th)?[\ -])?(?P<month>(?-i:(?=\p{{Lu}})){_MONTH})\.?   # 30 June 2031, Jun-31
-          (?:[\ '’-]+(?P<year>(?:19|20)\d\d|\d\d)\b(?![/%]|[–-](?:20)?\d\d\b(?!\ {_MONTH})))?
-        | (?P<year>(?:19|20)\d\d)\b                                                     # 2031
+        | \d{{1,2}}[/.](?P<month>\d{{1,2}})[/.](?P<year>(?:20)?\d\d)\b  # 30/06/31
+        | (?P<month>0?[1-9]|1[0-2])/(?P<year>20\d\d|1[4-9]|[2-9]\d)\b   # 06/31
+        | (?:1[3-9]|[23]\d)/(?P<month>0[1-9]|1[0-2])\b                  # 30/06
+        | (?:FY\ ?)?(?P<first>{LONG_OR_SHORT_YEAR})\s?(?:[/–-]|to(?=\ 20))\s?(?:19|20)?(?P<second>\d\d)\b  # 2031/32
+        | (?:{DAY}[\ -])?(?P<month>(?-i:(?=\p{{Lu}})){MONTH})\.?        # 30 June 2031, Jun-31
+          (?:[\ '’-]+(?P<year>{YEAR}|\d\d)\b(?![/%]|[–-](?:20)?\d\d\b(?!\ {MONTH})))?
+        | (?P<year>{YEAR})\b                                            # 2031
     )""",
     regex.IX,
 )
 _QUARTER = regex.compile(r"\b(?:q|quarter|qtr|chwarter)\s*([1-4])\b|\b([1-4])(?:st|nd|rd|th)?\s*(?:q\b|quarter|qtr)")
-_CALENDAR = regex.compile(rf"\b{_MONTH}|\b(?:19|20)\d\d\b|\b\d\d/\d\d\b")
-_FULL_YEAR = regex.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+_CALENDAR = regex.compile(rf"\b{MONTH}|\b{YEAR}\b|\b\d\d/\d\d\b")
+_FULL_YEAR = regex.compile(rf"(?<!\d){YEAR}(?!\d)")
 _NUMBER_OR_SCORE = regex.compile(r"(?!(?:199|20[0-5])\d$)[\d,]+|\d\d?[/–-]\d\d?|\d{1,3} \(\d+\)")
 _NUMERIC_DATE = regex.compile(r"\d\d?(?:[/-](?:\d\d?|\p{L}{3})[/-](?:20)?|\.\d\d?\.20|(?<=\d\d)\.[01]\d\.)\d\d")
 _OTHER_WORDS = regex.compile(r"\b(?!(?:to|of|for)\b)\p{L}", regex.IGNORECASE)
