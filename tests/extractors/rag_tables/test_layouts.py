@@ -220,18 +220,30 @@ def test_a_part_without_a_header_keeps_the_columns():
     assert fields(found, "group lead status") == [(None, "Ann", "green"), (None, "Bo", "red"), ("Parks", "Cy", "amber")]
 
 
-def test_a_part_that_lost_a_column_is_aligned_by_position():
-    def placed(source, *edges):
-        for cell in source.cells:
-            cell.box = Box(edges[cell.column], 0, edges[cell.column + 1], 10)
-        source.box = Box(edges[0], 0, edges[-1], 10)
-        return source
+def placed(source, *edges):
+    for cell in source.cells:
+        cell.box = Box(edges[cell.column], 0, edges[cell.column + 1], 10)
+    source.box = Box(edges[0], 0, edges[-1], 10)
+    return source
 
+
+def test_a_part_that_lost_a_column_is_aligned_by_position():
     first = placed(
         rows("Ref ; Action ; Partners ; Lead ; RAG", "1 ; Dig ; Scouts ; Ann ; #G"), 0, 40, 200, 300, 400, 450
     )
     second = placed(rows("2 ; Mow ; Bo ; #R", header=False), 0, 40, 300, 400, 450)
     assert fields(read_one(first, second), "partners lead status") == [("Scouts", "Ann", "green"), (None, "Bo", "red")]
+
+
+@pytest.mark.parametrize(
+    ("name", "expected"),
+    [("Ann", [("Ann", None, "red")]), ("Scouts", [(None, "Scouts", "red")]), ("Bo", [])],
+)
+def test_a_part_that_lost_a_column_and_has_other_widths_is_aligned_by_its_words(name, expected):
+    first = rows("Ref ; Action ; Lead ; Partners ; RAG ; Progress", "1 ; Dig ; Ann ; Scouts ; #G ; Begun")
+    second = rows(f"2 ; Dig again ; {name} ; #R ; Late", header=False)
+    found = read_one(placed(first, 0, 40, 200, 260, 340, 380, 500), placed(second, 0, 20, 120, 250, 280, 500))
+    assert fields(found, "lead partners status")[1:] == expected
 
 
 def test_a_form_for_each_action():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property
@@ -11,7 +12,7 @@ from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.status import read_cell
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import fold, folded_words
 from agendaparse.layout.tables.cut_rows import join_second_halves
 from agendaparse.layout.tables.edges import SNAP
 from agendaparse.layout.tables.stitch import column_edges
@@ -56,7 +57,9 @@ class TableParts:
         if any(map(names_columns, table.rows[: header.rows])):
             return False
         columns = self._columns_by_position(table)
-        if not columns or not self._continues_rows(table, header, columns):
+        if columns and not self._continues_rows(table, header, columns):
+            columns = self._columns_by_words(table, header)
+        if not columns:
             return False
         self._add_part(table, columns, [group.text] if group else [], skipped=0)
         return True
@@ -127,6 +130,25 @@ class TableParts:
             return []
         # A column may have merged with an empty neighbour, or split; its left edge identifies it.
         return [min(range(first.width), key=lambda n: abs(self._edges[n] - edge)) for edge in edges]
+
+    def _columns_by_words(self, table: Table, header: TableHeader) -> list[int]:
+        """The same for a part that lacks one column and has other widths; empty unless its words show which one.
+
+        A browser sizes each part for its own text, and gives an empty column neither width nor tags.
+        """
+        width = self.parts[0].width
+        if table.width != width - 1 or any(header.columns):
+            return []
+        printed = Counter((cell.column, word) for cell in self._cells for word in set(folded_words(cell.text)))
+        words = [(cell.column, word) for cell in table.cells for word in set(folded_words(cell.text))]
+        readings = ([n for n in range(width) if n != missing] for missing in range(width))
+        scored = sorted(
+            (sum(printed[columns[column], word] for column, word in words), columns)
+            for columns in readings
+            if self._continues_rows(table, header, columns)
+        )
+        is_clear = len(scored) > 1 and scored[-1][0] > scored[-2][0]
+        return scored[-1][1] if is_clear else []
 
     @cached_property
     def _edges(self) -> list[float]:
