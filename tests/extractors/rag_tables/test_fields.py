@@ -101,6 +101,12 @@ def test_a_merged_cell_does_not_make_a_wrapped_name_look_like_two():
     assert LeadSeparator([[name, merged]]).separate(name.text, name) == "Harbour Master"
 
 
+def test_a_wider_part_of_the_table_does_not_make_a_wrapped_name_look_like_two():
+    name = replace(printed_cell("Harbour/Master"), box=Box(-2, 0, 45, 20))
+    wide = replace(printed_cell("The Harbour and Marina Office"), box=Box(-2, 0, 150, 10))
+    assert LeadSeparator([[name, wide]]).separate(name.text, name) == "Harbour Master"
+
+
 def test_a_cell_with_a_line_in_each_colour_has_no_status():
     bands = {"R": ">9", "A": "5-9", "G": "<5"}
     blocks = [Block(text=text, style=PLAIN._replace(colour=COLOURS[name])) for name, text in bands.items()]

@@ -21,6 +21,7 @@ from agendaparse.utils.grouping import group_by
 SPARE_EMS = 0.6  # beyond the width of a word: a space, and the error of estimating it
 ASSUMED_FONT = "Arial"
 MAX_NAME_LINES = 4
+WIDTH_STEP_PT = 4.0  # to which the widths of cells are rounded
 
 _ONE_WORD = regex.compile(rf"(?:(?:{COMMON_HONORIFIC}|Cllr|Councillor)\.? )?(?!\p{{Lu}}{{2}})\S+")
 
@@ -42,7 +43,7 @@ class LeadSeparator:
     def __init__(self, columns: Sequence[Sequence[Cell]]) -> None:
         """Take the cells of its columns of leads and partners."""
         self._parts: dict[str, list[list[str]]] = {}
-        equally_wide = (cells for column in columns for cells in group_by(column, lambda cell: cell.colspan).values())
+        equally_wide = (cells for column in columns for cells in group_by(column, _width_class).values())
         for cells in equally_wide:
             lines = {cell.text: [line for block in cell.blocks for line in _lines(block)] for cell in cells}
             room = max((line.width for own in lines.values() for line in own), default=0.0)
@@ -67,6 +68,14 @@ class LeadSeparator:
                 yield above
                 start = index
         yield " ".join(lines[start:])
+
+
+def _width_class(cell: Cell) -> tuple[int, int | None]:
+    """What cells of one width share, as each part of a table may have its own. A box around the text is no width."""
+    lines = [line for block in cell.blocks for line in block.lines]
+    if cell.box is None or any(line.box.x0 <= cell.box.x0 for line in lines):
+        return cell.colspan, None
+    return cell.colspan, round(cell.box.width / WIDTH_STEP_PT)
 
 
 def _split_at_deliberate_breaks(lines: Sequence[_CellLine], room: float) -> list[list[str]]:
