@@ -240,3 +240,10 @@ def test_one_selected_item_without_minutes():
 def test_typed_agenda_with_one_label_of_the_template_is_no_selection():
     pack = agendaparse.parse_text("1. Apologies\n2. Last meeting\nMinutes:\nTo approve them.\n3. Lamps")
     assert not pack.minutes
+
+
+@pytest.mark.parametrize("top", ["4 June 2030", "12 Quay Street\n4 June 2030", "1\n4 June 2030"])
+def test_typed_minutes_that_start_with_a_number_are_no_selection(top):
+    items = "1. Apologies\nNone.\n2. Lamps\nIt was resolved to light them."
+    pack = agendaparse.parse_text(f"{top}\nAmbry Town Council\nPresent: Cllrs Ash and Elm\nMinutes:\n{items}")
+    assert [item.title for item in pack.minutes[0].items] == ["Apologies", "Lamps"]

@@ -25,7 +25,14 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.web_pages import is_meeting_page_heading
 from agendaparse.readers.meeting_page.papers import MeetingPage
-from agendaparse.readers.meeting_page.row_starts import PrintedRow, find_rows, is_item_table, loose_items, rows_of_table
+from agendaparse.readers.meeting_page.row_starts import (
+    PrintedRow,
+    find_rows,
+    is_item_table,
+    is_number_cell,
+    loose_items,
+    rows_of_table,
+)
 from agendaparse.readers.meeting_page.rows import split_row
 from agendaparse.readers.meeting_page.site import footer_start, holds_paper, site_owner
 from agendaparse.readers.meeting_page.template import FILE_SIZE, is_minutes_label, is_template_text
@@ -72,7 +79,9 @@ def read_copied_page(items: Sequence[Item]) -> CopiedPage | None:
     top = _heading_position(items)
     menus = items[: top or 0]
     parts = _parts_around_table(items[top:]) or _parts_by_numbers(items[top:])
-    if parts is None or not _fits_template(parts, has_heading=top is not None):
+    if parts is None:
+        return None
+    if not (_fits_template(parts, has_heading=top is not None) or _is_one_selected_row(parts, items[0])):
         return None
     site = [*menus, *parts.footer]
     has_attendance = any(starts_present_list(item.text) for item in menus)
@@ -147,15 +156,16 @@ def _fits_template(parts: _Parts, *, has_heading: bool) -> bool:
     marked_rows = [row for row in parts.rows if any(is_template_text(item.text) for item in row.content)]
     if not marked_rows and not any(map(_is_template_header, parts.header)):
         return False  # anybody may type "Agenda", "Venue:" and "Items"
-    return sum((has_heading, has_caption, len(marked_rows))) >= MIN_SIGNS or _is_one_selected_row(parts)
+    return sum((has_heading, has_caption, len(marked_rows))) >= MIN_SIGNS
 
 
-def _is_one_selected_row(parts: _Parts) -> bool:
-    """Whether there is only a row, with the label of its minutes or with the size of a file after its title."""
+def _is_one_selected_row(parts: _Parts, first: Item) -> bool:
+    """Whether there is only a row, with the size of a file after its title, or with "Minutes:" under a lone "7."."""
     if parts.header or sum(row.number is not None for row in parts.rows) > 1:
         return False
     title, *rest = parts.rows[0].content
-    return FILE_SIZE.search(title.text) is not None or any(is_minutes_label(item.text) for item in rest)
+    has_minutes = is_number_cell(first) and any(is_minutes_label(item.text) for item in rest)
+    return has_minutes or FILE_SIZE.search(title.text) is not None
 
 
 def _is_template_header(item: Item) -> bool:

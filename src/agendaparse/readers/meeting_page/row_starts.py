@@ -72,6 +72,11 @@ def is_item_table(item: Item) -> bool:
     return isinstance(item, Table) and any(is_template_text(block.text) for block in blocks_in([item]))
 
 
+def is_number_cell(item: Item) -> bool:
+    """Whether an item is only a number with a stop, which a page number or a year does not have."""
+    return item.text.endswith(".") and parse_number(item.text) is not None
+
+
 def rows_of_table(table: Table) -> Iterator[PrintedRow]:
     """The rows of a whole table of items."""
     for first, *rest in filter(None, table.rows):
@@ -107,7 +112,7 @@ def _cuts_link(above: str, below: str) -> bool:
 def find_rows(items: Sequence[Item]) -> tuple[int, list[PrintedRow]]:
     """The position of the first numbered row among loose blocks, and all rows from there on."""
     starts = [start for at in range(len(items)) if (start := _start_at(items, at))]
-    is_selected_from_number = bool(starts) and starts[0].at == 0 and _row_number(items[0].text) is not None
+    is_selected_from_number = bool(starts) and starts[0].at == 0 and is_number_cell(items[0])
     forms = sorted({start.form for start in (starts[:1] if is_selected_from_number else starts)}, reverse=True)
     readings = [_best_series([start for start in starts if start.form == form], items) for form in forms]
     if not readings:
