@@ -50,6 +50,11 @@ def test_another_kind_of_date_does_not_replace_a_missing_deadline(header):
     assert read_one(table(["Action", header, "Timescale end", "Status"], *rows)).rows[0].due is None
 
 
+def test_a_review_date_after_the_deadline_does_not_replace_it():
+    rows = [["Paint the buoys", "May 2031", "July 2031", "Red"], ["Let the berths", "May 2031", "July 2031", "Green"]]
+    assert read_one(table(["Action", "Deadline", "Review date", "Status"], *rows)).rows[0].due == "May 2031"
+
+
 @pytest.mark.parametrize("title", ["Permits issued by the deadline", "Boats with a known owner"])
 def test_the_title_of_a_box_does_not_label_its_status(title):
     found = read_one(table([title, "<", "RED"], ["Latest: 61%", "Target: 75%", "Previous: 60%"], header=False))

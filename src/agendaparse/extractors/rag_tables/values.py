@@ -135,12 +135,9 @@ def _due(row: BodyRow, structure: RagStructure) -> str | None:
     last = structure.fields.get("due")
     if last is None:
         return None
-    earlier = [
-        column.index
-        for column in structure.columns[:last]
-        if column.role == "due" and not _NOT_A_DEADLINE.search(column.header)
-    ]
-    texts = [row.text(index) for index in (last, *reversed(earlier))]
+    dated = (column for column in structure.columns[: last + 1] if column.role == "due" or column.index == last)
+    deadlines = [column.index for column in dated if not _NOT_A_DEADLINE.search(column.header)]
+    texts = [row.text(index) for index in reversed(deadlines or [last])]
     due = next((text for text in texts if not _NO_DATE.fullmatch(text)), texts[0])
     return due if due and (has_digits(due) or not rag_grade(due)) else None
 
