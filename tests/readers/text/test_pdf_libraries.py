@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.lone_labels import with_labels_joined
 from agendaparse.readers.text.page_edges import with_furniture_apart
+from agendaparse.readers.text.side_labels import with_side_labels
 from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
 
 PROSE = """\
@@ -172,13 +173,17 @@ def test_text_that_needs_no_repair(repair, text):
     assert repair(text) == text
 
 
-@pytest.mark.parametrize("line", ["NONE", "NOTED", "RESOLVED THAT THEY BE LET", "TUESDAY 2 JULY 2030", "PART II"])
+@pytest.mark.parametrize(
+    "line", ["NONE", "NOTED", "CLLR FIR", "RESOLVED THAT THEY BE LET", "TUESDAY 2 JULY 2030", "PART II"]
+)
 def test_complete_line_is_not_the_rest_of_a_title(line):
     title = "LETTING OF THE KIOSKS BESIDE THE NORTH STAGE"
     assert titles(minutes_of(f"{PRESENT}1. {title}\n{line}\n2. LAMPS\n{PROSE}").items) == f"1 {title}; 2 LAMPS"
 
 
-@pytest.mark.parametrize("line", ["It is recommended that they be let.", "Di Yew, Director of Finance"])
+@pytest.mark.parametrize(
+    "line", ["It is recommended that they be let.", "Di Yew, Director of Finance", "Director of Finance", "Town Clerk"]
+)
 def test_complete_line_is_not_the_rest_of_a_subject(line):
     text = f"Report to: Cabinet\nSubject: Letting the Northern Kiosks in 2031\n{line}\n\nBackground\n{PROSE}"
     assert agendaparse.parse_text(text).reports[0].title == "Letting the Northern Kiosks in 2031"
@@ -215,3 +220,31 @@ def test_title_with_a_colon_does_not_take_the_next_title():
 def test_first_words_are_rejoined_if_the_text_prints_one_of_them_whole():
     text = "1. A pologies\n2. H arbour Fees\nThe harbour is full.\n3. L amps"
     assert with_whole_first_words(text) == "1. Apologies\n2. Harbour Fees\nThe harbour is full.\n3. Lamps"
+
+
+def test_count_under_its_label_is_no_items_number():
+    vote = "Proposed by Cllr Ash, seconded by Cllr Elm, that they be lit.\nFor:\n3\nAgainst:\n0\nCarried\n"
+    items = minutes_of(f"{PRESENT}1\nKiosks\n{PROSE}2\nLamps\n{vote}3\nBerths\n{PROSE}").items
+    assert titles(items) == "1 Kiosks; 2 Lamps; 3 Berths"
+    assert (items[1].motions[0].outcome, items[1].motions[0].vote.ayes.count) == ("carried", 3)
+
+
+def test_presenter_above_a_page_range_is_not_the_rest_of_a_title():
+    title = "Letting of the Kiosks beside the North Stage in 2031"
+    agenda = agendaparse.parse_text(f"{SUMMONS}1. Apologies\n2. {title}\nCllr Ash\n(Pages 5 - 9)\n3. Lamps").agenda
+    assert titles(agenda) == f"1 Apologies; 2 {title}; 3 Lamps"
+
+
+def test_words_on_separate_lines_do_not_take_the_next_item():
+    items = minutes_of(f"{PRESENT}1. Stores\nWe need\npaint \nnails, \nwood \nand \nglue \n2. Lamps\n{PROSE}").items
+    assert titles(items) == "1 Stores; 2 Lamps"
+
+
+def test_count_of_the_public_is_no_items_number():
+    lines = ["1. Questions", "Members of the public present:", "2", "2. Lamps", "Number of lamps:", "3", PROSE]
+    assert titles(minutes_of(PRESENT + "\n\n".join(lines)).items) == "1 Questions; 2 Lamps"
+
+
+def test_label_stays_above_the_numbered_text_after_it():
+    text = with_side_labels("Resolved:\n\n42.\n\n1. That they be lit.\n\nKiosks\n\nThey are let.\n")
+    assert text.split()[:3] == ["Resolved:", "1.", "That"]

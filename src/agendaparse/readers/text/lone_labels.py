@@ -11,10 +11,17 @@ NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|
 FIELD_LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 MIN_LONE_LABELS = 2  # in a text that lost its layout
 
+_TAKES_NUMBER = regex.compile(r"\b(?:item|number of|the public)\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)
+
 
 def is_lone_label(line: str) -> bool:
     """Whether a line is only a number, a bullet or the label of a field."""
     return NUMBER.fullmatch(line) is not None or FIELD_LABEL.fullmatch(line) is not None
+
+
+def is_number_of(label: str, line: str) -> bool:
+    """Whether a line is the number of an item or a count, under its label: "Against:", then "2"."""
+    return line.isdecimal() and FIELD_LABEL.fullmatch(label) is not None and _TAKES_NUMBER.search(label) is not None
 
 
 def with_labels_joined(text: str) -> str:
@@ -34,6 +41,10 @@ def with_labels_joined(text: str) -> str:
 
 
 def _labels_next_line(above: str, line: str, below: str) -> bool:
+    if is_number_of(line, below):
+        return True
+    if is_number_of(above, line):
+        return False
     if not below or "\f" in below or not is_lone_label(line) or NUMBER.fullmatch(below) or NUMBER.fullmatch(above):
         return False
     if line.isdecimal() and above.endswith("\f"):  # the number of the page

@@ -23,6 +23,7 @@ from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import join_lines
 
 MAX_TITLE_LINES = 5
+MAX_POST_WORDS = 4
 MIN_COLUMN_CHARS = 32
 MIN_FULL_TITLE_CHARS = 55
 MIN_CAPITALS_CHARS = 40  # the same for a title in capitals
@@ -94,10 +95,18 @@ def _may_continue_title(line: str) -> bool:
 
 
 def _stands_alone(line: str) -> bool:
-    """Whether a line is complete by itself: "NONE", "RESOLVED TO PAY", "PART II", a date, or an officer."""
+    """Whether a line is complete by itself: "NONE", "RESOLVED TO PAY", "PART II", a date, or a presenter."""
     if names_nobody(line) or opening_cue(line) or line == "NOTED" or parts_of(line) or GROUP_HEADING.fullmatch(line):
         return True
-    return starts_with_date(line) or is_job_title(line.partition(", ")[2])
+    return starts_with_date(line) or _names_presenter(line)
+
+
+def _names_presenter(line: str) -> bool:
+    """Whether a line is a member or an officer: "Cllr Ash", "Ann Ash, Clerk", "Town Clerk", "Director of Finance"."""
+    if line.upper().startswith("CLLR") or is_job_title(line.partition(", ")[2]):
+        return True
+    post = line.partition(" of ")[0].rpartition(" ")[2]  # "Officer Update" does not end in one
+    return 1 < len(line.split()) <= MAX_POST_WORDS and is_job_title(line) and is_job_title(post)
 
 
 def _fill_column(lines: Sequence[str]) -> bool:

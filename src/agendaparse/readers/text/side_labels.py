@@ -17,7 +17,7 @@ from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.values import parse_int
 from agendaparse.readers.text.early_labels import in_reading_order
-from agendaparse.readers.text.lone_labels import FIELD_LABEL, MIN_LONE_LABELS, NUMBER, is_lone_label
+from agendaparse.readers.text.lone_labels import FIELD_LABEL, MIN_LONE_LABELS, NUMBER, is_lone_label, is_number_of
 
 MIN_COLUMN_SHARE = 0.1  # of the lines have columns or indents, in a text that kept its layout
 LABEL_GAP_CHARS = 3  # between the longest label and the values
@@ -26,7 +26,6 @@ MIN_PROSE_CHARS = 40
 
 _COLUMN_GAP = regex.compile(r"^ {3,}\S|\S {3,}\S")
 _DATE = regex.compile(r"\d{1,2} \p{L}+,? \d{4}\b")  # a date, whose day is not a paragraph number
-_TAKES_NUMBER = regex.compile(r"\bitem\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)  # or a count of votes
 _GAP = regex.compile(r"(?<=^\(?[\p{L}\d.]{1,8}[.)]?) {3,}")
 
 
@@ -53,9 +52,7 @@ def _is_above_gap(line: str, below: str) -> bool:
 
 def _is_value_of(label: str, line: str) -> bool:
     """Whether a line that starts with digits is the value of a field: a date, or "12" under "Item number:"."""
-    if not label.endswith(":"):
-        return False
-    return _DATE.match(line) is not None or (line.isdecimal() and _TAKES_NUMBER.search(label) is not None)
+    return is_number_of(label, line) or (label.endswith(":") and _DATE.match(line) is not None)
 
 
 def _is_numbered(line: str) -> bool:
@@ -137,6 +134,8 @@ class _Page:
         if self.waiting and self.waiting[-1].endswith(":"):  # it introduces a numbered list, and is not a side label
             self.lines += ("", *self.waiting)
             self.waiting = []
+        elif self.waiting and self.waiting[0].endswith(":"):  # so does this one, above the number of the next item
+            self.lines += ("", self.waiting.pop(0))
         self.lines += ("", *group)
 
     def _ends_inside_sentence(self) -> bool:

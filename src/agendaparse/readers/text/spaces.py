@@ -10,7 +10,7 @@ MIN_SPLIT_CAPITALS = 2
 _MAC_SPACE = regex.compile(r"\t[\r\n] \xa0")  # each space in a PDF from Word for Mac
 _TABBED_PROSE = regex.compile(r"\t(?:the|of|and|to|that|be|was)\t\p{L}++\t\p{Ll}")
 _TAB_BETWEEN_WORDS = regex.compile(r"(?<=\S)\t(?=\S)")
-_WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+")
+_WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+(?=(?P<last_word>\p{L}\S*+ ?$)?)")
 _RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
 _RAISED_ABOVE = regex.compile(
     r"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
@@ -40,7 +40,9 @@ def with_justified_lines(text: str) -> str:
     """Rejoin each justified line whose spaces were so wide that PyMuPDF wrote every word on a line of its own."""
 
     def joined(words: regex.Match[str]) -> str:
-        return words[0].replace("\n", "") if _RUNS_ON.search(words[0]) else words[0]
+        if not _RUNS_ON.search(words[0]):
+            return words[0]
+        return words[0].replace("\n", "") + ("" if words["last_word"] else "\n")
 
     return _WORD_ON_EACH_LINE.sub(joined, text)
 
