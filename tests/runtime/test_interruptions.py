@@ -1,11 +1,18 @@
 """The caller's exceptions pass through the guards that contain our own failures."""
 
+import ast
+import ctypes
 import signal
+import sys
+import threading
+from types import ModuleType
 
 import pytest
 
 import agendaparse
+from agendaparse.runtime.interruptions import LIBRARIES
 from tests.runtime.papers import PDF, TEXT
+from tests.source_files import source_nodes
 from tests.systems import needs_signals
 
 LABEL_ITEM = "agendaparse.extractors.minutes.label._label_item"
@@ -18,6 +25,8 @@ GUARDED = [
     "agendaparse.readers.pdf.read_tags",
     "pdfplumber.pdf.PDFDocument",  # pdfplumber wraps the exception in its own
 ]
+
+OUTSIDE_A_PARSE = ("_pyinstaller/", "archive/", "batch/", "cli/", "display/", "exporters/", "model_reader/", "triage/")
 
 
 class JobCancelledError(Exception):
@@ -70,3 +79,36 @@ def test_a_bug_is_contained_even_while_the_caller_handles_a_timeout(monkeypatch)
         pack = agendaparse.parse(TEXT)
     assert pack.minutes[0].attendance
     assert "extractor-failed" in pack.quality.reasons
+
+
+def module_of(name, source, **imported):
+    module = ModuleType(name)
+    vars(module).update(imported)
+    exec(source, vars(module))
+    return module
+
+
+@pytest.mark.parametrize("statement", ["inflater.inflate()", "raise inflater.InflateError"])
+def test_a_failure_in_a_dependency_of_a_library_is_contained(statement, monkeypatch):
+    inflater = module_of("inflater", "class InflateError(Exception): ...\ndef inflate(): raise InflateError")
+    library = module_of("pdfminer.filters", f"def decode(*_): {statement}", inflater=inflater)
+    monkeypatch.setattr(LABEL_ITEM, library.decode)
+    pack = agendaparse.parse(TEXT)
+    assert pack.minutes[0].attendance
+    assert "extractor-failed" in pack.quality.reasons
+
+
+def test_an_exception_that_is_sent_to_the_thread_passes_through_a_library(monkeypatch):
+    send = ctypes.pythonapi.PyThreadState_SetAsyncExc
+    arguments = ctypes.c_ulong(threading.get_ident()), ctypes.py_object(JobCancelledError)
+    source = "def decode(*_):\n    send(*arguments)\n    for _ in range(1000): pass"
+    monkeypatch.setattr(LABEL_ITEM, module_of("pdfminer.filters", source, send=send, arguments=arguments).decode)
+    with pytest.raises(JobCancelledError):
+        agendaparse.parse(TEXT)
+
+
+def test_the_libraries_are_those_that_a_parse_imports():
+    imports = [(path, alias.name) for path, node in source_nodes(ast.Import) for alias in node.names]
+    imports += [(path, node.module) for path, node in source_nodes(ast.ImportFrom)]
+    packages = {module.partition(".")[0] for path, module in imports if not path.startswith(OUTSIDE_A_PARSE)}
+    assert packages - sys.stdlib_module_names - {"agendaparse"} == LIBRARIES

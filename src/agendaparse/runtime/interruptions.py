@@ -7,16 +7,17 @@ job by raising an ordinary exception in the middle of that code, from a signal h
 from __future__ import annotations
 
 import sys
+from collections.abc import Iterator
 from contextlib import suppress
-from itertools import pairwise
+from itertools import dropwhile, pairwise
 from traceback import walk_tb
-from types import FrameType, TracebackType
+from types import BuiltinFunctionType, FrameType, ModuleType, TracebackType
 
-# The packages whose exception classes a parse can raise by itself.
-_OWN_PACKAGES = sys.stdlib_module_names | {
-    "agendaparse", "camelot", "cryptography", "cv2", "lxml", "markdown_it", "numpy", "pandas", "pdfminer", "pdfplumber",
-    "pikepdf", "PIL", "playa", "pydantic", "pydantic_core", "pypdfium2", "regex",
-}  # fmt: skip
+LIBRARIES = frozenset(
+    """camelot cv2 lxml markdown_it numpy pandas pdfminer pdfplumber pikepdf PIL pydantic pydantic_core pypdfium2
+    regex""".split()
+)
+"""The packages that a parse imports, which a test compares with the source. What they use is found in a traceback."""
 
 
 def reraise_interruption(error: BaseException) -> None:
@@ -24,8 +25,7 @@ def reraise_interruption(error: BaseException) -> None:
 
     That includes a clause for `OSError`, of which `TimeoutError` is a subclass.
     """
-    is_foreign = type(error).__module__.partition(".")[0] not in _OWN_PACKAGES
-    if is_foreign or isinstance(error, TimeoutError) or is_from_signal_handler(error):
+    if isinstance(error, TimeoutError) or not _has_own_class(error) or is_from_signal_handler(error):
         raise error
     if (wrapped := _wrapped_by(error)) is not None:
         reraise_interruption(wrapped)
@@ -46,6 +46,32 @@ class suppress_failures(suppress):
 def is_from_signal_handler(error: BaseException) -> bool:
     """Whether a signal handler raised an exception. Python passes a handler the frame that it interrupts."""
     return any(_has_argument(inner, outer) for outer, inner in pairwise(_frames_of(error)))
+
+
+def _has_own_class(error: BaseException) -> bool:
+    """Whether an exception's class is Python's, ours, a library's, or that of a package which a library was using."""
+    package = _package_of(type(error).__module__)
+    if package == "agendaparse" or package in LIBRARIES or package in sys.stdlib_module_names:
+        return True
+    in_library = dropwhile(lambda frame: _package_running(frame) not in LIBRARIES, _frames_of(error))
+    return any(package == _package_running(frame) or package in _packages_imported(frame) for frame in in_library)
+
+
+def _package_running(frame: FrameType) -> str:
+    return _package_of(frame.f_globals.get("__name__"))
+
+
+def _packages_imported(frame: FrameType) -> Iterator[str]:
+    """The packages of the modules, classes and functions that a frame can name. Compiled code has no frame itself."""
+    for value in (*frame.f_globals.values(), *frame.f_locals.values()):
+        if issubclass(type(value), ModuleType):
+            yield _package_of(value.__name__)
+        elif issubclass(type(value), type | BuiltinFunctionType):
+            yield _package_of(value.__module__)
+
+
+def _package_of(module: object) -> str:
+    return str(module).partition(".")[0]
 
 
 def _has_argument(frame: FrameType, argument: object) -> bool:
