@@ -59,6 +59,17 @@ def test_only_the_given_pages_are_parsed() -> None:
         agendaparse.parse(PACK, pages=range(900, 901))
 
 
+@pytest.mark.parametrize(
+    ("pages", "codes"),
+    [(range(1, 3), {"pages-skipped"}), (range(1, 9), {"paper-missing"}), (None, {"paper-missing"})],
+)
+def test_a_paper_is_missing_only_if_all_pages_were_read(pages: range | None, codes: set[str]) -> None:
+    agenda = "Pier Committee\n\nAgenda\n\n1. Apologies\n\n2. Fees (report attached)\n\n3. Boats (report attached)\n"
+    report = "Agenda Item 2\n\nSubject: Fees\nReport of: Town Clerk\n\nRecommendation: That the fees rise.\n"
+    pack = agendaparse.parse_text(f"{agenda}\f{report}\fThe fees last rose in 2029.\n", pages=pages)
+    assert {diagnostic.code for diagnostic in pack.diagnostics} & {"pages-skipped", "paper-missing"} == codes
+
+
 def test_progress_is_reported() -> None:
     calls: list[tuple[int, int]] = []
     agendaparse.parse(PACK, progress=lambda done, wanted: calls.append((done, wanted)))

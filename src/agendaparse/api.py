@@ -10,7 +10,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal, cast
 
-from agendaparse.document import Document, DocumentLayout
+from agendaparse.document import Document, DocumentLayout, Notice
 from agendaparse.errors import UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.layout import TableReader, reread
@@ -249,6 +249,8 @@ class FileParser:
             opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, progress=progress,
             form=self.form,
         )  # fmt: skip
+        if self.pages is not None:
+            document.notes += _skipped_pages(document, self.pages)
         return _layout_of(document, table_reader)
 
     def _parse_layout(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
@@ -288,6 +290,13 @@ def _read_split(split: SplitPack, reader: ModelReader | None, parts: Sequence[Pa
     from agendaparse.pipeline.model import run_with_model
 
     return run_with_model(split, reader, parts)
+
+
+def _skipped_pages(document: Document, pages: range) -> Iterator[Notice]:
+    total = document.page_count if document.paged else 0
+    count = sum(number in pages for number in range(1, total + 1))
+    if count < total:
+        yield Notice("pages-skipped", f"{count} of the {total} pages were requested; the others were not read.")
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:

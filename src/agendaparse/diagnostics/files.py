@@ -61,8 +61,8 @@ ENTRIES = (
     CatalogueEntry(
         "pages-skipped",
         "info",
-        "Only the requested pages were read. This code is reserved: `parse` does not report it.",
-        "Parse without a page limit.",
+        "Only the requested pages were read. Missing papers or pages, and wrong page ranges, are not reported.",
+        "Parse without `pages` to read and check the whole file.",
     ),
     CatalogueEntry(
         "pages-out-of-count",

@@ -17,6 +17,8 @@ from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
+_ABOUT_ALL_PAGES = frozenset({"paper-missing", "page-range-mismatch", "pages-out-of-count"})
+
 
 def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPack:
     """Return the pack with its diagnostics and quality.
@@ -39,6 +41,8 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
     diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
+    if any(diagnostic.code == "pages-skipped" for diagnostic in diagnostics):
+        diagnostics = tuple(diagnostic for diagnostic in diagnostics if diagnostic.code not in _ABOUT_ALL_PAGES)
     return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
 
 
