@@ -38,9 +38,10 @@ _LETTERHEAD = regex.compile(
     | {CHAIR} \s | local \s government \s .* act \b | version \b | subject \s to \b )"""
 )
 _PLACE_FORM = regex.compile(
-    r"""(?ix) \S+
-    | (?: little | great | upper | lower | nether | north | south | east | west | mid | old | market | st\.? ) \s \S+
-    | \S+ \s \S* (?: shire | ton | ham | bury | borough | by | ford | field | ley | wick | worth | green | cross )"""
+    r"""(?ix)
+      (?: little | great | upper | lower | nether | north | south | east | west | mid | old | market | st\.? ) \s \S+
+    | (?: \S+ \s )? \S*
+      (?: shire | ton | ham | bury | borough | by | ford | field | ley | wick | worth | green | cross )"""
 )
 _SUBJECT_WORD = regex.compile(  # a plural or an abstract noun: "Allotments", "Staffing", "Personnel"
     r"(?i)&|\b(?:and|hr|\p{L}{2,}(?:s|ing|[ae]nce|ment|ion|ure|ism|[cgmt]y|ery|nel|ange|ship|hood|lth))\b"
