@@ -196,3 +196,23 @@ def test_words_below_the_attendance_that_name_no_attendee(line, is_reported):
         f"{line}\n\n1. Pier\n\nResolved: That the pier be let.\n\n2. Park\n\nResolved: That the park be mown.\n"
     )
     assert ("attendance-unaccounted" in pack.quality.reasons) == is_reported
+
+
+def test_one_vote_may_be_counted_and_another_named():
+    pack = agendaparse.parse_text(
+        "Minutes of the Pier Committee held on 4 June 2031\n\nPresent: Cllrs Ash, Elm, Oak and Fir\n\n"
+        "1. Apologies\n\nNone.\n\n2. Fees\n\n"
+        "Cllr Ash proposed that fees rise, seconded by Cllr Elm. The motion was carried by 3 votes to 1.\n\n"
+        "Cllr Elm proposed that the pier be let, seconded by Cllr Ash.\n\n"
+        "For: Cllrs Ash, Elm and Oak\nAgainst: Cllr Fir\n\nThe motion was carried.\n"
+    )
+    assert [motion.vote.ayes.count for motion in pack.minutes[0].items[1].motions] == [3, None]
+    assert "vote-unclaimed" not in pack.quality.reasons
+
+
+def test_a_committee_may_be_named_by_its_work():
+    pack = agendaparse.parse_text(
+        "Ambry District Council\n\nPlanning\n\n4 June 2031\n\nAgenda\n\n1. Apologies\n2. Minutes\n"
+    )
+    assert pack.meeting.committee == "Planning"
+    assert "value-implausible" not in pack.quality.reasons

@@ -17,7 +17,7 @@ from agendaparse.grammar.names.attendees import is_formal, people_listed, surnam
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
-from agendaparse.models import Diagnostic, MinuteItem, Minutes, VoteSide
+from agendaparse.models import Diagnostic, MinuteItem, Minutes, Motion, VoteSide
 
 MIN_LISTED_VOTERS = 3
 MIN_SURNAME_SHARE = 0.2  # of the words in a list of voters
@@ -194,8 +194,12 @@ def _is_named(cue: MoveCue, text: str) -> bool:
 
 
 def _sides(item: MinuteItem) -> list[VoteSide]:
-    votes = (motion.vote for motion in item.motions if motion.vote is not None)
-    return [side for vote in votes for side in (vote.ayes, vote.noes, vote.abstentions)]
+    return [side for motion in item.motions for side in _sides_of(motion)]
+
+
+def _sides_of(motion: Motion) -> tuple[VoteSide, ...]:
+    vote = motion.vote
+    return () if vote is None else (vote.ayes, vote.noes, vote.abstentions)
 
 
 def _is_declared(text: str) -> bool:
@@ -224,14 +228,18 @@ def _check_voters(
     item: MinuteItem, texts: Sequence[str], voting: Sequence[str], surnames: AbstractSet[str]
 ) -> Diagnostic | None:
     """Report a named vote without names, names without the printed count, and listed members who are on no side."""
-    sides = _sides(item)
-    voters = {word for side in sides for person in side.people for word in words_in(person.name.lower())}
+    voters = {word for side in _sides(item) for person in side.people for word in words_in(person.name.lower())}
     announced = 0 if voters else sum(1 for text in voting if _NAMED_VOTE.search(text))
     cues = announced or _count_missed_voters(item, texts, surnames, voters)
-    is_uncounted = any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
-    if cues or is_uncounted:
+    if cues or any(map(_is_partly_counted, item.motions)):
         return unclaimed("vote-unclaimed", item, "a named vote", cues, 0)
     return None
+
+
+def _is_partly_counted(motion: Motion) -> bool:
+    """Whether one side of a motion's vote has a count, and another has only names."""
+    sides = _sides_of(motion)
+    return any(side.count for side in sides) and any(side.people and side.count is None for side in sides)
 
 
 def _count_missed_voters(

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.checks.completeness.findings import implausible
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.meetings.names import names_function
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.known import may_lack_comma
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
@@ -53,7 +54,8 @@ def check_bodies(committee: str | None, council: str | None, where: Evidence) ->
             yield implausible(field, name, "contains words that are not part of a name", where)
     if committee and committee != council and not _BODY_WORD.search(committee):
         why = "does not look like the name of a committee"  # but some are named by their subjects alone
-        yield implausible("committee", committee, why, where, "info" if _SUBJECTS.search(committee) else "warning")
+        names_subject = _SUBJECTS.search(committee) or names_function(committee)
+        yield implausible("committee", committee, why, where, "info" if names_subject else "warning")
 
 
 def is_cut_short(text: str) -> bool:
