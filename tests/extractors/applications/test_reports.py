@@ -67,3 +67,25 @@ def test_a_key_decision_is_not_an_application():
     That the sale be approved.
     """
     assert summary(text) == []
+
+
+def test_a_description_of_the_site_is_not_its_address():
+    text = """
+    Application No: 31/00412/FUL
+    Title: 4 Mill Lane: erection of a porch
+    # Recommendation
+    That planning permission be granted.
+    # The site
+    The house was built in 1950 and is not listed.
+    """
+    assert summary(text) == [("31/00412/FUL", "4 Mill Lane", "erection of a porch", "granted")]
+
+
+def test_an_address_may_have_a_remark():
+    text = """
+    Application No: 31/00412/FUL
+    Site: The Barn, which is off Long Lane
+    Proposal: Erection of a porch
+    Recommendation: Refuse
+    """
+    assert summary(text)[0][1] == "The Barn, which is off Long Lane"

@@ -17,7 +17,14 @@ from agendaparse.grammar.applications.outcomes import (
     read_decision,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
-from agendaparse.grammar.applications.subjects import Subject, address_score, clean, split_subject, starts_proposal
+from agendaparse.grammar.applications.subjects import (
+    Subject,
+    address_score,
+    clean,
+    split_subject,
+    starts_proposal,
+    starts_site,
+)
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
 
@@ -51,6 +58,7 @@ _REMARK = regex.compile(
     ) | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ASIDE_START = regex.compile(r"\(|\b(?:which|where|that)\b")
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
 MAX_ADDRESS_WORDS = 25
@@ -111,7 +119,9 @@ class Draft:
         if references:
             text = f"{text[: references[0].start]} - {text[references[-1].end :]}"
             text = regex.sub(r"\(\s+-\s+\)", " - ", text)
-        if line.field in ("site", "proposal") and (value := clean(text)):
+        if line.field == "site" and _describes_site(text):
+            self.remarks.append(line)
+        elif line.field in ("site", "proposal") and (value := clean(text)):
             self.labelled.setdefault(line.field, value)
         elif line.field in (None, "reference") and (references or is_title or self._may_be_detail(line)):
             follows_reference = bool(references) or (bool(self.references) and len(self.lines) == 2)
@@ -181,6 +191,12 @@ class Draft:
             number = reference.text if reference else None
             found.append(ApplicationText(number, site, proposal, outcome, raw, sources, conflicts))
         return found
+
+
+def _describes_site(text: str) -> bool:
+    """Whether the text under a heading such as "The site" is a sentence about the place, and not its address."""
+    verbs = _NARRATIVE.finditer(_ASIDE_START.split(first_sentence(text), maxsplit=1)[0])
+    return not starts_site(text) and any(verb.group().islower() for verb in verbs)
 
 
 def _is_description(text: str) -> bool:
