@@ -237,6 +237,9 @@ def test_roles(text: str, expected: str | None) -> None:
 
 def test_job_titles() -> None:
     assert is_job_title("Head of Finance")
+    assert is_job_title("Harbour Master")
+    assert is_job_title("Relief Minute Taker")
+    assert not is_job_title("Harbour Master Plan")
     assert not is_job_title("Jane Smith")
     assert not is_job_title("a manager")
 

@@ -101,6 +101,8 @@ MEMBERS: WordList[str] = WordList("members")
 POSTS: WordList[PostKind] = WordList("posts", POST_KINDS)
 """The built-in posts and those that a profile adds."""
 
+_TWO_WORD_POSTS = {post for post in POST_KINDS if " " in post and post.endswith("er")}  # a person, and not a service
+
 HONORARY_POST = regex.compile(
     rf"""(?ix) (?: (?:hon\w*\.?|acting|assistant|joint|planning|correspondence|membership) \s+ )?
     {HONORARY} \b (?: .{{0,12}} | \s*[|/,].* )"""
@@ -202,7 +204,8 @@ def is_job_title(text: str) -> bool:
         return False
     plain = [word.strip(",.&") for word in words]
     parts = [part for word in plain if not word.isalpha() for part in _JOB_PARTS.split(word)]
-    if JOB_WORDS.isdisjoint(map(str.lower, plain + parts)) and not POSTS.find_added(text):
+    ends_in_post = " ".join(plain[-2:]).lower() in _TWO_WORD_POSTS
+    if JOB_WORDS.isdisjoint(map(str.lower, plain + parts)) and not (ends_in_post or POSTS.find_added(text)):
         return False
     if MEMBERS.is_added(text) or has_digits(_STATUTE.sub("", text)):
         return False

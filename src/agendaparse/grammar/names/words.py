@@ -117,15 +117,15 @@ _POSTS: dict[PostKind, str] = {
     "paid": """accountant, administrator, adviser, advisor, analyst, apprentice, architect, archivist, assessor,
         assistant, attendant, attorney, auditor, barrister, bursar, business partner, cao, caretaker, ceo, cfo,
         clerc, clerk, co-ordinator, commissioner, consultant, controller, coordinator, counsel, cyfarwyddwr,
-        cyfreithiwr, director, engineer, executive, groundsman, head, headteacher, inspector, instructor, lawyer,
-        lead, librarian, mace-bearer, manager, minute taker, officer, pennaeth, planner, practitioner, principal,
-        recorder, registrar, researcher, rfo, rheolwr, secretary, solicitor, specialist, superintendent, supervisor,
-        surveyor, swyddog, team leader, technician, trainee, treasurer, warden, weithredwr, church warden, dog
-        warden, flood warden, footpath warden, snow warden, traffic warden, tree warden, cabinet office, governor
-        services, mayor s office, member development, committee services, committee support, committee team,
-        democratic services, democratic support, democratic team, governance services, governance support,
-        governance team, legal services, legal support, legal team, member services, member support, members
-        services, members support""",
+        cyfreithiwr, director, engineer, executive, groundsman, harbour master, harbourmaster, head, headteacher,
+        inspector, instructor, lawyer, lead, librarian, mace-bearer, manager, minute taker, note taker, officer,
+        pennaeth, planner, practitioner, principal, recorder, registrar, researcher, rfo, rheolwr, secretary,
+        solicitor, specialist, superintendent, supervisor, surveyor, swyddog, team leader, technician, trainee,
+        treasurer, warden, weithredwr, church warden, dog warden, flood warden, footpath warden, snow warden,
+        traffic warden, tree warden, cabinet office, governor services, mayor s office, member development,
+        committee services, committee support, committee team, democratic services, democratic support,
+        democratic team, governance services, governance support, governance team, legal services, legal support,
+        legal team, member services, member support, members services, members support""",
     "external": """chaplain, commander, constable, coroner, editor, guest, independent person, invitee, journalist,
         member of the public, minister, observer, ombudsman, pcso, police, reporter, resident, sergeant""",
 }
