@@ -130,3 +130,9 @@ def test_a_title_may_wrap_at_a_narrow_margin(line, end):
 def test_every_item_may_be_rated():
     pack = parse_text("Agenda\n1. Pier (Red)\n2. Hall (Amber)\n3. Weir (Green)")
     assert (len(pack.agenda), pack.rag_tables) == (3, ())
+
+
+@pytest.mark.parametrize("top", ["", "Pier Committee\n4 June 2031\n\n"])
+def test_a_word_under_each_item_does_not_make_an_agenda_minutes(top):
+    pack = parse_text(f"{top}Agenda\n1. Fees\nNoted.\n2. Buoys\nAgreed.")
+    assert [item.title for item in pack.agenda] == ["Fees", "Buoys"]

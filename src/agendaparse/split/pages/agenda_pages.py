@@ -152,8 +152,8 @@ def _starts_with_items(below: Sequence[Block]) -> bool:
 
 
 def _says_only_noted(blocks: Sequence[Block]) -> bool:
-    """Whether the word "Noted" is the only sign of minutes. It does not outweigh the heading "Agenda"."""
-    return all(block.text.rstrip(".").lower() == "noted" for block in blocks if is_narrative(block.text))
+    """Whether a lone "Noted" or "Agreed" is the only sign of minutes. It does not outweigh the heading "Agenda"."""
+    return all(block.text.rstrip(".").lower() in ("noted", "agreed") for block in blocks if is_narrative(block.text))
 
 
 def _is_of_other_paper(block: Block) -> bool:
