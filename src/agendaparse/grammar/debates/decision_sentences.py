@@ -144,9 +144,7 @@ _SPECULATION = regex.compile(  # what might follow, unlike the permission in "th
         (?: affect | attract | become | benefit | cause | create | damage | deter | (?:dis|en)courage | drive | force
           | harm | have\ (?:\w+\ ){{0,3}}(?:effect|impact) | lead\ to | mean | pose | prove
           | result | undermine | worsen )
-      | could (?<! (?: {_ACTOR} | \b\w+(?:[eo]r|ant|dent)s? | \bthe\ (?:\w+\ )?\w+ ) \ could )  # not a permission
-        \ (?! be\b | not | go | proceed | start | continue | wait | follow | stay | remain | use | hold | have | take )
-        \w+ )\b""",
+      | could (?<! {_ACTOR} \ could ) \ (?: collapse | cost | fail | fall | flood | save ) )\b""",
     regex.VERBOSE,
 )
 _NEXT_POINT = regex.compile(
@@ -310,7 +308,7 @@ def _continues_account(verb: Predicate, sentence: str, before: str) -> bool:
     """Whether a later sentence is still about another meeting. The formula "It was agreed" returns to this one."""
     if not (verb.is_impersonal or sentence.startswith("Agreed ")) or _SAME_OCCASION.search(sentence):
         return True
-    if "was also" in sentence and "It was agreed" not in before:
+    if "was also" in sentence and not contains_any(before, ("It was agreed", "It was resolved")):
         return True
     if "public meeting" in before:  # it takes decisions of its own
         return True
