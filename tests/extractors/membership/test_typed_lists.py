@@ -180,3 +180,19 @@ def test_a_name_in_two_columns(table):
 def test_visitors_are_not_members(label):
     found = members(f"Members: Cllrs Ann Ash (Chair), Bo Elm, Cy Oak\n\n{label}: Cllr Di Yew")
     assert [(member.person.name, member.role) for member in found] == THREE
+
+
+@pytest.mark.parametrize("name", ["Ash", "Ann Ash"])
+def test_a_lone_member_has_a_party_and_a_ward(name):
+    entry = f"Cllr {name} (Chair), Labour, Quay Ward"
+    assert described(agendaparse.extract_membership(text=entry)) == [(name, "Quay Ward", "Labour")]
+    assert described(members(f"Members:\n{entry}")) == [(name, "Quay Ward", "Labour")]
+
+
+def test_a_member_may_be_called_ward():
+    assert [one.person.name for one in members("Members: Cllr Ann Ash (Chair), Jo Ward")] == ["Ann Ash", "Jo Ward"]
+
+
+def test_a_word_after_a_dash_is_not_part_of_a_surname():
+    found = members("Members: Cllr A Ash - Ambry, Cllr B Elm, Cllr C Oak")
+    assert [one.person.name for one in found] == ["A Ash", "B Elm", "C Oak"]

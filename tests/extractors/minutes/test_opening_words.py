@@ -40,6 +40,7 @@ def test_the_chair_in_a_sentence(sentence, chairs):
         ("Also present: Cllr D Yew and Cllr U Sorrel - Jones", ["D Yew", "U Sorrel-Jones"]),
         ("Also present: Cllr D Yew and Cllr U Sorrel - Ambry", ["D Yew", "U Sorrel"]),
         ("Apologies: Cllr U Sorrel - Holiday, Cllr D Yew", ["U Sorrel", "D Yew"]),
+        ("Apologies: Cllr U Sorrel - Flu, Cllr D Yew", ["U Sorrel", "D Yew"]),
         ("Also present: District Cllr U Sorrel - Ambry, Cllr D Yew", ["U Sorrel", "D Yew"]),
         ("Also present: Cllr D Yew - Ambry, Cllr U Sorrel - Tansy", ["D Yew", "U Sorrel"]),
         ("Also present: Cllr D Yew, Mrs U Sorrel - Clerk", ["D Yew", "Mrs U Sorrel"]),
@@ -91,3 +92,12 @@ def test_a_venue_that_wraps():
         minutes_of("Minutes of a meeting held on 6 May 2031 at Ambry\nTown Hall", PRESENT, ITEMS).venue
         == "Ambry Town Hall"
     )
+
+
+def test_a_sentence_about_the_chair_does_not_continue_the_list():
+    attendance = read("In the absence of the Chair, Cllr Bo Elm chaired the meeting.").attendance
+    assert [(one.person.name, one.role, one.position) for one in attendance] == [
+        ("Ann Ash", None, None),
+        ("Bo Elm", "chair", None),
+        ("Cy Oak", None, None),
+    ]

@@ -142,7 +142,8 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     for found in sorted(lists, key=lambda one: not one.headed):
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
-        if is_long_enough and _is_plausible(found, members):
+        has_ward = found.headed and any(member.ward for member in members)
+        if (is_long_enough or has_ward) and _is_plausible(found, members):
             return members
     return []
 
@@ -442,7 +443,7 @@ def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:
 def _printed_beside(person: PersonText, cell: MemberCell, *, is_alone: bool) -> tuple[str | None, str | None]:
     """A person's party and ward. On a line of their own, these may follow commas: "Ann Ash, Labour, Mill Ward"."""
     party = ward = None
-    if is_alone and "," in cell.text and " " in person.name and not person.position:
+    if is_alone and "," in cell.text and (person.office or " " in person.name) and not person.position:
         after_name = without_brackets(cell.text.partition(person.name)[2])
         party, ward = party_and_ward(after_name.partition(",")[2])
     remarks = (*person.notes, person.position or "", cell.text[: person.start].rpartition(":")[0])

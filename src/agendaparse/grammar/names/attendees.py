@@ -74,7 +74,6 @@ def _people_listed(text: str) -> list[PersonText]:
         text = text.removesuffix(").").removesuffix(")")
     if "-" in text:
         text = _MISPLACED_HYPHEN.sub(_with_hyphen_fixed, text)
-    text = _with_surname_joined(text)
     people = parse_people("\n".join(map(_with_post_apart, text.split("\n"))), listed=True)
     if "Deputy " in text:
         people = _with_deputies(text, people)
@@ -85,8 +84,11 @@ def _with_hyphen_fixed(hyphen: regex.Match[str]) -> str:
     return hyphen.group() if not name_shaped(hyphen["name"]) else " - " if hyphen["post"] else "-"
 
 
-def _with_surname_joined(text: str) -> str:
-    """Close the only dash in a line of several names, if the one word after it can be the rest of a surname."""
+def with_surname_joined(text: str) -> str:
+    """Close the only dash in a line of several names, if the one word after it can be the rest of a surname.
+
+    This is not for a list of members, where the word may be a ward or a reason for absence.
+    """
     dash = _SPACED_HYPHEN.search(text) if text.count(" - ") + text.count(" – ") == 1 else None
     if dash is None or "\n" in text or tokenise(dash["word"]).classes != "N" or is_party(dash["word"]):
         return text

@@ -8,6 +8,7 @@ from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed
+from agendaparse.grammar.names.columns import party_and_ward
 from agendaparse.grammar.names.job_titles import separate_post
 from agendaparse.grammar.names.parse import PersonText, is_job_title, parse_people, starts_with_person
 from agendaparse.grammar.names.person import (
@@ -89,19 +90,24 @@ def plural_office(text: str) -> str | None:
 def without_descriptions(found: Iterable[tuple[PersonText, T]], lines: Iterable[str]) -> list[tuple[PersonText, T]]:
     """Turn the wards and portfolios that were read as people into notes.
 
-    They are recognised if most entries have one, or if each person has a line and a title of their own.
+    They are recognised if most entries have one, if each person has a line and a title of their own, or if a ward
+    follows a party.
 
     Args:
         found: The people of the list, each with their source.
         lines: The lines of the list.
     """
     entries = _ENTRY_BREAK.split("\n".join(lines))
-    if len(entries) == 1:
+    if len(entries) == 1 and not entries[0].endswith(" Ward"):
         return list(found)
     described = [match for match in map(_DESCRIBED.fullmatch, entries) if match]
     if len(described) < max(2, len(entries) / 2):
         all_titled = len(entries) > 2 and all(map(_OWN_TITLE.fullmatch, entries))
-        described = [match for match in described if all_titled and not _is_list(match.group())]
+        described = [
+            match
+            for match in described
+            if all(party_and_ward(match["words"])) or (all_titled and not _is_list(match.group()))
+        ]
     if not described or _is_ward_a_surname([match["words"] for match in described]):
         return list(found)
     kept: list[tuple[PersonText, T]] = []

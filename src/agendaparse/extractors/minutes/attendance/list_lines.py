@@ -97,7 +97,7 @@ _NOT_ATTENDING = regex.compile(
 )
 _VERB = regex.compile(
     r"""(?x) \b (?: apologi[sz]ed|asked|advised|agreed|be|confirmed|declared|explained|gave|had|has|is|are|may|noted
-                 | opened|proposed|reported|said|started|thanked|took|was|were|welcomed|will|would
+                 | chaired(?=\sth)|opened|proposed|reported|said|started|thanked|took|was|were|welcomed|will|would
                  | Proposed|Seconded|Moved|Resolved|RESOLVED|Agreed|AGREED ) \b
     | ^ \p{L}{4,} (?:odd|wyd) \s+ (?:yr?|gan|i|[bf]od) \b      # Welsh starts with the verb: "Croesawodd y Cyng. Ash"
     """

@@ -11,7 +11,7 @@ from agendaparse.extractors.minutes.attendance.sentences import read_substitute_
 from agendaparse.extractors.minutes.attendance.status import Listed, is_employee, post_of, statuses_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
-from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, split_long_name
+from agendaparse.grammar.names.attendees import MIN_FULL_NAMES, is_plausible_list, split_long_name, with_surname_joined
 from agendaparse.grammar.names.cells import forename_last
 from agendaparse.grammar.names.entries import (
     plural_office,
@@ -192,6 +192,8 @@ def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
     for lines in _groups(names.lines):
         if not lines[0].is_entry:
             text = _running_text(names.office, lines)
+            if names.kind not in ("present", "apologies", "absent"):
+                text = with_surname_joined(text)
             is_labelled = bool(names.role or _CLERK_LABEL.match(names.label)) and name_shaped(text, is_expected=True)
             people = read_entry(text, is_certain=is_labelled or is_rare_name(text.partition(",")[0]))
             people = people or _surnames(text, names, roster)
