@@ -112,3 +112,28 @@ def test_an_archive_cites_lines_and_finds_a_copy_whose_lines_differ(tmp_path):
         assert [hit.citation.lines] == lines_with(texts[hit.citation.file], "on the Regatta")
         assert str(hit.citation) == f"{hit.citation.file}, line {hit.citation.lines[0]}"
         assert agendaparse.show_evidence(archive, hit).width > 1000
+
+
+BERTHS = [f"| {title} berth | Keeper {at} | {at} metres |\n" for at, title in enumerate(TITLES, 1)]
+WITH_TABLE = HEAD + ITEMS[0] + "| Berth | Holder | Length |\n| --- | --- | --- |\n" + "".join(BERTHS) + "\n" + ITEMS[1]
+
+
+def test_a_chunk_of_a_table_cites_its_own_rows():
+    chunks = [chunk for chunk in agendaparse.parse_text(WITH_TABLE).chunks(max_chars=80) if "Lamps berth" in chunk.text]
+    assert [(chunk.metadata["first_line"], chunk.metadata["last_line"]) for chunk in chunks] == lines_with(
+        WITH_TABLE, "Lamps berth"
+    )
+
+
+def test_a_hit_in_a_table_cites_the_rows_that_have_its_words(tmp_path):
+    from agendaparse.batch import run_batch
+    from agendaparse.batch.progress import Progress
+    from tests.batch.samples import shared_engine
+
+    (tmp_path / "a.md").write_text(WITH_TABLE)
+    run_batch([str(tmp_path / "a.md")], tmp_path / "archive", engine=shared_engine(), ocr=False, progress=Progress())
+    with agendaparse.open_archive(tmp_path / "archive") as archive:
+        found = {words: archive.search(words)[0].citation.lines for words in ("lamps", "lamps regatta", "holder")}
+        assert found == {"lamps": (20, 20), "lamps regatta": (20, 22), "holder": (13, 14)}
+        (cell,) = archive.tables["table_cells"].where(text="Lamps berth").rows()
+        assert (cell["first_line"], cell["last_line"]) == (20, 20)

@@ -15,6 +15,7 @@ BLOCKS = (
         kind="table",
         table=m.Table(title="Funds", columns=("Fund", "Held"), rows=(("Roof", "£900"),), notes="In May", where=OVER),
         row_pages=(3,),
+        row_lines=((8, 8),),
         page_breaks=((5, 3),),
         where=OVER,
     ),

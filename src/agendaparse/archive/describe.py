@@ -17,6 +17,7 @@ from agendaparse.archive.definitions.columns import (
     DOCUMENTS,
     INTEGER,
     LOCATIONS,
+    ROW_LINES,
     SECONDS,
     TEXT,
     TEXTS,
@@ -66,7 +67,7 @@ _TYPE_NAMES = {
     TEXT: "text", INTEGER: "number", pa.int64(): "number", BOOLEAN: "boolean", DATE: "date",
     TIMESTAMP: "timestamp", SECONDS: "number", TEXTS: "list of text", BOX: "list of numbers",
     CLAUSES: "label, text pairs", CELLS: "column, text pairs", DOCUMENTS: "title, url pairs",
-    LOCATIONS: "offset, page, label, bbox groups",
+    LOCATIONS: "offset, page, label, bbox groups", ROW_LINES: "offset, first_line, last_line groups",
 }  # fmt: skip
 
 

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Cell, Item, Table
-from agendaparse.document.source_lines import source_lines_of
+from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights, read_header, table_text, visible_text
@@ -185,9 +185,17 @@ def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])
     table = text.to_record(where)
     spans_pages = ctx.paged and len(where) > 1 and len(text.pages) == len(text.rows)
-    record = models.SectionBlock(kind="table", table=table, row_pages=text.pages if spans_pages else (), where=where)
+    row_pages = text.pages if spans_pages else ()
+    row_lines = _row_lines(text.cells) if where and where[0].lines else ()
+    record = models.SectionBlock(kind="table", table=table, row_pages=row_pages, row_lines=row_lines, where=where)
     cells = ((visible_text(cell), cell.blocks) for row in grid.rows[header.rows :] for cell in row)
     return with_page_breaks(record, list(cells)) if spans_pages else record
+
+
+def _row_lines(rows: Sequence[Sequence[Cell]]) -> tuple[tuple[int, int], ...]:
+    """The first and last line of each row, if they are known for all."""
+    found = tuple(lines for cells in rows if (lines := line_range(source_lines_of(cells))))
+    return found if len(found) == len(rows) else ()
 
 
 def _without_needless_repeats(header: Sequence[str], header_rows: Sequence[Sequence[Cell]]) -> tuple[str, ...]:

@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import Field, model_validator
 
-from agendaparse.models.common import Evidence, MarkdownMixin, Model, PdfPage, Record
+from agendaparse.models.common import Evidence, LineRange, MarkdownMixin, Model, PdfPage, Record
 from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 
@@ -38,6 +38,10 @@ class SectionBlock(Record):
     table: Table | None = Field(default=None, description="The table; null for other kinds.")
     row_pages: tuple[PdfPage, ...] = Field(
         default=(), description="For a table on several pages, the PDF page where each row starts; else empty."
+    )
+    row_lines: tuple[LineRange, ...] = Field(
+        default=(),
+        description="For a table in a text or Markdown file, the [first, last] line of each row; else empty.",
     )
     page_breaks: tuple[tuple[int, PdfPage], ...] = Field(
         default=(),

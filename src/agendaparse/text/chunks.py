@@ -16,7 +16,7 @@ from agendaparse.models import AgendaPack, SectionBlock, TextChunk, Where
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.common import line_columns
 from agendaparse.models.navigation import file_of
-from agendaparse.text.passages import Passage, pages_of_rows, passages_of
+from agendaparse.text.passages import Passage, evidence_of_rows, passages_of
 
 MIN_FILL = 0.25  # share of `max_chars` from which a heading or a sentence starts a new chunk
 MAX_HEADER = 0.5  # share of `max_chars` that a table's header may take and still be repeated
@@ -102,14 +102,14 @@ def _table_parts(block: SectionBlock, limit: int) -> Iterator[tuple[str, Sequenc
     for row, cells in enumerate(table.rows):
         for line in _split(" | ".join(cells), available):
             if lines and length + len(line) > available:
-                yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
+                yield "\n".join([*repeated, *lines]), evidence_of_rows(block, first_row, last_row + 1)
                 lines = []
                 length = 0
                 first_row = row
             lines.append(line)
             length, last_row = length + len(line) + 1, row
     if lines:
-        yield "\n".join([*repeated, *lines]), pages_of_rows(block, first_row, last_row + 1)
+        yield "\n".join([*repeated, *lines]), evidence_of_rows(block, first_row, last_row + 1)
 
 
 def _group_spans(spans: Iterable[_Span], max_chars: int) -> Iterator[list[_Span]]:

@@ -80,12 +80,21 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
         yield from (passage for passage in passages if passage.blocks)
 
 
-def pages_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...]:
+def evidence_of_rows(block: SectionBlock, first: int, end: int) -> tuple[Where, ...]:
     """Return the evidence of a table block for the rows from `first` up to, but not including, `end`."""
+    if numbers := [number for lines in block.row_lines[first:end] for number in lines]:
+        return tuple(_within_lines(block.where, min(numbers), max(numbers))) or block.where
     pages = block.row_pages[first:end]
     if not pages:
         return block.where[:1] if block.row_pages else block.where
     return tuple(place for place in block.where if pages[0] <= (place.page or 0) <= pages[-1]) or block.where
+
+
+def _within_lines(evidence: Sequence[Where], first: int, last: int) -> Iterator[Where]:
+    """The part of some evidence that is in a range of lines."""
+    for place in evidence:
+        if place.lines and first <= place.lines[1] and place.lines[0] <= last:
+            yield place.model_copy(update={"lines": (max(first, place.lines[0]), min(last, place.lines[1]))})
 
 
 def _by_section(pack: AgendaPack, records: Sequence[Minutes | Report]) -> dict[int, list[int]]:
@@ -173,8 +182,9 @@ def _part(block: SectionBlock, first: int, end: int | None) -> SectionBlock:
     block = block.model_copy(update={"page_breaks": ()})  # they count from the start of the whole block
     if block.table is None:
         return block.model_copy(update={"text": block.text[first:end].strip(), "label": None if first else block.label})
-    where = pages_of_rows(block, first, end or len(block.table.rows))
+    where = evidence_of_rows(block, first, end or len(block.table.rows))
     captions = {"title": None, "notes": None} if first else {}
     rows = {"rows": block.table.rows[first:end], "colours": block.table.colours[first:end]}
     table = block.table.model_copy(update={"where": where, **rows, **captions})
-    return block.model_copy(update={"table": table, "row_pages": block.row_pages[first:end], "where": where})
+    positions = {"row_pages": block.row_pages[first:end], "row_lines": block.row_lines[first:end], "where": where}
+    return block.model_copy(update={"table": table, **positions})

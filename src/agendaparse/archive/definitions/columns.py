@@ -25,6 +25,7 @@ DECIMALS = BOX = pa.list_(pa.float64())
 CLAUSES = pa.list_(pa.struct([("label", TEXT), ("text", TEXT)]))
 CELLS = pa.list_(pa.struct([("column", TEXT), ("text", TEXT)]))
 LOCATIONS = pa.list_(pa.struct([("offset", INTEGER), ("page", INTEGER), ("label", TEXT), ("bbox", BOX)]))
+ROW_LINES = pa.list_(pa.struct([("offset", INTEGER), ("first_line", INTEGER), ("last_line", INTEGER)]))
 DOCUMENTS = pa.list_(pa.struct([("title", TEXT), ("url", TEXT)]))
 
 

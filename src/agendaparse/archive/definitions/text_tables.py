@@ -7,7 +7,9 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     LOCATIONS,
+    MORE_EVIDENCE,
     PERSON_ID,
+    ROW_LINES,
     TEXT,
     TEXTS,
     define_record_table,
@@ -92,6 +94,10 @@ TEXT_TABLES: Final = (
             ITEM_ID,
         ],
         label="text",
-        added=[("locations", LOCATIONS, "Where `text` is printed from each `offset` on; without one, the heading.")],
+        added=[
+            ("locations", LOCATIONS, "Where `text` is printed from each `offset` on; without one, the heading."),
+            *MORE_EVIDENCE,
+            ("row_lines", ROW_LINES, "For a table in a text file, the lines of the row at each `offset` in `text`."),
+        ],
     ),
 )

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
 _INTERNAL: Final = frozenset(
     """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as
-    minute records json bbox locations""".split()
+    minute records json bbox locations row_lines""".split()
 )
 _INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
 _LAST: Final = (

@@ -15,7 +15,8 @@ from agendaparse.archive.names import ID_HASH_CHARS, person_key
 from agendaparse.archive.writing.meeting_context import MeetingContext
 from agendaparse.archive.writing.printed_text import PrintedText
 from agendaparse.grammar.tables.money_columns import heading_subject, read_money
-from agendaparse.models.common import line_columns
+from agendaparse.models.common import line_columns, line_span
+from agendaparse.text.passages import evidence_of_rows
 
 Row = dict[str, Any]
 
@@ -134,6 +135,7 @@ class RowNode:
         where: Sequence[models.Where] = (),
         title: str | None = None,
         number: str | None = None,
+        row_lines: list[Row] | None = None,
     ) -> None:
         """Add a row to `paragraphs` for full-text search. Without text, the title is used."""
         title = title or self.title
@@ -142,7 +144,7 @@ class RowNode:
                 "paragraphs", f"{path}/text".lstrip("/"), where=where, kind=kind, title=title,
                 number=number or self.number, text=text or title, record_table=self.table, record=self.record,
                 agenda_item=self.agenda_item, item_title=self.item_title,
-                locations=self.printed.locate(text or title or "", title, where or self.where),
+                locations=self.printed.locate(text or title or "", title, where or self.where), row_lines=row_lines,
             )  # fmt: skip
 
     def add_person(
@@ -183,12 +185,14 @@ class RowNode:
         """Add the cells of a table that have text or a colour, with their numbers and amounts of money."""
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
         pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
+        row_evidence = _evidence_by_row(table, block)
         money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
         title = table.title or self.title
         lists_payments = any(cell.payment for cells in money for cell in cells)
         for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
             title = row[0] if lists_payments and heading_subject(row) else title  # "Payments out" below "Payments in"
-            where = [place for place in table.where if pages and place.page == pages[index]] or table.where
+            on_page = [place for place in table.where if pages and place.page == pages[index]]
+            where = row_evidence[index] if row_evidence else on_page or table.where
             row_text = table_text([row])
             colours = dict(enumerate(table.colours[index])) if index < len(table.colours) else {}
             for column, (text, (amount, total, payment)) in enumerate(zip(row, cells, strict=True)):
@@ -207,6 +211,16 @@ class RowNode:
 def table_text(rows: Iterable[Sequence[str]]) -> str:
     """One line per row, with " | " between the cells that have text."""
     return "\n".join(" | ".join(filter(None, row)) for row in rows if any(row))
+
+
+def _evidence_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:
+    """The lines of each row of a table in a text file, if a block of the full text is that same table."""
+    lines = line_span(table.where)
+    if block is None or lines is None or len(block.row_lines) != len(table.rows):
+        return []
+    if not all(lines[0] <= first and last <= lines[1] for first, last in block.row_lines):
+        return []
+    return [evidence_of_rows(block, index, index + 1) for index in range(len(table.rows))]
 
 
 def _table_blocks(pack: models.AgendaPack) -> dict[tuple[str, ...], tuple[models.SectionBlock, str]]:

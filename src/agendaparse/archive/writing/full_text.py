@@ -13,6 +13,7 @@ from agendaparse.archive.writing.collect import Row, RowNode, table_text
 from agendaparse.grammar.numbers.units import SCALE, unit_of
 from agendaparse.grammar.tables.money_columns import column_units, unclear_scale
 from agendaparse.grammar.text import WORD, words_in
+from agendaparse.models.common import line_span
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.text.passages import Passage, passages_of
 from agendaparse.utils.grouping import group_pairs
@@ -64,24 +65,45 @@ def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed,
         under = headings[-1:] if block.kind != "heading" and not passage.starts_item else ()
         title = TITLE_SEPARATOR.join(dict.fromkeys(filter(None, (owner.title, *under)))) or None
         if block.table is not None:
-            for part, (text, where) in enumerate(_table_pages(block, indexed_rows)):
-                owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title)
+            for part, (text, where, row_lines) in enumerate(_table_pages(block, indexed_rows)):
+                owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title, row_lines=row_lines)
         elif text := indexed.rest_of(block.text):
             label = block.label if block.label and WORD.search(block.label) else None
             owner.add_text(kind, text, f"{path}/{number}", where=block.where, title=title, number=label)
 
 
-def _table_pages(block: models.SectionBlock, indexed: _Indexed) -> Iterator[tuple[str, Sequence[models.Where]]]:
-    """The text of a table page by page, so that a hit cites the page that its words are on."""
+def _table_pages(
+    block: models.SectionBlock, indexed: _Indexed
+) -> Iterator[tuple[str, Sequence[models.Where], list[Row] | None]]:
+    """The text of a table page by page, so that a hit cites the page or the lines that its words are on."""
     table = block.table
     assert table is not None
     rows = [[indexed.rest_of(c) if len(c) >= MIN_QUOTE_CHARS else c for c in row] for row in table.rows]
     head: list[Sequence[str]] = [[table.title or ""], [table.notes or ""], table.columns]
     first = 0
     for count in [len(list(same)) for _, same in groupby(block.row_pages)] or [len(rows)]:
-        if text := table_text([*head, *rows[first : first + count]]):
-            yield text, _pages_of(block, first, first + count)
-        first, head = first + count, []
+        end = first + count
+        if text := table_text([*head, *rows[first:end]]):
+            where = _pages_of(block, first, end)
+            yield text, where, _row_lines(table_text(head), rows[first:end], block.row_lines[first:end], where)
+        first, head = end, []
+
+
+def _row_lines(
+    head: str, rows: Sequence[Sequence[str]], lines: Sequence[tuple[int, int]], evidence: Sequence[models.Where]
+) -> list[Row] | None:
+    """The column `row_lines` for the text of some rows, which follows that of the table's head."""
+    whole = line_span(evidence)
+    if whole is None or len(lines) != len(rows) or not rows:
+        return None
+    above_rows = whole[0], max(whole[0], lines[0][0] - 1)
+    found = []
+    offset = 0
+    for text, (first, last) in zip([head, *(table_text([row]) for row in rows)], [above_rows, *lines], strict=True):
+        if text:
+            found.append({"offset": offset, "first_line": first, "last_line": last})
+            offset += len(text) + 1
+    return found
 
 
 def _pages_of(block: models.SectionBlock, first: int, end: int) -> Sequence[models.Where]:

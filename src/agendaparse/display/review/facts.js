@@ -224,7 +224,7 @@ function isStated(value, node) {
 
 // Whether another field shows the same: `rows` shows colours, `where` pages, and a value its `_raw` form.
 function isRedundant(record, name) {
-  if (["colours", "row_pages", "page_breaks"].includes(name)) return true;
+  if (["colours", "row_pages", "row_lines", "page_breaks"].includes(name)) return true;
   const usual = record[name.replace(/_raw$/, "")];
   return name.endsWith("_raw") && typeof usual === "string" && usual.toLowerCase() === record[name].toLowerCase();
 }

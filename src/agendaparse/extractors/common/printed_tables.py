@@ -63,7 +63,8 @@ class TableHeader(NamedTuple):
 class TableText(NamedTuple):
     """The text and colours of a table, without empty rows and columns.
 
-    `notes` are the captions between the title and the headers. `pages` has the PDF page of each row that has one.
+    `notes` are the captions between the title and the headers. `pages` has the PDF page of each row that has one, and
+    `cells` has the cells that each row was read from.
     """
 
     title: str | None
@@ -72,6 +73,7 @@ class TableText(NamedTuple):
     rows: tuple[tuple[str, ...], ...]
     colours: tuple[tuple[str | None, ...], ...] = ()
     pages: tuple[int, ...] = ()
+    cells: Sequence[Sequence[Cell]] = ()
 
     def to_record(self, where: tuple[models.Where, ...]) -> models.Table:
         """Build the public model."""
@@ -209,16 +211,17 @@ def table_text(table: Table, header: TableHeader, body: Iterable[Sequence[Cell]]
         columns=tuple(header.columns[i] for i in kept) if any(header.columns) else (),
         rows=tuple(tuple([row.texts[i] for i in kept]) for row in rows),
         colours=tuple(tuple(map(row.colours.get, kept)) for row in rows) if named else (),
-        pages=tuple(row.page for row in rows if row.page is not None),
+        pages=tuple(page for row in rows if (page := row.cells[0].page) is not None),
+        cells=[row.cells for row in rows],
     )
 
 
 class _PrintedRow(NamedTuple):
-    """The text and colour in each column of a row, and its PDF page."""
+    """The text and colour in each column of a row, and its cells."""
 
     texts: Sequence[str]
     colours: Mapping[int, str]
-    page: int | None
+    cells: Sequence[Cell]
 
 
 def _printed_rows(
@@ -234,7 +237,7 @@ def _printed_rows(
                 coloured[cell.column] = colours[cell.row, cell.column]
         if any(texts) or coloured:
             for line in stacked_rows(cells, width) or [texts]:
-                yield _PrintedRow(line, coloured, cells[0].page)
+                yield _PrintedRow(line, coloured, cells)
 
 
 def has_traffic_lights(table: Table) -> bool:

@@ -16,7 +16,7 @@ MAX_WINDOW_WORDS: Final = 50
 
 
 def find_snippet(row: Row, query: Query) -> tuple[str, Row]:
-    """Return the snippet of a row of `paragraphs`, and the `page`, `label` and `bbox` to cite for it."""
+    """Return the snippet of a row of `paragraphs`, and the columns of evidence to cite for it."""
     text, stored = row["text"], row["locations"] or ()
     locations = [one for one in stored if one["offset"] is not None] or [row | {"offset": 0}]
     found = query.find(text)
@@ -32,7 +32,7 @@ def find_snippet(row: Row, query: Query) -> tuple[str, Row]:
     spare = max(CONTEXT_CHARS, (SNIPPET_CHARS - window[-1].end + window[0].start) // 2)
     start = max(0, min(window[0].start - spare, len(text) - SNIPPET_CHARS))
     spans = [(start, start + SNIPPET_CHARS), *((one.start - CONTEXT_CHARS, one.end + CONTEXT_CHARS) for one in shown)]
-    return _cut(row, spans), _around([printed[one] for one in (*window, *shown)])
+    return _cut(row, spans), _around([printed[one] for one in (*window, *shown)]) | _lines_of(row, [*window, *shown])
 
 
 def on_one_page(row: Row, query: Query) -> Row:
@@ -50,7 +50,9 @@ def on_one_page(row: Row, query: Query) -> Row:
     start += len(part) - len(part.lstrip())
     if not Query(tuple(term for term in query.terms if term.is_required)).is_in(part):
         return row
-    return row | {"text": part.strip(), "locations": [one | {"offset": one["offset"] - start} for one in locations]}
+    locations = [one | {"offset": one["offset"] - start} for one in locations]
+    row_lines = [lines | {"offset": lines["offset"] - start} for lines in row["row_lines"] or ()]
+    return row | {"text": part.strip(), "locations": locations, "row_lines": row_lines}
 
 
 def _window(found: Sequence[Occurrence]) -> list[Occurrence]:
@@ -83,6 +85,18 @@ def _cut(row: Row, spans: Sequence[tuple[int, int]]) -> str:
     if done < len(text):
         shown += " …"
     return " ".join(shown.split())
+
+
+def _lines_of(row: Row, found: Sequence[Occurrence]) -> Row:
+    """The first and last line of the rows of a table that have some words; nothing for any other text."""
+    if not row["row_lines"]:
+        return {}
+    offsets = [lines["offset"] for lines in row["row_lines"]]
+    cited = [row["row_lines"][bisect_right(offsets, word.start) - 1] for word in found]
+    return {
+        "first_line": min(lines["first_line"] for lines in cited),
+        "last_line": max(lines["last_line"] for lines in cited),
+    }
 
 
 def _around(locations: Sequence[Row]) -> Row:
