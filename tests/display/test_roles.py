@@ -37,6 +37,21 @@ def test_each_block_has_the_fields_that_hold_it(roles: Roles) -> None:
     assert found["Agenda"].fields == []
 
 
+def test_a_title_is_not_listed_under_a_block_that_only_mentions_it(roles: Roles) -> None:
+    for page, path, title in ((1, "agenda[1].title", "Minutes"), (4, "minutes[0].items[4].title", "Work Plan")):
+        assert [explained.block.text for explained in roles.on(page) if path in explained.fields] == [title]
+
+
+def test_a_run_in_title_is_listed_under_its_own_block() -> None:
+    text = (
+        "Minutes of the Quay Committee held on 3 May 2033\n\n"
+        "1. Buoys: The Warden said that two of them had drifted in the gale.\n\nThe buoys were old.\n\n"
+        "2. Ferry: The fares stay the same.\n\n3. Pier: Nothing to report.\n"
+    )
+    blocks = Roles(lay_out_pack(read(open_source(text.encode())))).on(None)
+    assert [explained.number for explained in blocks if "minutes[0].items[0].title" in explained.fields] == [2]
+
+
 def test_item_headings_give_their_reason(roles: Roles) -> None:
     text = roles.text(3)
     assert text.startswith("PDF pages 3 to 4: minutes, probability ")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -15,6 +15,7 @@ from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.text import words_in
 from agendaparse.models import AgendaPack, PageRange, Where
 from agendaparse.models.common import cited_blocks
+from agendaparse.utils.grouping import group_pairs
 
 MIN_PAIR_SHARE = 0.5  # of the shorter text's word pairs, which must occur in the other
 MAX_WORDS_WITH_NUMBER = 2  # "(Item 3)" says no more than "3"
@@ -38,12 +39,18 @@ class Field(NamedTuple):
         """Whether it is the heading of a group, which its record does not cite."""
         return self.path.endswith(".group")
 
+    @property
+    def is_title(self) -> bool:
+        """Whether it heads its record, whose other blocks often repeat its words."""
+        return bool(self.words) and self.path.endswith((".title", ".heading"))
+
 
 class Fields:
     """The values of a result, indexed by the blocks that they cite, or else by their pages."""
 
-    def __init__(self, pack: AgendaPack) -> None:
-        """Index every printed value of the result."""
+    def __init__(self, pack: AgendaPack, blocks: Iterable[Block] = ()) -> None:
+        """Index every printed value of the result. With the document's `blocks`, a title is told from its mentions."""
+        self._by_first_word = group_pairs((word, block) for block in blocks for word in _words_of(block)[:1])
         self._by_page: dict[int | None, list[Field]] = {}
         self._by_block: dict[int, list[Field]] = {}
         for field in _fields(pack, "", ()):
@@ -61,16 +68,25 @@ class Fields:
 
     def of(self, block: Block) -> list[str]:
         """The paths of the values that contain a block's text or are contained in it, best match first."""
-        return list(dict.fromkeys(field.path for _, field in sorted(self._holding(block), key=lambda one: -one[0])))
+        fields = (field for _, field in sorted(self._holding(block), key=lambda one: -one[0]))
+        return list(dict.fromkeys(field.path for field in fields if not self._only_mentions(block, field)))
 
     def hold(self, block: Block) -> bool:
         """Whether the values hold most of a block's words. A block whose date or time is held counts as held."""
         found = [field for _, field in self._holding(block)]
         if any(not field.words for field in found):
             return True
-        words = words_in(block.text.casefold())
+        words = _words_of(block)
         held = {word for field in found for word in field.words}
         return len([word for word in words if word in held]) >= MIN_PAIR_SHARE * len(words)
+
+    def _only_mentions(self, block: Block, field: Field) -> bool:
+        """Whether a value is a title that another block of its record has more prominently."""
+        if not field.is_title:
+            return False
+        own = _prominence(block, field)
+        better = (other for other in self._by_first_word.get(field.words[0], ()) if _prominence(other, field) > own)
+        return any(cited is field for other in better for cited, _ in self._near(other))
 
     def _holding(self, block: Block) -> Iterator[tuple[float, Field]]:
         """The values that share words with a block, each with its similarity."""
@@ -117,6 +133,16 @@ def _fields(value: object, path: str, where: tuple[Where, ...]) -> Iterator[Fiel
         yield Field(path, str(value), [str(value)], where)
     elif isinstance(value, str) and (words := words_in(value.casefold())):
         yield Field(path, value, words, where)
+
+
+def _words_of(block: Block) -> list[str]:
+    return words_in(block.text.casefold())
+
+
+def _prominence(block: Block, field: Field) -> tuple[bool, bool]:
+    """Whether a block starts with a value, and whether it has nothing else."""
+    words = _words_of(block)
+    return words[: len(field.words)] == field.words, words == field.words
 
 
 def _similarity(block: list[str], field: list[str]) -> float:

@@ -86,7 +86,7 @@ class Roles:
 
     @cached_property
     def _fields(self) -> Fields:
-        return Fields(self._pack)
+        return Fields(self._pack, (block for page in self._layout.pages for block in blocks_in(page.items)))
 
     def on(self, page: int | None) -> list[ExplainedBlock]:
         """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
