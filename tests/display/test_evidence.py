@@ -102,6 +102,50 @@ def test_a_record_is_shown_only_in_its_own_file(tmp_path, write):
                 agendaparse.show_evidence(wrong, decision)
 
 
+def minutes_of(subject, vote):
+    motion = f"Councillor Ash moved, seconded by Councillor Elm, that the {subject}."
+    return [*MINUTES[:-2], motion, f"The motion was carried {vote}.", MINUTES[-1]]
+
+
+@pytest.mark.parametrize("write", [joining.pdf, joining.markdown])
+@pytest.mark.parametrize("vote", ["by 9 votes to 4", "by twenty-one votes to three", "unanimously"])
+def test_a_vote_is_shown_only_in_its_own_file(write, vote):
+    own = write(minutes_of("wall be raised", vote))
+    (motion,) = agendaparse.parse(own).minutes[0].items[1].motions
+    assert agendaparse.show_evidence(own, motion.vote)
+    with pytest.raises(UsageError, match="no position"):
+        agendaparse.show_evidence(write(minutes_of("wall be raised", "by 17 votes to 6")), motion.vote)
+
+
+@pytest.mark.parametrize("write", [joining.pdf, joining.markdown])
+def test_a_paper_is_shown_only_in_its_own_file(write):
+    own = write(report("Harbour Dues", "labelled"))
+    other = write([*MINUTES, *MINUTES[3:] * 3])
+    pack = agendaparse.parse(own)
+    for paper in (pack.reports[0], pack.sections[0]):
+        assert agendaparse.show_evidence([other, own], paper) == agendaparse.show_evidence(own, paper)
+        with pytest.raises(UsageError, match="no position"):
+            agendaparse.show_evidence(other, paper)
+
+
+def test_a_record_whose_words_were_corrected_is_shown_in_its_pdf():
+    own = joining.pdf(MINUTES)
+    (decision,) = agendaparse.parse(own).minutes[0].decisions()
+    corrected = decision.model_copy(update={"text": "something quite different"})
+    assert agendaparse.show_evidence(own, corrected) == agendaparse.show_evidence(own, decision)
+
+
+def test_the_pack_identifies_the_file_of_a_record_without_printed_words():
+    own, other = (joining.markdown(minutes_of(subject, "unanimously")) for subject in ("wall be raised", "hut be let"))
+    for parsed_from in (own, [joining.markdown(report("Harbour Dues", "labelled")), own]):
+        pack = agendaparse.parse(parsed_from)
+        (motion,) = pack.minutes[0].items[1].motions
+        for record in (motion.where[0], motion.model_copy(update={"text": "something quite different"})):
+            assert agendaparse.show_evidence([other, own], record, pack=pack)
+            with pytest.raises(UsageError, match="no position"):
+                agendaparse.show_evidence(other, record, pack=pack)
+
+
 def top_of_first_page(path: Path, share: float) -> bytes:
     """Crop a PDF, because OCR takes seconds for each full page."""
     with pikepdf.open(path) as pdf:

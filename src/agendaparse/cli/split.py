@@ -5,9 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 
 from agendaparse.display.console import print_message
-from agendaparse.exporters.pdf import file_names, parsed_file, save_each
+from agendaparse.exporters.pdf import file_names, save_each
 from agendaparse.models import AgendaPack
-from agendaparse.models.navigation import file_of
+from agendaparse.models.navigation import file_of, parsed_file
 from agendaparse.readers import PDF
 from agendaparse.readers.source import open_source
 

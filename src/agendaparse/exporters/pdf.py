@@ -13,13 +13,12 @@ from typing import Final, cast
 
 import pikepdf
 
-from agendaparse import models
 from agendaparse.document import Notice
 from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.exporters.pdf_pages import copy_pages
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, ItemPapers, Section
-from agendaparse.models.navigation import file_of
+from agendaparse.models.navigation import file_of, parsed_file
 from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
 from agendaparse.readers.pdf.opening import open_structure, reason_of
@@ -153,15 +152,6 @@ def _source_of(name: str | None, pack: AgendaPack, by_hash: Mapping[str, Source]
             remedy="Give the same file or files as to `parse`.",
         )
     return by_hash[parsed.sha256]
-
-
-def parsed_file(pack: AgendaPack, name: str | None) -> models.Source:
-    """Return the description of the file that a value of `where.file` stands for."""
-    names = list(dict.fromkeys(map(file_of, pack.sections)))
-    if len(names) == len(pack.source.files):  # they are in one order, which also identifies a file without a name
-        return pack.source.files[names.index(name)]
-    named = [file for file in pack.source.files if file.name == name]
-    return named[0] if len(named) == 1 else pack.source
 
 
 def _open(source: Source, password: str | None) -> pikepdf.Pdf:

@@ -17,7 +17,7 @@ from agendaparse.models.workplan import WorkPlan
 from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
-    from agendaparse.models.pack import AgendaPack
+    from agendaparse.models.pack import AgendaPack, Source
 
 Paper = Minutes | Report | RagTable | WorkPlan
 
@@ -217,3 +217,12 @@ def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
 def file_of(record: Record) -> str | None:
     """The file that a record of a merged pack is from; None in a pack of one file."""
     return record.where[0].file if record.where else None
+
+
+def parsed_file(pack: AgendaPack, name: str | None) -> Source:
+    """Return the description of the file that a value of `where.file` stands for."""
+    names = list(dict.fromkeys(map(file_of, pack.sections)))
+    if len(names) == len(pack.source.files):  # they are in one order, which also identifies a file without a name
+        return pack.source.files[names.index(name)]
+    named = [file for file in pack.source.files if file.name == name]
+    return named[0] if len(named) == 1 else pack.source

@@ -12,6 +12,7 @@ from agendaparse.display.evidence.lines import draw_lines, text_lines
 from agendaparse.display.evidence.places import CitedFile, CitedPlace, cited_places
 from agendaparse.display.picture import draw_text
 from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack
 from agendaparse.models.common import describe_lines
 from agendaparse.readers import Source, SourceLike, only_paper, open_source
 from agendaparse.utils.arguments import checks_types
@@ -35,7 +36,11 @@ class Originals(Protocol):
 
 @checks_types()
 def show_evidence(
-    source: SourceLike | Sequence[SourceLike] | Originals, record: Any, *, password: str | None = None
+    source: SourceLike | Sequence[SourceLike] | Originals,
+    record: Any,
+    *,
+    password: str | None = None,
+    pack: AgendaPack | None = None,
 ) -> Image:
     """Show where a record is printed.
 
@@ -45,6 +50,8 @@ def show_evidence(
         record: Any record that has `where`, or one `Where`; a hit, row, person, meeting or history from an archive;
             or a list of these.
         password: The password of an encrypted document.
+        pack: The pack that the record is from, which identifies its file by the hash. Without it, a file is accepted
+            if the record's words or votes are in the cited place, or if it has none to look for, as a `Where` has none.
 
     Returns:
         An image with a highlighted strip of each cited page or range of lines. A notebook displays it.
@@ -59,7 +66,7 @@ def show_evidence(
 
     groups = list(group_by(cited_places(record), lambda place: (place.file, place.lines or place.page)).values())
     shown = groups[:MAX_PAGES]
-    files = _files(source, [place for group in shown for place in group], password)
+    files = _files(source, [place for group in shown for place in group], pack, password)
     strips = list(_strips(shown, files, password))
     if not strips:
         raise _not_in_file(record, list(files))
@@ -74,7 +81,10 @@ def show_evidence(
 
 
 def _files(
-    source: SourceLike | Sequence[SourceLike] | Originals, places: Sequence[CitedPlace], password: str | None
+    source: SourceLike | Sequence[SourceLike] | Originals,
+    places: Sequence[CitedPlace],
+    pack: AgendaPack | None,
+    password: str | None,
 ) -> dict[CitedFile, Source | None]:
     """Each cited file, or None if it is not among the sources."""
     by_file = group_by(places, lambda place: place.file)
@@ -82,7 +92,7 @@ def _files(
         return {cited: source.source(cited.sha256) if cited.sha256 else None for cited in by_file}
     sources = source if isinstance(source, list | tuple) else [cast("SourceLike", source)]
     given = [open_source(entry) for entry in sources]
-    return {cited: choose_file(given, own, password) for cited, own in by_file.items()}
+    return {cited: choose_file(given, own, pack, password) for cited, own in by_file.items()}
 
 
 def _strips(
@@ -110,7 +120,7 @@ def _not_in_file(record: object, cited: Sequence[CitedFile]) -> UsageError:
     if names := [file.name for file in cited if file.name]:
         remedy += f": {', '.join(names)}."
     elif cited:
-        remedy += ". If its words were corrected since, pass its `where` in place of the record."
+        remedy += ". If its words were corrected since, also give `pack`."
     else:
         remedy += ". Word and HTML files have no positions, but `review` shows their sources."
     return UsageError(f"{shorten(repr(record), 120)} cites no position in this file.", remedy=remedy)

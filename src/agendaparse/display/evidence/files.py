@@ -6,24 +6,31 @@ import re
 from collections.abc import Sequence
 
 from agendaparse.display.evidence.lines import text_lines
-from agendaparse.display.evidence.places import CitedPlace
+from agendaparse.display.evidence.places import CitedPlace, cited_places
+from agendaparse.display.evidence.witnesses import is_printed, witnesses_among
+from agendaparse.document import Box, Page, Run
 from agendaparse.errors import UsageError
-from agendaparse.grammar.text import folded_words
 from agendaparse.merge.provenance import unique_names
+from agendaparse.models import AgendaPack, Record
+from agendaparse.models.navigation import parsed_file
 from agendaparse.readers import Source, is_pdf, papers_in, read
 from agendaparse.readers.scan.selection import is_garbled, needs_ocr
 
-MIN_QUOTED_SHARE = 0.5  # of a value's characters, in whole words; a correction may have changed the others
+MAX_ROUNDING_PT = 0.01  # of the edges of a cited box
 
 _POSITION_IN_LIST = re.compile(r"^file \d+$| \(file \d+\)$")  # which `unique_names` adds
 
 
-def choose_file(given: Sequence[Source], places: Sequence[CitedPlace], password: str | None) -> Source | None:
+def choose_file(
+    given: Sequence[Source], places: Sequence[CitedPlace], pack: AgendaPack | None, password: str | None
+) -> Source | None:
     """Return the file that some places are in, or None if it was not given. They all cite the same file."""
     cited = places[0].file
     if cited.sha256:
         return next((file for file in given if file.sha256 == cited.sha256), None)
     papers = [paper for file in given for paper in papers_in(file)]
+    if pack is not None:
+        return next((file for file in papers if file.sha256 == parsed_file(pack, cited.name).sha256), None)
     candidates = _named(papers, cited.name) if cited.name else papers
     return next((file for file in candidates if _could_be_from(file, places, password)), None)
 
@@ -37,39 +44,41 @@ def _named(files: Sequence[Source], name: str) -> list[Source]:
 
 
 def _could_be_from(file: Source, places: Sequence[CitedPlace], password: str | None) -> bool:
-    """Whether a file has the cited places and, as far as can be checked, the words of a record there."""
-    quotes = {place.quote for place in places if place.quote}
+    """Whether a file has the cited places and, as far as can be checked, the values of a record there."""
+    last_line = max((place.lines[1] for place in places if place.lines), default=None)
+    if not (last_line <= len(text_lines(file)) if last_line else is_pdf(file)):
+        return False
+    records = {id(place.record): place.record for place in places if place.record}
+    witnesses = witnesses_among(records.values(), places[0].file.name)
+    return not witnesses or any(_is_in_file(witness, file, password) for witness in witnesses)
+
+
+def _is_in_file(record: Record, file: Source, password: str | None) -> bool:
+    places = cited_places(record)
     if cited := [place.lines for place in places if place.lines]:
         lines = text_lines(file)
-        if any(last > len(lines) for _, last in cited):
-            return False
-        printed: str | None = " ".join(line for first, last in cited for line in lines[first - 1 : last])
-    elif is_pdf(file):
-        printed = _text_in_boxes(file, places, password) if quotes else None
-    else:
-        return False
-    return printed is None or not quotes or any(_is_printed(quote, printed) for quote in quotes)
-
-
-def _text_in_boxes(file: Source, places: Sequence[CitedPlace], password: str | None) -> str | None:
-    """The text in the cited boxes of a PDF, or None if OCR may have read something else there."""
-    texts = []
-    for number in dict.fromkeys(place.page for place in places if place.page):
+        return is_printed(record, " ".join(line for first, last in cited for line in lines[first - 1 : last]))
+    runs: list[Run] = []
+    for number, box in ((place.page, place.box) for place in places if place.page and place.box):
         try:
-            document = read(file, password=password, ocr=False, pages=range(number, number + 1))
+            page = read(file, password=password, ocr=False, pages=range(number, number + 1)).pages[0]
         except UsageError:  # there is no such page
-            return ""
-        page = document.pages[0]
-        boxes = [place.box for place in places if place.page == number and place.box]
-        is_pictured = any(box.overlap(image.box) for box in boxes for image in page.images)
-        if is_pictured or needs_ocr(page, garbled=is_garbled(page), anew=True):
-            return None
-        texts += [run.text for run in page.runs if any(box.overlap(run.box) for box in boxes)]
-    return " ".join(texts)
+            return False
+        in_box = [run for run in page.runs if box.overlap(run.box)]
+        if _may_need_ocr(page, box) or _is_box_around(box, in_box):
+            return True
+        runs += in_box
+    return is_printed(record, " ".join(run.text for run in runs))
 
 
-def _is_printed(quote: str, printed: str) -> bool:
-    """Whether most of a value is in a text. Spaces are ignored, because a word may be printed in parts."""
-    letters = "".join(folded_words(printed))
-    words = folded_words(quote)
-    return sum(len(word) for word in words if word in letters) >= MIN_QUOTED_SHARE * sum(map(len, words))
+def _may_need_ocr(page: Page, box: Box) -> bool:
+    is_pictured = any(box.overlap(image.box) for image in page.images)
+    return is_pictured or needs_ocr(page, garbled=is_garbled(page), anew=True)
+
+
+def _is_box_around(box: Box, runs: Sequence[Run]) -> bool:
+    """Whether a box fits some text exactly. This identifies the file even if the record's words were corrected."""
+    if not runs:
+        return False
+    edges = zip(box, Box.around(run.box for run in runs), strict=True)
+    return all(abs(cited - printed) <= MAX_ROUNDING_PT for cited, printed in edges)

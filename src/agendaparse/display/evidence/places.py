@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from agendaparse.document import Box
-from agendaparse.models import AgendaItem, Attendance, Member, MinuteItem, RagRow, Record, Where
+from agendaparse.models import Record, Where
 
 # The attributes that hold the citations of a record, a hit or row, a person, an indicator and a meeting.
 _CITING_ATTRIBUTES = ("where", "citation", "mentions", "points", "tellings")
@@ -20,14 +20,14 @@ class CitedFile(NamedTuple):
 
 
 class CitedPlace(NamedTuple):
-    """A box on a PDF page, or lines of a text file. `quote` is a value that should be printed there."""
+    """A box on a PDF page, or lines of a text file. `record` is what was read there, if that is known."""
 
     file: CitedFile
     page: int | None
     box: Box | None
     lines: tuple[int, int] | None
     caption: str = ""
-    quote: str | None = None
+    record: Record | None = None
 
 
 def cited_places(record: Any) -> list[CitedPlace]:
@@ -52,18 +52,9 @@ def _places(record: Any) -> Iterator[CitedPlace]:
     else:
         citations = next((getattr(record, name) for name in _CITING_ATTRIBUTES if hasattr(record, name)), ())
         if citations is not record:
-            yield from (place._replace(quote=_quote(record)) for place in _places(citations))
+            read_there = record if isinstance(record, Record) else None
+            yield from (place._replace(record=read_there) for place in _places(citations))
 
 
 def _box(edges: Any) -> Box | None:
     return None if edges is None else Box(*edges)
-
-
-def _quote(record: object) -> str | None:
-    """A value that is always copied from the cited place. The title of a paper is not: it may be a bookmark."""
-    if isinstance(record, Attendance | Member):
-        return record.person.name
-    if isinstance(record, AgendaItem | MinuteItem | RagRow):
-        return record.title
-    values = dict(record) if isinstance(record, Record) else {}
-    return values.get("text") or values.get("interest")
