@@ -100,6 +100,15 @@ def test_a_stored_result_that_lacks_an_item_marks_the_others(browser, tmp_path, 
     assert_marks_own_decisions(browser, TITLES[1:])
 
 
+@pytest.mark.parametrize("write", [joining.markdown, paged_text])
+def test_the_page_opens_at_the_cited_lines(browser, tmp_path, write):
+    (where,) = agendaparse.parse(write(*PAPERS)).reports[-1].recommendations[0].where
+    show(browser, tmp_path, write(*PAPERS), page=where.page, lines=where.lines)
+    (mark,) = browser.find_elements("css selector", ".mark")
+    assert "lifebelts" in mark.text
+    assert 0 < mark.rect["y"] < browser.execute_script("return innerHeight")
+
+
 def test_the_files_of_a_merged_pack_keep_their_own_blocks(browser, tmp_path):
     show(browser, tmp_path, [joining.markdown(PAPERS[0]), joining.word(MINUTES), joining.text(PAPERS[2])])
     assert_marks_own_text(browser, at_least=20)

@@ -112,6 +112,7 @@ def test_an_archive_cites_lines_and_finds_a_copy_whose_lines_differ(tmp_path):
         assert [hit.citation.lines] == lines_with(texts[hit.citation.file], "on the Regatta")
         assert str(hit.citation) == f"{hit.citation.file}, line {hit.citation.lines[0]}"
         assert agendaparse.show_evidence(archive, hit).width > 1000
+        assert '"lines":[{},{}],"quality"'.format(*hit.citation.lines) in archive.review(hit.citation)
 
 
 BERTHS = [f"| {title} berth | Keeper {at} | {at} metres |\n" for at, title in enumerate(TITLES, 1)]

@@ -297,8 +297,8 @@ class Archive(NotebookDisplay):
         """Show a document beside its result, as `agendaparse.review` does.
 
         Args:
-            cited: A citation, whose page is shown first; a value of the column `pack`; or a meeting, whose papers are
-                shown as one pack.
+            cited: A citation, whose page or lines are shown first; a value of the column `pack`; or a meeting, whose
+                papers are shown as one pack.
 
         Returns:
             A self-contained HTML page.
@@ -312,8 +312,8 @@ class Archive(NotebookDisplay):
         if isinstance(cited, ArchivedMeeting):  # its minutes are usually in a later meeting's pack
             papers = [paper for paper in cited.documents if paper.kind != "minutes"] or cited.documents
             return review([self.source(pack) for pack in dict.fromkeys(paper.citation.pack for paper in papers)])
-        sha256, page = (cited, None) if isinstance(cited, str) else (cited.pack, cited.page)
-        return review(self.source(sha256), pack=self.pack(sha256), page=page)
+        sha256, page, lines = (cited, None, None) if isinstance(cited, str) else (cited.pack, cited.page, cited.lines)
+        return review(self.source(sha256), pack=self.pack(sha256), page=page, lines=lines)
 
     @checks_types()
     def source(self, sha256: str) -> Source:

@@ -16,7 +16,8 @@ function find(text) {
   });
   const unclaimed = DATA.pages.flatMap((page) =>
     page.blocks
-      .filter(([box, text, state, number]) => (box || number) && state === "unclaimed" && comparable(text).includes(query))
+      .filter(([box, , state, number]) => (box || number) && state === "unclaimed")
+      .filter(([, wording]) => comparable(wording).includes(query))
       .map((block) => ({ page, block })),
   );
   const shown = facts

@@ -195,5 +195,6 @@ for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
   if (DATA.pack[group.dataset.path]?.length === 1) reveal([group.dataset.path, 0]);
 }
 if (DATA.first) PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
+if (DATA.lines) markLines(DATA.lines);
 const linkedPath = parsePath(decodeURIComponent(location.hash));
 if (linkedPath.length && valueAt(linkedPath) !== undefined) goTo(linkedPath);

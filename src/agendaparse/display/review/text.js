@@ -44,6 +44,13 @@ function markBlocks(path) {
   return elements;
 }
 
+// Highlights the blocks on some lines, and scrolls to the first.
+function markLines(lines) {
+  const elements = [...TEXT_BLOCKS.values()].filter((block) => isAt(block, { lines })).map(({ element }) => element);
+  for (const element of elements) element.classList.add("mark");
+  if (elements.length) bringIntoView(elements[0]);
+}
+
 function isFurniture({ state }) {
   return state === "furniture";
 }

@@ -46,6 +46,7 @@ def review(
     *,
     pack: AgendaPack | None = None,
     page: int | None = None,
+    lines: tuple[int, int] | None = None,
     password: str | None = None,
     ocr: Ocr = "auto",
     form: Form | None = None,
@@ -61,6 +62,7 @@ def review(
             parts. An `AgendaPack` on its own is shown without the document.
         pack: An earlier result for the document, such as one from an archive. If None, the document is parsed.
         page: The PDF page to show first, from 1.
+        lines: For a text or Markdown file, the first and last line to highlight and show first.
         password: The password of an encrypted document.
         ocr: Whether to use OCR on scanned pages, as in `parse`.
         form: The input format, if it should not be detected from the content.
@@ -96,7 +98,7 @@ def review(
                 traced = run_stages(layout).pack
             parts.append(ReviewData(shown, page_blocks(layout, shown), images, traced))
     combined = parts[0] if len(parts) == 1 else combine_files(parts)
-    return _render_html(combined, corrections, page)
+    return _render_html(combined, corrections, page, lines)
 
 
 def _title(pack: AgendaPack) -> str:
@@ -141,7 +143,12 @@ def _without_text(pack: AgendaPack) -> AgendaPack:
     return pack.model_copy(update={"sections": sections})
 
 
-def _render_html(content: ReviewData, corrections: str | os.PathLike[str] | None, first: int | None) -> str:
+def _render_html(
+    content: ReviewData,
+    corrections: str | os.PathLike[str] | None,
+    first: int | None,
+    lines: tuple[int, int] | None = None,
+) -> str:
     pack, pages, images, traced = content
     shown = _without_text(pack)
     here = files(__package__)
@@ -152,6 +159,7 @@ def _render_html(content: ReviewData, corrections: str | os.PathLike[str] | None
         "blocks": dict(blocks_by_path(shown, _without_text(traced) if traced else shown)),
         "pages": pages,
         "first": first,
+        "lines": lines,
         "quality": " · ".join(filter(None, (describe_quality(pack.quality), describe_model(pack)))),
         "fills": CELL_FILLS,
         "schema": _cached_schema(),
