@@ -109,6 +109,18 @@ def test_the_page_opens_at_the_cited_lines(browser, tmp_path, write):
     assert 0 < mark.rect["y"] < browser.execute_script("return innerHeight")
 
 
+@pytest.mark.parametrize("write", [joining.word, joining.markdown])
+def test_a_record_that_was_added_in_an_earlier_review_marks_its_block(browser, tmp_path, write):
+    show(browser, tmp_path, write(MINUTES))
+    marks_of(browser, "minutes[0].items[1].paragraphs[0]")[0].click()
+    saved = browser.execute_script("add(parsePath('minutes[0].items[1].actions')); return correctionsFile()")
+    browser.execute_script("unsaved = false")
+    (tmp_path / "corrections.json").write_text(json.dumps(saved))
+    show(browser, tmp_path, write(MINUTES), corrections=tmp_path / "corrections.json")
+    marks = marks_of(browser, "minutes[0].items[1].actions[0]")
+    assert [mark.text for mark in marks] == ["The Clerk had noted some damage to the Ferry."]
+
+
 def test_the_files_of_a_merged_pack_keep_their_own_blocks(browser, tmp_path):
     show(browser, tmp_path, [joining.markdown(PAPERS[0]), joining.word(MINUTES), joining.text(PAPERS[2])])
     assert_marks_own_text(browser, at_least=20)

@@ -17,12 +17,20 @@ function showText(pageView) {
   }
 }
 
-// The numbers of the blocks that a record was read from. One that was added by hand may have only its lines.
+// The numbers of the blocks that a record was read from. One that was added by hand may have only its lines or text.
 function blocksOf(path) {
   const traced = DATA.blocks[formatPath(path)];
   if (traced) return traced;
   const places = (valueAt(path)?.where || []).filter((place) => place.lines);
+  if (!places.length && CHANGES.get(formatPath(path))?.action === "add") return onlyBlockWithTextOf(valueAt(path));
   return places.flatMap((place) => [...TEXT_BLOCKS.keys()].filter((number) => isAt(TEXT_BLOCKS.get(number), place)));
+}
+
+// A record that is added by hand starts with the whole text of the block that was clicked.
+function onlyBlockWithTextOf(record) {
+  const texts = ownTexts(record);
+  const numbers = [...TEXT_BLOCKS.keys()].filter((number) => texts.includes(TEXT_BLOCKS.get(number).text));
+  return numbers.length === 1 ? numbers : [];
 }
 
 function isAt({ lines, file }, place) {
