@@ -92,6 +92,7 @@ RAISED = "That the charges for hiring the {} be raised by a tenth from next Apri
         ("agenda", {"number": "2"}, "title", "Context", "Lido Fees"),
         ("agenda", {}, "title", RAISED.format("hall"), RAISED.format("lido")),
         ("agenda", {}, "title", RAISED.format("plot 4. Rents"), RAISED.format("plot 5. Rents")),
+        ("agenda", {"number": "2", "description": RAISED}, "title", "Lido Map in Colour", "Fees for the Lido"),
         ("membership", {"role": "chair"}, "person", {"name": "Town Hall"}, {"name": "Ann Ash"}),
     ],
 )

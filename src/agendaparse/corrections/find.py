@@ -181,12 +181,15 @@ def has_other_wording(found: Found, sought: Found) -> bool:
     longest = max(saved, key=lambda name: len(saved[name]))
     before = saved[longest]
     now = list(words_of(_without_labels(found.record.get(longest)), sought.record.get(longest)))
-    for _, start, end, new_start, new_end in SequenceMatcher(None, before, now).get_opcodes():
+    added = removed = 0
+    for operation, start, end, new_start, new_end in SequenceMatcher(None, before, now).get_opcodes():
         old = "".join(before[start:end])
         new = "".join(now[new_start:new_end])
         if old not in new and new not in old:
             return True
-    return False
+        added += new_end - new_start if operation == "insert" else 0
+        removed += end - start if operation == "delete" else 0
+    return min(added, removed) > len(before) - removed  # the few words that they share are a coincidence
 
 
 def _without_labels(value: Any) -> Any:
