@@ -83,3 +83,10 @@ def test_a_closing_form_with_a_title_row_lists_the_appendices() -> None:
         f"<h2>Background</h2><p>It is cold.<table border=1><tr><td colspan=2><b>HISTORY</b>{rows}</table>"
     )
     assert agendaparse.parse_text(text).reports[0].appendices == ("Appendix 1 - Map",)
+
+
+def test_one_topic_with_only_yes_or_no_is_a_question_of_a_form() -> None:
+    text = f"{HEAD}# Implications\n5.1 Staff - "
+    assert not build.report(f"{text}Yes").implications
+    found = build.report(f"{text}Two posts end.")
+    assert [(one.kind, one.text) for one in found.implications] == [("Staff", "Two posts end.")]

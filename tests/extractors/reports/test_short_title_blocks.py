@@ -114,3 +114,10 @@ def test_a_list_of_fields_in_the_body_is_not_the_title_block() -> None:
 def test_a_running_head_gives_the_date_of_its_own_meeting(meeting: str, date: str) -> None:
     head = f"{meeting} Meeting 7 May 2030 - Salt report\n# Salt for the Winter\n1 May 2030\nReport to: Harbour Board"
     assert str(report(head).date) == date
+
+
+@pytest.mark.parametrize(("line", "classification"), [("Section A", None), ("Part I", "Part I")])
+def test_the_letter_of_a_section_is_no_classification(line, classification):
+    text = f"{line}\n\nTitle: Pier Repairs\n\nAuthor: Town Clerk\n\nRecommendation\n\nThat it be mended.\n"
+    (found,) = parse_text(text).reports
+    assert (found.title, found.classification) == ("Pier Repairs", classification)

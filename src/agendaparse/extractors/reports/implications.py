@@ -92,7 +92,7 @@ class _ImplicationDraft:
 def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
     """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none".
 
-    At least two must name a usual kind, or one if the section's heading announces implications.
+    At least two must name a usual kind, or one with more than a yes or no if the heading announces implications.
     """
     drafts: list[_ImplicationDraft] = []
     usual_kinds = 0
@@ -113,7 +113,8 @@ def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
         elif split is None or not (first.text.endswith(":") if beside else listed):
             continue
         drafts.append(_ImplicationDraft(tidy_heading(split[0]), [split[1]] if split[1] else [], row))
-    if usual_kinds < (1 if in_list else 2):
+    is_explained = any(not _RELEVANT.fullmatch(text) for one in drafts for text in one.texts)
+    if usual_kinds < (1 if in_list and is_explained else 2):
         return []
     return [LabelledText(one.kind, " ".join(one.texts), sources_of(one.blocks)) for one in drafts if one.texts]
 

@@ -32,7 +32,7 @@ RELEASE_STATUSES = r"""
     | (?:strictly\s+)?not\s+for\s+publication.{0,160} | exempt\s+from\s+publication.{0,160}
     | (?:an?\s+)?(?:(?:public|open|exempt|private|closed)\b\s*)+(?:report|item|paper|document)?     # Open Report
     | confidential(?:\s+(?:report|item))?
-    | (?:part|section)\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?             # Part I - Public
+    | part\s+(?:1|2|i{1,2}|a|b|one|two)(?:\s*[-–—:(].{0,80})?                         # Part I - Public
     | (?:(?:part(?:ly|ially)?|fully)\s+exempt|exempt\s+in\s+part).{0,80}              # Partly exempt: Appendix B
     | this\s+(?:report|item)\s+(?:is|will\s+be\s+made)\s+(?:public|exempt|open|confidential).{0,60}
 """
@@ -60,7 +60,7 @@ GENERIC_TITLES = rf"""
     | for\s+(?:decision|information|noting|discussion) | decision\s+details
     | applications\s+for\s+(?:determination|decision) | this\s+(?:report|paper)\s+relates\s+to\s+item\b.{{0,30}}
     | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}
-    | (?:item|{APPENDIX}|paper)\s+(?:no\.?\s*)?\w{{1,4}}                                  # Paper No. 4
+    | (?:item|{APPENDIX}|paper|section)\s+(?:no\.?\s*)?\w{{1,4}}                          # Paper No. 4
     | (?:record|notice|statement)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?  # Record of Officer Decision
       (?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+
       (?:[\p{{L}}’'-]+\s+){{0,3}}?decisions?(?:\s+(?:taken\s+)?by\s+.{{3,80}})?
