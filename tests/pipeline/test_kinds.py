@@ -45,3 +45,9 @@ def test_a_paper_with_none_of_the_parts_of_its_kind_gives_no_record(kind: str) -
     paper.title = None
     assert resolve_kinds([paper], ctx)[0][0].kind == "other"
     assert [one.code for one in ctx.diagnostics] == ["section-uncertain"]
+
+
+def test_an_appendix_that_only_read_like_a_report_is_an_appendix() -> None:
+    paper = paper_of("# Appendix C - Reserves Strategy\nThe reserves are reviewed each year.", "report")
+    paper.kind_probabilities = {"report": 0.5, "other": 0.4}
+    assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == "appendix"

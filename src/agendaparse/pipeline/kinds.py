@@ -28,6 +28,7 @@ from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import (
     has_report_title_block,
+    is_appendix,
     is_briefing,
     is_slide_deck,
     is_standing_notice,
@@ -322,6 +323,8 @@ def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: b
         return "report"
     if kind == "other" and evidence.is_completed_form:
         return "report"
+    if kind == "other" and is_appendix(evidence.paper.pages, evidence.paper.title):
+        return "appendix"  # the split leaves this open for a paper that may be a report
     if kind == "front_sheet" and not has_agenda and not evidence.names_body:
         return "other"  # a poster has a date, a time and a venue too
     return kind
