@@ -3,10 +3,15 @@
 import pytest
 
 import agendaparse
+from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.part_marks import find_marks
+from agendaparse.grammar.reports.label_features import label_count, opening_label
 from agendaparse.grammar.reports.label_words import LABELS
+from agendaparse.grammar.vocabulary import Vocabulary, using
 from agendaparse.profiles import ReportLabels
+from agendaparse.split.pages.kinds import likely_kinds
+from tests.split.build import page
 
 FRONT = """Ambry Town Council
 Parks Committee, 6 May 2031 at 7pm
@@ -28,6 +33,7 @@ TEXT = "\n\nThe roof has leaked since the winter.\n\n"
 ADVICE = "Recommendation\nThat the roof be mended.\n"
 AUTHOR_LABELS = [label.capitalize() for label in (*LABELS["author"], *LABELS["report_author"])]
 EXPECTED = [("Bandstand Repairs", "Town Clerk")]
+COUNTED_FIELDS = sorted(LABELS.keys() - {"email", "telephone", "job_title", "other"})
 alone_and_in_a_pack = pytest.mark.parametrize("before", ["", FRONT + MINUTES], ids=["alone", "pack"])
 
 
@@ -97,6 +103,57 @@ def test_a_report_with_only_the_labels_of_a_profile(before):
 def test_headings_of_recommendations(heading, before):
     assert marks_in(heading) == {Mark.RECOMMENDATION}
     assert reports(f"{before}Bandstand Repairs\nAuthor: Town Clerk{TEXT}{heading}\nThat it be mended.\n") == EXPECTED
+
+
+@pytest.mark.parametrize("field", COUNTED_FIELDS)
+def test_the_split_counts_every_label_as_its_field(field):
+    for label in map(str.capitalize, LABELS[field]):
+        assert opening_label(f"{label}: Quay") == field, label
+    with using(Vocabulary(words={"report_labels": {"Docket": field}})):
+        assert opening_label("Docket: Quay") == field
+    assert opening_label("Docket: Quay") is None
+
+
+@pytest.mark.parametrize(
+    ("texts", "count"),
+    [
+        (["Report of the Town Clerk", "Wards affected All", "To", "2. Recommendations"], 4),
+        (["Site address: 4 Quay Lane", "Proposal: Porch", "Executive Summary"], 3),
+        (["Title: Quay", "Subject: Quay"], 1),
+        (["Produced by: Data Team", "E-mail: data@example.org", "Phone: 01632 960111"], 1),
+        (["Meeting date", "Decision taker", "Report type", "Reference"], 2),
+        (["Time: 7pm", "Venue: The Hall", "Chair: Ann Ash"], 0),
+        (["Item", "Ref", "Action", "1. Purpose", "Background"], 0),
+        (["Meeting closed at 9pm", "Director of Place", "Site visits", "Matters arising"], 0),
+    ],
+)
+def test_labels_that_count(texts, count):
+    assert label_count(texts) == count
+
+
+@pytest.mark.parametrize(
+    ("text", "cue"),
+    [
+        ("3. Decision sought", "recommends"),
+        ("Argymhellion", "recommends"),
+        ("Members are asked to:", "recommends"),
+        ("Crynodeb", "report parts"),
+        ("1. Introduction and Background", "report parts"),
+        ("Electoral divisions: All", "report parts"),
+        ("Description of development: Porch", "application"),
+        ("2. Site and Surroundings", "application"),
+    ],
+)
+def test_a_label_or_heading_is_one_cue_for_the_kind_of_paper(text, cue):
+    assert kind_cues(text).count(cue) == 1
+
+
+def test_the_labels_of_a_profile_make_a_paper_a_report():
+    fields = {"Docket": "reference", "Sitting": "committee", "Patch": "wards", "Sight": "classification"}
+    texts = ("Bandstand Repairs", *(f"{label}: Quay" for label in fields), "The roof leaks.")
+    assert "report" not in likely_kinds([page(2, *texts)], first=False)
+    with using(Vocabulary(words={"report_labels": fields})):
+        assert next(iter(likely_kinds([page(2, *texts)], first=False))) == "report"
 
 
 def full_report(title, more=""):

@@ -22,7 +22,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.debates.decision_sentences import Objection, Verdict, judge_verbs
 from agendaparse.grammar.debates.decisions import opening_cue
-from agendaparse.grammar.meetings.paper_words import cues_in
+from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in
 from agendaparse.grammar.reports.headings import read_heading
@@ -359,5 +359,5 @@ def _vocabulary_matches(block: Block) -> Iterator[str]:
         yield f"decision cue ({block.text[: cue.end].strip()!r})"
     if (heading := read_heading(block.text.partition(":")[0])) is not None:
         yield f"report heading ({heading.kind.replace('_', ' ')})"
-    if features := dict.fromkeys(cues_in(block.text)):
+    if features := dict.fromkeys(kind_cues(block.text)):
         yield f"cues for the kind of paper ({', '.join(map(describe_cue, features))})"

@@ -19,6 +19,7 @@ from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.grammar.reports.decision_records import names_decision_record
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
+from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
 from agendaparse.grammar.reports.labels import is_generic_title, is_release_status, read_label, split_labels
 from agendaparse.grammar.reports.nil_values import NOTHING
 from agendaparse.grammar.text import contains_any
@@ -91,16 +92,7 @@ Features = frozenset[AnyFeature]
 
 MAIN_LABELS: Features = frozenset({Labelled.TITLE, Labelled.COMMITTEE, Labelled.DATE, Labelled.AUTHOR})
 """The labels that say which paper this is."""
-END_LABELS: Features = frozenset(
-    {
-        Labelled.CONTACT,
-        Labelled.EMAIL,
-        Labelled.TELEPHONE,
-        Labelled.JOB_TITLE,
-        Labelled.APPENDICES,
-        Labelled.BACKGROUND_PAPERS,
-    }
-)
+END_LABELS: Features = frozenset(Labelled(f"{field}:") for field in CLOSING_FIELDS)
 """The labels that are at the end of a report at least as often as in its title block."""
 END_FEATURES: Features = END_LABELS | {Feature.CONTACT}
 """Those labels, and an e-mail address or a telephone number without one."""

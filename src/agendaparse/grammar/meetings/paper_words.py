@@ -2,6 +2,8 @@
 
 No phrase decides by itself: the cues are features of the classifier in `agendaparse.split.pages`. In a phrase, `a/b`
 means either word, `^` the start of a block, `$` its end and `#` a number.
+
+A report's labels and headings are not phrases here. `kind_cues` takes them from the vocabulary of reports.
 """
 
 from __future__ import annotations
@@ -12,6 +14,7 @@ from functools import cache, lru_cache
 from itertools import product
 from typing import TypeAlias
 
+from agendaparse.grammar.reports.label_features import Label, section_label
 from agendaparse.grammar.text import contains_any
 
 Trie: TypeAlias = "dict[str, Trie]"
@@ -130,7 +133,6 @@ CUES: dict[str, str] = {
         """,
     # the parts of reports
     "report title": """
-        ^ report of/by/from/to/for/on/title/author;
         ^ joint/public/officer/staff/open/written/annual/monthly/committee/cabinet report; report $; ^ adroddiad;
         report to the/cabinet/council/committee/planning/executive/parish; ^ report
         """,
@@ -140,19 +142,15 @@ CUES: dict[str, str] = {
         newsletter/bulletin
         """,
     "recommends": """
-        ^ recommendation/recommendations/recommended; is/are asked/recommended/requested to; recommended that/to/for;
-        it is recommended; officer recommendation; recommend approval/refusal/that; ^ argymhellion/argymhelliad;
-        be minded to
+        is/are asked/recommended/requested to; recommended that/to/for; it is recommended;
+        recommend approval/refusal/that; be minded to
         """,
     "report parts": """
-        ^ purpose/background/introduction/summary/conclusion/conclusions/proposal/proposals/options/consultation
-        /context/implications/cefndir $; executive summary; purpose of; background papers/documents/information;
-        contact officer; report author; wards/ward affected/or/s; key decision/issues/considerations; reasons for;
-        implications; ^ background
+        ^ conclusion/conclusions/options/consultation/cefndir $; purpose of; reasons for; key considerations;
+        implications
         """,
     "application": """
-        application/case no/number/ref/reference/type/site; applicant; site address/location/description;
-        proposed development; case officer; planning permission/history/policy/policies; conservation area;
+        applicant; proposed development; planning permission/policy/policies; conservation area;
         reasons for refusal; application site; grant permission; subject to conditions; development control/plan;
         neighbours consulted; floorspace; listed building
         """,
@@ -202,6 +200,21 @@ CUES: dict[str, str] = {
 }
 """The phrases of each cue, separated by semicolons."""
 
+_CUE_OF_LABEL: dict[Label | None, str] = {
+    "recommendations": "recommends",
+    "purpose": "report parts",
+    "summary": "report parts",
+    "introduction": "report parts",
+    "wards": "report parts",
+    "key_decision": "report parts",
+    "classification": "report parts",
+    "background_papers": "report parts",
+    "case part": "application",
+    "site": "application",
+    "proposal": "application",
+    "application detail": "application",
+}
+
 
 def _phrases(text: str) -> Iterator[tuple[str, ...]]:
     """Expand the alternatives in a cue's phrases."""
@@ -249,6 +262,13 @@ def cues_in(text: str) -> tuple[str, ...]:
             node = node.get(words[index])
         found += cues
     return tuple(found)
+
+
+def kind_cues(text: str) -> tuple[str, ...]:
+    """The cues of the phrases in a block, and that of the label or heading of a report that it starts with."""
+    cues = cues_in(text)
+    cue = _CUE_OF_LABEL.get(section_label(text))
+    return cues if cue is None or cue in cues else (*cues, cue)
 
 
 def has_cue(text: str, cue: str) -> bool:

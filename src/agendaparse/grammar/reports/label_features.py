@@ -1,86 +1,94 @@
-"""Count the labels of a report on a page.
+"""Find and count the labels of a report on a page.
 
-The weights for kinds of paper are fitted to this count, so do not add a label to these patterns. Add it to
-`label_words`: an author's label or a title's label from there, or from a profile, counts too.
+No label is defined here. They are those of `label_words` and the profile, the details of an application, and the
+headings of a report's sections.
 """
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Set
+from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import BODY_NOUN
-from agendaparse.grammar.reports.appendices import APPENDICES
-from agendaparse.grammar.reports.label_words import Field
-from agendaparse.grammar.reports.labels import line_field
+from agendaparse.grammar.applications import labels as applications
+from agendaparse.grammar.paper_marks import may_recommend
+from agendaparse.grammar.reports.headings import COMPOSED, PartKind, heading_kind, heads_case_part, is_opening_heading
+from agendaparse.grammar.reports.label_words import COLUMN_LABELS, RUN_ON_LABELS, Field
+from agendaparse.grammar.reports.labels import possible_label, quick_label_field, read_label
 from agendaparse.grammar.vocabulary import cached
 
-# Each pattern is one label, which counts once on a page.
-TITLE_LABELS = tuple(
-    regex.either(source)
-    for source in (
-        r"^(?:joint )?report (?:of|by|author|title|subject)\b",
-        r"^report to\b",
-        r"^from\s*:|^by\s*(?::|$)",
-        rf"^to\s*(?::|$)|^to (?:the )?(?!commission|board){BODY_NOUN}\b",  # not as verbs
-        r"^subject\b|^pwnc\b",
-        r"^status\b",
-        r"^(?:is this a )?key (?:or non-key )?decision\b",
-        r"^classification\b",
-        r"^(?:wards?|electoral divisions?)\b",
-        r"^(?:date of )?(?:meeting|committee)\b",
-        r"^decision maker\b",
-        r"^title\b(?! of (?:the )?(?:documents?|papers?)\b)|^teitl\b",
-        r"^date\b|^dyddiad\b",
-        r"^agenda item\b|^item no\b",
-        r"^adroddiad\b",
-        r"^(?:past|future) pathway\b",
-    )
-)
-END_LABELS = tuple(
-    regex.either(source)
-    for source in (
-        r"^(?:contact|lead|responsible|reporting) officer\b|^officer (?:contact|presenting)\b|^contact\b",
-        r"^background papers\b|^papurau cefndir\b",
-        rf"^{APPENDICES}\b",
-    )
-)
-"""Labels that are at the end of a report at least as often as in its title block."""
-REPORT_LABELS = (
-    TITLE_LABELS
-    + END_LABELS
-    + tuple(
-        regex.either(source)
-        for source in (
-            r"^portfolio\b|^(?:lead )?cabinet member\b",
-            r"^purpose\b",
-            r"^for the attention of\b",
-            r"^(?:document )?(?:author|owner)(?:s|\(s\))?\s*(?::|$)",
-            r"^file (?:no|number|ref|reference)\b",
-            r"^for\s*:|^for (?:decision|information|noting|discussion)$",
-            r"^(?:\d+ ?\W? )?(?:officer )?recommendations?\b",
-            r"^executive summary\b|^summary\b",
-            r"^director(?:ate)?\b",
-            r"^(?:financial|legal) implications\b",
-            r"^application (?:no|number|ref|reference|type)\b",
-            r"^(?:proposal|proposed development|development)\b",
-            r"^(?:site|location|site address|address)\b",
-            r"^(?:applicant|agent)\b",
-        )
-    )
-)
-ANY_REPORT_LABEL = regex.either(*(pattern.pattern for pattern in REPORT_LABELS))
-_USUAL_LABELS: dict[Field | None, str] = {"author": "From:", "report_author": "Author:", "title": "Title:"}
+Label = Field | PartKind | Literal["site", "proposal", "application detail", "case part", "introduction"]
+"""What a label or heading introduces. Labels that mean the same count once on a page."""
+
+MAX_SHORT_LABEL_CHARS = 4  # "From" or "Date" in a cell of its own
+
+_NUMBER = regex.compile(r"\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
+_RUN_ON = regex.compile(rf"(?:{regex.any_of(RUN_ON_LABELS)})\b", regex.IGNORECASE)
+_IN_ANY_PAPER: frozenset[Field | None] = frozenset({None, "email", "telephone", "job_title", "other"})  # "Venue:"
+_COLUMN_FIELDS: frozenset[Field] = frozenset({"status", "reference"})  # "Action" or "Ref" without a colon
+_NOT_COUNTED: frozenset[Label | None] = frozenset({None, "case part", "introduction"})
+_SUMMARY_WORDS = frozenset(word for kind, required, _, _ in COMPOSED if kind == "summary" for word in required.split())
+_APPLICATION_LABELS: dict[applications.Field | None, Label] = {
+    "site": "site",
+    "proposal": "proposal",
+    "other": "application detail",
+}
 
 
-def label_count(texts: Sequence[str], *, besides: Sequence[regex.Pattern[str]] = ()) -> int:
+def label_count(texts: Iterable[str], *, besides: Set[Label] = frozenset()) -> int:
     """The number of different report labels that texts start with, not counting those in `besides`."""
-    return len({label for text in texts for label in _labels_at_start(text)}.difference(besides))
+    return len(set(map(opening_label, texts)) - _NOT_COUNTED - besides)
 
 
-@cached(maxsize=512)  # several tests read the top of each page
-def _labels_at_start(text: str) -> tuple[regex.Pattern[str], ...]:
-    if not ANY_REPORT_LABEL.match(text):  # one pattern rules out most texts
-        usual = _USUAL_LABELS.get(line_field(text)) if ":" in text else None
-        return _labels_at_start(usual) if usual else ()
-    return tuple(label for label in REPORT_LABELS if label.match(text))
+def is_labelled(text: str) -> bool:
+    """Whether a text starts with a label that `label_count` counts."""
+    return opening_label(text) not in _NOT_COUNTED
+
+
+def opening_label(text: str) -> Label | None:
+    """What the label or heading at the start of a text introduces; None if it has none that is typical of reports.
+
+    Of numbered headings only that of recommendations counts, because a strategy has a "1. Purpose" too.
+    """
+    if text[:1].isupper():
+        return _opening_label(text)
+    label = section_label(text)
+    return label if label == "recommendations" else None
+
+
+def section_label(text: str) -> Label | None:
+    """Like `opening_label`, for a heading with or without its number."""
+    line = without_number(text)
+    return _opening_label(line) if line[:1].isupper() else None
+
+
+def without_number(text: str) -> str:
+    """A line without the number of its section or paragraph: "2.1 Purpose" gives "Purpose"."""
+    number = _NUMBER.match(text) if text[:1].isdecimal() else None
+    return text[number.end() :] if number else text
+
+
+@cached(maxsize=1024)  # several tests read the top of each page
+def _opening_label(line: str) -> Label | None:
+    if _RUN_ON.match(line) and (run_on := read_label(line)) and run_on.field not in _IN_ANY_PAPER:
+        return run_on.field
+    label = line if len(line) <= MAX_SHORT_LABEL_CHARS and line.isalpha() else possible_label(line)
+    if not label or (label == line and label.lower() in COLUMN_LABELS):
+        return None
+    field = quick_label_field(label)
+    if label == line and field in _COLUMN_FIELDS:
+        return None
+    return _heading_label(label) if field in _IN_ANY_PAPER else field
+
+
+def _heading_label(label: str) -> Label | None:
+    """What the heading of a section, or the label of an application's detail, introduces."""
+    if may_recommend(label) and heading_kind(label) == "recommendations":
+        return "recommendations"
+    if not _SUMMARY_WORDS.isdisjoint(label.lower().split()) and heading_kind(label) == "summary":
+        return "summary"
+    if detail := _APPLICATION_LABELS.get(applications.field_of(label)):
+        return detail
+    if is_opening_heading(label):
+        return "case part" if heads_case_part(label) else "introduction"
+    return None

@@ -156,6 +156,11 @@ RUN_ON_LABELS: frozenset[str] = frozenset(
 )
 """Labels that run on into their value without a colon: "Report of the Director of Finance"."""
 
+COLUMN_LABELS: frozenset[str] = frozenset(
+    "item items name key heading matter topic officer officers division on re".split()
+)
+"""Labels that, without a colon, more often head a column of a table than show a report."""
+
 REPORT_OF = r"(?:joint\ )?report\ (?:of|by|from|on\ behalf\ of)\b"
 """A pattern for those of them that name the author. It needs the flag that ignores case."""
 
@@ -167,6 +172,11 @@ RESPONSIBLE_OFFICER = r"""
 
 AUTHOR_FIELDS: tuple[Field, ...] = ("author", "report_author")
 """Whose report it is, and who wrote it."""
+
+CLOSING_FIELDS: frozenset[Field] = frozenset(
+    ("contact", "email", "telephone", "job_title", "appendices", "background_papers")
+)
+"""Fields whose labels are at the end of a report at least as often as in its title block."""
 
 END_FIELDS: frozenset[Field] = frozenset(
     ("contact", "report_author", "email", "telephone", "job_title", "portfolio_holder")

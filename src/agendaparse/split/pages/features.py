@@ -10,7 +10,7 @@ from agendaparse.document import PageLayout, Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates, find_times
-from agendaparse.grammar.meetings.paper_words import cues_in
+from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.reports.label_features import label_count
 from agendaparse.split.pages.cases import case_of
 from agendaparse.split.pages.page_cache import cached_on_page
@@ -46,7 +46,7 @@ def features(pages: Sequence[PageLayout], *, first: bool, title: str | None = No
     for cue, count in cues.items():
         found[f"{cue} rate"] = _saturate(100 * count / words, 1)
         found[f"{cue} count"] = _saturate(count, 1)
-    found |= {f"{cue} in bookmark": 1.0 for cue in cues_in(title or "")}
+    found |= {f"{cue} in bookmark": 1.0 for cue in kind_cues(title or "")}
     return found | _shape(printed, texts)
 
 
@@ -54,7 +54,7 @@ def features(pages: Sequence[PageLayout], *, first: bool, title: str | None = No
 def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
     """The features of the top of a paper's first page, and the cues on all of that page."""
     texts = opening_texts(page)
-    top_cues = Counter(cue for text in texts[:TOP_BLOCKS] for cue in cues_in(text[:MAX_TITLE_CHARS]))
+    top_cues = Counter(cue for text in texts[:TOP_BLOCKS] for cue in kind_cues(text[:MAX_TITLE_CHARS]))
     short = [text for text in texts[:TOP_BLOCKS] if len(text) < MAX_TITLE_CHARS]
     found = {
         "labels": _saturate(label_count(texts), 3),
@@ -64,12 +64,12 @@ def _first_page(page: PageLayout) -> tuple[dict[str, float], Counter[str]]:
     }
     found |= {"case at top": 1.0} if case_of(page) is not None else {}
     found |= {f"{cue} at top": 1.0 for cue in top_cues}
-    return found, top_cues + Counter(cue for text in texts[TOP_BLOCKS:] for cue in cues_in(text))
+    return found, top_cues + Counter(cue for text in texts[TOP_BLOCKS:] for cue in kind_cues(text))
 
 
 @cached_on_page
 def _page_cues(page: PageLayout) -> list[str]:
-    return [cue for text in opening_texts(page) for cue in cues_in(text)]
+    return [cue for text in opening_texts(page) for cue in kind_cues(text)]
 
 
 def _shape(pages: Sequence[PageLayout], texts: Sequence[str]) -> dict[str, float]:

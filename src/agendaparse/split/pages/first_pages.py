@@ -20,13 +20,15 @@ from agendaparse.grammar.paper_lines import END_HEADING
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.appendices import heads_appendix, lists_appendices, names_appendix, read_appendix
 from agendaparse.grammar.reports.headings import heading_kind, read_heading
-from agendaparse.grammar.reports.label_features import (
-    ANY_REPORT_LABEL,
-    END_LABELS,
-    label_count,
+from agendaparse.grammar.reports.label_features import is_labelled, label_count, opening_label, without_number
+from agendaparse.grammar.reports.label_words import AUTHOR_FIELDS, CLOSING_FIELDS, REPORT_OF
+from agendaparse.grammar.reports.labels import (
+    is_generic_title,
+    is_meeting_date_label,
+    line_field,
+    possible_label,
+    starts_with_report_of,
 )
-from agendaparse.grammar.reports.label_words import AUTHOR_FIELDS, REPORT_OF
-from agendaparse.grammar.reports.labels import is_generic_title, line_field, possible_label, starts_with_report_of
 from agendaparse.grammar.reports.title_lines import meeting_in_title
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, names_plan
 from agendaparse.grammar.text import fold
@@ -49,19 +51,10 @@ MIN_PROSE_WORDS = 30  # of a paragraph that shows running text
 
 _FURTHER_PAGE = regex.compile(r"\bpage (?!1\b)\d+", regex.IGNORECASE)
 _RECOMMEND = regex.compile(r"(?:\d+\W*)?R(?i:ecommend(?:ation|ed)s?)\b")  # in lower case, it continues a sentence
-_NUMBER = regex.compile(r"^\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", regex.IGNORECASE)
 SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
 _NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
-_REPORT_IDENTITY = regex.compile(  # the lines that need no colon
-    rf"""
-      (?:\w+\ )?(?:{REPORT_OF}|report(?:\ (?:to|for|title)\b|$)) | (?:to|from|by)$
-    | (?:(?:name|date)\ of\ )?(?:meeting|committee)\b          # Date of meeting
-    | for\ the\ attention\ of | file\ (?:no|number|ref\w*)\b   # File Number
-    | agenda\ item | item\ no | decision[- ](?:maker|taker) | adroddiad | pwyllgor
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
+_REPORT_NAME = regex.compile(rf"(?:\w+\ )?(?:{REPORT_OF}|report(?:\ (?:to|for|title)\b|$))", regex.IX)  # Annual report
 
 
 def heads_minutes(text: str) -> bool:
@@ -112,7 +105,7 @@ def ends_report(page: PageLayout) -> bool:
     for text in opening_texts(page)[:LABEL_BLOCKS]:
         if END_HEADING.fullmatch(text):
             return True
-        if ANY_REPORT_LABEL.match(text):
+        if is_labelled(text):
             labels += 1
         if labels >= FEW_LABELS:
             break
@@ -183,9 +176,13 @@ def continues_list_of_appendices(page: PageLayout, before: PageLayout) -> bool:
 
 def names_report(page: PageLayout) -> bool:
     """Whether the top of a page says whose report it is or which body it is for, as most title blocks do."""
-    texts = opening_texts(page)[:LABEL_BLOCKS]
-    fields = (line_field(text) for text in texts if ":" in text)
-    return any(map(_REPORT_IDENTITY.match, texts)) or any(field in ("author", "committee") for field in fields)
+    return any(map(_identifies_report, opening_texts(page)[:LABEL_BLOCKS]))
+
+
+def _identifies_report(text: str) -> bool:
+    if opening_label(text) in ("author", "committee", "agenda_item"):
+        return True
+    return is_meeting_date_label(possible_label(text)) or _REPORT_NAME.match(text) is not None
 
 
 def is_addressed_report(page: PageLayout) -> bool:
@@ -223,12 +220,12 @@ def is_short_report(page: PageLayout) -> bool:
     """Whether a page has the label of an author at its top, and a recommendation under a heading or label."""
     texts = opening_texts(page)
     has_author = any(line_field(text) in AUTHOR_FIELDS for text in texts[:TITLE_BLOCKS])
-    headings = (heading_kind(possible_label(_NUMBER.sub("", text))) for text in texts if _recommends(text))
+    headings = (heading_kind(possible_label(without_number(text))) for text in texts if _recommends(text))
     return has_author and "recommendations" in headings and not is_enclosed_letter(page)
 
 
 def _recommends(text: str) -> bool:
-    return Mark.RECOMMENDATION in marks_in(_NUMBER.sub("", text))
+    return Mark.RECOMMENDATION in marks_in(without_number(text))
 
 
 def is_briefing(pages: Sequence[PageLayout]) -> bool:
@@ -277,7 +274,7 @@ def is_enclosed_letter(page: PageLayout) -> bool:
 @cached_on_page
 def title_labels(page: PageLayout) -> int:
     """Count the labels at the top of a page, except those that are as common at the end of a report."""
-    return label_count(_without_agenda_header(_texts_for_labels(page)[:LABEL_BLOCKS]), besides=END_LABELS)
+    return label_count(_without_agenda_header(_texts_for_labels(page)[:LABEL_BLOCKS]), besides=CLOSING_FIELDS)
 
 
 def _without_agenda_header(texts: list[str]) -> list[str]:
@@ -303,7 +300,7 @@ def is_register(table: Table) -> bool:
     header = header_row(table)
     if min(len(table.rows), len(header)) < REGISTER_SIZE or not all(header):
         return False
-    return not any(row and ANY_REPORT_LABEL.match(row[0].text) for row in table.rows[1:])
+    return not any(row and is_labelled(row[0].text) for row in table.rows[1:])
 
 
 def _names_meeting(texts: Sequence[str]) -> bool:
@@ -323,13 +320,13 @@ def _is_headed_as_report(texts: Sequence[str]) -> bool:
         (index for index, text in enumerate(texts[: 2 * HEAD_BLOCKS]) if text.isupper() and is_generic_title(text)),
         None,
     )
-    if title is not None and label_count(texts[title + 1 :][:HEAD_BLOCKS], besides=END_LABELS) >= FEW_LABELS:
+    if title is not None and label_count(texts[title + 1 :][:HEAD_BLOCKS], besides=CLOSING_FIELDS) >= FEW_LABELS:
         return True
     date = _date_line(texts)
     if date is None or any(map(_FURTHER_PAGE.search, texts[:2])):
         return False
     below = texts[date + 1 :][: 2 * HEAD_BLOCKS]
-    short = [_NUMBER.sub("", text) for text in below if len(text.split()) <= SHORT_WORDS]
+    short = [without_number(text) for text in below if len(text.split()) <= SHORT_WORDS]
     headings = filter(None, (read_heading(text.partition(":")[0]) for text in short))
     has_opening = any(heading.kind in ("purpose", "recommendations", "summary") for heading in headings)
     return has_opening and (_names_meeting(texts) or any(map(starts_with_report_of, below)))

@@ -8,7 +8,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.reports.appendices import APPENDIX, read_appendix
-from agendaparse.grammar.reports.label_features import END_LABELS
+from agendaparse.grammar.reports.label_features import opening_label
+from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
 from agendaparse.grammar.text import fold
 from agendaparse.split.pages.page_cache import cached_on_page
 
@@ -20,7 +21,7 @@ APPENDIX_TITLE_CHARS = range(7, 112)
 
 _SIGNATURE_LINE = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
 _SIGNATURE_WORD = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
-_END_HEADING = regex.compile(r"(?:list of )?background (?:papers|documents)\b|report author\b", regex.IGNORECASE)
+_END_LABELS = CLOSING_FIELDS | {"report_author"}
 _WITHHELD = regex.compile(
     r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
     rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
@@ -46,7 +47,7 @@ def closes_minutes(page: PageLayout) -> bool:
 def ends_paper(page: PageLayout) -> bool:
     """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
     texts = _page_texts(page)[-CLOSING_BLOCKS:]
-    return closes_minutes(page) or any(label.match(text) for text in texts for label in (*END_LABELS, _END_HEADING))
+    return closes_minutes(page) or any(opening_label(text) in _END_LABELS for text in texts)
 
 
 def is_overflow(page: PageLayout) -> bool:
