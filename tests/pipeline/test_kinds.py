@@ -51,3 +51,10 @@ def test_an_appendix_that_only_read_like_a_report_is_an_appendix() -> None:
     paper = paper_of("# Appendix C - Reserves Strategy\nThe reserves are reviewed each year.", "report")
     paper.kind_probabilities = {"report": 0.5, "other": 0.4}
     assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == "appendix"
+
+
+@pytest.mark.parametrize(("heading", "kind"), [("Recommendation", "report"), ("Outlook", "other")])
+def test_a_recommendation_keeps_the_likelier_kind_a_report(heading: str, kind: str) -> None:
+    paper = paper_of(f"# Pier Review\n# 1. Background\nThe pier is old.\n# 2. {heading}\nThat it be mended.", "report")
+    paper.kind_probabilities = {"report": 0.5, "other": 0.4}
+    assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == kind

@@ -87,8 +87,14 @@ class KindEvidence:
         challengers = list(self._challengers(probabilities[paper.kind]))
         if len(probabilities) == 1 and not challengers:
             return choose([Reading(BY_CLASSIFIER, paper.kind, 1.0)])
-        predicted = (Reading(BY_CLASSIFIER, kind, share * self._support(kind)) for kind, share in probabilities.items())
-        return choose([*challengers, *predicted])
+        return choose([*challengers, *(self._predicted(kind, share) for kind, share in probabilities.items())])
+
+    def _predicted(self, kind: SectionKind, probability: float) -> Reading[SectionKind]:
+        """A kind that the classifier proposes. Recommendations give a report at least the support of `other`."""
+        support = self._support(kind)
+        if kind == "report" and self._report and self._report.recommendations:
+            support = max(support, BASE_SUPPORT)
+        return Reading(BY_CLASSIFIER, kind, probability * support)
 
     def _challengers(self, probability: float) -> Iterator[Reading[SectionKind]]:
         """The kinds that the classifier may have missed. They win a tie."""
