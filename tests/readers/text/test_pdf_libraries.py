@@ -229,6 +229,12 @@ def test_count_under_its_label_is_no_items_number():
     assert (items[1].motions[0].outcome, items[1].motions[0].vote.ayes.count) == ("carried", 3)
 
 
+@pytest.mark.parametrize("title", ["Questions from the public", "To agree the number of berths"])
+def test_number_under_a_title_with_a_colon_is_no_count(title):
+    items = minutes_of(f"{PRESENT}1\nKiosks\n{PROSE}2\n{title}:\n3\nLamps\n{PROSE}4\nBerths\n{PROSE}").items
+    assert titles(items) == f"1 Kiosks; 2 {title}; 3 Lamps; 4 Berths"
+
+
 def test_presenter_above_a_page_range_is_not_the_rest_of_a_title():
     title = "Letting of the Kiosks beside the North Stage in 2031"
     agenda = agendaparse.parse_text(f"{SUMMONS}1. Apologies\n2. {title}\nCllr Ash\n(Pages 5 - 9)\n3. Lamps").agenda

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+from itertools import pairwise
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_cross_reference, needs_next_word
 from agendaparse.grammar.numbers.labels import parse_label
@@ -28,7 +31,12 @@ def with_labels_joined(text: str) -> str:
     """A text with each lone number before the line below it. PyMuPDF starts a new line at the gap between them."""
     lines = text.replace("\f", "\f\n").split("\n")
     texts = ["", *(line.strip(" \xa0") for line in lines), ""]
-    lone = {row: texts[row + 1] for row in range(len(lines)) if _labels_next_line(*texts[row : row + 3])}
+    counts = _rows_of_counts(texts[1:-1])
+    lone = {
+        row: texts[row + 1]
+        for row in range(len(lines))
+        if row + 1 in counts or (row not in counts and _labels_next_line(*texts[row : row + 3]))
+    }
     if len(lone) < MIN_LONE_LABELS:
         return text
     bare = {int(label) for label in lone.values() if label.isdecimal()}
@@ -40,11 +48,16 @@ def with_labels_joined(text: str) -> str:
     return "\n".join(line for row, line in enumerate(lines) if row not in joined).replace("\f\n", "\f")
 
 
+def _rows_of_counts(lines: Sequence[str]) -> set[int]:
+    """The rows whose number belongs to the label above, unless that is an item's title: "3", "Ask the public:"."""
+    rows: set[int] = set()
+    for row, (label, line) in enumerate(pairwise(lines), 1):
+        if is_number_of(label, line) and (row < 2 or row - 2 in rows or not NUMBER.fullmatch(lines[row - 2])):
+            rows.add(row)
+    return rows
+
+
 def _labels_next_line(above: str, line: str, below: str) -> bool:
-    if is_number_of(line, below):
-        return True
-    if is_number_of(above, line):
-        return False
     if not below or "\f" in below or not is_lone_label(line) or NUMBER.fullmatch(below) or NUMBER.fullmatch(above):
         return False
     if line.isdecimal() and above.endswith("\f"):  # the number of the page
