@@ -169,3 +169,13 @@ def test_a_rotated_scan_is_highlighted_in_the_right_position() -> None:
     left = np.flatnonzero(marked.any(axis=0))[0]
     lines = (picture[high:low, left + 8 : left + 300, 1] < 120).any(axis=1)
     assert 0.3 < lines.mean() < 1.0  # horizontal lines of text, with gaps between them
+
+
+def test_a_person_who_is_printed_as_initials_is_shown():
+    text = (
+        "Minutes of the Pier Committee held on 4 June 2031\n\nPresent: Annabel Ash (AA), Barnaby Elm (BE)\n\n"
+        "1. Apologies\n\nNone.\n\n2. Fees\n\nAA proposed that the fees rise, seconded by BE. Carried.\n"
+    )
+    (motion,) = agendaparse.parse_text(text).minutes[0].items[1].motions
+    assert (motion.proposer.name, motion.proposer.raw) == ("Annabel Ash", "AA")
+    assert agendaparse.show_evidence(text.encode(), motion.proposer)

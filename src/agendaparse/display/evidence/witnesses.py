@@ -56,6 +56,8 @@ def _records_in(value: object) -> Iterator[Record]:
 
 def _quoted_words(record: Record) -> Sequence[str]:
     """The words of a record that should be in the place that it cites."""
+    if isinstance(record, models.Person) and record.raw:  # where only initials are printed, the name is from elsewhere
+        return folded_words(record.raw)
     names = ("title",) if isinstance(record, _WITH_PRINTED_TITLE) else _PRINTED_FIELDS
     values = (getattr(record, name) for name in names if name in type(record).model_fields)
     own = tuple(value for value in values if not any(_records_in(value)))
