@@ -179,3 +179,12 @@ def test_a_person_who_is_printed_as_initials_is_shown():
     (motion,) = agendaparse.parse_text(text).minutes[0].items[1].motions
     assert (motion.proposer.name, motion.proposer.raw) == ("Annabel Ash", "AA")
     assert agendaparse.show_evidence(text.encode(), motion.proposer)
+
+
+@pytest.mark.parametrize("is_list", [False, True])
+def test_a_pack_without_sections_identifies_its_file(is_list):
+    own, other = joining.markdown(MINUTES), joining.markdown(report("Harbour Dues", "labelled"))
+    pack = agendaparse.parse([other, own] if is_list else own, parts=["minutes"])
+    assert agendaparse.show_evidence([other, own], pack.minutes[0].items[0], pack=pack)
+    with pytest.raises(UsageError, match="no position"):
+        agendaparse.show_evidence(other, pack.minutes[0].items[0], pack=pack)

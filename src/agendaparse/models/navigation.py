@@ -222,7 +222,7 @@ def file_of(record: Record) -> str | None:
 def parsed_file(pack: AgendaPack, name: str | None) -> Source:
     """Return the description of the file that a value of `where.file` stands for."""
     names = list(dict.fromkeys(map(file_of, pack.sections)))
-    if len(names) == len(pack.source.files):  # they are in one order, which also identifies a file without a name
+    if name in names and len(names) == len(pack.source.files):  # one order also identifies a file without a name
         return pack.source.files[names.index(name)]
     named = [file for file in pack.source.files if file.name == name]
     return named[0] if len(named) == 1 else pack.source

@@ -30,7 +30,11 @@ def choose_file(
         return next((file for file in given if file.sha256 == cited.sha256), None)
     papers = [paper for file in given for paper in papers_in(file)]
     if pack is not None:
-        return next((file for file in papers if file.sha256 == parsed_file(pack, cited.name).sha256), None)
+        parsed = parsed_file(pack, cited.name)
+        hashes = {file.sha256 for file in parsed.files or (parsed,)}  # several, if the name does not identify one
+        papers = [file for file in papers if file.sha256 in hashes]
+        if len(hashes) == 1:
+            return next(iter(papers), None)
     candidates = _named(papers, cited.name) if cited.name else papers
     return next((file for file in candidates if _could_be_from(file, places, password)), None)
 
