@@ -196,3 +196,10 @@ def test_a_member_may_be_called_ward():
 def test_a_word_after_a_dash_is_not_part_of_a_surname():
     found = members("Members: Cllr A Ash - Ambry, Cllr B Elm, Cllr C Oak")
     assert [one.person.name for one in found] == ["A Ash", "B Elm", "C Oak"]
+
+
+def test_a_member_on_a_wrapped_line_cites_that_line():
+    found = members("Chairman: Cllr A Ash\nCouncillors: B Elm, C Oak,\nD Yew, E Fir,\nF Box and G Bay.")
+    first, last = found[-1].where[0].lines
+    assert found[-1].person.name == "G Bay"
+    assert first <= 10 <= last

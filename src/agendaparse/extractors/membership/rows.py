@@ -80,8 +80,10 @@ def _join_wrapped(segments: Sequence[TextCell]) -> list[TextCell]:
         if index is not None and _continues(joined[index], segment, segments[at + 1 : at + 1 + LOOK_AHEAD]):
             first = joined[index]
             lines = [*first.block.lines, *segment.block.lines]
-            block = replace(first.block, lines=lines, source_lines=source_lines_of([first.block, segment.block]))
-            joined[index] = replace(first, text=join_lines([first.text, segment.text]), block=block)
+            text = join_lines([first.text, segment.text])
+            source_lines = source_lines_of([first.block, segment.block])
+            block = replace(first.block, text=text, lines=lines, source_lines=source_lines)
+            joined[index] = replace(first, text=text, block=block)
             last_lines[index] = segment
         else:
             joined.append(segment)
