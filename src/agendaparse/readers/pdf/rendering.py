@@ -6,7 +6,7 @@ import ctypes
 from collections.abc import Iterator
 from contextlib import closing
 from math import ceil, floor, sqrt
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal
 
 import pypdfium2
 import pypdfium2.raw as c
@@ -30,10 +30,16 @@ def render_page(document: pypdfium2.PdfDocument, number: int, scale: float, regi
         PdfiumError: PDFium cannot load the page.
     """
     with pdfium_lock(), closing(document[number - 1]) as page:
+        return render_region(page, scale, region, "RGB")
+
+
+def render_region(page: pypdfium2.PdfPage, scale: float, region: Box | None, mode: Literal["RGB", "L"]) -> Image:
+    """Render an open page, or a region of it, in colour or in grey."""
+    with pdfium_lock():
         width, height = page.get_size()
         x0, top, x1, bottom = region or (0, 0, width, height)
         with closing(page.render(scale=scale, crop=(x0, height - bottom, width - x1, top))) as bitmap:
-            picture: Image = bitmap.to_pil().convert("RGB")  # a copy, which outlives the bitmap
+            picture: Image = bitmap.to_pil().convert(mode)  # a copy, which outlives the bitmap
     return picture
 
 

@@ -7,13 +7,15 @@ is bands of fine detail, each as high as a line, with calm rows between them, on
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from contextlib import closing, suppress
 from itertools import groupby
 from typing import TYPE_CHECKING
 
 import pypdfium2
 
 from agendaparse.document import Box, Page
-from agendaparse.readers.pdf.rendering import render_page, scale_within
+from agendaparse.readers.pdf.lock import pdfium_lock
+from agendaparse.readers.pdf.rendering import render_region, scale_within
 from agendaparse.runtime.deadline import checkpoint
 
 if TYPE_CHECKING:
@@ -40,17 +42,22 @@ def find_text_pictures(document: pypdfium2.PdfDocument, pages: Sequence[Page]) -
     """The pictures that appear to show a table or text, each with its page."""
     found = []
     for page in pages:
-        for box in list(_candidates(page))[:MAX_PICTURES_PER_PAGE]:
+        if boxes := list(_candidates(page))[:MAX_PICTURES_PER_PAGE]:
             checkpoint()
-            try:
-                picture = render_page(
-                    document, page.number, scale_within(SCALE, box.width, box.height, MAX_PIXELS), box
-                )
-            except pypdfium2.PdfiumError:
-                continue
-            if looks_like_text(picture):
-                found.append((page, box))
+            pictures = _rendered(document, page.number, boxes)
+            found += [(page, box) for box, picture in pictures if looks_like_text(picture)]
     return found
+
+
+def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]) -> list[tuple[Box, Image]]:
+    """A small grey picture of each box that PDFium can render. The page is loaded only once."""
+    pictures = []
+    with pdfium_lock(), suppress(pypdfium2.PdfiumError), closing(document[number - 1]) as page:
+        for box in boxes:
+            scale = scale_within(SCALE, box.width, box.height, MAX_PIXELS)
+            with suppress(pypdfium2.PdfiumError):
+                pictures.append((box, render_region(page, scale, box, "L")))
+    return pictures
 
 
 def _candidates(page: Page) -> Iterator[Box]:
