@@ -10,7 +10,6 @@ from agendaparse.document import Block, BlockKind, Line, Run, Style
 from agendaparse.grammar.text import in_capitals, join_lines, normalise
 from agendaparse.layout.labels import is_label, is_reference_number, split_label
 from agendaparse.layout.tolerances import SHORT_TITLE_SHARE
-from agendaparse.runtime.deadline import checkpoint
 
 LINE_END_MARKS = ("-", "\u2010", "\u2011", "\u00ad", "/")  # at the end of a line, the word may continue on the next
 _WRAPPED_NUMBER = re.compile(r"\w{1,8}/\n(?:\d[\d/-]{0,10}[/-]\n)?\d[\d/-]{0,10}")  # "CAB/", "12/30-", "31"
@@ -33,7 +32,6 @@ def make_block(
         level: The depth that a tag gives it.
         tag: Its type in the structure tree.
     """
-    checkpoint()
     label, text = _label_and_text(lines, label)
     runs = [run for line in lines for segment in line.segments for run in segment.runs]
     page = lines[0].page

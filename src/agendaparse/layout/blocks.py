@@ -20,6 +20,7 @@ from agendaparse.layout.paragraphs import NextSegment, OpenParagraph
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tabbed_prose import join_tabbed_prose
 from agendaparse.layout.tolerances import ALIGNED_PT, MAX_LABEL_GAP_PT, SAME_ROW_EM
+from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_consecutive
 
 
@@ -61,6 +62,8 @@ def _with_margins(lines: Sequence[Line], column: Sequence[Line], is_page: bool) 
     """Each line with its margins. Plain text without form feeds is one long page, whose margins change."""
     is_text = bool(lines) and is_on_grid(lines[0].segments[0])
     for own, nearby in margin_windows([line.text for line in lines]) if is_text else [(slice(None), slice(None))]:
+        if is_text:
+            checkpoint()
         margins = Margins([*lines[nearby], *column], is_page=is_page)
         yield from zip(join_tabbed_prose(lines[own], margins), repeat(margins))
 

@@ -17,6 +17,7 @@ from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.tables.cells import FoundTable, numeric_block
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.wording import NO_WORDING, Wording
+from agendaparse.runtime.deadline import checkpoint
 
 MAX_GROUP_WORDS = 14  # of a heading across the table
 MAX_CODE = 3  # characters of a reference without a digit
@@ -101,6 +102,7 @@ class _CellBuilder:
 
     def text_lines(self, start: int, end: int) -> list[TextLine]:
         """The text in each column of some lines of the body."""
+        checkpoint()
         columns = range(self._columns.count)
         return [
             TextLine(row.y, tuple(" ".join(chunk.text for chunk in line.get(column, ())) for column in columns))
