@@ -17,8 +17,8 @@ from agendaparse.extractors.minutes.headings.weights import DECIMALS, Trees, Wei
 from tools.training.heading_examples import Example
 
 RISING = (
-    "probability", "in series", "fills gap", "standing title", "usual words", "above a reference", "item reference",
-    "word", "words", "against best", "likely in style", "subject label", "own business", "counting",
+    "probability", "in series", "fills gap", "standing title", "usual words", "above a reference",
+    "word", "words", "against best", "likely in style", "own business", "counting",
 )  # fmt: skip
 FALLING = ("quoted in a motion", "decision cue", "decision label", "sentence", "title repeats", "number taken")
 """The ends of the names of features that can only make a heading more likely, and less likely."""

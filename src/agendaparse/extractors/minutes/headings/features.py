@@ -31,11 +31,9 @@ from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD, emphas
 from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.meetings.agenda_words import is_standing_title
-from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING, has_standing_words, item_reference
+from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
-from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.labels import label_field
 from agendaparse.utils.grouping import commonest, group_by
 
 Features = dict[str, float]
@@ -240,13 +238,9 @@ def _wording(block: Block, heading: HeadingCandidate) -> Features:
         "sentence": SENTENCE_WORD.search(title) is not None,
         "usual words": has_standing_words(title),
         "standing title": is_standing_title(title),
-        "group title": GROUP_HEADING.match(title.strip(" :")) is not None,
         "decision cue": [cue is not None, states_decision(title)].count(True),
         "only a decision cue": cue is not None and cue.end >= len(title),
         "decision label": labels_decision(title),
-        "subject label": label_field(title.partition(":")[0]) == "title",
-        "application": find_reference(title) is not None,
-        "item reference": item_reference(block.text) is not None,
     }
 
 
