@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
+from typing import final
 
 
+@final
 @dataclass(slots=True)
 class Tag:
     """One element of the structure tree.
@@ -32,7 +34,7 @@ class Tag:
 
     def _gather(self, found: list[tuple[int, int]]) -> None:
         for child in self.children:
-            if isinstance(child, Tag):
+            if type(child) is Tag:  # quicker than `isinstance` for the many leaves
                 child._gather(found)
             else:
                 found.append(child)

@@ -78,7 +78,7 @@ def ends_in_abbreviation(text: str) -> bool:
     return _ABBREVIATION_END.match(text) is not None
 
 
-@lru_cache(maxsize=512)  # each reader of a paragraph splits it into sentences
+@lru_cache(maxsize=2048)  # each reader of a paragraph splits it into sentences
 def sentence_end(text: str, start: int = 0) -> int:
     """Return the offset just after the sentence that contains `start`, its full stop included."""
     for stop in _STOP.finditer(text, start, len(text) - 1):  # several times as fast as the full pattern

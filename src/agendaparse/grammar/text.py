@@ -101,7 +101,7 @@ _URL_PART = regex.compile(
     r"[/%?=&#_.]|[\w\-.~]*(?:%[0-9A-Fa-f]{2}|=|_|/[^/\s]*/)|[\w\-]+\.(?:pdf|docx?|xlsx?|html?|aspx?|php)\b"
 )
 _COMMON_SIGNS = re.compile("[£‘’“”–•]")
-_PUNCTUATION_TO_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256))
+_LOWER_CASE_OR_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256)).lower()
 _EMAIL_START = regex.compile(r"[\w.+'\-]+@[\w.\-]*$")
 _DOMAIN_REST = regex.compile(r"[\w.\-]+")
 _EMAIL_LOCAL_PART = regex.compile(r"^[\w.+'\-]*[\w][._\-]$")
@@ -172,10 +172,9 @@ def words_in(text: str) -> list[str]:
 
 def lower_case_words(text: str) -> list[str]:
     """Return the words and numbers of a text in lower case. Splitting ASCII is three times as fast as the pattern."""
-    text = text.casefold()
     if not text.isascii():
-        text = _COMMON_SIGNS.sub(" ", text)
-    return text.encode().translate(_PUNCTUATION_TO_SPACE).decode().split() if text.isascii() else words_in(text)
+        text = _COMMON_SIGNS.sub(" ", text.casefold())
+    return text.encode().translate(_LOWER_CASE_OR_SPACE).decode().split() if text.isascii() else words_in(text)
 
 
 def folded_words(text: str) -> list[str]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
@@ -59,6 +60,7 @@ OTHER_BUSINESS = regex.compile(
 """The title of an item that mentions applications without deciding them."""
 
 
+@lru_cache(maxsize=1024)  # the split and the extractors test the same lines
 def field_of(label: str) -> Field | None:
     """The field that a label or column header introduces, or None."""
     match = _LABEL_ONLY.fullmatch(label) if len(label) <= MAX_LABEL_CHARS else None

@@ -120,7 +120,7 @@ _NICKNAME = regex.compile(r"\(\p{L}+\)\s(?=\p{Lu})")  # "Benjamin (Ben) Elm"
 _MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
 
 
-@lru_cache(maxsize=512)  # the outline and the debate ask for the same text
+@lru_cache(maxsize=2048)  # the outline and the debate ask for the same text
 def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | None:
     """Read a text that has only labels and names, up to its end or to wording that starts with "That".
 
@@ -148,7 +148,7 @@ def _may_be_serial(text: str) -> bool:
     return text.count(" ") < MAX_SERIAL_WORDS and has_digits(text)
 
 
-@lru_cache(maxsize=512)
+@lru_cache(maxsize=2048)
 def parts_of(text: str) -> frozenset[Part]:
     """Return the kinds of token in a text that is a line of a motion and nothing else; empty for any other text."""
     line = parse_motion_line(text) if len(text) <= MAX_LINE_CHARS else None

@@ -103,7 +103,7 @@ class MoveCue(NamedTuple):
     passive: bool
 
 
-@lru_cache(maxsize=512)  # the outline, the decisions, the debate and the checks all ask for the same text
+@lru_cache(maxsize=2048)  # the outline, the decisions, the debate and the checks all ask for the same text
 def find_move_cues(text: str) -> tuple[MoveCue, ...]:
     """Return the cues of a paragraph, without those that it denies, announces for later or uses in another sense."""
     if not contains_any(text.lower(), _STEMS):

@@ -164,7 +164,7 @@ def _kind_of(value: str) -> str:
     return "decimal" if _DECIMAL.fullmatch(value) else "reference"
 
 
-@cached(maxsize=1024)  # layout and the extractors read the same lines
+@cached(maxsize=4096)  # layout and the extractors read the same lines
 def parse_label(line: str, previous: Label | None = None) -> Label | None:
     """Parse the label that a line starts with.
 

@@ -68,7 +68,7 @@ def without_number(text: str) -> str:
     return text[number.end() :] if number else text
 
 
-@cached(maxsize=1024)  # several tests read the top of each page
+@cached(maxsize=4096)  # several tests read the top of each page
 def _opening_label(line: str) -> Label | None:
     if _RUN_ON.match(line) and (run_on := read_label(line)) and run_on.field not in _IN_ANY_PAPER:
         return run_on.field

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -98,7 +99,7 @@ _KEY_QUESTION = regex.compile(
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
 _SEPARATOR = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
-_END_OF_LABEL = regex.compile(r":| [-–—] ")
+_END_OF_LABEL = re.compile(r":| [-–—] ")  # asked of every line, and `re` is the quicker
 _REPORT_OF = regex.compile(REPORT_OF, regex.IGNORECASE)
 _RESPONSIBLE_OFFICER = regex.compile(RESPONSIBLE_OFFICER, regex.IX)
 _PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
@@ -177,10 +178,12 @@ def opening_field(text: str) -> Field | None:
     return next((field for field in fields if field in _OPEN_ENDED), None)
 
 
-@lru_cache(maxsize=2048)  # asked for the first word of every paragraph
+@lru_cache(maxsize=4096)  # asked for the first word of every paragraph
 def _label_words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without the opening of a question ("Is this a ...")."""
     stripped = text.rstrip(_TRAILING_PUNCTUATION)
+    if stripped.isalpha():  # a single word has no opening, and nothing to remove
+        return tuple([word for word in words_of(stripped) if word not in _JOINING])
     if "defined" in text.lower() or contains_any(text, _MARKS_IN_LABEL):
         stripped = _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)).rstrip(_TRAILING_PUNCTUATION)
     opening = _QUESTION_OPENING.match(stripped)
@@ -220,7 +223,7 @@ def line_field(line: str) -> Field | None:
     return quick_label_field(possible_label(line))
 
 
-@cached(maxsize=1024)  # the split and the checks read the same lines
+@cached(maxsize=4096)  # the split and the checks read the same lines
 def quick_label_field(label: str) -> Field | None:
     """`label_field` for words that are seldom a label. It tests the first word before the rest."""
     return label_field(label) if label and _may_start_with_label(label) else None

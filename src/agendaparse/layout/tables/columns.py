@@ -25,7 +25,7 @@ _NUMERIC = re.compile(
 )
 
 
-@lru_cache(maxsize=512)  # the same figures recur
+@lru_cache(maxsize=2048)  # the same figures recur
 def is_numeric(text: str) -> bool:
     """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
     return _NUMERIC.fullmatch(text.strip()) is not None
