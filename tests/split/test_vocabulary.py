@@ -7,7 +7,7 @@ from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.part_marks import find_marks
 from agendaparse.grammar.reports.label_features import label_count, opening_label
-from agendaparse.grammar.reports.label_words import LABELS
+from agendaparse.grammar.reports.label_words import COMMON_LABELS, LABELS
 from agendaparse.grammar.vocabulary import Vocabulary, using
 from agendaparse.profiles import ReportLabels
 from agendaparse.split.pages.kinds import likely_kinds
@@ -108,7 +108,7 @@ def test_headings_of_recommendations(heading, before):
 @pytest.mark.parametrize("field", COUNTED_FIELDS)
 def test_the_split_counts_every_label_as_its_field(field):
     for label in map(str.capitalize, LABELS[field]):
-        assert opening_label(f"{label}: Quay") == field, label
+        assert opening_label(f"{label}: Quay") == (None if label.lower() in COMMON_LABELS else field), label
     with using(Vocabulary(words={"report_labels": {"Docket": field}})):
         assert opening_label("Docket: Quay") == field
     assert opening_label("Docket: Quay") is None
@@ -121,7 +121,10 @@ def test_the_split_counts_every_label_as_its_field(field):
         (["Site address: 4 Quay Lane", "Proposal: Porch", "Executive Summary"], 3),
         (["Title: Quay", "Subject: Quay"], 1),
         (["Produced by: Data Team", "E-mail: data@example.org", "Phone: 01632 960111"], 1),
-        (["Meeting date", "Decision taker", "Report type", "Reference"], 2),
+        (["Meeting date", "Decision maker", "Report type", "Reference"], 2),
+        (["Meeting date", "Decision taker", "Board"], 1),
+        (["Reference: QW/41", "Attention: Town Clerk", "Description: Boards", "Action: Clerk", "Key: R is red"], 0),
+        (["Meeting: ..........", "Date: ________", "Item: ………"], 0),
         (["Time: 7pm", "Venue: The Hall", "Chair: Ann Ash"], 0),
         (["Item", "Ref", "Action", "1. Purpose", "Background"], 0),
         (["Meeting closed at 9pm", "Director of Place", "Site visits", "Matters arising"], 0),

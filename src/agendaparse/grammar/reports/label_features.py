@@ -13,7 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications import labels as applications
 from agendaparse.grammar.paper_marks import may_recommend
 from agendaparse.grammar.reports.headings import COMPOSED, PartKind, heading_kind, heads_case_part, is_opening_heading
-from agendaparse.grammar.reports.label_words import COLUMN_LABELS, RUN_ON_LABELS, Field
+from agendaparse.grammar.reports.label_words import COLUMN_LABELS, COMMON_LABELS, RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import possible_label, quick_label_field, read_label
 from agendaparse.grammar.vocabulary import cached
 
@@ -24,8 +24,9 @@ MAX_SHORT_LABEL_CHARS = 4  # "From" or "Date" in a cell of its own
 
 _NUMBER = regex.compile(r"\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _RUN_ON = regex.compile(rf"(?:{regex.any_of(RUN_ON_LABELS)})\b", regex.IGNORECASE)
+_LINES_TO_FILL_IN = ("....", "____", "……")  # after a label of a blank form
 _IN_ANY_PAPER: frozenset[Field | None] = frozenset({None, "email", "telephone", "job_title", "other"})  # "Venue:"
-_COLUMN_FIELDS: frozenset[Field] = frozenset({"status", "reference"})  # "Action" or "Ref" without a colon
+_COLUMN_FIELDS: frozenset[Field] = frozenset({"status", "reference"})  # "Status" or "Paper" without a colon
 _NOT_COUNTED: frozenset[Label | None] = frozenset({None, "case part", "introduction"})
 _SUMMARY_WORDS = frozenset(word for kind, required, _, _ in COMPOSED if kind == "summary" for word in required.split())
 _APPLICATION_LABELS: dict[applications.Field | None, Label] = {
@@ -70,10 +71,12 @@ def without_number(text: str) -> str:
 
 @cached(maxsize=4096)  # several tests read the top of each page
 def _opening_label(line: str) -> Label | None:
+    if line.endswith(_LINES_TO_FILL_IN):
+        return None
     if _RUN_ON.match(line) and (run_on := read_label(line)) and run_on.field not in _IN_ANY_PAPER:
         return run_on.field
     label = line if len(line) <= MAX_SHORT_LABEL_CHARS and line.isalpha() else possible_label(line)
-    if not label or (label == line and label.lower() in COLUMN_LABELS):
+    if not label or label.lower() in COMMON_LABELS or (label == line and label.lower() in COLUMN_LABELS):
         return None
     field = quick_label_field(label)
     if label == line and field in _COLUMN_FIELDS:

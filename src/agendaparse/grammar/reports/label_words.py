@@ -157,9 +157,14 @@ RUN_ON_LABELS: frozenset[str] = frozenset(
 """Labels that run on into their value without a colon: "Report of the Director of Finance"."""
 
 COLUMN_LABELS: frozenset[str] = frozenset(
-    "item items name key heading matter topic officer officers division on re".split()
+    "item|items|name|heading|matter|topic|officer|officers|division|on|re|board|decision taker".split("|")
 )
-"""Labels that, without a colon, more often head a column of a table than show a report."""
+"""Labels that, without a colon, are more often a cell of a table than a sign of a report."""
+
+COMMON_LABELS: frozenset[str] = frozenset(
+    "action|actions|attention|description|key|ref|ref no|reference|reference no|reference number|our ref".split("|")
+)
+"""Labels that are no sign of a report even with a colon, because minutes, letters, invoices and lists have them."""
 
 REPORT_OF = r"(?:joint\ )?report\ (?:of|by|from|on\ behalf\ of)\b"
 """A pattern for those of them that name the author. It needs the flag that ignores case."""

@@ -1,0 +1,58 @@
+"""Papers that have some of a report's labels, but are not reports."""
+
+import pytest
+
+from agendaparse import parse_text
+
+AGENDA = """Ambry Town Council
+You are summoned to a meeting of the Parks Committee on 6 May 2031 at 7pm in the Town Hall.
+AGENDA
+1. Apologies
+2. Minutes
+"""
+MINUTES = """Minutes of the Parks Committee held on 4 March 2031
+Present: Councillors Ash (Chair), Elm and Oak
+1. Apologies
+None.
+"""
+REPORT = """Report to: Parks Committee
+Date: 6 May 2031
+Subject: Allotment Rents
+Report of: Town Clerk
+Purpose
+To set the rents.
+Recommendation
+That rents rise.
+"""
+LETTER = """Quay Works Ltd
+Reference: QW/41
+Date: 1 April 2031
+Attention: Town Clerk
+Dear Sir or Madam
+The pier deck was inspected in March and many of the boards were found to be worn. The
+work would take six weeks and could be done before the summer season, when the pier is busiest.
+Yours faithfully
+Bob Elm
+"""
+DETAILS = "Report of the Director of Place\nWards affected: All\nLead member: Councillor Ash\n"
+
+
+def pack(*pages):
+    return parse_text("\f".join(pages))
+
+
+def titles(records):
+    return [record.title for record in records]
+
+
+@pytest.mark.parametrize(
+    "paper",
+    [
+        LETTER,
+        "Summer Fair\nDate: 12 July 2031\nLocation: Mill Field\nDescription: Stalls and music.\nContact: Jo Fir\n",
+        "Declaration of Interest Form\nName: ........\nMeeting: ........\nDate: ........\nItem: ........\n",
+    ],
+    ids=["letter", "event", "blank form"],
+)
+def test_an_enclosure_with_everyday_labels_is_no_report(paper):
+    assert titles(pack(f"{AGENDA}3. Allotment Rents\n", REPORT, paper).reports) == ["Allotment Rents"]
