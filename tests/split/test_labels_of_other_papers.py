@@ -56,3 +56,8 @@ def titles(records):
 )
 def test_an_enclosure_with_everyday_labels_is_no_report(paper):
     assert titles(pack(f"{AGENDA}3. Allotment Rents\n", REPORT, paper).reports) == ["Allotment Rents"]
+
+
+def test_an_appendix_that_lists_sites_is_no_report():
+    sites = (f"Site: {name}\n\nArea: 2 hectares\n\nWard: Harbour\n\n" for name in ("Mill Field", "Quay Green"))
+    assert [section.kind for section in parse_text(f"Appendix B - Sites\n\n{''.join(sites)}").sections] == ["appendix"]

@@ -151,6 +151,11 @@ def test_a_label_or_heading_is_one_cue_for_the_kind_of_paper(text, cue):
     assert kind_cues(text).count(cue) == 1
 
 
+@pytest.mark.parametrize("text", ["Site: Mill Field", "Location: Town Hall", "Ward: Harbour"])
+def test_a_place_is_no_cue_for_a_report(text):
+    assert {"application", "report parts"}.isdisjoint(kind_cues(text))
+
+
 def test_the_labels_of_a_profile_make_a_paper_a_report():
     fields = {"Docket": "reference", "Sitting": "committee", "Patch": "wards", "Sight": "classification"}
     texts = ("Bandstand Repairs", *(f"{label}: Quay" for label in fields), "The roof leaks.")
