@@ -61,3 +61,20 @@ def test_an_enclosure_with_everyday_labels_is_no_report(paper):
 def test_an_appendix_that_lists_sites_is_no_report():
     sites = (f"Site: {name}\n\nArea: 2 hectares\n\nWard: Harbour\n\n" for name in ("Mill Field", "Quay Green"))
     assert [section.kind for section in parse_text(f"Appendix B - Sites\n\n{''.join(sites)}").sections] == ["appendix"]
+
+
+def test_a_page_of_an_agenda_may_start_with_an_item_that_has_labels():
+    found = pack(AGENDA, f"3. Pier Repairs\n{DETAILS}4. Fees\n{DETAILS}")
+    assert (titles(found.agenda), titles(found.reports)) == (["Apologies", "Minutes", "Pier Repairs", "Fees"], [])
+
+
+def test_a_page_of_minutes_may_start_with_an_item_that_has_labels():
+    item = f"2. Pier Repairs\n{DETAILS}RESOLVED that the deck be replaced.\nThe meeting closed at 8pm.\n"
+    found = pack(AGENDA, MINUTES, item, REPORT)
+    assert titles(found.minutes[0].items) == ["Apologies", "Pier Repairs"]
+    assert titles(found.reports) == ["Allotment Rents"]
+
+
+def test_a_report_may_be_headed_with_the_number_of_its_item():
+    found = pack(f"{AGENDA}3. Pier Repairs\n", f"3. Pier Repairs\n{DETAILS}Recommendation\nThat it be mended.\n")
+    assert [section.kind for section in found.sections] == ["front_sheet", "report"]

@@ -202,7 +202,20 @@ def _after_page(here: Boundary, before: PageLayout, *, is_padded: bool) -> list[
         ]
     if score(signals) >= THRESHOLD and follows_cover_page(here):
         signals.append(Signal.FOLLOWS_ITS_COVER)
+    if signals == [Signal.FIRST_PAGE_OF_ITS_KIND] and _starts_with_next_item(here):
+        signals.append(Signal.NUMBERING_CONTINUES)
     return signals
+
+
+def _starts_with_next_item(here: Boundary) -> bool:
+    """Whether a page starts with the next item of an agenda or of minutes. Its labels are then that item's details."""
+    lines = here.scan.lines
+    if (number := lines.number(here.first)) is None or Feature.DATE in here.features:
+        return False
+    above = map(lines.number, range(here.first - 1, here.open_paper.first - 1, -1))
+    if next(filter(None, above), None) != number - 1:
+        return False
+    return (not here.open_paper.first and here.scan.starts_with_agenda) or here.is_inside_minutes
 
 
 def _is_second_page(here: Boundary, before: PageLayout) -> bool:
