@@ -78,3 +78,13 @@ def test_a_page_of_minutes_may_start_with_an_item_that_has_labels():
 def test_a_report_may_be_headed_with_the_number_of_its_item():
     found = pack(f"{AGENDA}3. Pier Repairs\n", f"3. Pier Repairs\n{DETAILS}Recommendation\nThat it be mended.\n")
     assert [section.kind for section in found.sections] == ["front_sheet", "report"]
+
+
+def test_the_first_line_of_a_text_may_name_a_plan():
+    entries = (
+        f"Title: {title}\n\nDecision maker: Cabinet\n\nDate of decision: {date} 2031\n\n"
+        "Lead officer: Jo Fir\n\nWards: All\n\n"
+        for title, date in (("Library Roof", "6 June"), ("Bus Contract", "4 July"))
+    )
+    found = parse_text(f"Forward Plan of Key Decisions\n\n{''.join(entries)}")
+    assert [section.kind for section in found.sections] == ["work_plan"]

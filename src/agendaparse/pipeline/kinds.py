@@ -181,8 +181,9 @@ class KindEvidence:
 
     @property
     def _is_titled_plan(self) -> bool:
-        """Whether the paper has a plan, and names it in its title or its first headings."""
-        headings = (block.text for block in islice(self.paper.blocks, TITLE_BLOCKS) if block.kind == "heading")
+        """Whether the paper has a plan, and names it in its title, its first line or its first headings."""
+        blocks = enumerate(islice(self.paper.blocks, TITLE_BLOCKS))
+        headings = (block.text for index, block in blocks if index == 0 or block.kind == "heading")
         return any(map(is_plan_title, (self.paper.title or "", *headings))) and self.has_plan
 
     @cached_property
