@@ -33,6 +33,9 @@ _FRONT_KINDS = ("front_sheet", "supplement_letter")
 MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(_FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 QUOTED_WORDS = 8
+BATCH_TEXTS = 200
+
+_BETWEEN_TEXTS = " 0endoftext0 "  # a word that no paper has, so that the ends of two texts make no pair
 
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
@@ -146,11 +149,9 @@ class RecordIndex:
         self._texts = set(texts_in(pack))
         self._pairs: set[int] = set()
         self._words: set[str] = set()
-        for text in self._texts:
-            words = lower_case_words(text)
+        for words in map(lower_case_words, _in_batches(self._texts)):
             self._words.update(words)
-            if len(words) > 1:
-                self._pairs.update(_pairs_of(words))
+            self._pairs.update(_pairs_of(words))
 
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
         """Return the texts that no record holds."""
@@ -191,6 +192,14 @@ class RecordIndex:
         words = words_in(text)
         capitalised = sum(word[0].isupper() for word in words)
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
+
+
+def _in_batches(texts: AbstractSet[str]) -> Iterator[str]:
+    """Join texts, because most are short. Those that are not ASCII stay apart, as they are slower to split."""
+    plain = list(filter(str.isascii, texts))
+    for start in range(0, len(plain), BATCH_TEXTS):
+        yield _BETWEEN_TEXTS.join(plain[start : start + BATCH_TEXTS])
+    yield from filterfalse(str.isascii, texts)
 
 
 def _pairs_of(words: list[str]) -> Iterator[int]:
