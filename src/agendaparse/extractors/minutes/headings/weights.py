@@ -26,18 +26,25 @@ class Trees:
         """Take the trees as they are stored."""
         self.features, self.roots = features, roots
         self._values = itemgetter(*features)
+        self._nodes = list(map(_as_node, roots))
 
     def probability(self, features: Mapping[str, float]) -> float:
         """The probability that a candidate with these features is a heading."""
         row = list(map(float, self._values(features)))  # floats are the fastest to compare
         total = 0.0
-        for root in self.roots:
-            node = root
-            while type(node) is list:
-                feature, threshold, lower, upper = node
-                node = lower if row[feature] <= threshold else upper
-            total += node
+        for feature, value, lower, upper in self._nodes:
+            while feature is not None:
+                feature, value, lower, upper = lower if row[feature] <= value else upper
+            total += value
         return round(1 / (1 + exp(-total)), DECIMALS)
+
+
+def _as_node(stored: Any) -> tuple[int | None, float, Any, Any]:
+    """A stored node in a form that is quick to walk. A leaf has no feature, and its value in place of a threshold."""
+    if not isinstance(stored, list):
+        return None, stored, None, None
+    feature, threshold, lower, upper = stored
+    return feature, threshold, _as_node(lower), _as_node(upper)
 
 
 class Weights(NamedTuple):
