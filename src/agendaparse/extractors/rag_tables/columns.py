@@ -123,7 +123,14 @@ class RagColumn:
 
     def read(self, cell: Cell | None) -> CellStatus | None:
         """The status of one of its cells, read in the light of the others."""
-        return read_cell(cell, self.key, header=self.header, initials=self.has_initials)
+        if id(cell) not in self._read:
+            self._read[id(cell)] = cell, read_cell(cell, self.key, header=self.header, initials=self.has_initials)
+        return self._read[id(cell)][1]
+
+    @cached_property
+    def _read(self) -> dict[int, tuple[Cell | None, CellStatus | None]]:
+        """The cells that were read so far with their statuses, by identity. Many rules ask for the same ones."""
+        return {}
 
     @cached_property
     def readings(self) -> list[CellStatus]:
