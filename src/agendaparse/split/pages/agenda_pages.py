@@ -204,7 +204,7 @@ def _is_cover(page: PageLayout) -> bool:
 def _lists_those_present(page: PageLayout) -> bool:
     """Whether a dated page lists attendance before any numbered item. An agenda may have an item on attendance."""
     unnumbered = takewhile(lambda text: not _NUMBER.match(text) or find_dates(text), opening_texts(page))
-    return any(map(find_dates, opening_texts(page)[:TITLE_BLOCKS])) and any(map(starts_present_list, unnumbered))
+    return any(map(starts_present_list, unnumbered)) and any(map(find_dates, opening_texts(page)[:TITLE_BLOCKS]))
 
 
 @cached_on_page
