@@ -12,6 +12,7 @@ import pytest
 
 import agendaparse
 from agendaparse import ParseTimeoutError
+from agendaparse.layout.aligned_tables import rows
 from agendaparse.readers.scan.tesseract import Tesseract
 from tests.runtime.papers import PDF, TEXT, needs_ocr, repeated, scan
 from tests.systems import not_on_windows
@@ -48,6 +49,16 @@ def test_a_parse_stops_between_pages_and_leaves_the_next_unaffected(skip_an_hour
     assert len(calls) == 1
     assert gc.isenabled()
     assert agendaparse.parse(PDF) == agendaparse.parse(PDF, timeout=HOUR)
+
+
+def test_a_parse_stops_among_the_rows_of_a_typed_table(skip_an_hour, monkeypatch):
+    lines = ["Ref      Name            Budget     Actual"]
+    lines += [f"{number}        Kiosk {number}            {number}00        {number}50" for number in range(1, 9)]
+    scored = []
+    monkeypatch.setattr(rows, "_boundary_score", lambda *_: scored.append(skip_an_hour()) or 0.0)
+    with pytest.raises(ParseTimeoutError):
+        agendaparse.parse_text("\n".join(lines), timeout=HOUR)
+    assert len(scored) == 1
 
 
 def test_waiting_for_pdfium_counts():

@@ -18,6 +18,7 @@ from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.aligned_tables.tolerances import BLANK_LINE_LINES
 from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.runtime.deadline import checkpoint
 
 MAX_ROW_LINES = 70
 MIN_REFERENCES = 4  # in the first column of a table in which every row should have one
@@ -106,6 +107,7 @@ class _RowScorer:
         best = [0.0] + [-inf] * count  # the score of the lines before each index
         row_start = [0] * (count + 1)
         for start in range(count):
+            checkpoint()
             before = best[start] + _boundary_score(lines, start)
             if self._full[start]:
                 before += self._one_line_gain
