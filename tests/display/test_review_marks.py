@@ -111,12 +111,13 @@ def test_the_page_opens_at_the_cited_lines(browser, tmp_path, write):
 
 @pytest.mark.parametrize("write", [joining.word, joining.markdown])
 def test_a_record_that_was_added_in_an_earlier_review_marks_its_block(browser, tmp_path, write):
-    show(browser, tmp_path, write(MINUTES))
+    paper = write(MINUTES)  # a Word file holds the time at which it was written
+    show(browser, tmp_path, paper)
     marks_of(browser, "minutes[0].items[1].paragraphs[0]")[0].click()
     saved = browser.execute_script("add(parsePath('minutes[0].items[1].actions')); return correctionsFile()")
     browser.execute_script("unsaved = false")
     (tmp_path / "corrections.json").write_text(json.dumps(saved))
-    show(browser, tmp_path, write(MINUTES), corrections=tmp_path / "corrections.json")
+    show(browser, tmp_path, paper, corrections=tmp_path / "corrections.json")
     marks = marks_of(browser, "minutes[0].items[1].actions[0]")
     assert [mark.text for mark in marks] == ["The Clerk had noted some damage to the Ferry."]
 
