@@ -185,7 +185,11 @@ def last_list_page(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:
 
 def _as_front_sheet(kinds: dict[SectionKind, float]) -> dict[SectionKind, float]:
     """The kinds of pages that end with a list of items. Only minutes and supplements can have such a list too."""
-    return kinds if {"minutes", "supplement_letter"} & set(kinds) else {"front_sheet": 1.0}
+    if "minutes" in kinds:
+        return kinds
+    if "supplement_letter" not in kinds:
+        return {"front_sheet": 1.0}
+    return {kind if kind == "supplement_letter" else "front_sheet": share for kind, share in kinds.items()}
 
 
 def _paper(
