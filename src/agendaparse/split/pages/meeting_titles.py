@@ -27,7 +27,7 @@ MAX_WORDS = 45  # "Minutes of ..." may go on to the date, the time and the venue
 MAX_LINES = 4  # of one heading
 
 _NAMES_PAPER = regex.compile(
-    r"""\W* (?:\S+\ ){0,8}?
+    r"""\W*+ (?:\S++\ ){0,8}?
     (?: minutes? | notes | proceedings | decisions? | agenda | summons | meeting | assembly(?!\ room|\ hall)
       | a\.?g\.?m | cofnodion | cyfarfod | rhaglen )\b""",
     regex.IX,
