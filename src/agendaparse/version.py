@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-VERSION = "0.9.0"
-PARSER_REVISION = 19
+VERSION = "0.10.0"
+PARSER_REVISION = 20
 """Raised whenever a change alters what `parse` returns. `tests/versions/test_parser_identity.py` enforces this."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"

@@ -26,7 +26,7 @@ from agendaparse.utils.deferred import deferred
 if TYPE_CHECKING:
     import pandas as pd
 
-SCHEMA_VERSION: Final = "1.8"
+SCHEMA_VERSION: Final = "1.9"
 """Version of the data model. JSON of any version `1.x` can be read; fields that a later one added are ignored."""
 
 
