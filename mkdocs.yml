@@ -57,11 +57,11 @@ nav:
       - reference/plots.md
       - reference/errors.md
   - For contributors:
-      - where-to-fix.md
-      - design.md
-      - gate.md
-      - benchmarks.md
-      - archive-internals.md
+      - contributing/where-to-fix.md
+      - contributing/design.md
+      - contributing/gate.md
+      - contributing/benchmarks.md
+      - contributing/archive-internals.md
 hooks:
   - docs/site_hooks.py
 theme:

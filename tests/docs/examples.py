@@ -6,7 +6,7 @@ import re
 from tests.conftest import ROOT
 
 BLOCK = re.compile(r"^```(python|pycon)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
-PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").glob("*.md")))}
+PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sorted((ROOT / "docs").rglob("*.md")))}
 EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
 
 

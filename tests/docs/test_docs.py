@@ -30,7 +30,7 @@ def test_diagnostics_page_is_current() -> None:
 
 def test_generated_parts_of_pages_are_current() -> None:
     regenerated = runpy.run_path(str(ROOT / "docs" / "make_reference.py"))["regenerated"]
-    for page in (ROOT / "docs").glob("*.md"):
+    for page in (ROOT / "docs").rglob("*.md"):
         text = page.read_text("utf8")
         assert text == regenerated(text), f"{page.name}: run `python docs/make_reference.py`"
 
@@ -46,14 +46,19 @@ def test_help_describes_every_field_of_every_model() -> None:
 
 @pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
-    "page", ["README.md", "CONTRIBUTING.md", *(f"docs/{path.name}" for path in sorted((ROOT / "docs").glob("*.md")))]
+    "page",
+    [
+        "README.md",
+        "CONTRIBUTING.md",
+        *(path.relative_to(ROOT).as_posix() for path in sorted((ROOT / "docs").rglob("*.md"))),
+    ],
 )
 def test_files_named_in_a_page_exist(page: str) -> None:
     text = (ROOT / page).read_text("utf8")
     files = regex.findall(r"(?:[\w-]+/)+[\w-]+\.(?:py|[ch])\b", text)
     files += regex.findall(r"\]\(([^)#:]+)(?:#[^)]*)?\)", text)
     modules = [name.replace(".", "/") for name in regex.findall(r"python -m ([\w.]+)", text)]
-    folders = (ROOT, ROOT / "docs", ROOT / "src", ROOT / "src/agendaparse")
+    folders = (ROOT, (ROOT / page).parent, ROOT / "docs", ROOT / "src", ROOT / "src/agendaparse")
     for name in [*files, *(name for name in modules if name.split("/")[0] not in sys.stdlib_module_names)]:
         found = [folder / (name + end) for folder in folders for end in ("", ".py") if (folder / (name + end)).exists()]
         assert found, f"{page} names {name}"
@@ -61,7 +66,7 @@ def test_files_named_in_a_page_exist(page: str) -> None:
 
 def test_commands_can_be_pasted_into_any_shell() -> None:
     """cmd.exe has no single quotes, no # comments, and no quotation over several lines."""
-    pages = [ROOT / "README.md", *(ROOT / "docs").glob("*.md")]
+    pages = [ROOT / "README.md", *(ROOT / "docs").rglob("*.md")]
     text = "\n".join(page.read_text("utf8") for page in pages)
     commands = regex.findall(r"(?m)^\$ (.*)", text) + regex.findall(r"`((?:agendaparse|pip|python) [^`]*)`", text)
     commands += "".join(regex.findall(r"(?s)```sh\n(.*?)```", text)).splitlines()

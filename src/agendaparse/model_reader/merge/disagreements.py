@@ -1,7 +1,7 @@
 """Report where the two readers disagree on a decision, a vote, a status or a field of the heading.
 
 Two values that contradict each other are a warning, and so is a formal decision that only one reader has: these were
-mostly the model's errors. Other differences are `info` (`docs/gate.md` has the counts). The merge lowers a
+mostly the model's errors. Other differences are `info` (see `docs/contributing/gate.md`). The merge lowers a
 warning to `info` where the rules flagged their own part or left it empty.
 """
 
