@@ -6,8 +6,8 @@ import agendaparse
 from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.part_marks import find_marks
-from agendaparse.grammar.reports.label_features import label_count, opening_label
-from agendaparse.grammar.reports.label_words import COMMON_LABELS, LABELS
+from agendaparse.grammar.reports.label_features import label_count, opening_label, specific_label
+from agendaparse.grammar.reports.label_words import LABELS, SPECIFICITY, Specificity
 from agendaparse.grammar.vocabulary import Vocabulary, using
 from agendaparse.profiles import ReportLabels
 from agendaparse.split.pages.kinds import likely_kinds
@@ -108,7 +108,8 @@ def test_headings_of_recommendations(heading, before):
 @pytest.mark.parametrize("field", COUNTED_FIELDS)
 def test_the_split_counts_every_label_as_its_field(field):
     for label in map(str.capitalize, LABELS[field]):
-        assert opening_label(f"{label}: Quay") == (None if label.lower() in COMMON_LABELS else field), label
+        is_common = SPECIFICITY.get(label.lower()) is Specificity.ANY_PAPER
+        assert opening_label(f"{label}: Quay") == (None if is_common else field), label
     with using(Vocabulary(words={"report_labels": {"Docket": field}})):
         assert opening_label("Docket: Quay") == field
     assert opening_label("Docket: Quay") is None
@@ -216,3 +217,20 @@ def test_a_title_that_starts_like_an_author(title):
 def test_a_letterhead_is_no_membership_list(clerk):
     assert not any(find_marks("membership", [f"Chair: Ann Ash {clerk}", "Rose Cottage, Mill Lane"]))
     assert any(find_marks("membership", [f"Members: Ann Ash, Bo Elm {clerk}"]))
+
+
+@pytest.mark.parametrize(
+    ("label", "with_colon", "alone", "as_cue"),
+    [
+        ("Actions", None, None, None),
+        ("Division", "wards", None, None),
+        ("Status", "status", None, None),
+        ("Ward(s)", "wards", "wards", None),
+        ("Location", "site", "site", None),
+        ("Site address", "site", "site", "site"),
+    ],
+)
+def test_specificity_decides_where_a_label_counts(label, with_colon, alone, as_cue):
+    assert opening_label(f"{label}: Quay") == with_colon
+    assert opening_label(label) == alone
+    assert specific_label(f"2.1 {label}: Quay") == as_cue

@@ -14,8 +14,7 @@ from functools import cache, lru_cache
 from itertools import product
 from typing import TypeAlias
 
-from agendaparse.grammar.reports.label_features import Label, section_label, without_number
-from agendaparse.grammar.reports.labels import possible_label
+from agendaparse.grammar.reports.label_features import Label, specific_label
 from agendaparse.grammar.text import contains_any
 
 Trie: TypeAlias = "dict[str, Trie]"
@@ -268,10 +267,7 @@ def cues_in(text: str) -> tuple[str, ...]:
 def kind_cues(text: str) -> tuple[str, ...]:
     """The cues of the phrases in a block, and that of the label or heading of a report that it starts with."""
     cues = cues_in(text)
-    label = section_label(text)
-    if label in ("site", "wards") and " " not in possible_label(without_number(text)):
-        return cues  # a list of events or assets has "Location" and "Ward" too
-    cue = _CUE_OF_LABEL.get(label)
+    cue = _CUE_OF_LABEL.get(specific_label(text))
     return cues if cue is None or cue in cues else (*cues, cue)
 
 

@@ -11,10 +11,11 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications import labels as applications
+from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.paper_marks import may_recommend
 from agendaparse.grammar.reports.headings import COMPOSED, PartKind, heading_kind, heads_case_part, is_opening_heading
-from agendaparse.grammar.reports.label_words import COLUMN_LABELS, COMMON_LABELS, RUN_ON_LABELS, Field
-from agendaparse.grammar.reports.labels import possible_label, quick_label_field, read_label
+from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field, Specificity
+from agendaparse.grammar.reports.labels import possible_label, quick_label_field, read_label, specificity_of
 from agendaparse.grammar.vocabulary import cached
 
 Label = Field | PartKind | Literal["site", "proposal", "application detail", "case part", "introduction"]
@@ -22,11 +23,9 @@ Label = Field | PartKind | Literal["site", "proposal", "application detail", "ca
 
 MAX_SHORT_LABEL_CHARS = 4  # "From" or "Date" in a cell of its own
 
-_NUMBER = regex.compile(r"\d{1,2}(?:\.\d{0,2})?[.)]?\s+")
 _RUN_ON = regex.compile(rf"(?:{regex.any_of(RUN_ON_LABELS)})\b", regex.IGNORECASE)
 _LINES_TO_FILL_IN = ("....", "____", "……")  # after a label of a blank form
 _IN_ANY_PAPER: frozenset[Field | None] = frozenset({None, "email", "telephone", "job_title", "other"})  # "Venue:"
-_COLUMN_FIELDS: frozenset[Field] = frozenset({"status", "reference"})  # "Status" or "Paper" without a colon
 _NOT_COUNTED: frozenset[Label | None] = frozenset({None, "case part", "introduction"})
 _SUMMARY_WORDS = frozenset(word for kind, required, _, _ in COMPOSED if kind == "summary" for word in required.split())
 _APPLICATION_LABELS: dict[applications.Field | None, Label] = {
@@ -51,22 +50,22 @@ def opening_label(text: str) -> Label | None:
 
     Of numbered headings only that of recommendations counts, because a strategy has a "1. Purpose" too.
     """
-    if text[:1].isupper():
-        return _opening_label(text)
-    label = section_label(text)
-    return label if label == "recommendations" else None
-
-
-def section_label(text: str) -> Label | None:
-    """Like `opening_label`, for a heading with or without its number."""
     line = without_number(text)
-    return _opening_label(line) if line[:1].isupper() else None
+    label = _opening_label(line) if line[:1].isupper() else None
+    return label if line == text or label == "recommendations" else None
+
+
+def specific_label(text: str) -> Label | None:
+    """Like `opening_label`, for a label or heading that only reports have, with or without its number."""
+    line = without_number(text)
+    label = _opening_label(line) if line[:1].isupper() else None
+    return label if label and specificity_of(_printed_label(line)) is Specificity.REPORT else None
 
 
 def without_number(text: str) -> str:
     """A line without the number of its section or paragraph: "2.1 Purpose" gives "Purpose"."""
-    number = _NUMBER.match(text) if text[:1].isdecimal() else None
-    return text[number.end() :] if number else text
+    number = parse_label(text) if text[:1].isdecimal() else None
+    return text[number.end :] if number else text
 
 
 @cached(maxsize=4096)  # several tests read the top of each page
@@ -75,13 +74,17 @@ def _opening_label(line: str) -> Label | None:
         return None
     if _RUN_ON.match(line) and (run_on := read_label(line)) and run_on.field not in _IN_ANY_PAPER:
         return run_on.field
-    label = line if len(line) <= MAX_SHORT_LABEL_CHARS and line.isalpha() else possible_label(line)
-    if not label or label.lower() in COMMON_LABELS or (label == line and label.lower() in COLUMN_LABELS):
+    printed = _printed_label(line)
+    if not printed:
         return None
-    field = quick_label_field(label)
-    if label == line and field in _COLUMN_FIELDS:
-        return None
-    return _heading_label(label) if field in _IN_ANY_PAPER else field
+    field = quick_label_field(printed)
+    label = _heading_label(printed) if field in _IN_ANY_PAPER else field
+    needed = Specificity.LISTING if printed == line else Specificity.COLUMN
+    return label if label and specificity_of(printed) >= needed else None
+
+
+def _printed_label(line: str) -> str:
+    return line if len(line) <= MAX_SHORT_LABEL_CHARS and line.isalpha() else possible_label(line)
 
 
 def _heading_label(label: str) -> Label | None:

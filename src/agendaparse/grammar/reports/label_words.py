@@ -9,6 +9,7 @@ case, plurals, stops, colons, "and" and "or".
 
 from __future__ import annotations
 
+from enum import IntEnum
 from typing import Literal
 
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS
@@ -156,15 +157,51 @@ RUN_ON_LABELS: frozenset[str] = frozenset(
 )
 """Labels that run on into their value without a colon: "Report of the Director of Finance"."""
 
-COLUMN_LABELS: frozenset[str] = frozenset(
-    "item|items|name|heading|matter|topic|officer|officers|division|on|re|board|decision taker".split("|")
-)
-"""Labels that, without a colon, are more often a cell of a table than a sign of a report."""
 
-COMMON_LABELS: frozenset[str] = frozenset(
-    "action|actions|attention|description|key|ref|ref no|reference|reference no|reference number|our ref".split("|")
-)
-"""Labels that are no sign of a report even with a colon, because minutes, letters, invoices and lists have them."""
+class Specificity(IntEnum):
+    """How strongly a label suggests that its paper is a report, by where else it is printed."""
+
+    ANY_PAPER = 0  # minutes, letters and invoices have it, so it never counts
+    COLUMN = 1  # it also heads the column of a table, so it counts only with a colon
+    LISTING = 2  # a list of events or assets repeats it, so it counts once on a page and is no cue of the kind
+    REPORT = 3
+
+
+SPECIFICITY: dict[str, Specificity] = {
+    "action": Specificity.ANY_PAPER,
+    "address": Specificity.LISTING,
+    "area": Specificity.LISTING,
+    "attention": Specificity.ANY_PAPER,
+    "board": Specificity.COLUMN,
+    "decision taker": Specificity.COLUMN,
+    "description": Specificity.ANY_PAPER,
+    "division": Specificity.COLUMN,
+    "heading": Specificity.COLUMN,
+    "item": Specificity.COLUMN,
+    "key": Specificity.ANY_PAPER,
+    "lleoliad": Specificity.LISTING,
+    "locality": Specificity.LISTING,
+    "location": Specificity.LISTING,
+    "matter": Specificity.COLUMN,
+    "name": Specificity.COLUMN,
+    "officer": Specificity.COLUMN,
+    "on": Specificity.COLUMN,
+    "our ref": Specificity.ANY_PAPER,
+    "premises": Specificity.LISTING,
+    "re": Specificity.COLUMN,
+    "ref": Specificity.ANY_PAPER,
+    "ref no": Specificity.ANY_PAPER,
+    "reference": Specificity.ANY_PAPER,
+    "reference no": Specificity.ANY_PAPER,
+    "reference number": Specificity.ANY_PAPER,
+    "site": Specificity.LISTING,
+    "topic": Specificity.COLUMN,
+    "ward": Specificity.LISTING,
+}
+"""The specificity of each label that does not have that of its field."""
+
+FIELD_SPECIFICITY: dict[Field | None, Specificity] = {"status": Specificity.COLUMN, "reference": Specificity.COLUMN}
+"""The specificity of a field's other labels, if it is not `REPORT`."""
 
 REPORT_OF = r"(?:joint\ )?report\ (?:of|by|from|on\ behalf\ of)\b"
 """A pattern for those of them that name the author. It needs the flag that ignores case."""

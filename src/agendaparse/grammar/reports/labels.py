@@ -15,11 +15,14 @@ from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import (
     COMPOSED,
+    FIELD_SPECIFICITY,
     LABELS,
     REPORT_OF,
     RESPONSIBLE_OFFICER,
     RUN_ON_LABELS,
+    SPECIFICITY,
     Field,
+    Specificity,
 )
 from agendaparse.grammar.reports.meeting_lines import is_date_line, title_case
 from agendaparse.grammar.text import contains_any, fold
@@ -182,8 +185,6 @@ def opening_field(text: str) -> Field | None:
 def _label_words(text: str) -> tuple[str, ...]:
     """The words a label is compared by, without the opening of a question ("Is this a ...")."""
     stripped = text.rstrip(_TRAILING_PUNCTUATION)
-    if stripped.isalpha():  # a single word has no opening, and nothing to remove
-        return tuple([word for word in words_of(stripped) if word not in _JOINING])
     if "defined" in text.lower() or contains_any(text, _MARKS_IN_LABEL):
         stripped = _PLURAL.sub("", _DEFINED.sub("", text).translate(_QUOTES)).rstrip(_TRAILING_PUNCTUATION)
     opening = _QUESTION_OPENING.match(stripped)
@@ -193,6 +194,13 @@ def _label_words(text: str) -> tuple[str, ...]:
 
 _KNOWN = WordList("report_labels", {word: field for field, words in LABELS.items() for word in words}, key=_label_words)
 _COMPOSED = Phrases(COMPOSED)
+_SPECIFICITY = {_label_words(label): specificity for label, specificity in SPECIFICITY.items()}
+
+
+def specificity_of(label: str) -> Specificity:
+    """How strongly a known label or heading suggests that its paper is a report."""
+    of_field = FIELD_SPECIFICITY.get(quick_label_field(label), Specificity.REPORT)
+    return _SPECIFICITY.get(_label_words(label), of_field)
 
 
 @cached(maxsize=16)

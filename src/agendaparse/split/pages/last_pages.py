@@ -21,7 +21,6 @@ APPENDIX_TITLE_CHARS = range(7, 112)
 
 _SIGNATURE_LINE = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
 _SIGNATURE_WORD = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
-_END_LABELS = CLOSING_FIELDS | {"report_author"}
 _WITHHELD = regex.compile(
     r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
     rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
@@ -45,9 +44,9 @@ def closes_minutes(page: PageLayout) -> bool:
 
 
 def ends_paper(page: PageLayout) -> bool:
-    """Whether a page ends as minutes or a report do: the close of the meeting, background papers or a contact."""
-    texts = _page_texts(page)[-CLOSING_BLOCKS:]
-    return closes_minutes(page) or any(opening_label(text) in _END_LABELS for text in texts)
+    """Whether a page ends as minutes or a report do: with the close of the meeting, a closing label or the author."""
+    labels = map(opening_label, _page_texts(page)[-CLOSING_BLOCKS:])
+    return closes_minutes(page) or any(label in CLOSING_FIELDS or label == "report_author" for label in labels)
 
 
 def is_overflow(page: PageLayout) -> bool:
