@@ -228,6 +228,7 @@ def rag_table() -> m.RagTable:
             previous="91 %",
             commentary="Forty planted.",
             cells={"Ref": ref, "Action": "Plant trees", "Status": "GREEN"},
+            ratings={"Status": "green", "Cost": "red"},
             where=OVER,
         )
 

@@ -27,7 +27,9 @@ Match = Literal["same", "changed", "uncertain", "gone"]
 MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
 MIN_CUT_WORDS: Final = 5  # of a text that was cut short; fewer may start any sentence
 
-_CLASSIFICATIONS: Final = frozenset({"kind", "outcome", "status", "previous_status", "role", "direction", "withdrew"})
+_CLASSIFICATIONS: Final = frozenset(
+    {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew"}
+)
 
 
 def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]:

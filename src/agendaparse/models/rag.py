@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import datetime as dt
 from collections import Counter
-from typing import TYPE_CHECKING, Any, Literal, get_args
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
 
-from pydantic import Field
+from pydantic import AfterValidator, Field
 
 from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
@@ -105,6 +106,10 @@ class RagRow(Record):
         default_factory=FrozenMap,
         description="The full text of each cell, by the header of its column.",
     )
+    ratings: Annotated[Mapping[str, RagStatus], AfterValidator(FrozenMap)] = Field(
+        default_factory=FrozenMap,
+        description="Each rating of the row by its header, such as cost and time; empty if it has only its status.",
+    )
     where: Evidence = ()
 
     def model_post_init(self, context: Any, /) -> None:
@@ -185,12 +190,13 @@ class RagTable(MarkdownMixin, Record):
             One row per `RagRow`, with a column for each field of `RagRow` except `history`, `cells` and `where`, and
             `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
             number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
-            `first_line` and `last_line` of the row in a text file, and `page_file`, its file in a merged pack.
+            `first_line` and `last_line` of the row in a text file, `page_file`, its file in a merged pack, and
+            `ratings` as a dictionary.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "where")]
+        fields = [name for name in RagRow.model_fields if name not in ("history", "cells", "ratings", "where")]
         if tidy:
             fields = list(dict.fromkeys([*MAIN_FIELDS, *fields]))
         period_end = self.period_end
@@ -199,10 +205,10 @@ class RagTable(MarkdownMixin, Record):
             | {"page": row.where[0].page if row.where else None, "period_end": period_end}
             | figure_columns(row.target_value, row.actual_value)
             | line_columns(row.where)
-            | {"page_file": row.where[0].file if row.where else None}
+            | {"page_file": row.where[0].file if row.where else None, "ratings": dict(row.ratings)}
             for row in self.rows
         ]
         frame = import_pandas().DataFrame.from_records(
-            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line", "page_file"]
+            records, columns=[*fields, "page", *DERIVED_COLUMNS, "first_line", "last_line", "page_file", "ratings"]
         )
         return frame.astype(DERIVED_COLUMNS)

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 
 from pydantic import BaseModel
 
-_NOT_TEXT = frozenset({"schema_version", "source", "diagnostics", "where", "sections", "basis", "colours"})
+_NOT_TEXT = frozenset({"schema_version", "source", "diagnostics", "where", "sections", "basis", "colours", "ratings"})
 
 
 def texts_in(value: object) -> Iterator[str]:

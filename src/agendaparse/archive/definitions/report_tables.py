@@ -13,6 +13,7 @@ from agendaparse.archive.definitions.columns import (
     ITEM_EVIDENCE,
     ITEM_ID,
     MATTER_ID,
+    MORE_EVIDENCE,
     TEXT,
     TEXTS,
     define_record_table,
@@ -113,6 +114,8 @@ REPORT_TABLES: Final = (
             *_FIGURES,
             ("lower_is_better", BOOLEAN, "Whether a lower result is better; null if the row does not show it."),
             ("indicator_id", TEXT, "Shared by the rows of one indicator's history, even if renumbered or reworded."),
+            *MORE_EVIDENCE,
+            ("ratings", CELLS, "Each rated column, such as cost or time, and its normalised status."),
         ],
     ),
     define_record_table(

@@ -142,4 +142,4 @@ def _may_be_same(one: _ComparedRow, other: _ComparedRow) -> bool:
 
 
 def _filled_fields(row: models.RagRow) -> int:
-    return sum(getattr(row, name) is not None for name in _FIELDS)
+    return sum(getattr(row, name) not in (None, {}) for name in _FIELDS)

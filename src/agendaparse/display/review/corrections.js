@@ -291,6 +291,12 @@ function editedField(path, node, kind) {
   return field;
 }
 
+// The ratings of a RAG row as they are stored: "Not started" is `not_started`, and an emptied one is removed.
+function typedRatings(rows) {
+  const filled = rows.filter(([, text]) => text);
+  return Object.fromEntries(filled.map(([name, text]) => [name, text.toLowerCase().replace(" ", "_")]));
+}
+
 // A table or map with editable cells.
 function editedGrid(path, node, kind) {
   const value = valueAt(path);
@@ -307,7 +313,8 @@ function editedGrid(path, node, kind) {
   table.addEventListener("focusout", () => {
     const valueOf = path.at(-1) === "colours" ? (text) => text.toLowerCase() || null : (text) => text;
     const rows = [...table.rows].map((row) => [...row.cells].map((cell) => valueOf(cell.textContent.trim())));
-    correct(path, kind.kind === "map" ? Object.fromEntries(rows) : rows);
+    if (path.at(-1) === "ratings") correct(path, typedRatings(rows));
+    else correct(path, kind.kind === "map" ? Object.fromEntries(rows) : rows);
     showChange(field, path);
     for (const one of field.parentElement.children) showColours(one, path);
   });

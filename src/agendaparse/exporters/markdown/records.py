@@ -85,11 +85,19 @@ def rag_table_blocks(table: RagTable) -> Iterator[str]:
     if any(row.group for row in table.rows):
         columns = ["Group", *columns]
         rows = [[row.group or "", *cells] for row, cells in zip(table.rows, rows, strict=True)]
-    yield md.grid([*columns, "RAG status"], rows)
+    columns.append("RAG status")
+    if any(row.ratings for row in table.rows):
+        columns.append("Ratings")
+        rows = [[*cells, _ratings(row)] for row, cells in zip(table.rows, rows, strict=True)]
+    yield md.grid(columns, rows)
 
 
 def _status(row: RagRow) -> str:
     return (row.status or "").replace("_", " ")
+
+
+def _ratings(row: RagRow) -> str:
+    return "; ".join(f"{name}: {rating.replace('_', ' ')}" for name, rating in row.ratings.items())
 
 
 def work_plan_blocks(plan: WorkPlan) -> Iterator[str]:

@@ -24,7 +24,7 @@ from agendaparse.grammar.vocabulary import cached
 RANK = regex.compile(
     r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I
 )
-_SCORE_OR_ANSWER = regex.compile(r"\d\d|yes|no|\S", regex.I)
+_SCORE_OR_ANSWER = regex.compile(r"\d\d|\d ?[x×] ?\d(?: ?= ?\d\d?)?|yes|no|\S", regex.I)
 _EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
 _YEAR_AGO = regex.compile(r"\b(?:(?:last|previous|prior) year|baseline)\b", regex.I)
 _CUMULATIVE = regex.compile(r"\b(?:ytd|year to date|cumulative|forecast|projected|annual)\b", regex.I)

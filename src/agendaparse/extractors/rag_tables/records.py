@@ -72,6 +72,7 @@ def _build_row(row: RowValues, ctx: Context) -> RagRow:
         previous=row.previous,
         commentary=row.commentary,
         cells=row.cells,
+        ratings=row.ratings,
         history=tuple(_build_period(period, ctx) for period in row.history),
         where=ctx.where(row.sources),
     )

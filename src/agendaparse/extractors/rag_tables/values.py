@@ -9,6 +9,7 @@ from typing import NamedTuple
 from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
+from agendaparse.extractors.rag_tables.aspects import aspect_columns
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
@@ -71,6 +72,7 @@ class RowValues(NamedTuple):
     previous: str | None
     commentary: str | None
     cells: dict[str, str]
+    ratings: dict[str, Status]
     history: Sequence[PeriodValues]
     sources: Sequence[Cell]
 
@@ -159,6 +161,7 @@ class _RowReader:
         self.findings: list[Finding] = []
         self._key = structure.columns[0].key
         self._names = _column_names(structure)
+        self._aspects = aspect_columns(structure)
         headers = (structure.header.columns[self._fields[role]] for role in ("title", "status"))
         self._of_risk = any(regex.search(r"\b(?:risks?|residual)\b", fold(header)) for header in headers)
         trend = structure.column("direction")
@@ -203,8 +206,21 @@ class _RowReader:
             or tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
             commentary=values.get("commentary", reading.rest if reading else None) or None,
             cells={name: row.text(index) for index, name in self._names.items()},
+            ratings=self._ratings(row, status),
             sources=row.own,
         )
+
+    def _ratings(self, row: BodyRow, status: Status | None) -> dict[str, Status]:
+        """The ratings of a row by their headers, in printed order; empty if it has none besides its status."""
+        found: dict[int, Status] = {}
+        for column in self._aspects:
+            reading = self._read_status(row, column.index)
+            if reading and reading.status:
+                found[column.index] = reading.status
+        if found and status:
+            found[self._fields["status"]] = status
+        headers = self._structure.header.columns
+        return {self._names[index] if headers[index] else "Status": found[index] for index in sorted(found)}
 
     def _note_repaired_ref(self, row: BodyRow, ref: str | None, printed: str | None) -> None:
         if ref != (printed and printed.rstrip(".")):

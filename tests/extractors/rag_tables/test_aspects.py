@@ -1,0 +1,34 @@
+"""`RagRow.ratings`: the ratings that a row has besides its status."""
+
+import json
+
+import pytest
+
+import agendaparse
+from tests.extractors.rag_tables.builders import read_one, table
+
+
+@pytest.mark.parametrize(
+    ("headers", "first", "second", "expected"),
+    [
+        ("Overall,Cost,Time", "#A,#R,#G", "#G,#G,#G", {"Overall": "amber", "Cost": "red", "Time": "green"}),
+        ("Time,Overall RAG", "Green,Amber", "Green,Red", {"Time": "green", "Overall RAG": "amber"}),
+        ("Gross score,Net score", "#R 20,#A 9", "#R 16,#G 4", {"Gross score": "red", "Net score": "amber"}),
+        ("Q1 RAG,Q2 RAG", "#R,#A", "#G,#G", {}),
+        ("Previous RAG,RAG", "#R,#A", "#G,#G", {}),
+        ("Target,Actual,RAG", "90%,#A 85%,#A", "70%,#G 75%,#G", {}),
+        ("Status,RAG", "At risk,#A", "On track,#G", {}),
+        ("Budget,RAG", "#g 40,#A", "#g 50,#G", {}),
+    ],
+)
+def test_ratings_are_other_aspects_and_not_periods_or_repeats(headers, first, second, expected):
+    lines = f"Project,{headers}", f"Mend the pier,{first}", f"Dredge the basin,{second}"
+    row = read_one(table(*(line.split(",") for line in lines))).rows[0]
+    assert (row.status, row.ratings) == ("amber", expected)
+
+
+def test_ratings_reach_frames_tables_and_markdown():
+    pack = agendaparse.parse_text("Project | Cost | Overall RAG\nMend the pier | Red | Amber\nDredge | Green | Green")
+    assert pack.rag_frame().ratings[0] == {"Cost": "red", "Overall RAG": "amber"}
+    assert json.loads(pack.to_frame("rag_rows").ratings[0])[0] == {"column": "Cost", "text": "red"}
+    assert "| amber | Cost: red; Overall RAG: amber |" in pack.rag_tables[0].to_markdown()
