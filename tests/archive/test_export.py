@@ -15,11 +15,11 @@ from hypothesis import strategies as st
 
 from agendaparse import SourceError
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.excel import MAX_CELL_CHARS, write_excel
+from agendaparse.archive.export.formats import FORMS, export
+from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
 from agendaparse.archive.reader import Archive
 from agendaparse.display.cells import FORMULA_PREFIXES, escape_formula, flat
-from agendaparse.exporters.excel import MAX_CELL_CHARS, write_excel
-from agendaparse.exporters.export import FORMS, export
-from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 from agendaparse.models import AgendaPack
 from tests.archive import small
 from tests.cli.commands import run

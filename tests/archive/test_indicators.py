@@ -7,11 +7,11 @@ import pytest
 
 import agendaparse
 from agendaparse import Quantity, RagRow, RagTable
+from agendaparse.archive.export.excel import write_excel
+from agendaparse.archive.export.rowsets import PackRows
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.writing.writer import write_chunk
-from agendaparse.exporters.excel import write_excel
-from agendaparse.exporters.rowsets import PackRows
 from tests.archive import small
 
 

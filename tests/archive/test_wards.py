@@ -5,9 +5,9 @@ import csv
 import pytest
 
 import agendaparse
+from agendaparse.archive.export.formats import export
+from agendaparse.archive.export.rowsets import ArchiveRows
 from agendaparse.corrections import correct
-from agendaparse.exporters.export import export
-from agendaparse.exporters.rowsets import ArchiveRows
 from tests.archive.papers import ELMBURY, archive_of, minutes
 from tests.corrections.test_corrections import change
 

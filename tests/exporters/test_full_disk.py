@@ -14,8 +14,8 @@ EXPORT = """
 import resource, sys
 from pathlib import Path
 import agendaparse
-from agendaparse.exporters.excel import write_excel
-from agendaparse.exporters.rowsets import PackRows
+from agendaparse.archive.export.excel import write_excel
+from agendaparse.archive.export.rowsets import PackRows
 
 rows = PackRows(agendaparse.parse(sys.argv[1]))
 for limit in (100, 3_000, 10_000):  # a write beyond this size fails as on a full disk

@@ -12,13 +12,13 @@ import pytest
 
 from agendaparse import UsageError, parse, parse_text
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export import rowsets
+from agendaparse.archive.export.rowsets import linked_tables
 from agendaparse.archive.linking import items
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.query.tidy import _tidy_columns
 from agendaparse.archive.query.timeline import Timeline, find_timeline
 from agendaparse.display.tidy import readable
-from agendaparse.exporters import rowsets
-from agendaparse.exporters.rowsets import linked_tables
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
 from tests.matching import papers

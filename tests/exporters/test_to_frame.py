@@ -4,8 +4,8 @@ import pandas as pd
 import pytest
 
 from agendaparse import AgendaPack, UsageError, parse_text
+from agendaparse.archive.export.rowsets import PackRows, rows
 from agendaparse.display.cells import flat
-from agendaparse.exporters.rowsets import PackRows, rows
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
+from agendaparse.archive.export.excel import write_excel
+from agendaparse.archive.export.rowsets import PackRows
 from agendaparse.checks.completeness.scales import check_scales
-from agendaparse.exporters.excel import write_excel
-from agendaparse.exporters.rowsets import PackRows
 from agendaparse.models import Table
 
 REPORT = """<h1>Elmbury District Council</h1><p>Report to: Cabinet<p>Date: 4 June 2030<p>Title: Harbour Dues

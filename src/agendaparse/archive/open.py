@@ -16,13 +16,13 @@ if TYPE_CHECKING:
 
 
 @contextmanager
-def archive_needed() -> Iterator[None]:
+def archive_needed(features: str = "Archives and exports") -> Iterator[None]:
     """Turn an `ImportError` inside the block into a `UsageError` that says what to install."""
     try:
         yield
     except ImportError as error:
         raise UsageError(
-            f"Archives and exports need a library that is not installed ({error.name}).",
+            f"{features} need a library that is not installed ({error.name}).",
             remedy=f"Run: {install_command('archive')}",
         ) from error
 

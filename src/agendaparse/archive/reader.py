@@ -4,23 +4,25 @@ from __future__ import annotations
 
 import datetime as dt
 import math
+import os
 from collections.abc import Callable, Collection, Iterator, Mapping
 from functools import cached_property
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
 from agendaparse.archive.inputs.sources import fetch
-from agendaparse.archive.query.citations import Citation, citation, cited_files
+from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.connections import Connections
 from agendaparse.archive.query.history import RagHistory, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.search import Hit, SearchResults
-from agendaparse.archive.query.search.ranking import Searcher
+from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.archive.query.text_chunks import archive_chunks
 from agendaparse.archive.query.timeline import Timeline, check_linked, find_timeline, timeline_of_hits
 from agendaparse.archive.storage.folder import Store
@@ -291,6 +293,29 @@ class Archive(NotebookDisplay):
             max_chars: Length of the longest chunk, in characters; `math.inf` for no limit.
         """
         return archive_chunks(self.tables, max_chars)
+
+    @checks_types()
+    def export(self, path: str | os.PathLike[str], to: str | None = None, *, bom: bool = False) -> list[Path]:
+        """Write all its tables as an Excel workbook, CSV files or a database, as the command `export` does.
+
+        Args:
+            path: The file, which is replaced if it exists, or the folder for CSV files.
+            to: "excel", "csv", "sqlite", "jsonl" or "chunks". By default the suffix of `path` chooses the format, and a
+                path without a suffix is a folder of CSV files.
+            bom: Start each CSV file with a byte order mark, without which Excel misreads "£".
+
+        Returns:
+            The files written.
+
+        Raises:
+            UsageError: The format is unknown, or a library that it needs is not installed.
+            SourceError: A file cannot be written.
+        """
+        from agendaparse.archive.export.formats import exporter_for  # slow to import for a query
+        from agendaparse.archive.export.rowsets import ArchiveRows
+
+        write = exporter_for(path, to, bom=bom)
+        return write(ArchiveRows(self))
 
     @checks_types()
     def review(self, cited: Citation | ArchivedMeeting | str) -> str:

@@ -39,7 +39,7 @@ from agendaparse.errors import UsageError
 if TYPE_CHECKING:
     import duckdb
 
-    from agendaparse.exporters.rowsets import Rowset
+    from agendaparse.archive.export.rowsets import Rowset
 
 
 SinceRunOption = Annotated[bool, typer.Option("--since-run", help="Only papers that the last `batch` run added.")]
@@ -124,9 +124,9 @@ def export(
         from agendaparse.archive.open import archive_needed
 
         with archive_needed():
-            from agendaparse.exporters.export import FORMS
-            from agendaparse.exporters.export import export as write
-            from agendaparse.exporters.jsonl import chunk_lines, pack_lines
+            from agendaparse.archive.export.formats import FORMS
+            from agendaparse.archive.export.formats import export as write
+            from agendaparse.archive.export.jsonl import chunk_lines, pack_lines
             from agendaparse.models.chunk import MAX_CHARS
         if max_chars is not None and to != "chunks":
             raise UsageError("--max-chars applies only to chunks.", remedy="Use --to chunks.")
@@ -153,7 +153,7 @@ def export(
 
 def _warn_of_missing_text(rowset: Rowset) -> None:
     """Report papers that an earlier version stored without their text, since they give no chunks."""
-    from agendaparse.exporters.rowsets import rows
+    from agendaparse.archive.export.rowsets import rows
 
     if count := len({row["pack"] for row in rows(rowset, "sections") if row["block_count"] is None}):
         print_message(
@@ -163,9 +163,9 @@ def _warn_of_missing_text(rowset: Rowset) -> None:
 
 def _rowset(sources: list[str], options: ParseOptions) -> Rowset:
     """Open the source as an archive if it is one, else parse the sources."""
+    from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
     from agendaparse.archive.open import open_archive
     from agendaparse.archive.people import aliases_of
-    from agendaparse.exporters.rowsets import ArchiveRows, PackRows
 
     if len(sources) > 1 or Path(sources[0]).is_file() or sources[0] == "-":
         aliases = aliases_of(None, options.profile.people) if options.profile else None

@@ -1,1 +1,1 @@
-"""Exporters: write a pack or an archive as Markdown, CSV, Excel, SQLite, JSON Lines or a data frame."""
+"""Exporters: a pack as Markdown, a data frame or a PDF of some papers. `archive.export` writes files of tables."""

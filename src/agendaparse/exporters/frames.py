@@ -63,7 +63,7 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False) -> pd.DataFr
 def _tables_of(pack: AgendaPack) -> dict[str, TableReader]:
     """The tables of a pack. They are built once and kept on the pack, which is frozen."""
     with archive_needed():
-        from agendaparse.exporters.rowsets import linked_tables
+        from agendaparse.archive.export.rowsets import linked_tables
     tables: dict[str, TableReader] | None = getattr(pack, "_tables", None)
     if tables is None:
         tables = linked_tables([pack.model_copy()])  # a shallow copy, so that the tables do not keep the pack alive

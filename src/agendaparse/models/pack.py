@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import os
+from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Final, Literal
 
 from pydantic import AfterValidator, Field
@@ -25,6 +27,8 @@ from agendaparse.utils.deferred import deferred
 
 if TYPE_CHECKING:
     import pandas as pd
+
+    from agendaparse.archive.query.search import SearchResults
 
 SCHEMA_VERSION: Final = "1.9"
 """Version of the data model. JSON of any version `1.x` can be read; fields that a later one added are ignored."""
@@ -71,8 +75,8 @@ class Source(Model):
 class AgendaPack(MarkdownMixin, WithRecordTuples):
     """A parsed document: an agenda pack or any part of one. Parts that it does not contain are empty."""
 
-    # `to_frame` keeps its tables here. A slot is not a field: it is not stored, copied or compared.
-    __slots__ = ("_tables",)
+    # `to_frame` and `search` keep their caches here. A slot is not a field: it is not stored, copied or compared.
+    __slots__ = ("_search_scope", "_tables")
 
     schema_version: SchemaVersion = Field(
         default=SCHEMA_VERSION, description="Version of the data model when it was parsed."
@@ -164,6 +168,27 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return navigation.section_of(self, record)
 
     @checks_types()
+    def search(self, words: str, *, kind: str | None = None, limit: float = 20) -> SearchResults:
+        """Search all the text of the pack, as `Archive.search` does. Nothing is written to disk.
+
+        Args:
+            words: Words that must all occur, in any form ("centre" finds "centres"). Use quotation marks for a
+                phrase, `leis*` for a prefix, `-word` to exclude a word and `OR` between alternatives.
+            kind: Only this kind of text, such as "resolution", "recommendation" or "rag".
+            limit: Maximum number of hits.
+
+        Returns:
+            A list of hits, best first, each with its agenda item and its page or lines. Its `more` counts those beyond
+            the limit, and `near` has near matches.
+
+        Raises:
+            UsageError: There is nothing to search for, the kind is unknown, the pack was parsed without the part
+                "sections", or the extra `archive` is not installed.
+        """
+        hits: SearchResults = deferred("search")(self, words, kind, limit)
+        return hits
+
+    @checks_types()
     def chunks(self, max_chars: float = MAX_CHARS) -> list[TextChunk]:
         """Cut the full text into chunks for search and retrieval.
 
@@ -212,6 +237,26 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         """
         frame: pd.DataFrame = deferred("frame")(self, tidy=tidy)
         return frame
+
+    @checks_types()
+    def export(self, path: str | os.PathLike[str], to: str | None = None, *, bom: bool = False) -> list[Path]:
+        """Write all its tables as an Excel workbook, CSV files or a database, as the command `export` does.
+
+        Args:
+            path: The file, which is replaced if it exists, or the folder for CSV files.
+            to: "excel", "csv", "sqlite", "jsonl" or "chunks". By default the suffix of `path` chooses the format, and a
+                path without a suffix is a folder of CSV files.
+            bom: Start each CSV file with a byte order mark, without which Excel misreads "£".
+
+        Returns:
+            The files written.
+
+        Raises:
+            UsageError: The format is unknown, or a library that it needs is not installed.
+            SourceError: A file cannot be written.
+        """
+        written: list[Path] = deferred("export")(self, path, to, bom=bom)
+        return written
 
     @checks_types()
     def to_json(self, *, indent: int | None = None) -> str:

@@ -17,6 +17,8 @@ _FUNCTIONS: Final = {
     "markdown": ("agendaparse.exporters.markdown", "to_markdown"),
     "interests": ("agendaparse.matching.interests", "link_declarations"),
     "chunks": ("agendaparse.text.chunks", "chunks_of"),
+    "search": ("agendaparse.archive.pack_methods", "search"),
+    "export": ("agendaparse.archive.pack_methods", "export"),
 }
 
 

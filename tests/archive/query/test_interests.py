@@ -4,9 +4,9 @@ import pytest
 
 import agendaparse
 from agendaparse import models as m
+from agendaparse.archive.export.rowsets import PackRows, rows
 from agendaparse.archive.linking.links import update_links
 from agendaparse.archive.storage.folder import open_store
-from agendaparse.exporters.rowsets import PackRows, rows
 from tests.archive import small
 
 LET, SELL, PAINT = "that the pier be let", "that the pier be sold", "New paint was approved."

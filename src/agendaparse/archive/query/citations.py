@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, fields
 from typing import Any, TypeVar, cast
 
-from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
-from agendaparse.archive.query.tables import TableReader
-from agendaparse.archive.storage.manifest import Catalogue
+from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.models.common import describe_lines
 
 T = TypeVar("T")
@@ -81,8 +78,3 @@ def from_row(kind: Callable[..., T], row: Mapping[str, Any], files: Mapping[str,
     """Build a dataclass from the columns that match its fields, plus `date` and `citation`."""
     same = {field.name: row[field.name] for field in fields(cast(Any, kind)) if field.name in row}
     return kind(**same, date=row["meeting_date"], citation=citation(row, files), **others)
-
-
-def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
-    """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
-    return files_by_pack(TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS))

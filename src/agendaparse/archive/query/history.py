@@ -12,11 +12,11 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
-from agendaparse.archive.query.citations import Citation, cited_files, from_row
+from agendaparse.archive.query.citations import Citation, from_row
 from agendaparse.archive.query.results import NotebookDisplay, ResultList
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
-from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.display.plots import plot_indicator
 from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError

@@ -18,10 +18,10 @@ from agendaparse.archive.names import (
     meeting_key,
     normalise_name,
 )
-from agendaparse.archive.query.citations import Citation, citation, cited_files
+from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.results import NotebookDisplay
 from agendaparse.archive.query.rows import Row
-from agendaparse.archive.query.tables import TableReader, Tables
+from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
 

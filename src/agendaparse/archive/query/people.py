@@ -13,12 +13,12 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.state import LinkState
 from agendaparse.archive.names import person_key
 from agendaparse.archive.people import namesakes_key, resolve_people, stated_names, surname_of
-from agendaparse.archive.query.citations import cited_files, from_row
+from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest, Mention, MergeEvidence
 from agendaparse.archive.query.results import ResultList
 from agendaparse.archive.query.stored_files import PackFile
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.archive.query.views.members import AttendanceCounter
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.parse import parse_person, same_person

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Callable, Container, Iterable, Iterator, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, partial
 from typing import TYPE_CHECKING, Any
@@ -15,6 +15,7 @@ import pyarrow.dataset as ds
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION, ArchiveTable
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID, RECORD_TABLES, TABLES
+from agendaparse.archive.filters import is_in
 from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests
@@ -362,3 +363,8 @@ def outdated(catalogue: Catalogue, name: str) -> bool:
 
 def _lacks_columns(stored: ds.Dataset, columns: Iterable[str]) -> bool:
     return any(column not in part.physical_schema.names for column in columns for part in stored.get_fragments())
+
+
+def cited_files(catalogue: Catalogue, packs: Collection[str]) -> dict[str, PackFile]:
+    """Return the files that some packs were read from, by `pack`. The URL may be that of a duplicate."""
+    return files_by_pack(TableReader("files", catalogue).filter(is_in("pack", packs)).rows(*FILE_COLUMNS))

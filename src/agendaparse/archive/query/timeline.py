@@ -13,7 +13,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.link_tables import ITEMS, RECURRING
 from agendaparse.archive.filters import is_in
-from agendaparse.archive.query.citations import Citation, citation, cited_files
+from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
 from agendaparse.archive.query.parts import Position, read_parts
@@ -21,7 +21,7 @@ from agendaparse.archive.query.results import NotebookDisplay, unpickled_with_de
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
-from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.grammar.sentences import sentences

@@ -61,11 +61,11 @@ class RowNode:
     printed: PrintedText = field(default_factory=PrintedText)
 
     @classmethod
-    def of_pack(cls, pack: models.AgendaPack, context: MeetingContext) -> RowNode:
-        """Return the root node for a pack, which has no rows yet."""
+    def of_pack(cls, pack: models.AgendaPack, context: MeetingContext, tables: Iterable[str]) -> RowNode:
+        """Return the root node for a pack, which has no rows yet. Only the rows of `tables` will be built."""
         sha = pack.source.sha256
         return cls(
-            {name: [] for name in RECORD_TABLES}, sha, "", sha[:ID_HASH_CHARS], context,
+            {name: [] for name in tables}, sha, "", sha[:ID_HASH_CHARS], context,
             agenda_item=context.agenda_item, item_title=context.item_title, table_blocks=_table_blocks(pack),
             printed=PrintedText(pack.sections),
         )  # fmt: skip
@@ -112,6 +112,8 @@ class RowNode:
         )  # fmt: skip
         if table in _TEXT_OWNERS:
             self.text_owners[node.id] = node
+        if table not in self.rows:
+            return node
         evidence = (where[0].page, where[0].label, where[0].bbox) if where else (None, None, None)
         parents = {
             column: context.meeting if other == "meetings" else self.id
@@ -183,6 +185,8 @@ class RowNode:
 
     def add_cells(self, table: models.Table, path: str) -> None:
         """Add the cells of a table that have text or a colour, with their numbers and amounts of money."""
+        if "table_cells" not in self.rows:
+            return
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
         pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
         row_evidence = _evidence_by_row(table, block)

@@ -51,7 +51,8 @@ def add_full_text(paper: RowNode, pack: models.AgendaPack) -> None:
             rows = [row for page in (None, *pages) for row in by_page[page]]
             scopes[pages] = _Indexed(rows), _Indexed(row for row in rows if row["kind"] in _ROW_KINDS)
         _add_passage(_owner(paper, passage), passage, f"passages/{number}", *scopes[pages])
-    _add_other_tables(paper, pack)
+    if "table_cells" in paper.rows:
+        _add_other_tables(paper, pack)
 
 
 def _owner(paper: RowNode, passage: Passage) -> RowNode:

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 import pyarrow as pa
 
 from agendaparse import models
 from agendaparse.archive.definitions.minutes_tables import ATTENDING
-from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.definitions.schema import RECORD_TABLES, TABLES
 from agendaparse.archive.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.writing.applications import add_applications
@@ -25,12 +25,14 @@ from agendaparse.models.navigation import SectionIndex
 from agendaparse.utils.grouping import group_pairs
 
 
-def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> dict[str, list[Row]]:
-    """Convert a pack to rows: table → rows, for every table in `RECORD_TABLES`.
+def rows_of(
+    pack: models.AgendaPack, context: MeetingContext | None = None, tables: Iterable[str] = RECORD_TABLES
+) -> dict[str, list[Row]]:
+    """Convert a pack to rows: table → rows, for each of `tables`, which must include `paragraphs`.
 
     `context` is the pack's meeting. By default it is determined from the pack alone.
     """
-    paper = _add_meeting(RowNode.of_pack(pack, context or context_of(pack)), pack)
+    paper = _add_meeting(RowNode.of_pack(pack, context or context_of(pack), tables), pack)
     for index, member in enumerate(pack.membership):
         member_node = paper.add("members", f"membership/{index}", member)
         member_node.add_person(member.person, "chair" if member.role == "chair" else "member", party=member.party)
@@ -56,7 +58,7 @@ def rows_of(pack: models.AgendaPack, context: MeetingContext | None = None) -> d
 
 def meeting_rows(pack: models.AgendaPack, context: MeetingContext) -> list[Row]:
     """Return the rows of `meetings` for the pack as a whole, without those of its minutes."""
-    return _add_meeting(RowNode.of_pack(pack, context), pack).rows["meetings"]
+    return _add_meeting(RowNode.of_pack(pack, context, ["meetings"]), pack).rows["meetings"]
 
 
 def file_columns(pack: models.AgendaPack, context: MeetingContext, name: str | None) -> Row:

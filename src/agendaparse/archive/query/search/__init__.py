@@ -1,7 +1,7 @@
 """Full-text search.
 
-`tokens` analyses words, and `terms` a query. `index` finds the rows that have the terms, `scope` applies the filters,
-and `ranking` chooses the matches and near matches. `snippets` finds the words in each of the `hits`.
+`tokens` analyses words, and `terms` a query. `index` stores the words of each text. `in_archive` and `in_pack` supply
+the `scope`, in which `ranking` chooses the matches and near matches. `snippets` finds the words in each of the `hits`.
 """
 
 from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults

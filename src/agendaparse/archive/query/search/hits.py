@@ -125,7 +125,7 @@ class SearchResults(ResultList[Hit]):
     def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
         """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
         super().__init__(hits)
-        groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title))
+        groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date))
         more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
         self.by_item = tuple(ItemHits(tuple(group), more.get(item, 0)) for item, group in groups.items())
         self.more = sum(more.values())

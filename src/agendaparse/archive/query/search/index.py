@@ -1,8 +1,4 @@
-"""Keep the SQLite FTS5 index of an archive up to date.
-
-The index has words and row ids but no text, which makes it less than half as large. The text of the few hits returned
-is read from the Parquet files. The index is only a cache: if it is deleted, the next search rebuilds it.
-"""
+"""What the SQLite FTS5 index holds for each text: its words, its weight, and what identifies its repeats."""
 
 from __future__ import annotations
 
@@ -10,7 +6,7 @@ import re
 import sqlite3
 import zlib
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from itertools import groupby
 from operator import itemgetter
@@ -19,13 +15,8 @@ from typing import Final
 from agendaparse.archive.definitions.schema import PART_ID, RECORD_ID
 from agendaparse.archive.definitions.text_tables import TITLE_SEPARATOR
 from agendaparse.archive.query.rows import Row, grouped
-from agendaparse.archive.query.search.index_file import index_path, make_tables, open_index, remove_index, transaction
 from agendaparse.archive.query.search.tokens import Tokenizer
-from agendaparse.archive.query.tables import Tables
-from agendaparse.archive.storage.migrations import read_part
-from agendaparse.errors import SourceError
 
-ROW_BITS: Final = 32  # a row id is the chunk's number, followed by this many bits for the row's index
 MIN_OVERLAP_WORDS: Final = 4  # fewer may be in another text by chance
 MIN_PASSAGE_CHARS: Final = 100  # a shorter text may mean something else on another page
 
@@ -35,111 +26,29 @@ _TITLE_WEIGHT: Final = 2.0  # of the title of an item or a report
 _TITLED_KINDS: Final = ("agenda_item", "minute", "report")
 _ROW_KINDS: Final = ("rag", "work_plan")  # each has a title of its own
 _EXTRACTED_KINDS: Final = ("resolution", "motion", "action", "declaration", "recommendation", "implication")
-_INDEXED_COLUMNS: Final = (
-    "id", "record", "kind", "title", "text", "pack", "page", "item_id", "item_title", "council", "committee",
-    "meeting_date",
-)  # fmt: skip
 _PAGE: Final = itemgetter("owner", "page")
 _RECORD, _MINUTE = re.compile(RECORD_ID), re.compile(PART_ID)
 
-OnProgress = Callable[[int, int], None]
 
-
-class SearchIndex:
-    """The full-text index of one archive."""
-
-    def __init__(self, tables: Tables) -> None:
-        """Open the index, or make an empty one."""
-        self.tables, self._store = tables, tables.catalogue.store
-        self.path = index_path(self._store)
-        self.db = open_index(self.path)
-
-    def close(self) -> None:
-        """Close the index."""
-        self.db.close()
-
-    def clear(self) -> None:
-        """Replace a damaged index with an empty one."""
-        self.close()
-        remove_index(self.path)
-        self.db = open_index(self.path)
-
-    def update(self, progress: OnProgress | None = None) -> None:
-        """Index the chunks that are new, and drop those that were replaced.
-
-        Each chunk is one transaction, so an interrupted update resumes with the next search.
-
-        Args:
-            progress: Called with the number of chunks done and the total.
-
-        Raises:
-            SourceError: The index cannot be written.
-        """
-        wanted = self.tables.catalogue.chunks_with("paragraphs")
-        if (indexed := self._indexed_chunks()).difference(wanted):
-            with transaction(self.db):
-                self._remove_chunks(self._indexed_chunks().difference(wanted))  # another search may have been quicker
-            indexed = self._indexed_chunks()
-        missing, tokenizer = [chunk for chunk in wanted if chunk not in indexed], Tokenizer()
-        for done, chunk in enumerate(missing, 1):
-            try:
-                with transaction(self.db):
-                    if chunk not in self._indexed_chunks():  # another process may have been quicker
-                        self._add_chunk(chunk, tokenizer)
-            except sqlite3.OperationalError as error:
-                raise SourceError.for_writing(self.path, error) from error
-            if progress is not None:
-                progress(done, len(missing))
-
-    def _remove_chunks(self, replaced: Collection[str]) -> None:
-        """Drop the rows of replaced chunks. Their words stay until they are the majority; then the index is rebuilt."""
-        total, current = self.db.execute("select count(*), count(name) from chunks").fetchone()
-        if 2 * (current - len(replaced)) < total:
-            for table in ("words", "vocabulary", "paragraphs", "parts", "chunks"):
-                self.db.execute(f"drop table {table}")
-            make_tables(self.db)
-            return
-        for name in replaced:
-            (number,) = self.db.execute("select number from chunks where name = ?", [name]).fetchone()
-            for table in ("paragraphs", "parts"):
-                self.db.execute(f"delete from {table} where id >> ? = ?", [ROW_BITS, number])
-            self.db.execute("update chunks set name = null where number = ?", [number])
-
-    def _indexed_chunks(self) -> set[str]:
-        return {name for (name,) in self.db.execute("select name from chunks where name is not null")}
-
-    def _add_chunk(self, chunk: str, tokenizer: Tokenizer) -> None:
-        number = self.db.execute("insert into chunks (name) values (?)", [chunk]).lastrowid
-        assert number is not None
-        part = read_part(self._store, "paragraphs", chunk, _INDEXED_COLUMNS)
-        part = part.append_column("date", part["meeting_date"].cast("string")).drop_columns("meeting_date")  # for speed
-        rows = dict(enumerate(_with_owners(part.to_pylist()), number << ROW_BITS))
-        texts = {row_id: tokenizer(row["text"]) for row_id, row in rows.items()}
-        overlaps, title_tokens = _overlaps(rows, texts), cache(tokenizer.__call__)
-        paragraphs, words = [], []
-        parts: dict[tuple[object, ...], int] = {}
-        for (row_id, row), titles in zip(rows.items(), _titles(rows.values()), strict=True):
-            meeting = row["council"] or "", row["committee"] or "", row["date"] or ""
-            item = item_key(row["item_id"], row["pack"], row["item_title"])
-            part_id = parts.setdefault((row["pack"], item, *meeting, "/minutes/" in row["id"]), row_id)
-            checksums = _checksums(row, texts[row_id])
-            others = " ".join(map(str, overlaps[row_id])) if row_id in overlaps else ""
-            paragraphs.append((row_id, part_id, row["kind"], _weight(row), row["paper"], *checksums, others))
-            words.append((row_id, texts[row_id], *map(title_tokens, titles)))
-        self.db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((parts[one], *one) for one in parts))
-        self.db.executemany("insert into paragraphs values (?, ?, ?, ?, ?, ?, ?, ?)", paragraphs)
-        self.db.executemany("insert into words (rowid, text, heading, context) values (?, ?, ?, ?)", words)
-        self.db.executemany("insert or ignore into vocabulary values (?)", zip(tokenizer.new_words()))
-
-    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
-        """Read some rows of `paragraphs` from Parquet, one chunk at a time."""
-        names = dict(self.db.execute("select number, name from chunks"))
-        rows: dict[int, Row] = {}
-        for number, (*wanted,) in groupby(sorted(row_ids), key=lambda row_id: row_id >> ROW_BITS):
-            part = read_part(self._store, "paragraphs", names[number])
-            selected = part.take([row_id - (number << ROW_BITS) for row_id in wanted])
-            rows.update(zip(wanted, selected.to_pylist(), strict=True))
-        return rows
+def index_rows(db: sqlite3.Connection, new_rows: Iterable[Row], tokenizer: Tokenizer, first_id: int = 0) -> None:
+    """Add rows of `paragraphs` under consecutive ids. Each must also have `iso_date`, its `meeting_date` as text."""
+    rows = dict(enumerate(_with_owners(new_rows), first_id))
+    texts = {row_id: tokenizer(row["text"]) for row_id, row in rows.items()}
+    overlaps, title_tokens = _overlaps(rows, texts), cache(tokenizer.__call__)
+    paragraphs, words = [], []
+    parts: dict[tuple[object, ...], int] = {}
+    for (row_id, row), titles in zip(rows.items(), _titles(rows.values()), strict=True):
+        meeting = row["council"] or "", row["committee"] or "", row["iso_date"] or ""
+        item = item_key(row["item_id"], row["pack"], row["item_title"], row["iso_date"])
+        part_id = parts.setdefault((row["pack"], item, *meeting, "/minutes/" in row["id"]), row_id)
+        checksums = _checksums(row, texts[row_id])
+        others = " ".join(map(str, overlaps[row_id])) if row_id in overlaps else ""
+        paragraphs.append((row_id, part_id, row["kind"], _weight(row), row["paper"], *checksums, others))
+        words.append((row_id, texts[row_id], *map(title_tokens, titles)))
+    db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((parts[one], *one) for one in parts))
+    db.executemany("insert into paragraphs values (?, ?, ?, ?, ?, ?, ?, ?)", paragraphs)
+    db.executemany("insert into words (rowid, text, heading, context) values (?, ?, ?, ?)", words)
+    db.executemany("insert or ignore into vocabulary values (?)", zip(tokenizer.new_words()))
 
 
 def _with_owners(rows: Iterable[Row]) -> Iterator[Row]:
@@ -151,9 +60,9 @@ def _with_owners(rows: Iterable[Row]) -> Iterator[Row]:
             yield row
 
 
-def item_key(item_id: str | None, pack: str, item_title: str | None) -> str:
-    """What hits are grouped by: the linked item, or else the item or paper within its file."""
-    return item_id or f"{pack}|{item_title or ''}"
+def item_key(item_id: str | None, pack: str, item_title: str | None, date: object) -> str:
+    """What hits are grouped by: the linked item, or else the item or paper of one meeting within its file."""
+    return item_id or f"{pack}|{date or ''}|{item_title or ''}"
 
 
 def _weight(row: Row) -> float:

@@ -8,13 +8,15 @@ import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from agendaparse.archive.query.search.tokens import STEMMER_VERSION
-from agendaparse.archive.storage.folder import Store
 from agendaparse.errors import SourceError
 
-_VERSION: Final = 7
+if TYPE_CHECKING:
+    from agendaparse.archive.storage.folder import Store
+
+_VERSION: Final = 8
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import math
-import sqlite3
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -14,9 +13,7 @@ from typing import Final, NamedTuple
 from agendaparse.archive.definitions.text_tables import TEXT_KINDS
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.search.hits import Hit, SearchResults
-from agendaparse.archive.query.search.index import OnProgress, SearchIndex
-from agendaparse.archive.query.search.index_file import is_damage
-from agendaparse.archive.query.search.scope import Filters, Scope
+from agendaparse.archive.query.search.scope import Scope
 from agendaparse.archive.query.search.snippets import find_snippet, on_one_page
 from agendaparse.archive.query.search.terms import Query, Term, parse_query
 from agendaparse.archive.query.search.tokens import any_form, find_words, is_irregular_verb
@@ -45,44 +42,25 @@ class _Match(NamedTuple):
     overlaps: str
 
 
-class Searcher(SearchIndex):
-    """An index that can be searched. It keeps the last scope, since the next search usually has the same filters."""
-
-    _last: tuple[object, Scope] | None = None
-
-    def search(
-        self, words: str, filters: Filters, limit: float, progress: OnProgress | None = None, *, near: bool = True
-    ) -> SearchResults:
-        """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
-        if (kind := filters.kind) is not None and kind not in TEXT_KINDS:
-            raise UsageError(f"Unknown kind of text: {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
-        try:
-            return self._prepare(words, filters, progress).results(limit, near=near)
-        except sqlite3.DatabaseError as error:
-            if not is_damage(error):
-                raise
-        self.clear()
-        self._last = None
-        return self._prepare(words, filters, progress).results(limit, near=near)
-
-    def _prepare(self, words: str, filters: Filters, progress: OnProgress | None) -> _Search:
-        self.update(progress)
-        key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
-        if self._last is None or self._last[0] != key:
-            self._last = key, Scope(self, filters)
-        return _Search(self, self._last[1], words, filters.kind)
+def check_kind(kind: str | None) -> None:
+    """Raise `UsageError` if a search is limited to an unknown kind of text."""
+    if kind is not None and kind not in TEXT_KINDS:
+        raise UsageError(f"Unknown kind of text: {kind[:40]!r}.", remedy=f"Use one of: {', '.join(TEXT_KINDS)}.")
 
 
-class _Search:
-    def __init__(self, index: SearchIndex, scope: Scope, words: str, kind: str | None) -> None:
-        self._index = index
+class Search:
+    """One query over a scope."""
+
+    def __init__(self, scope: Scope, words: str, kind: str | None) -> None:
+        """Analyse the words. `kind` limits the search to one kind of text."""
         self._scope = scope
         self._words = words
         self._kind = kind
-        self._vocabulary = Vocabulary(index.db)
+        self._vocabulary = Vocabulary(scope.db)
         self._query = parse_query(words, self._vocabulary)
 
     def results(self, limit: float, *, near: bool) -> SearchResults:
+        """Return the best matches and, with `near`, near matches."""
         query = self._query
         found = self._select(self._expression(query.terms, query.terms), *self._weight())
         matches = _spread(self._without_repeats(found), self._item)
@@ -125,7 +103,7 @@ class _Search:
 
     def _select(self, expression: str, weight: str, values: Sequence[object] = (), limit: int = -1) -> list[_Match]:
         """The rows in scope that meet an expression, best first. On a tie, a record comes before its copies."""
-        rows = self._index.db.execute(
+        rows = self._scope.db.execute(
             f"select id, {weight}, ({weight}) * {_BM25} as score, part, record, item_checksum, meeting_checksum, "
             "overlaps from words cross join paragraphs on id = words.rowid where words match ? "
             "and kind = coalesce(?, kind) and part in (select value from json_each(?)) order by score desc limit ?",
@@ -143,7 +121,7 @@ class _Search:
             expression = f"({self._expression(loose.terms, loose.terms)}) NOT ({matching})"
             yield from self._select(expression, "1", limit=MAX_NEAR_CANDIDATES)
         terms = [any_of(term.phrases) for term in loose.terms]
-        total = self._index.tables.catalogue.rows("paragraphs")
+        total = self._scope.size
         rarities = (math.log1p(total / (1 + self._vocabulary.count(term.phrases))) for term in loose.terms)
         found = " + ".join(f"{rarity} * (id in (select rowid from words where words match ?))" for rarity in rarities)
         expression = self._expression([term for term in loose.terms if term.is_required], loose.terms)
@@ -180,7 +158,7 @@ class _Search:
                 yield match
 
     def _hits(self, matches: Sequence[_Match], query: Query) -> Iterator[Hit]:
-        rows = self._index.read(match.id for match in matches)
+        rows = self._scope.read(match.id for match in matches)
         files = self._scope.files
         words = tuple(word for term in query.terms for word in term.words)
         for match in matches:

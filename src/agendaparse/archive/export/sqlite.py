@@ -14,9 +14,9 @@ import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import flat
 from agendaparse.errors import SourceError
-from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.utils.atomic import atomic_write
 
 FULL_TEXT_COLUMNS: Final = {

@@ -7,9 +7,10 @@ from itertools import chain
 from pathlib import Path
 
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.printed import printed_tables
+from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import write_rows
-from agendaparse.exporters.printed import printed_tables
-from agendaparse.exporters.rowsets import Rowset, rows
+from agendaparse.errors import SourceError
 from agendaparse.utils.atomic import atomic_write
 
 
@@ -26,7 +27,10 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
     Returns:
         The files written.
     """
-    folder.mkdir(parents=True, exist_ok=True)
+    try:
+        folder.mkdir(parents=True, exist_ok=True)
+    except OSError as error:
+        raise SourceError.for_writing(folder, error) from error
     encoding = "utf-8-sig" if bom else "utf-8"
     written: list[Path] = []
     for name, table in TABLES.items():

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import islice
 from typing import Final, NamedTuple
 
-from agendaparse.exporters.rowsets import Rowset
+from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.models import AgendaPack, Table
 
 MAX_TABLES: Final = 500

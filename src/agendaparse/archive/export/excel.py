@@ -16,10 +16,10 @@ from lxml.etree import SerialisationError
 
 from agendaparse.archive.definitions.columns import ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.printed import printed_tables
+from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import safe_cell
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.exporters.printed import printed_tables
-from agendaparse.exporters.rowsets import Rowset, rows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_scale
 from agendaparse.grammar.tables.money_columns import MoneyCell, is_identifier_header, read_money

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from agendaparse.exporters.rowsets import Rowset
+from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.utils.atomic import atomic_write
 

@@ -1,0 +1,98 @@
+"""Keep the SQLite FTS5 index of an archive up to date.
+
+The index has words and row ids but no text, which makes it less than half as large. The text of the few hits returned
+is read from the Parquet files. The index is only a cache: if it is deleted, the next search rebuilds it.
+"""
+
+from __future__ import annotations
+
+import sqlite3
+from collections.abc import Callable, Collection
+from typing import Final
+
+from agendaparse.archive.query.search.index import index_rows
+from agendaparse.archive.query.search.index_file import index_path, make_tables, open_index, remove_index, transaction
+from agendaparse.archive.query.search.tokens import Tokenizer
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.storage.migrations import read_part
+from agendaparse.errors import SourceError
+
+ROW_BITS: Final = 32  # a row id is the chunk's number, followed by this many bits for the row's index
+_INDEXED_COLUMNS: Final = (
+    "id", "record", "kind", "title", "text", "pack", "page", "item_id", "item_title", "council", "committee",
+    "meeting_date",
+)  # fmt: skip
+
+OnProgress = Callable[[int, int], None]
+
+
+class SearchIndex:
+    """The full-text index of one archive."""
+
+    def __init__(self, tables: Tables) -> None:
+        """Open the index, or make an empty one."""
+        self.tables, self._store = tables, tables.catalogue.store
+        self.path = index_path(self._store)
+        self.db = open_index(self.path)
+
+    def close(self) -> None:
+        """Close the index."""
+        self.db.close()
+
+    def clear(self) -> None:
+        """Replace a damaged index with an empty one."""
+        self.close()
+        remove_index(self.path)
+        self.db = open_index(self.path)
+
+    def update(self, progress: OnProgress | None = None) -> None:
+        """Index the chunks that are new, and drop those that were replaced.
+
+        Each chunk is one transaction, so an interrupted update resumes with the next search.
+
+        Args:
+            progress: Called with the number of chunks done and the total.
+
+        Raises:
+            SourceError: The index cannot be written.
+        """
+        wanted = self.tables.catalogue.chunks_with("paragraphs")
+        if (indexed := self._indexed_chunks()).difference(wanted):
+            with transaction(self.db):
+                self._remove_chunks(self._indexed_chunks().difference(wanted))  # another search may have been quicker
+            indexed = self._indexed_chunks()
+        missing, tokenizer = [chunk for chunk in wanted if chunk not in indexed], Tokenizer()
+        for done, chunk in enumerate(missing, 1):
+            try:
+                with transaction(self.db):
+                    if chunk not in self._indexed_chunks():  # another process may have been quicker
+                        self._add_chunk(chunk, tokenizer)
+            except sqlite3.OperationalError as error:
+                raise SourceError.for_writing(self.path, error) from error
+            if progress is not None:
+                progress(done, len(missing))
+
+    def _remove_chunks(self, replaced: Collection[str]) -> None:
+        """Drop the rows of replaced chunks. Their words stay until they are the majority; then the index is rebuilt."""
+        total, current = self.db.execute("select count(*), count(name) from chunks").fetchone()
+        if 2 * (current - len(replaced)) < total:
+            for table in ("words", "vocabulary", "paragraphs", "parts", "chunks"):
+                self.db.execute(f"drop table {table}")
+            make_tables(self.db)
+            return
+        for name in replaced:
+            (number,) = self.db.execute("select number from chunks where name = ?", [name]).fetchone()
+            for table in ("paragraphs", "parts"):
+                self.db.execute(f"delete from {table} where id >> ? = ?", [ROW_BITS, number])
+            self.db.execute("update chunks set name = null where number = ?", [number])
+
+    def _indexed_chunks(self) -> set[str]:
+        return {name for (name,) in self.db.execute("select name from chunks where name is not null")}
+
+    def _add_chunk(self, chunk: str, tokenizer: Tokenizer) -> None:
+        number = self.db.execute("insert into chunks (name) values (?)", [chunk]).lastrowid
+        assert number is not None
+        part = read_part(self._store, "paragraphs", chunk, _INDEXED_COLUMNS)
+        part = part.append_column("iso_date", part["meeting_date"].cast("string"))
+        part = part.drop_columns("meeting_date")  # dates are slow to convert
+        index_rows(self.db, part.to_pylist(), tokenizer, first_id=number << ROW_BITS)

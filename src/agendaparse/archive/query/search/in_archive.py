@@ -1,0 +1,129 @@
+"""Search an archive, or the part of it that passes some filters."""
+
+from __future__ import annotations
+
+import datetime as dt
+import sqlite3
+from collections import defaultdict
+from collections.abc import Iterable
+from functools import cache, cached_property
+from itertools import groupby
+
+import pyarrow.compute as pc
+
+from agendaparse.archive.filters import is_in
+from agendaparse.archive.names import name_patterns
+from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.search.archive_index import ROW_BITS, OnProgress, SearchIndex
+from agendaparse.archive.query.search.hits import SearchResults
+from agendaparse.archive.query.search.index import item_key
+from agendaparse.archive.query.search.index_file import is_damage
+from agendaparse.archive.query.search.ranking import Search, check_kind
+from agendaparse.archive.query.search.scope import Filters, Part, Scope, Searched
+from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
+from agendaparse.archive.query.tables import Tables
+from agendaparse.archive.storage.migrations import read_part
+from agendaparse.grammar import lazy_regex as regex
+
+_REPRINT_COLUMNS = ("pack", "name", "url", "meeting", "item_id")
+_MEETING_COLUMNS = ("council", "committee", "meeting_date")
+
+
+class Searcher(SearchIndex):
+    """An index that can be searched. It keeps the last scope, since the next search usually has the same filters."""
+
+    _last: tuple[object, Scope] | None = None
+
+    def search(
+        self, words: str, filters: Filters, limit: float, progress: OnProgress | None = None, *, near: bool = True
+    ) -> SearchResults:
+        """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
+        check_kind(filters.kind)
+        try:
+            return self._prepare(words, filters, progress).results(limit, near=near)
+        except sqlite3.DatabaseError as error:
+            if not is_damage(error):
+                raise
+        self.clear()
+        self._last = None
+        return self._prepare(words, filters, progress).results(limit, near=near)
+
+    def _prepare(self, words: str, filters: Filters, progress: OnProgress | None) -> Search:
+        self.update(progress)
+        key = filters, self.db.execute("select * from chunks").fetchall()  # another process may rebuild the index
+        if self._last is None or self._last[0] != key:
+            self._last = key, _ArchiveScope(self, filters)
+        return Search(self._last[1], words, filters.kind)
+
+
+class _ArchiveScope:
+    """The `Scope` of the parts of an archive that pass some filters."""
+
+    def __init__(self, index: SearchIndex, filters: Filters) -> None:
+        """Apply the filters, other than `kind`."""
+        self._tables = index.tables
+        self.db = index.db
+        self.size = index.tables.catalogue.rows("paragraphs")
+        self.copies = frozenset(index.tables["copies"].to_arrow("id")["id"].to_pylist())
+        self.files = files_by_pack(index.tables["files"].rows(*FILE_COLUMNS))
+        recent = None if filters.added is None else pc.field("added") >= filters.added
+        self._files = index.tables["files"].filter(recent)
+        added = None if recent is None else {row["pack"] for row in self._files.where(status="parsed").rows("pack")}
+        names = [name_patterns(filters.council), name_patterns(filters.committee)]
+
+        @cache
+        def passes(council: str, committee: str, date: str) -> bool:
+            pairs = ((one, name) for some, name in zip(names, (council, committee), strict=True) for one in some)
+            in_period = str(filters.since or "") <= date <= str(filters.until or dt.date.max)
+            return in_period and all(regex.compile(one, regex.IGNORECASE).search(name) for one, name in pairs)
+
+        reprints = _reprints(index.tables, self._files.where(status="duplicate").rows(*_REPRINT_COLUMNS))
+        self.parts: dict[int, list[Part]] = {}
+        for number, *values, is_minutes in index.db.execute("select * from parts"):
+            own = Part(*values)
+            parts = [own] if added is None or own.pack in added else []
+            if own.pack in reprints and not is_minutes:  # minutes belong only to the meeting that they record
+                parts += [one for one in reprints[own.pack] if one.meeting != own.meeting]
+            if parts := [one for one in parts if passes(*one.meeting)]:
+                self.parts[number] = parts
+
+    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
+        """Read some rows of `paragraphs` from Parquet, one chunk at a time."""
+        names = dict(self.db.execute("select number, name from chunks"))
+        rows: dict[int, Row] = {}
+        for number, (*wanted,) in groupby(sorted(row_ids), key=lambda row_id: row_id >> ROW_BITS):
+            part = read_part(self._tables.catalogue.store, "paragraphs", names[number])
+            selected = part.take([row_id - (number << ROW_BITS) for row_id in wanted])
+            rows.update(zip(wanted, selected.to_pylist(), strict=True))
+        return rows
+
+    @cached_property
+    def summary(self) -> Searched:
+        """Count what is and is not searched."""
+        parts = [part for same in self.parts.values() for part in same]
+        dates = {dt.date.fromisoformat(part.date) for part in parts if part.date}
+        scanned = self._tables["all_diagnostics"].where(code="no-text-layer").rows("pack")
+        lacks_text = is_in("pack", {row["pack"] for row in scanned}) | (pc.field("text_layer") == "none")
+        return Searched(
+            len({part.pack for part in parts}), min(dates, default=None), max(dates, default=None),
+            len(self._files.where(status="failed")), len(self._files.where(status="parsed").filter(lacks_text)),
+        )  # fmt: skip
+
+
+def _reprints(tables: Tables, duplicates: list[Row]) -> dict[str, list[Part]]:
+    """The meetings that duplicate files were published for, by pack. Their text is stored only for the first file."""
+    found: dict[str, list[Part]] = defaultdict(list)
+    if not duplicates:
+        return found
+    meetings = {row["meeting_key"]: row for row in tables["all_meetings"].rows("meeting_key", *_MEETING_COLUMNS)}
+    wanted = tables["items"].filter(is_in("id", {file["item_id"] for file in duplicates if file["item_id"]}))
+    items = {row["id"]: row for row in wanted.rows("id", "number", "title", *_MEETING_COLUMNS)}
+    for file in duplicates:
+        item = items.get(file["item_id"], {})
+        if meeting := item or meetings.get(file["meeting"] or ""):
+            names = {name: meeting[name] for name in _MEETING_COLUMNS}
+            row: Row = file | names | {"agenda_item": item.get("number"), "item_title": item.get("title")}
+            council, committee, date = (str(name or "") for name in names.values())
+            key = item_key(row["item_id"], row["pack"], row["item_title"], date)
+            found[row["pack"]].append(Part(row["pack"], key, council, committee, date, row))
+    return found

@@ -1,0 +1,77 @@
+"""Search one pack, with an index in memory.
+
+Only the rows of `paragraphs` are built. The other tables of an archive, and their links, take several times as long.
+"""
+
+from __future__ import annotations
+
+import sqlite3
+import weakref
+from collections.abc import Iterable
+
+from agendaparse.archive.query.rows import Row
+from agendaparse.archive.query.search.hits import SearchResults
+from agendaparse.archive.query.search.index import index_rows
+from agendaparse.archive.query.search.index_file import make_tables
+from agendaparse.archive.query.search.ranking import Search, check_kind
+from agendaparse.archive.query.search.scope import Part, Searched
+from agendaparse.archive.query.search.tokens import Tokenizer
+from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.archive.writing.rows import rows_of
+from agendaparse.errors import UsageError
+from agendaparse.models import AgendaPack
+from agendaparse.runtime.locks import ProcessLock
+
+_LOCK = ProcessLock()  # threads share the connection to a pack's index
+
+
+def search_pack(pack: AgendaPack, words: str, kind: str | None, limit: float) -> SearchResults:
+    """See `AgendaPack.search`. The index is built once and kept on the pack, which is frozen."""
+    check_kind(kind)
+    if pack.parts is not None and "sections" not in pack.parts:
+        raise UsageError(
+            "The pack cannot be searched, because it was parsed without its full text.",
+            remedy='Parse it without `parts`, or add "sections" to them.',
+        )
+    with _LOCK.held():
+        scope: _PackScope | None = getattr(pack, "_search_scope", None)
+        if scope is None:
+            scope = _PackScope(pack)
+            object.__setattr__(pack, "_search_scope", scope)
+        return Search(scope, words, kind).results(limit, near=True)
+
+
+class _PackScope:
+    """The `Scope` of all the text of a pack."""
+
+    def __init__(self, pack: AgendaPack) -> None:
+        self._rows = [
+            row | {"item_id": None, "iso_date": str(row["meeting_date"] or "")}
+            for row in rows_of(pack, tables=["paragraphs"])["paragraphs"]
+        ]
+        self.db = sqlite3.connect(":memory:", check_same_thread=False)
+        weakref.finalize(self, self.db.close)
+        with self.db:
+            make_tables(self.db)
+            index_rows(self.db, self._rows, Tokenizer())
+        self.size = len(self._rows)
+        self.parts = {number: [Part(*values)] for number, *values, _ in self.db.execute("select * from parts")}
+        self.copies: frozenset[str] = frozenset()
+        self.files = {pack.source.sha256: PackFile(pack.source.name, pack.source.url)}
+        self.summary = _summary(pack, self._rows)
+
+    def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
+        return {row_id: self._rows[row_id] for row_id in row_ids}
+
+
+def _summary(pack: AgendaPack, rows: list[Row]) -> Searched:
+    dates = {row["meeting_date"] for row in rows if row["meeting_date"]}
+    lacks_text = pack.source.text_layer == "none" or any(one.code == "no-text-layer" for one in pack.diagnostics)
+    file_count = len(pack.source.files) or 1
+    return Searched(
+        papers=file_count if rows else 0,
+        first=min(dates, default=None),
+        last=max(dates, default=None),
+        failed=0,
+        without_text=int(lacks_text),
+    )
