@@ -2,8 +2,8 @@
 
     python -m tests.gate.accuracy [WORD ...] [--kind KIND ...] [--show] [--against FILE] [--save FILE]
 
-WORDs choose papers by name or suite ("round 2", "councils"). A run is saved in build/accuracy.json, and the next run is
-compared with it, or with the file given by --against. Without the real papers, it scores the fixtures.
+WORDs choose papers by name or suite ("styles/minutes"). A run is saved in build/accuracy.json, and the next run is
+compared with it, or with the file given by --against. Without the real papers, it also scores fixtures/packs.
 """
 
 from __future__ import annotations
@@ -16,11 +16,10 @@ from concurrent.futures import ProcessPoolExecutor
 from pathlib import Path
 
 from tests.conftest import ROOT
-from tests.corpus import has_text
 from tests.folders import REAL_PAPERS
 from tests.gate.papers import Paper, fixture_papers, missing_papers_notice, papers
 from tests.gate.review_flag import print_flag_rates
-from tests.gate.scoring import Evaluation, evaluate
+from tests.gate.scoring import Evaluation, evaluate, needs_ocr
 from tools.scoring import facts, fields
 from tools.scoring.figures import Fact, Figures, figures_from, mean_over_kinds, paper_f1, verdicts_by_kind
 
@@ -79,7 +78,7 @@ def _is_chosen(paper: Paper, args: argparse.Namespace) -> bool:
         kinds = {"kind only", "date only"} if paper.wide else {kind for kind, _, _ in facts.count(paper.gold, {})}
         if kinds.isdisjoint(args.kind):
             return False
-    return not args.quick or not (paper.wide or (paper.path.suffix == ".pdf" and not has_text(paper.path)))
+    return not args.quick or not (paper.wide or needs_ocr(paper))
 
 
 def _print_figures(counted: dict[Paper, list[Fact]]) -> None:

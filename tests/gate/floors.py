@@ -34,6 +34,7 @@ class Allowance(NamedTuple):
 
 
 FOR_A_KIND = Allowance(2, 0.01)
+FOR_A_KIND_IN_FIXTURES = Allowance(2, 0)
 FOR_A_PAPER = Allowance(6, 0.1)
 NO_ALLOWANCE = Allowance(0, 0)
 

@@ -17,20 +17,21 @@ from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 from tools.scoring.common import cases_in
 
 FIRST_SCORES = Path(__file__).with_name("first-readings.json")
-FAULT_SUITES = (
-    "faults",
-    "faults-0.3/papers",
-    "faults-0.4/papers",
-    "faults-0.4/tables",
-    "faults-0.5/papers",
-    "faults-0.5/tables",
-)
-SUITES = (
-    "packs", "councils", "house-styles", "reported", "difficulties", "not-papers", "tables", "faults", "wider",
-    "bodies", "faults-0.3/papers", "rag", "faults-0.4/papers", "faults-0.4/tables", "faults-0.5/papers",
-    "faults-0.5/tables",
-)  # fmt: skip
-EXACT_SUITES = ("reported", "difficulties", "not-papers", *FAULT_SUITES)
+GATE = FIXTURES / "gate"
+QUICK_SUITE = "house-styles"  # the one that `make test` scores
+INVENTED_SUITES = {
+    QUICK_SUITE: FIXTURES / QUICK_SUITE,
+    **{folder.relative_to(GATE).as_posix(): folder for folder in sorted(GATE.glob("*/*/"))},
+}
+INVENTED_ROUNDS = {8, 10}  # their papers are in fixtures/gate
+# The suites in the folder of real papers, each with the patterns of its cases there.
+EXTERNAL_SUITES = {
+    **{name: [f"{name}/*"] for name in ("packs", "councils", "not-papers", "tables", "wider", "bodies", "rag")},
+    "rag-forms": ["rag-forms/real-*"],
+    "faults": ["faults/88-*", "faults-0.5/tables/133-*"],  # invented, but with wording from real papers
+}
+CASE_SUITES = (*(suite for suite in INVENTED_SUITES if suite.startswith("cases/")), "faults")
+EXACT_SUITES = (*CASE_SUITES, "not-papers")
 SECTION = {"minutes": "minutes", "agenda": "front_sheet"}
 
 
@@ -40,7 +41,7 @@ class Paper:
 
     Attributes:
         name: "case/file", unique among all.
-        suite: Its suite: "packs", "round 1" …
+        suite: Its suite: "styles/minutes", "packs", "round 1" …
         path: The file.
         gold: Model-labelled facts by part of the result; of a `wide` paper its `kind` and `date`.
         wide: Whether only kind and date are known.
@@ -64,18 +65,16 @@ class Paper:
 
 
 def papers() -> list[Paper]:
-    """Return every available paper, opened rounds last. Without the real papers, these are the house styles."""
-    found = [paper for suite in SUITES for paper in papers_in(folder_of(suite), suite)]
+    """Return the invented papers, and then the real ones that are present."""
+    found = [paper for suite, folder in INVENTED_SUITES.items() for paper in papers_in(folder, suite)]
+    for suite, patterns in EXTERNAL_SUITES.items():
+        for pattern in patterns:
+            found.extend(papers_in(REAL_PAPERS, suite, pattern))
     for number in opened_rounds():
         folder = unpacked(number)
         found.extend(papers_in(folder / "cases", f"round {number}"))
         found.extend(_wide(folder / "wide", f"round {number}"))
     return found
-
-
-def folder_of(suite: str) -> Path:
-    """The folder of a suite. Only the invented house styles are in the repository."""
-    return (FIXTURES if suite == "house-styles" else REAL_PAPERS) / suite
 
 
 def fixture_papers() -> list[Paper]:
@@ -89,7 +88,7 @@ def fixture_papers() -> list[Paper]:
 
 def missing_suites() -> list[str]:
     """The suites that the folder of real papers lacks."""
-    return [suite for suite in (*SUITES, "unseen") if not folder_of(suite).is_dir()]
+    return [suite for suite in (*EXTERNAL_SUITES, "unseen") if not (REAL_PAPERS / suite).is_dir()]
 
 
 def missing_papers_notice() -> str | None:
@@ -102,10 +101,10 @@ def missing_papers_notice() -> str | None:
 
 
 def opened_rounds() -> list[int]:
-    """Rounds whose first score is recorded; none where the shared folder is absent."""
+    """Rounds of real papers whose first score is recorded; none where their folder is absent."""
     if not (REAL_PAPERS / "unseen").is_dir():
         return []
-    return sorted(int(number) for number in json.loads(FIRST_SCORES.read_text("utf8")))
+    return sorted({int(number) for number in json.loads(FIRST_SCORES.read_text("utf8"))} - INVENTED_ROUNDS)
 
 
 def unpacked(number: int) -> Path:
@@ -126,9 +125,9 @@ def unpacked(number: int) -> Path:
     return folder
 
 
-def papers_in(folder: Path, suite: str) -> Iterator[Paper]:
-    """The papers that the `cases.json` files of a folder list."""
-    return (Paper(name, suite, path, gold) for name, path, gold in cases_in(folder))
+def papers_in(folder: Path, suite: str, pattern: str = "*") -> Iterator[Paper]:
+    """The papers that the `cases.json` files in the matching subfolders list."""
+    return (Paper(name, suite, path, gold) for name, path, gold in cases_in(folder, pattern))
 
 
 def _wide(folder: Path, suite: str) -> Iterator[Paper]:

@@ -7,7 +7,11 @@ import sys
 from dataclasses import dataclass
 from typing import Any
 
+import pytest
+
 from agendaparse import AgendaParseError, parse
+from agendaparse.readers.scan.availability import ocr_missing
+from tests.corpus import has_text
 from tests.gate.papers import Paper
 from tests.run_cache import shared
 from tools.scoring import facts, fields
@@ -49,6 +53,17 @@ def evaluate(paper: Paper) -> Evaluation:
 def scores_of(paper: Paper) -> dict[str, float]:
     """The field scores of a paper, and the F1 over its facts."""
     return evaluate(paper).scores
+
+
+def needs_ocr(paper: Paper) -> bool:
+    """Whether a paper is a scan, or its gold says that some of its facts are in a picture."""
+    return "_needs_ocr" in paper.gold or (paper.path.suffix == ".pdf" and not has_text(paper.path))
+
+
+def skip_without_ocr(*papers: Paper) -> None:
+    """Skip the running test if one of its papers cannot be read here."""
+    if (missing := ocr_missing()) and any(map(needs_ocr, papers)):
+        pytest.skip(f"a paper is a scan, and {missing} is not installed")
 
 
 def _kind_and_date(paper: Paper, found: dict[str, Any]) -> Evaluation:

@@ -1,4 +1,4 @@
-"""The small documents that each show one fault of a release: all their gold facts and expected texts are right."""
+"""The small documents that each show one fault: all their gold facts and expected texts are right."""
 
 from __future__ import annotations
 
@@ -8,10 +8,10 @@ import pytest
 
 from agendaparse.models import AgendaPack
 from tests.corpus import parsed
-from tests.gate.papers import FAULT_SUITES, Paper, papers
-from tests.gate.scoring import evaluate
+from tests.gate.papers import CASE_SUITES, Paper, papers
+from tests.gate.scoring import evaluate, skip_without_ocr
 
-FAULTS = [paper for paper in papers() if paper.suite in FAULT_SUITES]
+FAULTS = [paper for paper in papers() if paper.suite in CASE_SUITES]
 
 
 def holds(line: str, pack: AgendaPack) -> bool:
@@ -28,8 +28,10 @@ def holds(line: str, pack: AgendaPack) -> bool:
     return (text in output) == test.endswith("contains")
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize("paper", FAULTS, ids=lambda paper: paper.name)
 def test_the_fault_is_fixed(paper: Paper) -> None:
+    skip_without_ocr(paper)
     pack = parsed(paper.path)
     assert [fact for fact in evaluate(paper).facts if fact[1] != "right"] == []
     listed = paper.path.with_name("expect.txt")

@@ -2,25 +2,34 @@
 
 from __future__ import annotations
 
+from collections import Counter
+
 import pytest
 
-from agendaparse.readers.scan.availability import ocr_missing
-from tests.corpus import has_text
 from tests.gate import floors
-from tests.gate.floors import FOR_A_KIND, FOR_A_PAPER, NO_ALLOWANCE, points_of, read_floors, shortfalls
-from tests.gate.papers import papers
-from tests.gate.scoring import Evaluation
+from tests.gate.floors import (
+    FOR_A_KIND,
+    FOR_A_KIND_IN_FIXTURES,
+    FOR_A_PAPER,
+    NO_ALLOWANCE,
+    points_of,
+    read_floors,
+    shortfalls,
+)
+from tests.gate.papers import INVENTED_SUITES, QUICK_SUITE, papers
+from tests.gate.scoring import Evaluation, skip_without_ocr
 
 PAPERS = papers()
 SUITES = floors.by_suite(PAPERS)
 
 
-def skip_without_ocr(*members):
-    if (missing := ocr_missing()) and any(one.path.suffix == ".pdf" and not has_text(one.path) for one in members):
-        pytest.skip(f"a paper is a scan, and {missing} is not installed")
+def marks_of(suite):
+    return () if suite == QUICK_SUITE else pytest.mark.extended
 
 
-@pytest.mark.parametrize("paper", [one for one in PAPERS if not one.wide], ids=lambda paper: paper.name)
+@pytest.mark.parametrize(
+    "paper", [pytest.param(one, id=one.name, marks=marks_of(one.suite)) for one in PAPERS if not one.wide]
+)
 def test_a_paper_stays_near_its_floor(paper):
     skip_without_ocr(paper)
     floor = read_floors().get(paper.suite, {}).get("papers", {}).get(paper.name)
@@ -29,12 +38,19 @@ def test_a_paper_stays_near_its_floor(paper):
     assert shortfalls({paper.name: points_of(paper).total()}, {paper.name: floor}, allowance) == []
 
 
-@pytest.mark.parametrize(("suite", "members"), SUITES.items(), ids=SUITES)
+@pytest.mark.parametrize(
+    ("suite", "members"), [pytest.param(name, SUITES[name], id=name, marks=marks_of(name)) for name in SUITES]
+)
 def test_each_kind_of_fact_stays_near_its_floor(suite, members):
     skip_without_ocr(*members)
     recorded = read_floors().get(suite, {})
     assert recorded.get("gold") == floors.gold_hash(members), "the gold facts changed: run `make floors`"
-    assert shortfalls(floors.total(map(points_of, members)), recorded["kinds"], FOR_A_KIND) == []
+    allowance = FOR_A_KIND_IN_FIXTURES if suite in INVENTED_SUITES else FOR_A_KIND
+    assert shortfalls(floors.total(map(points_of, members)), recorded["kinds"], allowance) == []
+
+
+def test_papers_have_distinct_names():
+    assert [name for name, count in Counter(paper.name for paper in PAPERS).items() if count > 1] == []
 
 
 @pytest.mark.real_papers

@@ -2,7 +2,8 @@
 
 import pytest
 
-from tests.gate.papers import folder_of, papers_in
+from tests.folders import REAL_PAPERS
+from tests.gate.papers import papers_in
 from tests.gate.scoring import evaluate
 from tools.scoring import facts, fields
 
@@ -47,7 +48,7 @@ def with_one_table(pack):
 @pytest.mark.parametrize("initials", ["fhr", "tw"], ids=["front sheets, minutes and reports", "tables and work plans"])
 def test_most_papers_are_clean_and_few_are_silently_wrong(initials):
     verdicts, flagged = {}, set()
-    for paper in (one for one in papers_in(folder_of("survey"), "survey") if one.name[0] in initials):
+    for paper in (one for one in papers_in(REAL_PAPERS / "survey", "survey") if one.name[0] in initials):
         found = facts.cued_only(paper.gold, evaluate(paper).found)
         verdicts[paper.name] = set(errors(with_one_table(paper.gold), with_one_table(found)))
         if found["quality"]["needs_review"]:

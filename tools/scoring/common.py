@@ -22,9 +22,9 @@ def read_labels(path):
     return [json.loads(line) for line in path.read_text("utf8").splitlines()]
 
 
-def cases_in(suite):
+def cases_in(suite, pattern="*"):
     """Yield the name, path and gold facts of each file that the `cases.json` files of a suite list."""
-    for listing in sorted(suite.glob("*/cases.json")):
+    for listing in sorted(suite.glob(f"{pattern}/cases.json")):
         for name, gold_files in json.loads(listing.read_text("utf8")).items():
             gold = {}
             for file in [gold_files] if isinstance(gold_files, str) else gold_files:

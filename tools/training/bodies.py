@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
-from tests.gate.papers import EXACT_SUITES, Paper
+from tests.gate.papers import EXACT_SUITES, INVENTED_SUITES, Paper
 
-INVENTED_SUITES = (*EXACT_SUITES, "house-styles", "round 8", "round 10", "fixtures")
 PRINCIPAL_COUNCILS = ("birmingham", "bristol", "kent", "kingston", "lambeth", "sevenoaks", "southwark")
 """The principal councils of the UK among the real bodies. Their figures are printed apart."""
 
@@ -15,4 +14,4 @@ def body_of(paper: Paper) -> str:
 
 
 def is_real(paper: Paper) -> bool:
-    return paper.suite not in INVENTED_SUITES
+    return paper.suite not in (*INVENTED_SUITES, *EXACT_SUITES, "fixtures")

@@ -80,6 +80,8 @@ def sketches() -> Iterator[LabelledPaper]:
 
 def _files() -> Iterator[tuple[str, str, Path, Mapping[str, Any]]]:
     for paper in papers():
+        if paper.suite.endswith("rag-forms"):  # their gold has only the tables, so it does not show their kind
+            continue
         known = {"sections": [{"kind": paper.gold["kind"], "first_page": 1}]} if paper.wide else paper.gold
         yield paper.name, _body(paper), paper.path, known
     for pack in map(load, names()):
@@ -122,5 +124,5 @@ def cached_layout(path: Path, cache: Path | None) -> DocumentLayout | None:
 
 
 def _body(paper: Paper) -> str:
-    """Return the council of a paper. Each non-council paper counts as its own group."""
-    return paper.name if paper.suite in ("not-papers", "difficulties") else body_of(paper)
+    """Return the council of a paper. A non-council paper, or a case with its own template, is a group by itself."""
+    return paper.name if paper.suite == "not-papers" else str(paper.gold.get("_template") or body_of(paper))
