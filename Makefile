@@ -19,7 +19,7 @@ PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.tx
 UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
 
 .PHONY: demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
-.PHONY: accuracy archives floors train schema bench tables
+.PHONY: accuracy archives compare floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
@@ -89,6 +89,11 @@ wheel:
 accuracy: $(VENV)/installed-test
 	$(BIN)/python -m tools.scoring.plain fixtures/plain
 	$(BIN)/python -m tests.gate.accuracy
+
+# What the working tree changes in any papers, against BASE or the last release. `ARGS=--help` lists the options.
+compare: $(VENV)/installed-test
+	$(if $(PAPERS)$(ARGS),,$(error Name a folder of papers: make compare PAPERS=folder))
+	$(BIN)/python -m tools.compare $(if $(PAPERS),"$(PAPERS)") $(if $(BASE),--base "$(BASE)") $(ARGS)
 
 # The core tests with the lowest versions that pyproject.toml allows, in an environment of their own.
 lowest:

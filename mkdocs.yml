@@ -59,6 +59,7 @@ nav:
   - For contributors:
       - contributing/where-to-fix.md
       - contributing/design.md
+      - contributing/compare.md
       - contributing/gate.md
       - contributing/benchmarks.md
       - contributing/archive-internals.md

@@ -19,12 +19,12 @@ import hashlib
 import json
 import random
 import re
-import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
 
 import agendaparse
+from tools.converters import pdf_as_markdown, pdf_as_text
 from tools.scoring import facts
 from tools.scoring.common import command_line, share
 from tools.scoring.pack_forms import FORMS, flowed, merged
@@ -60,12 +60,9 @@ def converted(paper, folder):
     text = markdown.with_suffix(".txt")
     folder.mkdir(parents=True, exist_ok=True)
     if not markdown.exists():
-        import pymupdf
-        import pymupdf4llm
-
-        markdown.write_text(pymupdf4llm.to_markdown(pymupdf.open(stream=paper["pdf"]), use_ocr=False), "utf8")
+        markdown.write_text(pdf_as_markdown(paper["pdf"]), "utf8")
     if not text.exists():
-        subprocess.run(["pdftotext", "-q", "-layout", "-nopgbrk", "-", text], input=paper["pdf"], check=True)
+        text.write_text(pdf_as_text(paper["pdf"], "-layout", "-nopgbrk"), "utf8")
     return {"md": markdown.read_text("utf8"), "txt": text.read_text("utf8")}
 
 

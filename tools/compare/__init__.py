@@ -1,0 +1,1 @@
+"""Show what a change does to any papers, without gold facts. `make compare` runs it."""
