@@ -1,5 +1,6 @@
 """Open files, uploads and bytes, and the names that they get. `tests/docs/test_web_service.py` has real uploads."""
 
+import gzip
 import io
 import tempfile
 import zipfile
@@ -43,3 +44,27 @@ def test_names_link_bytes_to_their_items():
     assert agendaparse.parse(files, name=["Agenda.md", "Item 3.md"]).reports[0].agenda_item == "3"
     with pytest.raises(agendaparse.UsageError, match="one name for each file"):
         agendaparse.parse(files, name="Agenda.md")
+
+
+ITEMS = b"1. Apologies\n2. Minutes\n3. Harbour Plan\n"
+
+
+def test_an_open_file_gives_the_same_result_twice(tmp_path):
+    path = tmp_path / "agenda.txt"
+    path.write_bytes(ITEMS)
+    with path.open("rb") as file:
+        assert [len(agendaparse.extract_agenda(file)) for _ in range(2)] == [3, 3]
+
+
+@pytest.mark.parametrize(("position", "content"), [(0, ITEMS), (13, ITEMS[13:]), (len(ITEMS), ITEMS)])
+def test_a_file_is_read_from_its_position_unless_that_is_its_end(position, content):
+    file = io.BytesIO(ITEMS)
+    file.seek(position)
+    assert [open_source(file).content() for _ in range(2)] == [content, content]
+    assert file.tell() == position
+
+
+def test_a_stream_that_cannot_seek_is_read_once():
+    assert open_source(SimpleNamespace(read=io.BytesIO(ITEMS).read)).content() == ITEMS
+    pipe = SimpleNamespace(read=io.BytesIO(gzip.compress(ITEMS)).read)
+    assert open_source(gzip.GzipFile(fileobj=pipe, mode="rb")).content() == ITEMS

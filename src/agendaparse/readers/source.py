@@ -245,7 +245,7 @@ def open_source(source: SourceLike | Source) -> Source:
     A regular file is hashed as a stream and not kept in memory. Anything else is read once.
 
     Args:
-        source: A path, bytes, an upload, or a file open in binary mode (read from its current position).
+        source: A path, bytes, an upload, or a file open in binary mode (see `read_stream`).
             A `Source` is returned as it is.
 
     Returns:

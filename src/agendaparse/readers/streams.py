@@ -51,15 +51,15 @@ def base_name(path: str) -> str:
 def read_stream(stream: BinaryFile | Upload, called: str) -> bytes:
     """Read the whole of an upload, or a file from its current position. `called` names it in messages.
 
+    A file that can seek keeps its position, so that it can be read again. If it is at its end, all of it is read.
+
     Raises:
         SourceError: Reading fails.
         UsageError: It is closed, open as text or asynchronous.
     """
     file = _file_in(stream)
     try:
-        if _is_upload(stream) and hasattr(file, "seekable") and file.seekable():
-            file.seek(0)  # the application may have saved it first
-        data = file.read()
+        data = _read_repeatably(file, from_start=_is_upload(stream)) if _can_seek(file) else file.read()
     except (OSError, ValueError) as error:  # ValueError: the file is closed, or is text that does not decode
         if is_from_signal_handler(error):
             raise
@@ -73,6 +73,27 @@ def read_stream(stream: BinaryFile | Upload, called: str) -> bytes:
     if not isinstance(data, bytes | bytearray | memoryview):
         raise UsageError(f"{called} is open as text.", remedy="Open it in binary mode: open(path, 'rb').")
     return bytes(data)
+
+
+def _can_seek(file: Any) -> bool:
+    try:
+        return not inspect.iscoroutinefunction(file.read) and bool(file.seekable())
+    except AttributeError:  # it, or a stream that it wraps, has only `read`
+        return False
+
+
+def _read_repeatably(file: Any, *, from_start: bool) -> object:
+    position = file.tell()
+    data = b"" if from_start else file.read()
+    if not data:  # the application may have just written or saved it
+        file.seek(0)
+        data = file.read()
+    try:
+        file.seek(position)
+    except (OSError, AttributeError) as error:  # a `GzipFile` claims that it can seek, even if it reads from a pipe
+        if is_from_signal_handler(error):
+            raise
+    return data
 
 
 def _is_upload(source: object) -> bool:
