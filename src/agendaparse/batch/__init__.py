@@ -74,7 +74,7 @@ def run_batch(
         chunk: Number of files that are committed together.
         parser: The function to call instead of `agendaparse.parse`, as "module:name".
         version: The parser's version. Files that an older version parsed are parsed again.
-        progress: The progress reporter. The default is a bar or log lines on standard error.
+        progress: The progress reporter. The default is a bar in a terminal or a notebook, and otherwise log lines.
         storage: Storage options for the archive's fsspec filesystem, such as credentials.
         corrections: A folder of corrections saved from review pages. The archive keeps them for later runs, and
             papers whose corrections have changed are parsed again.

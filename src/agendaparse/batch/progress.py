@@ -1,4 +1,4 @@
-"""Progress reporting for a run: a bar on a terminal, and log lines elsewhere."""
+"""Progress reporting for a run: a bar on a terminal or in a notebook, and log lines elsewhere."""
 
 from __future__ import annotations
 
@@ -6,6 +6,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
+from importlib import import_module
 from typing import TYPE_CHECKING, Self, TextIO
 
 from agendaparse.archive.inputs.sources import FoundFile
@@ -15,6 +16,8 @@ from agendaparse.display.console import escape_controls
 if TYPE_CHECKING:
     from rich.progress import Progress as Bar
     from rich.progress import TaskID
+
+_REDRAW_SECONDS = 0.5  # in a notebook
 
 
 class Progress:
@@ -78,6 +81,12 @@ class Progress:
         left = max(0, self.total - self.finished - self.skipped)
         return left * (time.monotonic() - self._started) / self.finished
 
+    def _status(self) -> str:
+        total = f" of {self.total}" if self.total is not None else ""
+        left = self.remaining()
+        rest = f", {_duration(left)} left" if left else ""
+        return f"{self.finished + self.skipped}{total} files, {self.rates()}{rest}"
+
     def _count(self, find: Callable[[], Iterable[FoundFile]]) -> None:
         self.total = sum(1 for _ in find())
 
@@ -112,10 +121,7 @@ class Lines(Progress):
 
     def _line(self) -> None:
         self._last = time.monotonic()
-        total = f" of {self.total}" if self.total is not None else ""
-        left = self.remaining()
-        rest = f", {_duration(left)} left" if left else ""
-        self.note(f"{self.finished + self.skipped}{total} files, {self.rates()}{rest}")
+        self.note(self._status())
 
 
 class Terminal(Progress):
@@ -154,8 +160,44 @@ class Terminal(Progress):
         self._bar.update(self._task, completed=self.finished + self.skipped, total=self.total, description=words)
 
 
+class Notebook(Progress):
+    """Reports progress as a bar in a Jupyter notebook, with failures printed below it. It needs no widgets."""
+
+    def __enter__(self) -> Self:
+        """Show the bar, and redraw it regularly, so that its clock runs while a long file is parsed."""
+        self._ended = threading.Event()
+        self._display = import_module("IPython.display").display(self._bar(), raw=True, display_id=True)
+        self._thread = threading.Thread(target=self._keep_drawing, daemon=True)
+        self._thread.start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        """Leave the last state in the notebook."""
+        self._ended.set()
+        self._thread.join()
+        self._display.update(self._bar(), raw=True)
+
+    def note(self, text: str) -> None:
+        """Print a line. A notebook would show standard error in red."""
+        print(escape_controls(text), flush=True)
+
+    def _keep_drawing(self) -> None:
+        while not self._ended.wait(_REDRAW_SECONDS):
+            self._display.update(self._bar(), raw=True)
+
+    def _bar(self) -> dict[str, str]:
+        """The bar, by media type. Without a value, a browser animates it."""
+        done = self.finished + self.skipped
+        value = f' value="{done}" max="{self.total or done or 1}"' if self.total or self._ended.is_set() else ""
+        text = f"{self._status()} · {_duration(time.monotonic() - self._started)} elapsed"
+        return {"text/html": f"<progress{value}></progress> {text}", "text/plain": text}
+
+
 def suitable() -> Progress:
-    """Return a `Terminal` if standard error is a terminal, and `Lines` otherwise."""
+    """Return a `Notebook` in a Jupyter kernel, a `Terminal` if standard error is a terminal, and `Lines` otherwise."""
+    ipython = sys.modules.get("IPython")
+    if ipython is not None and hasattr(ipython.get_ipython(), "kernel"):
+        return Notebook()
     return Terminal() if sys.stderr.isatty() else Lines()
 
 

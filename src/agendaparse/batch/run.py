@@ -206,13 +206,14 @@ class BatchRun:
             staged = {} if redo or retry else read_staged(store)
             plan = Planner(known, staged, self._engine.submit, 2 * self._engine.width, self._setup.budget.seconds)
             try:
-                self._run_jobs(plan(self._missing.watch(found)))
+                self._run_jobs(plan(self._reporting_skipped(self._missing.watch(found), plan)))
                 while self._retries and not self._stop.is_set():
                     self._retry_killed()
                     self._run_jobs(iter(()))  # those that now wait for answers
             finally:
                 self._finish()
             self._summary.skipped, self._summary.corrections_missing = plan.skipped, plan.corrections_missing
+            self._progress.skipped = plan.skipped
             self._update_stored_files(plan)
             if not self._stop.is_set():
                 self._summary.links = self._engine.submit(link, self._setup).result()
@@ -222,6 +223,12 @@ class BatchRun:
                 end_run(store)
             self._summary.interrupted = self._stop.is_set()
         return self._summary
+
+    def _reporting_skipped(self, found: Iterable[FoundFile], plan: Planner) -> Iterator[FoundFile]:
+        """Pass files to the planner, and count those that it skips as progress."""
+        for file in found:
+            yield file
+            self._progress.skipped = plan.skipped
 
     def _summarise_archive(self, catalogue: Catalogue) -> None:
         """Fill in the parts of the summary that are about the whole archive."""
