@@ -22,6 +22,7 @@ from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
+from agendaparse.utils.grouping import batched
 
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
 MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
@@ -149,7 +150,7 @@ class RecordIndex:
         self._texts = set(texts_in(pack))
         self._pairs: set[int] = set()
         self._words: set[str] = set()
-        for words in map(lower_case_words, _in_batches(self._texts)):
+        for words in map(lower_case_words, _joined_texts(self._texts)):
             self._words.update(words)
             self._pairs.update(_pairs_of(words))
 
@@ -194,11 +195,10 @@ class RecordIndex:
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
 
 
-def _in_batches(texts: AbstractSet[str]) -> Iterator[str]:
+def _joined_texts(texts: AbstractSet[str]) -> Iterator[str]:
     """Join texts, because most are short. Those that are not ASCII stay apart, as they are slower to split."""
-    plain = list(filter(str.isascii, texts))
-    for start in range(0, len(plain), BATCH_TEXTS):
-        yield _BETWEEN_TEXTS.join(plain[start : start + BATCH_TEXTS])
+    for batch in batched(filter(str.isascii, texts), BATCH_TEXTS):
+        yield _BETWEEN_TEXTS.join(batch)
     yield from filterfalse(str.isascii, texts)
 
 

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import json
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from contextlib import closing
-from itertools import islice
 from pathlib import Path
 from typing import Any, Final
 
@@ -18,6 +17,9 @@ from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import flat
 from agendaparse.errors import SourceError
 from agendaparse.utils.atomic import atomic_write
+from agendaparse.utils.grouping import batched
+
+_INSERT_ROWS = 2_000  # that are inserted together
 
 FULL_TEXT_COLUMNS: Final = {
     "agenda_items": ("title", "description"),
@@ -73,7 +75,7 @@ def _write_database(rowset: Rowset, target: Path) -> list[Path]:
             placeholders = ", ".join("?" * len(table.columns))
             columns = ", ".join(map(_quoted, table.names))
             insert = f"insert or replace into {_quoted(table.name)} ({columns}) values ({placeholders})"
-            for batch in _batched(rows(rowset, table.name)):
+            for batch in batched(rows(rowset, table.name), _INSERT_ROWS):
                 db.executemany(insert, ([_value(row[name]) for name in table.names] for row in batch))
         db.execute(_FILL_PACKS)
         for table in TABLES.values():
@@ -157,12 +159,6 @@ def _metadata(database: str) -> dict[str, Any]:
         "description": "Parsed by agendaparse from published council papers. Every row cites its page.",
         "databases": {database: {"tables": tables}},
     }
-
-
-def _batched(found: Iterable[dict[str, Any]], size: int = 2_000) -> Iterator[list[dict[str, Any]]]:
-    iterator = iter(found)
-    while batch := list(islice(iterator, size)):
-        yield batch
 
 
 def _value(value: Any) -> str | int | float | None:
