@@ -20,6 +20,7 @@ _UPPER_CASE_WORD = re.compile(r"[^\W\d_a-z]{4,}\b")
 _COUNTED_LABEL = re.compile(r"[A-Z][A-Za-z]+ \(\d{1,3}\):?")  # above a list: "Against (12)"
 _HEADING = re.compile(r"(?:[A-Z][^.,:;]* )?[A-Z][a-z]+")
 _SENTENCE_START = re.compile(r"(?:It|The|There|To) [a-z]")
+_PROSE_WORD = re.compile(r" [a-z]{5}")  # title case has only shorter words in lower case
 _LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
 
@@ -64,6 +65,8 @@ def _borders_heading(last: Segment, segment: Segment, verdict: Break) -> bool:
     if verdict is Break.END:
         is_short = segment.box.width < SHORT_LINE_SHARE * last.box.width
         return is_short and _HEADING.fullmatch(segment.text) is not None and not ends_in_abbreviation(last.text)
+    if segment.text.startswith("To ") and not last.text[0].isdecimal() and _PROSE_WORD.search(last.text):
+        return False  # an infinitive describes a title, but it continues a sentence
     ends_as_title = not last.text.rpartition(" ")[2].islower()
     return verdict is Break.UNKNOWN and ends_as_title and _SENTENCE_START.match(segment.text) is not None
 

@@ -254,3 +254,83 @@ def test_count_of_the_public_is_no_items_number():
 def test_label_stays_above_the_numbered_text_after_it():
     text = with_side_labels("Resolved:\n\n42.\n\n1. That they be lit.\n\nKiosks\n\nThey are let.\n")
     assert text.split()[:3] == ["Resolved:", "1.", "That"]
+
+
+@pytest.mark.parametrize("form", ["{}\n", "{}.\n", "{}. "])
+@pytest.mark.parametrize(("amounts", "is_last"), [((350, 351), False), ((21, 20), True), (range(701, 706), False)])
+def test_lone_amounts_are_not_joined_to_the_next_line(form, amounts, is_last):
+    grants = "".join(f"{amount}\nRowing Club\n" for amount in amounts)
+    items = ["Lamps\n", f"Grants\n{grants}", *([] if is_last else ["Kiosks\n"])]
+    joined = with_labels_joined("".join(form.format(number) + item for number, item in enumerate(items, 1)))
+    assert f" Grants\n{grants}" in joined
+
+
+def test_numbers_of_short_minutes_after_an_agenda_are_no_amounts():
+    text = f"1\nApologies\n2\nMinutes\n{TOP}{PRESENT}350\nLamps\n351\nKiosks\n"
+    assert with_labels_joined(text).endswith("350 Lamps\n351 Kiosks\n")
+
+
+@pytest.mark.parametrize(
+    "page",
+    [
+        "AMBRY TOWN COUNCIL\n{number}\n{text}",
+        "AMBRY TOWN COUNCIL\n\n{number}\n\n{text}",
+        "Pier Committee\n4 June 2030\n{number}\n{text}",
+        "{text}\n{number}\nInitials of the Chair\n",
+    ],
+)
+def test_page_number_beside_a_running_head_is_no_label(page):
+    texts = [f"{TOP}{PRESENT}1. Lamps\n", "Resolved: That they be lit.\n\n2. Kiosks\n", "Rents are due.\n\n3. Berths\n"]
+    endings = [f"The {thing} were counted.\n" * 8 for thing in ("lamps", "kiosks", "berths")]
+    pages = (page.format(number=71 + at, text=texts[at] + endings[at]) for at in range(3))
+    (section,) = agendaparse.parse_text("\f".join(pages)).sections
+    assert [block.label for block in section.blocks if block.label] == ["1.", "2.", "3."]
+    assert not any("72" in block.text for block in section.blocks)
+
+
+@pytest.mark.parametrize("labels", [("i)", "ii)"), ("a)", "b)"), ("1.", "2.")])
+def test_items_that_are_numbered_like_the_attendance(labels):
+    text = (
+        "Present:\n{0}\nAnn Ash\n{1}\nBo Elm\n{0}\nTo receive apologies\nNone came.\n{1}\nTo approve the minutes\nDone."
+    )
+    items = minutes_of(text.format(*labels)).items
+    assert [item.title for item in items] == ["To receive apologies", "To approve the minutes"]
+
+
+@pytest.mark.parametrize(
+    ("lines", "rest"),
+    [
+        ("Di Yew\nTown Clerk", ""),
+        ("Mrs D Yew\nHead of Piers and Open Spaces", ""),
+        ("Landing Stage\nDi Yew\nDirector of Place", " Landing Stage"),
+        ("Landing Stage\nDi Yew, Town Clerk", " Landing Stage"),
+        ("Annual Review\nDirector of Place", " Annual Review"),
+    ],
+)
+def test_name_above_a_post_is_not_the_rest_of_a_subject(lines, rest):
+    title = "Letting the Kiosks beside the Northern Pier"
+    text = f"Report to: Cabinet\nSubject: {title}\n{lines}\n\nBackground\n{PROSE}"
+    assert agendaparse.parse_text(text).reports[0].title == title + rest
+
+
+@pytest.mark.parametrize("cue", ["Resolved: To", "RESOLVED that the Clerk", "Resolved:\nThat the Town Clerk"])
+def test_resolution_continues_with_an_infinitive(cue):
+    text = f"{cue} write about the loose boards on the pier to the Harbour Trust\nTo ask that they be mended.\n"
+    (resolution,) = minutes_of(f"{PRESENT}\n1. Pier\n{text}\n2. Lamps\nThey are lit.\n").items[0].resolutions
+    assert resolution.text.endswith("Trust To ask that they be mended.")
+
+
+@pytest.mark.parametrize(
+    "end", [", F\nBox, G Bay,\n4 residents", ", F\nBox, G Bay\nJo Lime (Clerk)", ",\nF Box, G Bay\n2 visitors"]
+)
+def test_wrapped_members_under_stacked_labels(end):
+    names = f"Present:\nIn attendance:\n\nCllrs A Ash, B Elm, C Oak, D Yew, E Fir{end}\n"
+    attendance = minutes_of(f"{names}\n1.\n\nLamps\n{PROSE}\n2.\n\nKiosks\n{PROSE}").attendance
+    assert sum(entry.status == "present" for entry in attendance) == 7
+
+
+@pytest.mark.parametrize("code", ["P 30/01", "PC/30/01", "FIN 2030/10"])
+def test_minute_numbers_that_resemble_applications(code):
+    names = enumerate(["Minutes", "Lamps", "Kiosks"], 1)
+    text = "".join(f"{code}{number} {name}\nRESOLVED: That they be approved.\n" for number, name in names)
+    assert titles(minutes_of(PRESENT + text).items) == f"{code}1 Minutes; {code}2 Lamps; {code}3 Kiosks"

@@ -11,10 +11,11 @@ from itertools import groupby, pairwise, takewhile
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import is_label as is_attendance_label
 from agendaparse.grammar.attendance.labels import starts_present_list
-from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.line_breaks import Break, Ending, ends_mid_phrase, judge_break
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.numbers.labels import is_next_label, parse_label
 from agendaparse.readers.text.lone_labels import is_lone_label
+from agendaparse.utils.grouping import group_consecutive
 
 _ENDS_IN_DAY = regex.compile(r"\d(?:st|nd|rd|th)$")
 
@@ -75,12 +76,24 @@ def _with_names(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
     if not lists or (numbers and not rest):  # "1.", "Apologies:" and the names are one minute
         return []
     if len(lists) < len(fields):
-        lists = [entry for names in lists for entry in _entries(names)]
+        lists = [entry for names in lists for entry in _lists_of_names(names)]
     if len(lists) < len(fields):
         return [*_alone(fields), *lists, *_alone(numbers), *rest]
     members = len(lists) - len(fields) + 1  # the first list is the longest, and may be in several columns
     first = [line for names in lists[:members] for line in names]
     return [*_paired(fields, [first, *lists[members:]]), *_alone(numbers), *rest]
+
+
+def _lists_of_names(lines: Group) -> list[Group]:
+    """Split lines where another list may start: not inside a name, but at a count such as "3 residents"."""
+
+    def continues(names: Group, line: str) -> bool:
+        above = names[-1]
+        if line[0].isdecimal() and parse_label(line) is None:
+            return judge_break(above, line) is Break.PHRASE
+        return ends_mid_phrase(above, Ending.NAME) or _continues_entry(names, line)
+
+    return group_consecutive(lines, continues)
 
 
 def _with_titles(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
@@ -93,7 +106,7 @@ def _with_titles(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
         return []
     entries: list[Group] = []
     for count, group in enumerate(texts, 1):
-        entries += _entries(group)
+        entries += group_consecutive(group, _continues_entry)
         if len(entries) == end - first:
             return [
                 *_alone(labels[:first]),
@@ -108,12 +121,7 @@ def _paired(labels: Sequence[str], texts: Sequence[Group]) -> list[Group]:
     return [group for label, text in zip(labels, texts, strict=True) for group in ([label], text)]
 
 
-def _entries(lines: Group) -> list[Group]:
-    """Split lines where a new entry starts: not in a sentence, nor at a point with a label of its own."""
-    entries = [[lines[0]]]
-    for above, line in pairwise(lines):
-        runs_on = judge_break(above, line) > Break.UNKNOWN or _ENDS_IN_DAY.search(above)
-        if line[0].isupper() and parse_label(line) is None and not runs_on:
-            entries.append([])
-        entries[-1].append(line)
-    return entries
+def _continues_entry(entry: Group, line: str) -> bool:
+    """Whether a line continues the sentence above, or is a point under it with a label of its own."""
+    runs_on = judge_break(entry[-1], line) > Break.UNKNOWN or _ENDS_IN_DAY.search(entry[-1]) is not None
+    return runs_on or not line[0].isupper() or parse_label(line) is not None

@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.line_breaks import is_cross_reference, needs_next_word
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.utils.grouping import group_consecutive
 
 NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
 FIELD_LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 MIN_LONE_LABELS = 2  # in a text that lost its layout
+MAX_STEP = 3  # between two numbers of a series, some of which may be missing
+MAX_CHANCE_SERIES = 3  # amounts that count up by chance
 
 _TAKES_NUMBER = regex.compile(r"\b(?:item|number of|the public)\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)
 
@@ -30,22 +34,57 @@ def is_number_of(label: str, line: str) -> bool:
 def with_labels_joined(text: str) -> str:
     """A text with each lone number before the line below it. PyMuPDF starts a new line at the gap between them."""
     lines = text.replace("\f", "\f\n").split("\n")
-    texts = ["", *(line.strip(" \xa0") for line in lines), ""]
-    counts = _rows_of_counts(texts[1:-1])
-    lone = {
-        row: texts[row + 1]
-        for row in range(len(lines))
-        if row + 1 in counts or (row not in counts and _labels_next_line(*texts[row : row + 3]))
-    }
+    texts = [line.strip(" \xa0") for line in lines]
+    lone = set(_rows_of_labels(texts))
     if len(lone) < MIN_LONE_LABELS:
         return text
-    bare = {int(label) for label in lone.values() if label.isdecimal()}
-    joined = set()
-    for row, label in lone.items():
-        if not label.isdecimal() or bare & {int(label) - 1, int(label) + 1}:  # otherwise it may be a quantity
-            lines[row + 1] = f"{label} {lines[row + 1].lstrip()}"
-            joined.add(row)
+    bare = {row: int(texts[row]) for row in lone if texts[row].isdecimal()}
+    joined = lone - _rows_of_amounts(bare, texts)
+    for row in sorted(joined):
+        lines[row + 1] = f"{texts[row]} {lines[row + 1].lstrip()}"
     return "\n".join(line for row, line in enumerate(lines) if row not in joined).replace("\f\n", "\f")
+
+
+def _rows_of_labels(lines: Sequence[str]) -> Iterator[int]:
+    """The rows that may be the number or the label of the next."""
+    counts = _rows_of_counts(lines)
+    for row, (line, below) in enumerate(pairwise(lines)):
+        if row in counts:
+            continue
+        above = lines[row - 1] if row else ""
+        if row + 1 in counts or _labels_next_line(above, line, below):
+            yield row
+
+
+def _rows_of_amounts(bare: Mapping[int, int], lines: Sequence[str]) -> set[int]:
+    """Of some bare numbers by row, the rows of those that are in no series, or in one that interrupts the items."""
+    values = set(bare.values())
+    amounts = {row for row, value in bare.items() if values.isdisjoint((value - 1, value + 1))}
+    numbers = {row: value for row, value in bare.items() if row not in amounts}
+    if not numbers:
+        return amounts
+    for row, line in enumerate(lines):
+        label = parse_label(line) if line[:1].isdecimal() and not line.isdecimal() else None
+        if label is not None and label.kind == "number":
+            numbers[row] = label.parts[0]
+    return amounts | (bare.keys() & _interrupting_rows(numbers, lines))
+
+
+def _interrupting_rows(numbers: Mapping[int, int], lines: Sequence[str]) -> Iterator[int]:
+    """The rows of each later series that is short, or is inside one item: 350 and 351 in "1, 2, 350, 351, 3"."""
+    row_below = dict(pairwise(sorted(numbers)))
+    row_above = {below: above for above, below in row_below.items()}
+    by_value = sorted(numbers, key=numbers.__getitem__)
+    all_series = group_consecutive(by_value, lambda series, row: numbers[row] - numbers[series[-1]] <= MAX_STEP)
+    counted = {row for series in all_series if len(series) > 1 for row in series}
+    for series in all_series[1:]:
+        above, below = row_above.get(min(series)), row_below.get(max(series))
+        if above is None or above not in counted:
+            continue
+        starts_minutes = any(map(starts_present_list, lines[above : min(series)]))
+        is_inside_item = below is not None and numbers[below] == numbers[above] + 1
+        if not starts_minutes and (is_inside_item or len(series) <= MAX_CHANCE_SERIES):
+            yield from series
 
 
 def _rows_of_counts(lines: Sequence[str]) -> set[int]:

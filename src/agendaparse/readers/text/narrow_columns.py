@@ -14,7 +14,7 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.motion_lines import parts_of
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
-from agendaparse.grammar.names.parse import is_job_title
+from agendaparse.grammar.names.parse import is_job_title, is_person_name
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.labels import read_label
@@ -81,8 +81,10 @@ def _item_title_lines(lines: Sequence[str], *, has_ranges: bool) -> list[str]:
 def _continuation(lines: Sequence[str]) -> list[str]:
     """The lines after the first, until something else starts; empty if there are too many for a title."""
     rest = []
-    for above, line in pairwise(lines):
-        if not _may_continue_title(line) or (judge_break(above, line) <= Break.UNKNOWN and _stands_alone(line)):
+    for (above, line), below in zip(pairwise(lines), [*lines[2:], ""], strict=False):
+        if not _may_continue_title(line):
+            break
+        if judge_break(above, line) <= Break.UNKNOWN and (_stands_alone(line) or _is_name_above_post(line, below)):
             break
         rest.append(line)
     return rest if len(rest) < MAX_TITLE_LINES else []
@@ -107,6 +109,11 @@ def _names_presenter(line: str) -> bool:
         return True
     post = line.partition(" of ")[0].rpartition(" ")[2]  # "Officer Update" does not end in one
     return 1 < len(line.split()) <= MAX_POST_WORDS and is_job_title(line) and is_job_title(post)
+
+
+def _is_name_above_post(line: str, below: str) -> bool:
+    """Whether two lines are "Ann Ash" and "Director of Place". The last words of a title may look like a name too."""
+    return is_person_name(line) and _may_continue_title(below) and is_job_title(below.partition(", ")[0])
 
 
 def _fill_column(lines: Sequence[str]) -> bool:

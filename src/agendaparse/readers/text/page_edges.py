@@ -1,13 +1,13 @@
-"""Find the page numbers and running heads of a text whose pages were joined without form feeds.
+"""Find the page numbers and running heads of a text that lost its layout.
 
-They are lines like any other there, so they would become the number of a title or a part of a sentence. Each is made a
-paragraph of its own, which `layout.conversion` then takes as furniture.
+They are lines like any other there, so they would become the number of a title or a part of a sentence. Without form
+feeds, each is made a paragraph of its own, which `layout.conversion` then takes as furniture.
 """
 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 from statistics import median
 
@@ -18,6 +18,7 @@ from agendaparse.utils.grouping import group_pairs
 
 MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
 MAX_EDGE_LINES = 3  # of a header or footer, with its page number
+MAX_RUNNING_LINES = 4  # between a page number and a form feed
 MIN_PAGE_LINES = 6
 FULL_PAGE_LINES = 20
 
@@ -32,6 +33,33 @@ def with_furniture_apart(text: str) -> str:
         furniture = f"- {texts[at]} -" if texts[at].isdecimal() else texts[at]  # so that it is no item's number
         lines[rows[at]] = f"\n\n{furniture}\n\n"
     return "\n".join(lines)
+
+
+def with_page_numbers_at_edges(text: str) -> str:
+    """A text with form feeds, with each page number moved past its running head or foot to the edge of the page."""
+    pages = [page.split("\n") for page in text.split("\f")]
+    for _ in ("top", "bottom"):
+        series = group_pairs(
+            ((head, int(lines[row]) - page), (lines, row))
+            for page, lines in enumerate(pages)
+            for row, head in _numbers_under_head(lines)
+        )
+        for lines, row in (place for places in series.values() if len(places) > 1 for place in places):
+            lines.insert(0, lines.pop(row))
+        pages = [lines[::-1] for lines in pages]
+    return "\f".join(map("\n".join, pages))
+
+
+def _numbers_under_head(lines: Sequence[str]) -> Iterator[tuple[int, tuple[str, ...]]]:
+    """The row of each bare number that a few lines separate from the top of a page, and those lines."""
+    head: list[str] = []
+    for row, text in enumerate(map(str.strip, lines)):
+        if head and text.isdecimal() and len(text) <= MAX_NUMBER_CHARS:
+            yield row, tuple(head)
+        if text:
+            head.append(text)
+        if len(head) > MAX_RUNNING_LINES:
+            return
 
 
 def _page_numbers(texts: Sequence[str]) -> list[int]:

@@ -23,7 +23,7 @@ from agendaparse.readers.text.items import BOLD, PLAIN, text_table
 from agendaparse.readers.text.lone_labels import with_labels_joined
 from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.narrow_columns import with_whole_titles
-from agendaparse.readers.text.page_edges import with_furniture_apart
+from agendaparse.readers.text.page_edges import with_furniture_apart, with_page_numbers_at_edges
 from agendaparse.readers.text.pasted_pages import read_pasted_page
 from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
@@ -71,7 +71,9 @@ def read_text(text: str) -> Document:
     text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
     text = with_whole_heading(text) if "\f" in text else with_furniture_apart(text)
     prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
-    parts = (_with_layout_restored(prose) if lacks_layout(prose) else prose).split("\f")
+    if lacks_layout(prose):
+        prose = _with_layout_restored(with_page_numbers_at_edges(text).replace(_TABLE, "\f"))
+    parts = prose.split("\f")
     breaks = iter(_BREAK.findall(text))
     text = "".join(part.strip("\n") + "\n" + next(breaks, "") for part in parts).replace(_TABLE, f"\n{_TABLE}\n\n")
     page_texts = with_rows_of_amounts(text).split("\f")

@@ -219,6 +219,7 @@ def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate])
     """Remove each number that is only the start of a title, as in "3 Mills Way" among unnumbered headings."""
     shapes = Counter(one.shape for one in headings)
     labelled = sum(blocks[one.index].number is not None for one in headings)
+    steps = Counter(after.shape for before, after in pairwise(headings) if _is_next(before, after))
     found = []
     for at, one in enumerate(headings):
         block, number = blocks[one.index], one.number
@@ -230,7 +231,9 @@ def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate])
             else:
                 is_code = number.value[0].isalpha() and len(number.parts) > 1  # "FIN-2031.8"
                 is_usual = counts or is_code or 2 * shapes[one.shape] > len(headings) or bool(number.style)
-                is_number = is_usual and (counts or bool(one.title)) and find_reference(number.value) is None
+                counts_items = counts and 2 * steps[one.shape] > len(headings)  # "H 30/011", "H 30/012", ...
+                is_application = not counts_items and find_reference(number.value) is not None
+                is_number = is_usual and (counts or bool(one.title)) and not is_application
             number = number if is_number else None
         found.append(one if number is one.number else replace(one, number=None))
     return found

@@ -12,6 +12,8 @@ from agendaparse.extractors.minutes.headings.business import Business, is_busine
 from agendaparse.extractors.minutes.headings.features import LIKELY, Candidate
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative, is_operative
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
+from agendaparse.grammar.names.parse import names_somebody
 from agendaparse.grammar.reports.labels import starts_with_report_of
 
 
@@ -35,16 +37,34 @@ def _only_list(
 
     The weights take such lines for the clauses of an item, which they cannot be if nothing else heads one.
     """
-    numbered = [candidate for candidate in candidates if "#" in candidate.heading.shape]
+    possible = [candidate for candidate in candidates if not _is_attendee(blocks[candidate.heading.index])]
+    numbered = [candidate for candidate in possible if "#" in candidate.heading.shape]
+    if not numbered:  # letters or Roman numerals
+        numbered = [candidate for candidate in possible if candidate.heading.number]
     listed = [candidate for candidate in numbered if candidate.chain == numbered[0].chain]
     positions = {candidate.heading.index for candidate in listed}
+    if not likely <= positions:
+        return set()
+    above = blocks[: min(positions, default=0)]
+    has_begun = any(is_business(block) or (block.role is None and is_narrative(block.text)) for block in above)
+    if not has_begun and len(listed) > 1 and _repeats_agenda(listed):
+        return positions
     if likely:
-        is_outline = likely <= positions and not business.records.isdisjoint(positions)
+        is_outline = not business.records.isdisjoint(positions)
     else:
-        above = blocks[: min(positions, default=0)]
-        has_begun = any(is_business(block) or (block.role is None and is_narrative(block.text)) for block in above)
         is_outline = not has_begun and (len(positions) > 1 or bool(business.records))
     return positions if is_outline and all(map(_has_title, listed)) else set()
+
+
+def _repeats_agenda(listed: Sequence[Candidate]) -> bool:
+    """Whether a list has the titles of an agenda, which are worded like decisions: "To receive apologies", "To ..."."""
+    titles = [candidate.heading.title for candidate in listed]
+    return is_standing_title(titles[0]) and all(map(is_operative, titles))
+
+
+def _is_attendee(block: Block) -> bool:
+    """Whether a block is an entry in a numbered list of those present."""
+    return block.number is not None and block.has_role(RoleName.ATTENDANCE) and names_somebody(block.text)
 
 
 def _titles_of_decisions(blocks: Sequence[Block], candidates: Sequence[Candidate], business: Business) -> set[int]:
