@@ -91,3 +91,19 @@ def test_title_among_other_lines(kind, lines, title):
     """Bars separate the lines, and "#" marks a heading."""
     blocks = [block(line.lstrip("#"), heading=line.startswith("#")) for line in lines.split("|")]
     assert main_heading([PageLayout(1, 595, 842, blocks)], kind) == title
+
+
+@pytest.mark.parametrize(
+    ("letterhead", "subject"),
+    [
+        (["Licensing Team, PO Box 7, Ambry AM1 4QZ"], None),
+        (["Licensing Team", "2 Pier Road", "Ambry AM1 4QZ"], None),
+        (["Town Hall, Pier Road, Ambry"], "Kiosk Licence"),
+        ([], "Land at 2 Pier Road, Ambry AM1 4QZ"),
+    ],
+)
+def test_a_letterhead_is_not_the_subject_of_an_appendix(letterhead: list[str], subject: str | None) -> None:
+    items = [block("Appendix A", heading=True), *map(block, letterhead)]
+    items.append(block(subject, heading=True) if subject else block("The holder may trade on the pier."))
+    title = main_heading([PageLayout(1, 595, 842, [*items])], "appendix")
+    assert title == (f"Appendix A: {subject}" if subject else "Appendix A")

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from itertools import islice, pairwise, takewhile
 
-from agendaparse.document import Block, PageLayout, Table
+from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.rows import filled_cells
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.meetings.publishers import organisation_in_heading
@@ -104,9 +104,17 @@ def _appendix_subject(page: PageLayout) -> str | None:
             break
         if is_opening_heading(block.text) or heading_kind(block.text) in ("contents", "purpose", "summary"):
             break
+        if _is_in_letterhead(items[index:]):
+            continue
         if _may_be_title(block.text) and not heads_appendix(block.text) and not _names_issuer(block.text):
             return whole_heading(list(blocks_in(items[index : index + 2])))
     return None
+
+
+def _is_in_letterhead(items: Sequence[Item]) -> bool:
+    """Whether some items start with the plain lines of an address. A site that is the subject is emphasised."""
+    lines = takewhile(lambda block: _is_title_line(block) and not block.emphasised, blocks_in(items))
+    return any(line_kind(block.text) == "address" for block in lines)
 
 
 def _names_issuer(text: str) -> bool:
