@@ -132,6 +132,11 @@ class Block:
     table: Table | None = field(default=None, compare=False, repr=False)
 
     @property
+    def heads_meeting_row(self) -> bool:
+        """Whether it is the title of a row in the table of items. Only a document that `is_meeting_page` has any."""
+        return self.tag == "Item"
+
+    @property
     def where(self) -> list[tuple[int | None, Box | None]]:
         """The page and bounding box for each page it is on."""
         if not self.lines:

@@ -19,7 +19,7 @@ _BEFORE_LABEL = regex.compile(r"(?<=[\p{L}\d]) (?=\p{Lu}\p{Ll}+(?: (?:for|by|on|
 
 def split_merged_lines(item: Item) -> list[Item]:
     """The printed lines of a block that announces a meeting and is not a sentence; any other item unchanged."""
-    if isinstance(item, Table) or item.label is not None or item.struck or item.tag == "Item":
+    if isinstance(item, Table) or item.label is not None or item.struck or item.heads_meeting_row:
         return [item]
     text = item.text
     if text.endswith(".") or len(text.split()) > MAX_WORDS:

@@ -170,7 +170,8 @@ def _needs_starts(rules: _Rules) -> bool:
         return False
     if layout.source.is_meeting_page:
         return False
-    if not layout.paged:  # it can be cut only where the rules cut it, and a web page is seldom a pack
+    if not layout.paged:  # it can be cut only where the rules cut it
+        # Stored answers about HTML have no starts, and a further request would make each such set incomplete.
         return len(papers) > 1 and layout.source.media_type != "text/html"
     return len(papers) > 1 or (len(layout.pages) > WINDOW_PAGES and any(one.kind != "minutes" for one in papers))
 

@@ -247,7 +247,7 @@ def _kind_of_web_part(pages: Sequence[PageLayout]) -> SectionKind | None:
     The reader of a meeting's page tags its items, and the start of its minutes after its agenda.
     """
     blocks = [block for page in pages for block in blocks_in(page.items)]
-    if blocks and blocks[0].tag != "Document" and any(block.tag == "Item" for block in blocks):
+    if blocks and blocks[0].tag != "Document" and any(block.heads_meeting_row for block in blocks):
         return "front_sheet"
     if blocks and _MINUTES_HEADING.fullmatch(blocks[0].text.strip(" :")):
         return "minutes"

@@ -31,7 +31,7 @@ def _missing_papers(papers: Sequence[Paper], agenda: Listing) -> Iterator[Notice
     A meeting's web page only links to its papers, although it may hold its own minutes.
     """
     main = [paper for paper in papers if paper.kind in ("report", "minutes")]
-    if not (main and agenda.promised) or any(block.tag == "Item" for block in papers[0].blocks):
+    if not (main and agenda.promised) or any(block.heads_meeting_row for block in papers[0].blocks):
         return
     found = {number_key(paper.agenda_item) for paper in papers if paper.agenda_item}
     found |= {key.rstrip(ascii_lowercase).partition(".")[0] for key in found}  # a sub-item's paper is its item's too

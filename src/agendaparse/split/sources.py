@@ -33,6 +33,8 @@ def unmarked_starts(layout: DocumentLayout) -> list[Start]:
     """
     if layout.interleaved:
         return []
+    if layout.source.is_meeting_page and not layout.paged:
+        return list(_minutes_of_meeting_page(layout.pages))
     if not layout.paged:
         return list(_with_marks_in_text(_starts_in_text(layout), layout.pages))
     bookmarks = corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
@@ -156,17 +158,21 @@ def _by_source(starts: Sequence[Start]) -> tuple[list[Start], list[Start]]:
     return bookmarks, [start for start in starts if start.source != "outline"]
 
 
+def _minutes_of_meeting_page(pages: Sequence[PageLayout]) -> Iterator[Start]:
+    """The start of the minutes, which the reader tags. A meeting page holds no other papers."""
+    for page in pages:
+        for index, item in enumerate(page.items):
+            if any(block.tag == "Document" for block in blocks_in([item])):
+                yield Start(page.number, "markup", index=index)
+
+
 def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:
-    """Add the stamps that a conversion left, and a web page's markup. A stamp and its title block are one start."""
+    """Add the stamps that a conversion left. A stamp and its title block are one start."""
     lines = Lines(pages, has_breaks=False)
     last = 0
     found = {start.place: start for start in (*scored, *stamp_starts(pages, needs_heading=True))}
-    if any(block.tag == "Item" for block in blocks_in(lines.items)):  # a meeting page holds no other papers
-        found = {}
-    for at, (item, (page, index)) in enumerate(zip(lines.items, lines.places, strict=True)):
-        if any(block.tag == "Document" for block in blocks_in([item])):
-            yield Start(page.number, "markup", index=index)
-        elif (start := found.get((page.number, index))) and (start.kind or lines.has_text(last, at)):
+    for at, (page, index) in enumerate(lines.places):
+        if (start := found.get((page.number, index))) and (start.kind or lines.has_text(last, at)):
             yield start
             last = at
 

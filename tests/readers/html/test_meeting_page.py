@@ -254,3 +254,24 @@ def test_the_markup_decides_the_papers_whatever_the_heading(heading: str, draft:
     pack = agendaparse.parse(page)
     assert [section.kind for section in pack.sections] == ["front_sheet", "minutes"]
     assert [(len(pack.agenda), len(one.items), one.draft) for one in pack.minutes] == [(3, 3, draft)]
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        "|**No.**|**Title**|\n|-|-|\n|1|Fees|\n|2|Replies|",
+        "|**No.**|**Title**|\n|-|-|\n|1|[Fees](fees.pdf)|\n|2|[Replies](replies.pdf)|",
+        "|**Item**|**Title**|**Decision**|\n|-|-|-|\n|1|**Fees**|Raised|\n|2|**Rents**|Frozen|",
+        "|**No.**|**Item**|\n|-|-|\n|1|Fees<br>Decision: raised|\n|2|Rents<br>Decision: frozen|",
+    ],
+)
+@pytest.mark.parametrize("titles", [["Pier Lamps"], ["Pier Lamps", "Kiosk Rents"]])
+def test_a_numbered_table_in_a_report_makes_no_meeting_page(table: str, titles: list[str]) -> None:
+    report = (
+        "**Report to:** Cabinet\n\n**Date:** 4 June 2030\n\n**Title:** {}\n\n**Report of:** Town Clerk\n\n"
+        "## Recommendation\n\nThat the plan be approved.\n\n## Background\n\nIt was last seen in May.\n\n{}\n\n"
+    )
+    pack = agendaparse.parse_text("".join(report.format(title, table) for title in titles))
+    assert [one.title for one in pack.reports] == titles
+    assert not pack.agenda
+    assert not pack.minutes

@@ -188,9 +188,10 @@ class EntryClassifier:
     def _is_listed_row(self, index: int) -> bool:
         """Whether an entry is an item on a saved meeting page. The heading of a part has no text under it."""
         entry = self.entries[index]
-        if entry.tag != "Item" or entry.label is not None or entry.text.endswith(":"):
+        if not entry.heads_meeting_row or entry.label is not None or entry.text.endswith(":"):
             return False
-        return not names_part(entry) or any(below.tag != "Item" for below in self.entries[index + 1 : index + 2])
+        has_text = any(not below.heads_meeting_row for below in self.entries[index + 1 : index + 2])
+        return has_text or not names_part(entry)
 
     def _is_exclusion_item(self, index: int) -> bool:
         """Whether "Exclusion of Press and Public" is an unnumbered item, and not the heading of the closed part."""
@@ -360,7 +361,7 @@ class EntryClassifier:
             return False
         if entry.position.follows_in_row or (entry.label is not None and parse_lone_number(entry.label) is None):
             return True
-        is_only_row = self.first == self.last and last.tag == "Item"  # of a meeting page, with no other to compare
+        is_only_row = self.first == self.last and last.heads_meeting_row  # with no other to compare
         return not self.titles.left_of(entry, self.item or last) and (is_only_row or self.titles.belongs(index))
 
     def _is_date_of_next_meeting(self, index: int) -> bool:

@@ -56,7 +56,7 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
     `breaks` are the positions of headings after which the numbers may restart.
     """
     numbers = list(_leading_numbers(entries, start))
-    listed = [(index, number) for index, number in numbers if entries[index].tag == "Item"]  # on a saved meeting page
+    listed = [(index, number) for index, number in numbers if entries[index].heads_meeting_row]
     return _weighted(entries, _numbered(entries, listed or numbers), breaks)
 
 

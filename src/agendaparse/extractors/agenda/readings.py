@@ -157,7 +157,7 @@ def _is_enough(
     if len(series) != 1:
         return bool(series)
     only = series[0]
-    if entries[only.index].tag == "Item":  # a row of a meeting page
+    if entries[only.index].heads_meeting_row:
         return True
     under_heading = heading is not None and heading < only.index and not only.shape.startswith("(")
     return (

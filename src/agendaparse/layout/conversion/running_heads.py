@@ -50,7 +50,7 @@ def take_running_heads(found: FoundFurniture, wording: Wording) -> None:
 
 def _may_be_head(block: Block) -> bool:
     text = block.text
-    if block.label is not None or block.tag == "Item" or len(text) < MIN_CHARS or _PRICE.search(text):
+    if block.label is not None or block.heads_meeting_row or len(text) < MIN_CHARS or _PRICE.search(text):
         return False
     return len(text.split()) <= MAX_WORDS and not ends_clause(text)
 

@@ -42,11 +42,16 @@ def read_item_table(table: HtmlElement, read_cell: CellReader) -> list[ItemRow]:
     header = list(map(cell_text, rows[0])) if rows else []
     has_header = len(header) > 1 and bool(_NUMBER_HEADER.fullmatch(header[0]) and _ITEM_HEADER.fullmatch(header[1]))
     body = [row for row in rows if not all(cell.tag == "th" for cell in row[:2]) or len(row) == 1]
-    if "mgitem" in f"{table.get('class')} {table.get('id')}".lower():  # Modern.gov names the table
+    if is_named_table(table):
         return _read_named_table(body, read_cell)
     if has_header and _MINUTES_HEADER.fullmatch(header[-1]):
         return _read_minutes_table([row for row in body if len(row) == len(header)], read_cell)
     return _read_unnamed_table([row for row in body if len(row) == 2], read_cell, has_header)
+
+
+def is_named_table(table: HtmlElement) -> bool:
+    """Whether Modern.gov names a table as its table of items."""
+    return "mgitem" in f"{table.get('class')} {table.get('id')}".lower()
 
 
 def _read_named_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellReader) -> list[ItemRow]:
@@ -62,7 +67,7 @@ def _read_named_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellRead
 
 
 def _read_unnamed_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellReader, headed: bool) -> list[ItemRow]:
-    """Numbered rows are items if the table has their header, minutes, or links to papers."""
+    """Numbered rows are items if the table has minutes or links to papers. Any list may be headed "No. | Title"."""
     numbers = _numbers(rows)
     if len(numbers) < 2:
         return []
@@ -70,7 +75,8 @@ def _read_unnamed_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellRe
     items = [_read_row(*row) for row in zip(numbers, contents, rows, strict=True)]
     has_papers = any(FILE_SIZE.search(part.text) for content in contents for part in content[1:])
     has_minutes = any(item.minutes or item.decision for item in items)
-    return items if has_minutes or ((headed or has_papers) and any(numbers)) else []
+    has_links = headed and any(item.documents for item in items)
+    return items if has_minutes or ((has_links or has_papers) and any(numbers)) else []
 
 
 def _read_minutes_table(rows: Sequence[Sequence[HtmlElement]], read_cell: CellReader) -> list[ItemRow]:

@@ -16,6 +16,7 @@ from agendaparse.readers.html.elements import mark_menus_after_items
 from agendaparse.readers.html.flow import HtmlFlow
 from agendaparse.readers.html.inline import unescaped
 from agendaparse.readers.html.item_page import as_meeting_page
+from agendaparse.readers.html.item_table import is_named_table
 from agendaparse.readers.html.links import base_url, page_url, resolved
 from agendaparse.readers.html.nesting import MAX_DEPTH, flatten
 from agendaparse.readers.html.positioned import read_positioned
@@ -70,7 +71,7 @@ def read_html(text: str) -> Document:
     mark_menus_after_items(root)
     content = as_meeting_page(_content(root))
     flow = HtmlFlow(content)
-    if flow.meeting.took_names_from_paper(flow.items):
+    if flow.meeting.is_ordinary_paper(flow.items) and not any(map(is_named_table, content.iter("table"))):
         flow = HtmlFlow(content, is_paper=True)
     document.items = [*flow.items, *flow.meeting.minutes(flow.items)]
     document.item_links = [

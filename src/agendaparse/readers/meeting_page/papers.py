@@ -16,6 +16,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.meeting_page.rows import ItemRow
+from agendaparse.readers.meeting_page.site import holds_paper
 from agendaparse.utils.plurals import plural
 
 ITEM_LEVEL = 3  # the heading level of items
@@ -48,11 +49,13 @@ class MeetingPage:
         rows: Its items.
         attendees: Who attended.
         header_length: How many blocks and tables come before its first item; None until one is found.
+        row_positions: The positions of the blocks and tables that its items gave.
     """
 
     rows: list[ItemRow] = field(default_factory=list)
     attendees: list[ListedAttendee] = field(default_factory=list)
     header_length: int | None = None
+    row_positions: set[int] = field(default_factory=set)
 
     def add_items(self, rows: Sequence[ItemRow], position: int) -> list[Item]:
         """Record the rows of an item table that follows `position` blocks and tables, and return their agenda."""
@@ -61,14 +64,19 @@ class MeetingPage:
             self.header_length = position
         has_minutes = any(row.minutes for row in rows)
         agenda = [row for row in rows if not (has_minutes and _is_note(row))]
-        return [item for row in agenda for item in _under_title(row, row.description)]
+        items = [item for row in agenda for item in _under_title(row, row.description)]
+        self.row_positions.update(range(position, position + len(items)))
+        return items
 
-    def took_names_from_paper(self, page: Sequence[Item]) -> bool:
-        """Whether its tables of names belong to an ordinary paper, and should have stayed where they were.
+    def is_ordinary_paper(self, page: Sequence[Item]) -> bool:
+        """Whether its tables of items or names belong to a paper or a pack, and should have stayed where they were.
 
-        A meeting page without a table of items only says who was present. A paper has numbered text or decisions.
+        Around the items of a meeting page there is only its site. Without items it only says who was present, whereas
+        a paper has numbered text or decisions.
         """
-        if self.rows or not self.attendees:
+        if self.rows:
+            return holds_paper([item for at, item in enumerate(page) if at not in self.row_positions])
+        if not self.attendees:
             return False
         if not any(attendee.status in ("Present", "Apologies") for attendee in self.attendees):
             return True

@@ -12,7 +12,6 @@ from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.sentences import is_finished
 
-ITEM_TAG = "Item"  # the HTML reader's tag for the title in a row of the table of items
 LISTED_ITEM = Role(RoleName.ITEM, "a row in the page's table of items")
 
 _NOTICE = regex.compile(  # the title of a row that advises the reader
@@ -23,11 +22,11 @@ _NOTICE = regex.compile(  # the title of a row that advises the reader
 
 def mark_listed_items(blocks: Sequence[Block]) -> None:
     """Mark the rows of the table of items as item headings, or as group headings if they only divide the table."""
-    has_numbers = any(block.label for block in blocks if block.tag == ITEM_TAG)
+    has_numbers = any(block.label for block in blocks if block.heads_meeting_row)
     for block, below in zip_longest(blocks, blocks[1:]):
-        if block.tag != ITEM_TAG or (not block.label and _is_note(block.text)):
+        if not block.heads_meeting_row or (not block.label and _is_note(block.text)):
             continue
-        is_empty = below is None or below.tag == ITEM_TAG
+        is_empty = below is None or below.heads_meeting_row
         if not block.label and is_empty and (has_numbers or GROUP_HEADING.match(block.text)):
             block.set_role(Role(RoleName.GROUP_HEADING, "an empty row without a number in the table of items"))
             continue
