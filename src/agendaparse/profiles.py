@@ -18,7 +18,7 @@ from pydantic import AfterValidator, BaseModel, ConfigDict, Field, ValidationErr
 
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar.listed import MAX_HEADING_CHARS
-from agendaparse.grammar.names.titles import MEMBER_TITLE_WORDS
+from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary

@@ -7,12 +7,21 @@ from pathlib import Path
 import pytest
 
 import agendaparse
+from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WORDS, LOST_WORDS, REJECTED_WORDS
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE_NOUNS
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.person import find_people, post_kind
-from agendaparse.grammar.names.words import CHAIR_WORDS, COMMON_HONORIFICS, HONORIFICS, SHORT_HONORIFICS, STAFF_POSTS
+from agendaparse.grammar.names.words import (
+    CHAIR_WORDS,
+    COMMON_HONORIFICS,
+    HONORIFICS,
+    MEMBER_TITLES,
+    SHORT_HONORIFICS,
+    STAFF_POSTS,
+)
+from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.sentences import first_sentence
 
 MINUTES = """# Elmbury District Council
@@ -73,6 +82,45 @@ def test_common_honorific(title):
     assert names == [f"{title.title()} {surname}" for surname in ("Fir", "Ash", "Elm")]
 
 
+@pytest.mark.sweep(every=5)
+@pytest.mark.parametrize("title", MEMBER_TITLES)
+def test_member_title(title):
+    (minutes,) = parse(MINUTES, title=title).minutes
+    (declaration,), (motion,) = minutes.items[0].declarations, minutes.items[1].motions
+    assert len(minutes.attendance) == 3
+    assert [person.name for person in (declaration.person, motion.proposer, motion.seconder)] == ["Fir", "Ash", "Elm"]
+    assert len(parse(AGENDA.replace("Councillors", MEMBER_TITLES[title])).membership) == 3
+    for label in ("Portfolio Holder", "Cabinet Member", "Lead Member"):
+        assert read_label(f"{label} {title} Ash").value == f"{title} Ash"
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The motion was {}.",
+        "The proposal was narrowly {}.",
+        "Cllr Ash moved, seconded by Cllr Elm, that the pier be let, but this was {}.",
+        "The Mayor declared that the motion had been {}.",
+        "The motion was declared “{}”.",
+    ],
+)
+def test_every_outcome(sentence):
+    lost = (*DEFEATED_WORDS, *REJECTED_WORDS, "unsuccessful", "not approved")
+    expected = dict.fromkeys(lost, "lost") | dict.fromkeys(CARRIED_WORDS, "carried")
+    assert {word: result.outcome for word in expected for result in find_results(sentence.format(word))} == expected
+
+
+@pytest.mark.parametrize("score", ["2-4", "(2:4)", "2/4", "by 4 votes to 2"])
+def test_every_word_for_lost_keeps_its_counts(score):
+    for word in LOST_WORDS:
+        (result,) = find_results(f"Motion {word} {score}.")
+        assert (result.outcome, result.vote.counts) == ("lost", {"ayes": 2, "noes": 4})
+
+
+def test_an_everyday_word_alone_shows_no_vote():
+    assert not find_results("The Clerk applied for a grant. It was rejected. The bid failed.")
+
+
 def test_every_honorific_starts_a_name():
     for title in map(str.title, HONORIFICS):
         assert [one.name for one in find_people(f"a talk by {title} Ann Ash followed")] == [f"{title} Ann Ash"]
@@ -113,3 +161,42 @@ def test_no_module_has_its_own_copy_of_a_list():
     sources = Path(agendaparse.__file__).parent.rglob("*.py")
     found = {path.name for path in sources if any(spelt_out(path.read_text("utf8")))}
     assert found == {"nouns.py", "words.py", "paper_words.py"}  # the weights for kinds of paper are fitted to the last
+
+
+OWN_SYNONYM = re.compile(
+    r"""\b(?:cllrs?|defeated|negatived)\b                               # never more than a synonym
+    | \|\s*councillors?\b | \bcouncillors?\??\s*\| | \bcarried\s*\|\s*lost\b  # alternatives of a pattern""",
+    re.IGNORECASE | re.VERBOSE,
+)
+MAY_SPELL_OUT = {
+    "grammar/names/words.py", "grammar/debates/outcome_words.py",  # the vocabularies
+    "grammar/meetings/paper_words.py",  # features with fitted weights
+    "grammar/names/person.py", "readers/scan/misreadings.py", "readers/scan/postprocess.py",  # misprints of "Cllr"
+    "corrections/decisions.py", "matching/titles.py",  # stop words
+    "readers/meeting_page/site.py",  # a menu of a web site
+    "models/common.py", "pipeline/single_part.py",  # examples for the user
+}  # fmt: skip
+
+
+def has_own_synonym(source):
+    """Whether a title or an outcome is spelt out in a string, other than a docstring or a pattern's comment."""
+    if not OWN_SYNONYM.search(re.sub(r"\s# .*|\\[bs]", " ", source)):
+        return False
+    nodes = list(ast.walk(ast.parse(source)))
+    docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
+    texts = (str(node.value) for node in nodes if isinstance(node, ast.Constant) and node not in docstrings)
+    return any(OWN_SYNONYM.search(re.sub(r"\s# .*|\\[bs]", " ", text)) for text in texts)
+
+
+def test_a_synonym_is_found():
+    assert has_own_synonym('line.startswith("CLLR")')
+    assert has_own_synonym(r'LOST = r"\bdefeated"')
+    assert has_own_synonym('WHO = "members|councillors"')
+    assert not has_own_synonym('"""Read Cllr Ash."""')
+
+
+def test_titles_and_outcomes_come_from_their_vocabularies():
+    """Use the parts of patterns in `grammar/names/titles.py` and `grammar/debates/outcome_words.py`."""
+    package = Path(agendaparse.__file__).parent
+    found = (path for path in package.rglob("*.py") if has_own_synonym(path.read_text("utf8")))
+    assert {path.relative_to(package).as_posix() for path in found} == MAY_SPELL_OUT

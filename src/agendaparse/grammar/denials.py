@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.text import contains_any
 
 MAX_CLAUSE_CHARS = 120  # searched before the word
@@ -19,7 +20,7 @@ _DENIAL = regex.compile(
       | \b(?:declined|refused|failed|unable|unwilling)\sto
       | \b(?:denied|incorrect|untrue|not\strue)\s(?:having|that(?:\s{_SUBJECT_WORD}){{1,4}})
       | \b(?:nobody|no[\s-]one)(?:\s(?:else|present))? (?:\s(?:was\s)?\p{{L}}{{2,12}}\sto)?
-      | \bno\s(?:other\s)?(?:members?|councillors?|cllrs?)(?:\s(?:present))?
+      | \bno\s(?:other\s)?(?:members?|{ANY_CLLR})(?:\s(?:present))?
       | \b(?:none|neither)(?:\sof(?:\s{_SUBJECT_WORD}){{1,4}})?(?=\s{_AUXILIARY}\s|\s(?-i:\p{{Ll}}))
       | (?:\bneither(?:\s{_SUBJECT_WORD}){{1,5}}\s|(?:^|[,;]\s))nor(?:\s{_SUBJECT_WORD}){{1,4}} | \b(?:neither|nor)
       | (?<!\b(?:{_AUXILIARY}|with|\p{{L}}{{2,20}}ing|to\s\p{{L}}{{2,12}})\s) \b(?:(?-i:[Nn]o)(?![.\s]*\d)|nothing)

@@ -18,7 +18,7 @@ from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.meetings.venues import PLACE_WORDS, is_place
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.person import HONORIFIC, has_name_words
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS, SHORT_CLLR
 from agendaparse.grammar.names.words import PARTICLES
 from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.reports.labels import label_field
@@ -44,7 +44,7 @@ _SECOND_FIELD = regex.compile(r"\w \p{L}{3,20}+(?<!(?i:ward|division)s?): ")  # 
 _COMMON_TITLE = regex.compile(rf"\b{ANY_TITLE}\b", regex.IGNORECASE)
 _WORD = regex.compile(r"\p{L}{3}")
 _PAPER_LETTER = regex.compile(r"(?:document|paper|enclosure|report|item)\s+(?:\p{L}|\d{1,3})", regex.IGNORECASE)
-_ADDRESSEES = regex.compile(r"(?:(?:to|all|the)\s+){0,3}(?:members|councillors)\s+of\s", regex.IGNORECASE)
+_ADDRESSEES = regex.compile(rf"(?:(?:to|all|the)\s+){{0,3}}(?:members|{CLLRS})\s+of\s", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
 _NEVER_A_BUILDING = regex.compile(
@@ -53,8 +53,8 @@ _NEVER_A_BUILDING = regex.compile(
 _SERVICE = regex.compile(r"(?i)\w{4}(?:ment|tion|ship|logy|(?:ance|ity)$)s?\b")  # "Enforcement", but not "Clement"
 _HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")
 _STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board" are surnames if they come last
-    r"""(?ix) \d | \b (?: absence | against | clerk | cllrs? | conservative | convener | enquiries | from | independent
-                       | labour | liberal | provost | (?:board|head|leader|mayor)(?=\s) ) \b"""
+    rf"""(?ix) \d | \b (?: absence | against | clerk | {SHORT_CLLR} | conservative | convener | enquiries | from
+                       | independent | labour | liberal | provost | (?:board|head|leader|mayor)(?=\s) ) \b"""
 )
 
 

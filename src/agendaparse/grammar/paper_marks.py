@@ -11,6 +11,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.label_words import LABELS, REPORT_OF, Field
@@ -78,8 +79,8 @@ _MARK = regex.compile(
         | (?:decision|resolution)\ ?:(?!\ (?:pending|required)) )                              # Decision: Approved
     | (?P<present>
           (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END}
-        | (?:members|councillors)\ in\ attendance{_LABEL_END}
-        | (?:councillors|cllrs)\b.+\ were\ present\.?$ )
+        | (?:members|{CLLRS})\ in\ attendance{_LABEL_END}
+        | {CLLRS}\b.+\ were\ present\.?$ )
     | (?P<sent> sent\ ?: )                                                                     # Sent: Monday
     | (?P<minutes_heading>
           (?!agenda,|(?:to|that|approv(?:e|al)|confirm(?:ation)?|matters)\b)
@@ -103,7 +104,7 @@ _RECOMMENDATION_STEMS = (
 )  # fmt: skip
 _STEMS = (  # a cheap test before `_MARK`
     "report", "paper", "briefing", "by", "author", "recommend", "asked", "invited", "requested", "deci", "action",
-    "resol", "agreed", "sent", "attend", "minute", "note", "record", "meeting", "councillors ", "cllrs",
+    "resol", "agreed", "sent", "attend", "minute", "note", "record", "meeting",
 )  # fmt: skip
 _MARK_OF_FIELD: dict[Field | None, Mark] = {"author": Mark.AUTHOR, "report_author": Mark.WRITER, "title": Mark.SUBJECT}
 _DECIDED_STEMS = ("ED", "was ")
@@ -113,7 +114,7 @@ _POST = regex.compile(r"(?<!lead |reporting )(?:officer|director)$", regex.I)
 _MINUTE_WORDING = regex.compile(
     rf"""^recommended\ (?:that|to)\b
     | \b(?:was|were)\ (?:noted|discussed|recommended)\b
-    | ^(?:the\ {MEETING_NOUN}|members|councillors)\ (?:considered|discussed|noted|heard)\b""",
+    | ^(?:the\ {MEETING_NOUN}|members|{CLLRS})\ (?:considered|discussed|noted|heard)\b""",
     regex.IX,
 )
 _NOT_IN_SUBJECT = frozenset(

@@ -14,7 +14,7 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
-from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, VICE
+from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR, CLLRS, VICE
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.paper_marks import Mark, marks_in, may_recommend
 from agendaparse.grammar.reports.labels import labels_responsible_officer, line_field, starts_with_report_of
@@ -49,7 +49,7 @@ _CLERK = regex.compile(r"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: t
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
         (?:to:?\ )?(?:(?:{MEETING_NOUN}|parish|town|voting)\ )?
-            (?:members(?:hip)?|councillors)(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_LABEL_END}
+            (?:members(?:hip)?|{CLLRS})(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_LABEL_END}
       | {CHAIR}{_LABEL_END}                         # Chair: Ann Ash
       | (?=.{{3,60}}(?:\(|[-–|]\ |\t){CHAIR}\b(?!\ of))  # Ann Ash (Chair)
     )""",
@@ -100,7 +100,7 @@ _RUN_IN_ITEM = regex.compile(r" 2[.)] ")
 _OFFICE = regex.compile(rf"(?i){VICE}?{CHAIR}")
 _LIST_PUNCTUATION = " •*-–."
 _BETWEEN_NAMES = regex.compile(r"[,;&]| and |\([^()]*\)")
-_MEMBERS_HEADER = regex.compile(r"(?i)\W{0,3}(?:name|member|councillor)s? ?[|\t].{0,40}\b(?:party|ward|role|group)\b")
+_MEMBERS_HEADER = regex.compile(rf"(?i)\W{{0,3}}(?:name|member|{CLLR})s? ?[|\t].{{0,40}}\b(?:party|ward|role|group)\b")
 
 
 class PartMark(NamedTuple):

@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.attendance.interests import BEFORE_BUSINESS, ItemMention, find_item_mentions
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.matching.titles import Terms, is_procedural, terms_of, words_only
 from agendaparse.models import Declaration, MinuteItem, Minutes
 from agendaparse.models.common import number_key, same_number
@@ -31,9 +32,9 @@ _REORDERED = regex.compile(r"(?i)\border\sof\s(?:the\s)?(?:business|agenda)|\bit
 _AGENDA_NUMBER = regex.compile(r"(?P<whole>[1-3]?\d)(?:\.\d\d?|[a-z]{1,4})?")  # 5, 5.2, 5a; not 2388 or 24/118
 _DIGITS = regex.compile(r"\d+")
 _END_OF_TITLE = regex.compile(  # the reason for the interest follows
-    r"""(?x) \b (?: as | because | since | being | that | by | due | s?he | they | his | her | which | [Ii]tem
-                  | Councillors? | Cllrs? | declared | and\s(?:left|withdrew|took|would|did|\p{Ll}+ed) ) \b
-    | [;¶)”] | \.(?:\s|$) | (?<=\p{L}{3})\s[-–—]\s"""
+    rf"""(?x) \b (?: as | because | since | being | that | by | due | s?he | they | his | her | which | [Ii]tem
+                  | {ANY_CLLR} | declared | and\s(?:left|withdrew|took|would|did|\p{{Ll}}+ed) ) \b
+    | [;¶)”] | \.(?:\s|$) | (?<=\p{{L}}{{3}})\s[-–—]\s"""
 )
 _FILLERS = terms_of("above application below concerning discussion minute regard regarding relating relation respect")
 

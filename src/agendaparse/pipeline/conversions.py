@@ -8,12 +8,13 @@ from agendaparse.document import Item, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.titles import CLLR
 
 MAX_WORDS = 40  # in the heading of a paper
 MAX_TIME_GAP_CHARS = 5  # between a date and its time: ", at "
 
 _BEFORE_CAPITAL = regex.compile(r"\s+(?=\p{Lu})")
-_COUNCILLORS = regex.compile(r"(?<= )(?:Councillor|Cllr)\b.*")
+_COUNCILLORS = regex.compile(rf"(?<= ){CLLR}\b.*")
 _BEFORE_LABEL = regex.compile(r"(?<=[\p{L}\d]) (?=\p{Lu}\p{Ll}+(?: (?:for|by|on|of|date))?: )")  # " Despatched: "
 
 

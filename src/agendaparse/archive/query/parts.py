@@ -15,6 +15,7 @@ from typing import NamedTuple
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME
 from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.models.common import number_key
@@ -40,7 +41,7 @@ _HEADING = regex.compile(
     rf"""(?mx) (?: ^ | (?<= \p{{Ll}}{{3}}\.\  ) ) (?= \p{{Lu}} ) {_NO_SUBJECT}
     (?: [^.\n]{{4,101}}+ (?<! [:;,”] ) $                            # a short line, perhaps joined to the one above
       | (?: [^\s.:]{{1,30}}+ \  ){{0,6}}? [^\s.:]{{1,30}}+ (?= :\s | \ [-–—]\s ) )  # "Bus shelter – The roof leaks."
-    (?<! (?i: carried | lost | resolved | agreed | unanimously | that | follows | following | \bto | was | were ) )"""
+    (?<! (?i: {PLAIN_OUTCOME} | resolved | agreed | unanimously | that | follows | following | \bto | was | were ) )"""
 )
 _END_OF_SENTENCE = regex.compile(rf"(?<!\b(?:{SHORT_TITLE}|\p{{Lu}}))[.?!]\ ")
 _ROMAN = regex.compile(r"[ivx]+")

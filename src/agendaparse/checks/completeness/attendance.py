@@ -17,7 +17,16 @@ from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.meetings.web_pages import is_meeting_page_heading
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.cells import is_description
-from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, PRESIDER, VICE, VICE_CHAIR_MARK
+from agendaparse.grammar.names.titles import (
+    ANY_CLLR,
+    CHAIR,
+    CIVIC_HEAD,
+    CLLRS,
+    PRESIDER,
+    SHORT_CLLR,
+    VICE,
+    VICE_CHAIR_MARK,
+)
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import folded_words, words_in
 from agendaparse.models import Diagnostic, Minutes, Person
@@ -37,7 +46,7 @@ _CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sente
     rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s) ) (?: {CHAIR} | (?P<civic>{CIVIC_HEAD}) ) \b
     (?! \s of \s (?!the\s{OWN_BODY}) | \s \p{{Ll}}{{3,}} (?<=\bthe\s\w+\s(?-i:\p{{Ll}}+ed)) \b )"""
 )
-_TITLE_OR_LIST = regex.compile(r"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|councillors|apolog)")
+_TITLE_OR_LIST = regex.compile(rf"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|{CLLRS}|apolog)")
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
@@ -45,9 +54,9 @@ _FULL_NAME = regex.compile(
 _ABSENCE_LINE = regex.compile(r"^(?:apolog|absent|regrets).*", regex.IGNORECASE | regex.MULTILINE)
 _ABSENCE_TITLE = regex.compile(r"(?:to\s[\p{L} ]{3,30})?apolog\w+(?:\s(?:for|of)\sabsence)?\W*", regex.IGNORECASE)
 _COUNCILLOR = regex.compile(
-    r"""
-    \b(?:Councillors?|Cllrs?\.?|COUNCILLORS?|Alderman|Bailie)\s    # Councillor
-    ((?:\p{Lu}[\p{L}’'.-]{0,30}\ ?){1,4}+)                         # A. Brook
+    rf"""
+    \b(?=\p{{Lu}})(?i:{ANY_CLLR}|{SHORT_CLLR}\.)\s                 # Councillor
+    ((?:\p{{Lu}}[\p{{L}}’'.-]{{0,30}}\ ?){{1,4}}+)                 # A. Brook
     (?!(?:will|would)\b)                                           # but not in a remark on later meetings
     """,
     regex.VERBOSE,

@@ -27,6 +27,7 @@ from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
@@ -63,21 +64,21 @@ _THAT_CLAUSE = regex.compile(
     regex.VERBOSE,
 )
 _DECLARATION = regex.compile(
-    r"""
-    (?:Councillor|Cllr)s?\.?\ \p{Lu}[^.]{0,120}?                            # Councillor Brook
-    \b(?:declared|disclosed)\ (?:an?|his|her|their)\ [\w ,-]{0,40}interest  # declared a personal interest
+    rf"""
+    {ANY_CLLR}\.?\ \p{{Lu}}[^.]{{0,120}}?                                     # Councillor Brook
+    \b(?:declared|disclosed)\ (?:an?|his|her|their)\ [\w ,-]{{0,40}}interest  # declared a personal interest
     """,
     regex.VERBOSE,
 )
 _APPLICATION_OUTCOME = regex.compile(r"\b(?:grant|refus|approv|permit|permission (?:be|is)\b)", regex.IGNORECASE)
 _NOT_IN_RESOLUTION = regex.compile(
-    r"""(?=[\d.MmR]|.\ R) (?:                                                   # a quick test of the first character
-      (?<!^)\b\d{1,3}\.?\ (?:\p{Lu}{2,}\ ){2}\p{Lu}{2}                          # 10. DISPOSAL OF LAND
+    rf"""(?=[\d.MmR]|.\ R) (?:                                                   # a quick test of the first character
+      (?<!^)\b\d{{1,3}}\.?\ (?:\p{{Lu}}{{2,}}\ ){{2}}\p{{Lu}}{{2}}              # 10. DISPOSAL OF LAND
     | .(?<!IT|IT\ BE|FURTHER)\ RESOLVED\b                                       # the next decision
     | \b[Mm]eeting\ (?:closed|ended|concluded|finished|terminated)\ at\b        # The meeting closed at
     | \bReasons?\ for\ (?:the\ )?[Dd]ecisions?\b
     | \.\ \(?(?:At\ this\ point|Voting|The\ Chair\w*\ (?:thanked|then))\b       # At this point Cllr Brook left
-    | \.\ \(?(?:Councillor|Cllr)\ [^.]{3,40}\ (?:left|returned|requested|asked|abstained|voted)\b
+    | \.\ \(?{CLLR}\.?\ [^.]{{3,40}}\ (?:left|returned|requested|asked|abstained|voted)\b
     )""",
     regex.VERBOSE,
 )

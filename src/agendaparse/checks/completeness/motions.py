@@ -11,10 +11,12 @@ from agendaparse.checks.completeness.printed import Blocks, count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.move_cues import MoveCue, find_seconder_cues
+from agendaparse.grammar.debates.outcome_words import CARRIED, PLAIN_OUTCOME, PLAIN_OUTCOME_WORDS
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.voters import casts_no_vote
 from agendaparse.grammar.names.attendees import is_formal, people_listed, surname
 from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLR, CLLRS
 from agendaparse.grammar.text import contains_any, words_in
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Diagnostic, MinuteItem, Minutes, Motion, VoteSide
@@ -29,9 +31,9 @@ MIN_READ_SHARE = 0.75  # of the cues
 _TICKS = frozenset("✓✔√")
 _VOTE_WORDS = ("vot", "against", "abst", "noes", "in favo", "for the motion", "for the amendment")
 _NAME_AFTER = regex.compile(
-    r"""
-    (?:\ by)? [\s:.–(-]{1,4} (?<![.]\s)
-    (?:(?:Cllr|Councillor)\b\W{0,4})?+ \p{Lu}  # seconded by Councillor Brook, but not a blank after "Councillor"
+    rf"""
+    (?:\ by)? [\s:.–(-]{{1,4}} (?<![.]\s)
+    (?:{CLLR}\b\W{{0,4}})?+ \p{{Lu}}  # seconded by Councillor Brook, but not a blank after "Councillor"
     """,
     regex.VERBOSE,
 )
@@ -46,20 +48,20 @@ _SECONDER_IN_BRACKETS = regex.compile(r"(?<=\p{L}\ )\(second(?:er|ed)?\)", regex
 _NAMED_MOVER = regex.compile(r"\b(?i:proposed|moved):?\ (?:\p{Ll}{2}\ )?\p{Lu}")  # proposed by Brook
 _CHAIR_LABEL = regex.compile(r"\bin\ the\ chair\b", regex.IGNORECASE)
 _OUTCOME = regex.compile(
-    r"""
-      \b(?:CARRIED|LOST)\b
-    | \b(?:motion|amendment|proposal|proposition)\ (?:was\ )?(?:\w+\ ){0,2}(?:carried|lost|defeated|fell)\b(?!\ out)
+    rf"""
+      \b(?=\p{{Lu}}{{2}}){PLAIN_OUTCOME}\b
+    | \b(?:motion|amendment|proposal|proposition)\ (?:was\ )?(?:\w+\ ){{0,2}}(?:{PLAIN_OUTCOME}|fell)\b(?!\ out)
     """,
     regex.VERBOSE,
 )
 _COUNTED_VOTE = regex.compile(
-    r"""
-      (?<![£\d][.,]|£)\b\d{1,3}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b    # by 9 votes to 1
-    | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{1,4}\d{1,3}\b(?![.,/]\d) # Against: 4
-    | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken     # A recorded vote was taken
-    | \b\d{1,3}\ (?:members|councillors)\ (?:voted|voting)\b                         # 12 members voted for
+    rf"""
+      (?<![£\d][.,]|£)\b\d{{1,3}}\ (?:votes?\ (?:for|to|in\ favour|against)|against|abstentions?)\b  # by 9 votes to 1
+    | \b(?:against|abstain(?:ed|ing)?|abstentions?|noes)[ :(–-]{{1,4}}\d{{1,3}}\b(?![.,/]\d)  # Against: 4
+    | \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ taken             # A recorded vote was taken
+    | \b\d{{1,3}}\ (?:members|{CLLRS})\ (?:voted|voting)\b                                   # 12 members voted for
     | \b(?:three|four|five|six|seven|eight|nine|ten)\ (?:were\ |voted\ )?in\ favou?r\b(?!\ of)  # six were in favour
-    | \bfor\ the\ (?:motion|amendment)[ :(–-]{1,4}\d{1,3}\b                          # For the motion (12)
+    | \bfor\ the\ (?:motion|amendment)[ :(–-]{{1,4}}\d{{1,3}}\b                              # For the motion (12)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -71,18 +73,18 @@ _VOTES_AGAINST = regex.compile(  # printed once for each vote
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NAMED_VOTE = regex.compile(
-    r"""
+    rf"""
       \b(?:recorded|named|roll[ -]call)\ vote\ (?:was|being|having\ been)\ (?:taken|held|called|requested)
-    | ^(?:those\ )?(?:voting\ )?against(?:\ the\ \w+)?[ :(–\d)-]{1,10}(?:councillor|cllr|mr)
+    | ^(?:those\ )?(?:voting\ )?against(?:\ the\ \w+)?[ :(–\d)-]{{1,10}}(?:{ANY_CLLR}|mr)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _TALLY = regex.compile(
-    r"""
-      \b(\d{1,3})\ (?:(?:votes?|members?|councillors?)\ )?(?:having\ |who\ )?     # 8 members having voted for
+    rf"""
+      \b(\d{{1,3}})\ (?:(?:votes?|members?|{ANY_CLLR})\ )?(?:having\ |who\ )?       # 8 members having voted for
         (?:voted\ |voting\ |cast\ )?(?:for|against|in\ favour|abst\w+)\b
-    | \bby\ (\d{1,3})\ votes\ to\ (\d{1,3})\b                                    # by 9 votes to 1
-    | \b(?:for|against|abst\w+|in\ favour)(?:\ the\ \w+)?\ ?[:(–-]\ ?(\d{1,3})\b  # For the motion (12)
+    | \bby\ (\d{{1,3}})\ votes\ to\ (\d{{1,3}})\b                                   # by 9 votes to 1
+    | \b(?:for|against|abst\w+|in\ favour)(?:\ the\ \w+)?\ ?[:(–-]\ ?(\d{{1,3}})\b  # For the motion (12)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -91,9 +93,7 @@ _SIDE_LABEL = regex.compile(
 )
 _STATEMENT = regex.compile(r"\s(?:\p{Ll}+ed|the|was|were|did|left|said|spoke|took)\b(?![^()]{0,80}\))")
 # These assume no sentence around them, so they are only compared with the totals of a set of minutes.
-_ANY_CARRIED = regex.compile(
-    r"\bCARRIED\b|\bCarried\b(?!\ (?i:forward|out|over))|(?i:\bmotion\ (?:was\ )?(?:carried|passed|adopted|approved))"
-)
+_ANY_CARRIED = regex.compile(rf"\bCARRIED\b|\bCarried\b(?!\ (?i:forward|out|over))|(?i:\bmotion\ (?:was\ )?{CARRIED})")
 _ANY_AYES = regex.compile(r"^(?:yeas?|ayes?|(?:voting\ )?in\ favou?r)\ ?[:(–\t-]", regex.IGNORECASE)
 
 
@@ -168,7 +168,7 @@ def _check_missing_outcomes(item: MinuteItem, texts: Sequence[str]) -> Iterator[
     if not undecided:
         return
     decided = len(item.motions) - len(undecided)
-    cues = count_cues(_OUTCOME, texts, ("carried", "lost", "defeated", "fell"))
+    cues = count_cues(_OUTCOME, texts, (*PLAIN_OUTCOME_WORDS, "fell"))
     # A motion can be overtaken by an amendment, but a seconded amendment is put to the vote first.
     open_amendment = any(motion.kind == "amendment" and motion.seconder for motion in undecided)
     if cues > decided or (open_amendment and _sides(item)):
@@ -204,7 +204,7 @@ def _sides_of(motion: Motion) -> tuple[VoteSide, ...]:
 
 def _is_declared(text: str) -> bool:
     """Whether a paragraph is only "Carried" or "Lost". A plain "Agreed" needs no motion."""
-    return contains_any(text.lower(), ("carried", "lost", "defeated")) and is_outcome_line(text)
+    return contains_any(text.lower(), PLAIN_OUTCOME_WORDS) and is_outcome_line(text)
 
 
 def _check_counts(item: MinuteItem, voting: Sequence[str]) -> Diagnostic | None:

@@ -8,6 +8,7 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.models import AgendaPack, Diagnostic, Section
 from agendaparse.utils.plurals import plural
@@ -28,10 +29,10 @@ _MEETING_WORD = regex.compile(
 )
 _PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
 _PROCEEDINGS = regex.compile(
-    r"""
+    rf"""
       \bCARRIED\b | ^Carried\W*$
-    | (?i:seconded(?<!\b(?:be|to)\b.{8,88})\ by)\s\p{Lu}                     # but not "to be seconded by"
-    | ^(?i:(?:members\ |councillors\ )?present)\ ?(?::|$)                   # Members present:
+    | (?i:seconded(?<!\b(?:be|to)\b.{{8,88}})\ by)\s\p{{Lu}}                 # but not "to be seconded by"
+    | ^(?i:(?:members\ |{CLLRS}\ )?present)\ ?(?::|$)                        # Members present:
     | \b(?i:meeting\ (?:was\ )?(?:closed|adjourned|ended|concluded)\ at)\b   # The meeting closed at
     """,
     regex.VERBOSE,

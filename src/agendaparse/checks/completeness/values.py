@@ -12,6 +12,7 @@ from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
 from agendaparse.grammar.names.known import may_lack_comma
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.person import is_listed_member
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.models import AgendaItem, Contact, Diagnostic, Evidence, MinuteItem, Person
 from agendaparse.utils.grouping import group_pairs
 
@@ -21,9 +22,9 @@ MIN_ODD_TITLES = 2
 ODD_TITLE_SHARE = 0.1  # of the items
 
 _NOT_IN_BODY_NAME = regex.compile(
-    r"""
-      [:@]|\d[./]\d|\b\d{1,2}(?:st|nd|rd|th)\b                # a label, an address, a time or a date
-    | \b(?:minutes|agenda|present|report|held|meeting\ of|chief\ executive|director|officer|councillors?)\b
+    rf"""
+      [:@]|\d[./]\d|\b\d{{1,2}}(?:st|nd|rd|th)\b              # a label, an address, a time or a date
+    | \b(?:minutes|agenda|present|report|held|meeting\ of|chief\ executive|director|officer|{ANY_CLLR})\b
     | ^(?:council/)?committee(?:$|\ of\b)                     # a label, or the end of a longer name
     | \b(?:mon|tues|wednes|thurs|fri|satur|sun)day\b
     """,

@@ -20,6 +20,7 @@ from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
 from agendaparse.grammar.meetings.venues import POSTCODE, is_place, online_venue
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.reports.contact_labels import is_contact_line
 
 _LABEL_WORDS = r"""
@@ -96,7 +97,8 @@ _OTHER_TEXT = regex.compile(
     ^(?: a\s*g\s*e\s*n\s*d\s*a | rhaglen | membership | members | quorum            # the next heading
        | {_LABEL_WORDS} \s*:                                                        # read by `_labelled`
        | contact | ask\s+for | tel | e-?mail | despatched | clerk\b                 # the sender
-       | to\s*: | dear | all\b | councillors?\b | yours                             # a letter
+       | to\s*: | dear | all\b | yours                                              # a letter
+       | (?!alderman) {ANY_CLLR}\b                                                  # halls are named after aldermen
        | please | note | for\s+the\b | the\s+(?:meeting|agenda|business|press|public)
     )
     """,

@@ -14,7 +14,7 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
-from agendaparse.grammar.names.titles import COMMON_HONORIFIC
+from agendaparse.grammar.names.titles import CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.text_widths import GRID_FONT, length_of
 from agendaparse.utils.grouping import group_by
 
@@ -23,7 +23,7 @@ ASSUMED_FONT = "Arial"
 MAX_NAME_LINES = 4
 WIDTH_STEP_PT = 4.0  # to which the widths of cells are rounded
 
-_ONE_WORD = regex.compile(rf"(?:(?:{COMMON_HONORIFIC}|Cllr|Councillor)\.? )?(?!\p{{Lu}}{{2}})\S+")
+_ONE_WORD = regex.compile(rf"(?:(?:{COMMON_HONORIFIC}|{CLLR})\.? )?(?!\p{{Lu}}{{2}})\S+")
 
 
 class _CellLine(NamedTuple):

@@ -9,6 +9,7 @@ from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.cells import fill_name
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import is_known_header
@@ -31,7 +32,7 @@ _RESPONSE = regex.compile(
 _NO_RESPONSE = regex.compile(
     r"(?i)^(?:no (?:further )?action|none\b|carry on|do nothing)|\bas (?:usual|normal|planned)"
 )
-_MEMBER = regex.compile(r"(?:councillor|cllr|member|candidate)s?\b\.?(?:$| (?-i:\p{Lu}))", regex.I)
+_MEMBER = regex.compile(rf"(?:{CLLR}|member|candidate)s?\b\.?(?:$| (?-i:\p{{Lu}}))", regex.I)
 _STAGE_OF_RISK = regex.compile(
     r"(?:inherent|gross|initial|current|residual|net|target)(?: risk| score| rating)*", regex.I
 )

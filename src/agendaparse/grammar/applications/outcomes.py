@@ -13,6 +13,7 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.debates.outcome_words import CARRIED, DEFEATED, LOST
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.sentences import sentences
@@ -116,7 +117,7 @@ _ADVISORY = regex.compile(
 )
 _FOLLOWS_OFFICERS = regex.compile(
     rf"""\b(?:accept|agree|approv|adopt|endors)\w*\ (?:with\ )?{_RECOMMENDATION}
-       | \brecommendations?\b.{{0,60}}\b(?:accepted|agreed|approved|adopted|carried)\b
+       | \brecommendations?\b.{{0,60}}\b{CARRIED}\b
        | \b(?:as\ per|in\ accordance\ with)\ {_RECOMMENDATION} | \bas\ recommended\b""",
     regex.IX,
 )
@@ -141,7 +142,9 @@ _HISTORY = regex.compile(
     r"\b(?:previous(?:ly)?|earlier|last|at\ (?:its|the)\ (?:\w+\ )?meeting|(?<=\ )(?:19|20)\d\d(?!/))\b", regex.IX
 )
 MOVED: regex.Pattern[str] = regex.compile(r"\b(?:moved|proposed|motion|proposal to)\b", regex.IGNORECASE)
-_VOTE_RESULT = regex.compile(r"\b(?:(?P<lost>lost|fell|defeated|failed|not carried)|carried)\b", regex.IGNORECASE)
+_VOTE_RESULT = regex.compile(
+    rf"\b(?:(?P<lost>{DEFEATED}|fell|failed|(?:motion|amendment) was {LOST})|carried)\b", regex.IGNORECASE
+)
 _DETAIL = regex.compile(
     r"(?i)(?:to approve )?(?:(?!applic|permis|subject|with|for)\w+ ){0,3}(?:reasons?|wording|enforcement)\b"
 )

@@ -14,8 +14,14 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.job_titles import names_other_body
 from agendaparse.grammar.names.person import name_shaped, parse_role
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, MEMBER_TITLE_WORDS, MEMBER_TITLES
-from agendaparse.grammar.names.words import CHAIR_WORDS, CIVIL_HONORIFICS
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR, CLLRS
+from agendaparse.grammar.names.words import (
+    CHAIR_WORDS,
+    CIVIL_HONORIFICS,
+    MEMBER_TITLE_WORDS,
+    MEMBER_TITLES,
+    PLURAL_TITLE_WORDS,
+)
 from agendaparse.grammar.vocabulary import WordList, cached
 
 AttendanceKind = Literal[
@@ -49,7 +55,7 @@ _PRESENCE_WORDS: tuple[tuple[AttendanceKind, str], ...] = (
     ("also_present", "also others guest guests invitees visitors observer observers observing speaker hefyd"),
     ("also_present", "witnesses contributors visiting external presenters invitation invited"),
     ("present", "member members councillor representatives governors trustees aelodau optees cooptees holders"),
-    ("present", " ".join(MEMBER_TITLES.values()).lower()),
+    ("present", " ".join(PLURAL_TITLE_WORDS)),
     ("present", "present sederunt presennol bresennol attendees attended participants commissioners"),
     ("present", " ".join((*CHAIR_WORDS, "presiding presided gadair"))),
     ("attending", "attendance attending mynychu together"),
@@ -114,7 +120,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
     ("officer", r"(?i:(?!(?:contact|report|letter|note|signed|the|to|by|from|of)\s)(?:\p{L}+\s){1,4}clerk)\s*:"),
     (
         "also_present",  # "Members attending in accordance with Standing Order 25:"
-        r"(?i:(?:members|councillors)\s+(?:present|attending|in\s+attendance)\s+"
+        rf"(?i:(?:members|{CLLRS})\s+(?:present|attending|in\s+attendance)\s+"
         r"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of))\s[^:]{5,60}:[-–—]*",
     ),
 )
@@ -140,9 +146,9 @@ _BY_RIGHT = regex.compile(
     r"standing\s+order|procedure\s+rule|to\s+speak|non-|opposition|other\s+bodies", regex.IGNORECASE
 )
 _POST_BEFORE = regex.compile(
-    r"(?:clerk|secretary|councillor|chair\p{L}*|ward)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.I
+    rf"(?:clerk|secretary|{CLLR}|chair\p{{L}}*|ward)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.I
 )
-_QUALIFIED = regex.compile(r"(?P<label>[^:]{4,40}:)\s*\((?:Councillors|Members|Officers)\)")
+_QUALIFIED = regex.compile(rf"(?P<label>[^:]{{4,40}}:)\s*\((?:{CLLRS}|Members|Officers)\)")
 _STRAY_MARK = regex.compile(r"[.,–-]\s*\p{Lu}")  # instead of a colon: "Present. Cllrs Ash and Elm"
 _COLON = regex.compile(r"\s*(?:\([^()]{1,40}\)\s*)?:")
 _AFTER_NAME_OR_DATE = regex.compile(r"(?<=(?:\p{Lu}\p{Ll}{1,30}|\d(?:\s?[ap]m)?)\s)")  # "Bo Elm apologies: Cy Fir"
@@ -358,7 +364,7 @@ def _leading_label_words(text: str) -> Sequence[tuple[str, int]]:
     while (word := _WORD.match(text, at)) is not None and (lower := word["word"].lower()) in _VOCABULARY:
         if lower == "meeting" and found[-1:] and found[-1][0] not in ("the", "this", "from"):  # "Public Meeting"
             break
-        if lower in _SURNAMES and found and found[-1][0] in ("councillors", "cllrs"):
+        if lower in _SURNAMES and found and found[-1][0] in PLURAL_TITLE_WORDS:
             break
         at = word.end()
         found.append((lower, at))
@@ -397,7 +403,7 @@ def _kind_of_presence(words: Sequence[str]) -> AttendanceKind | None:
 
 
 _PRESENT = regex.compile(
-    r"(?:members |councillors |also )?present\b(?! at)"
+    rf"(?:members |{CLLRS} |also )?present\b(?! at)"
     r"|(?:in attendance|attend(?:ees|ance)|sederunt|(?:yn b|p)resennol)\b",
     regex.IGNORECASE,
 )

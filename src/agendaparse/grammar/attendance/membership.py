@@ -9,7 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
-from agendaparse.grammar.names.words import PARTIES
+from agendaparse.grammar.names.words import PARTIES, PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import fold
 
@@ -40,7 +40,7 @@ _SECTION = regex.compile(
 _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
 _SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
 _PARTY_HEADING = regex.compile(
-    r"(?P<party>\p{Lu}[\p{L}&'’ \-/]{1,40}?)(?:\s+(?i:group|party|members|councillors))?"
+    rf"(?P<party>\p{{Lu}}[\p{{L}}&'’ \-/]{{1,40}}?)(?:\s+(?i:group|party|members|{CLLRS}))?"
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
 )
 _MEMBERSHIP = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
@@ -52,10 +52,10 @@ _HEADING = regex.compile(
     (?: (?: section | part ) \s \w{{1,2}} \s? [:.–-] \s )? (?: list \s of \s )?  # "Section 1: List of Members"
     (?: (?: \p{{L}}+ [\s,&-]+ ){{0,8}}? {DECIDING_NOUN} \s+ member (?: ship | s )   # "Planning Committee Members"
       | member (?: s | ship )? \s+ (?: list | summoned )
-      | (?: councillors | members ) \s+ on \s+ (?: the | this ) \s+ {DECIDING_NOUN}
+      | (?: {CLLRS} | members ) \s+ on \s+ (?: the | this ) \s+ {DECIDING_NOUN}
       | (?: trustees | governors ) (?= : | $ )
       | {DECIDING_NOUN} (?= : \s* {ANY_CLLR} \b [^:]* (?: , | \s and \s ) )   # "Panel: Cllrs Ash, Elm and Fir"
-      | (?: councillors | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
+      | (?: {CLLRS} | members ) \s+ (?: and | & ) \s+ (?: wards | divisions | portfolios )
       | (?: current\s+ )? membership (?: \s+ (?: of | for ) \s+ [^:(]{{3,90}} )?
       | voting\s+members
       | (?: the\s+ )? members \s+ of \s+ (?: the | this ) \s+ {MEETING_NOUN} \s+
@@ -66,7 +66,7 @@ _HEADING = regex.compile(
       | aelodaeth | aelodau
       | (?P<addressed> (?: to | circulation | distribution )        # "To: All Members of the Cabinet"
           (?: \s* :? \s* (?: (?: the | all | chair\p{{L}}* | and ) \s+ )*
-              (?: members \b [^:(]{{0,90}} | councillors (?= \P{{L}}*$ | \s+ (?: of | on ) \b ) [^:(]{{0,90}} ) )? )
+              (?: members \b [^:(]{{0,90}} | {CLLRS} (?= \P{{L}}*$ | \s+ (?: of | on ) \b ) [^:(]{{0,90}} ) )? )
     )
     (?: \s+ \d{{4}} [\d/-]* )?                                       # "Membership 2030/31"
     (?: \s* \( [^()]{{1,40}} \) ){{0,2}} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
@@ -210,7 +210,7 @@ def _label_by_words(text: str) -> MembershipLabel | None:
         return None
     if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
         return MembershipLabel("co_opted", rest.strip(" -–"))
-    if fold(words[-1]) in ("members", "membership", "councillors", "representatives"):
+    if fold(words[-1]) in ("members", "membership", "representatives", *PLURAL_TITLE_WORDS):
         return MembershipLabel("member", rest.strip(" -–"), office=office_in(head))
     return None
 

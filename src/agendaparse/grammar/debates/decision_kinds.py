@@ -9,7 +9,7 @@ from agendaparse.grammar.debates.decisions import Verb
 from agendaparse.grammar.debates.paragraph_kinds import subjunctives
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates, has_past_form, starts_with_past_form
 from agendaparse.grammar.meetings.minutes_words import BODY
-from agendaparse.grammar.names.titles import CABINET_MEMBER
+from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLRS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -43,11 +43,11 @@ _ADDRESSEE = regex.compile(
 _NOTES = regex.compile(
     rf"""
     (?:that\s+)?
-    (?: (?:the\s+)?(?:(?:{BODY}(?:\s+for(?:\s+\p{{L}}[\p{{L}},]+|\s+&){{1,8}}?)?|Members|Councillors)
+    (?: (?:the\s+)?(?:(?:{BODY}(?:\s+for(?:\s+\p{{L}}[\p{{L}},]+|\s+&){{1,8}}?)?|Members|{CLLRS})
         \s*(?::?\s*\d{{1,2}}[.)]|:|(?<=\s))\s*)?
         (?:(?:formally|duly|merely)\s+)?(?:to\s+)?(?:note[sd]?|noting|receive[sd]?|(?:make|made)\s+comments?)\b
                                                                         # that the Panel note the report
-      | (?:(?:the\s+)?(?:{BODY}|Members|Councillors)\s+|to\s+)comment(?:s|ed)?\b    # to comment on the draft
+      | (?:(?:the\s+)?(?:{BODY}|Members|{CLLRS})\s+|to\s+)comment(?:s|ed)?\b  # to comment on the draft
       | [^.;:()]{{0,170}}?\b(?:be|is|are|was|were|been)\s+(?:duly\s+|formally\s+)?(?:noted|received)\b
                                                                         # that the report be noted
       | nodi\b                                                          # Welsh

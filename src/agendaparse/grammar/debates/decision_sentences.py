@@ -12,6 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.subjects import address_score
 from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
@@ -103,13 +104,13 @@ _UNPARSED_LABEL = regex.compile(
 _PRAISE = regex.compile(
     r"\b(?:(?:works?|worked|went|looks?|looked) (?:very )?(?:well|good)|be (?:\w+ly )?(?:missed|welcomed))\b"
 )
-_WORDED_MOTION = regex.compile(r"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:lost|amendment)\b)")
+_WORDED_MOTION = regex.compile(rf"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:{DEFEATED}|amendment)\b)")
 _OTHER_MEETING = regex.compile(
     r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies",
     regex.IX,
 )
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
-_FOR_BUSINESS = regex.compile(r"\bin favour of (?!.*\b(?:motion|amendment|against|lost)\b)", regex.IGNORECASE)
+_FOR_BUSINESS = regex.compile(rf"\bin favour of (?!.*\b(?:motion|amendment|against|{DEFEATED})\b)", regex.IGNORECASE)
 _INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
     r"""\b(?: (?<!(?:public|people|residents)\ )need\w*\ to | be\ required
             | agenda | (?:content|happy)\ to | will | wish\w*

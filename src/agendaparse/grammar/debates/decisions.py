@@ -18,7 +18,8 @@ from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, PRESIDER, VICE
+from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, CLLR, CLLRS, PRESIDER, VICE
+from agendaparse.grammar.names.words import PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import sentence_end, sentences
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import lower_case
@@ -82,7 +83,7 @@ INTRODUCTION: str = r"""  # "Accordingly", "After a long discussion", "On being 
         (?:,\s[^,.;:]{3,80}(?=,))? ,?\s+ )?"""
 _MOVED = r"(?:(?:duly\s+)?(?:proposed|moved)(?:,|\s+and)\s+(?:duly\s+)?seconded,?\s+and\s+)?"
 _QUALIFIERS = rf"{_ADVERB}{_MAJORITY}?{_ADVERB}"
-_MEETING = rf"(?:(?:Town|Parish|Community)\s)?(?:Councillors|Members|(?:Sub\s)?{BODY_NOUN}|Authority|Meeting)"
+_MEETING = rf"(?:(?:Town|Parish|Community)\s)?(?:{CLLRS}|Members|(?:Sub\s)?{BODY_NOUN}|Authority|Meeting)"
 
 _IMPERSONAL = regex.compile(
     rf"""
@@ -99,9 +100,9 @@ _WITH_SUBJECT = regex.compile(
     rf"""
     (?P<that>That\s+(?=the\s))? (?!That\b)
     (?P<subject> (?i:{INTRODUCTION}) (?:[Tt]he\s+|[Tt]his\s+)?
-        (?: {BODY_FOR}(?:\s+and\s+\p{{Ll}}+(?=\s+noted))? | Members | Councillors | Meeting | MEETING | MEMBERS
+        (?: {BODY_FOR}(?:\s+and\s+\p{{Ll}}+(?=\s+noted))? | Members | {CLLRS} | Meeting | MEETING | MEMBERS
           | (?P<individual> (?:Deputy\s+)?(?:Leader(?:\s+of\s+the\s+Council)?|Mayor)
-              | (?:Executive\s+)?(?:{CABINET_MEMBER}|(?:Executive|Lead)\s+Councillor)
+              | (?:Executive\s+)?(?:{CABINET_MEMBER}|(?:Executive|Lead)\s+{CLLR})
                 (?:\s+for\s+[\p{{L}},\ &]{{3,80}}?)? )
           | (?<=[Tt]he\s)(?:sub-)?(?:{MEETING_NOUN.lower()}|meeting)
           | (?<=The\s)(?:\p{{Lu}}[\p{{L}}-]+\s){{0,3}}\p{{Lu}}[\p{{L}}-]+(?=\sRESOLVED) ) ) # any body, before capitals
@@ -528,7 +529,7 @@ def _is_inner_cue(match: regex.Match[str], *, takes_clause: bool = False) -> boo
 
 
 def _subject_is_plural(match: regex.Match[str]) -> bool:
-    return match["subject"].split()[-1].lower() in ("members", "councillors")
+    return match["subject"].split()[-1].lower() in ("members", *PLURAL_TITLE_WORDS)
 
 
 def _is_one_sentence(text: str) -> bool:

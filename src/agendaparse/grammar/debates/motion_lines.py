@@ -14,11 +14,12 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motions import MotionKind, has_move
+from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, LOST_WORDS, PLAIN_OUTCOME
 from agendaparse.grammar.debates.questions import reference_in
 from agendaparse.grammar.debates.voters import OFFICE, holder_of
 from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.parse import PersonText, parse_people
-from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CIVIC_STYLE, CLLR
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import has_digits
 
@@ -57,18 +58,15 @@ class MotionLine(NamedTuple):
     end: int
 
 
-_OUTCOMES = (
-    "carried", "lost", "defeated", "passed", "failed", "adopted", "agreed", "approved", "withdrawn", "deferred",
-    "tabled",
-)  # fmt: skip
+_OUTCOMES = {*CARRIED_WORDS, *LOST_WORDS, "withdrawn", "deferred", "tabled"} - {"fell"}  # a surname too
 _LABEL_STEMS = (*_OUTCOMES, "resol", "decision", "recommend", "move", "propos", "second", "2nd", "motion", "amend", "/")
 _QUOTATION_MARKS = "“”\"‘’'"
 _BODY = rf"(?:council|{COMMITTEE})(?:['’]s)?"
 _QUESTION = r"""
     (?:the\s+)? (?:(?:main|original|initial|substantive|procedural|amended|amending|first|second|third|further)\s+){0,2}
     (?:motion|amendment) (?:\s+to\s+the\s+(?:\w+\s+)?(?:motion|amendment))? (?:,?\s+as\s+amended)?"""
-_KEYWORD = r"""
-    (?i:that|be\sit|whereas|and|moved|mover|propose[dr]|second(?:ed|er)?|resolved|resolution|carried|lost|defeated
+_KEYWORD = rf"""
+    (?i:that|be\sit|whereas|and|moved|mover|propose[dr]|second(?:ed|er)?|resolved|resolution|{PLAIN_OUTCOME}
       |agreed|motion|result|all|unanimous(?:ly)?|vot(?:e|ing))\b"""
 _NAME_WORD = rf"(?!{_KEYWORD})\p{{Lu}}(?:[\p{{L}}'’]|-(?=\p{{L}}))*+(?:(?<=\b\p{{L}}{{1,5}})\.(?=\s?\p{{Lu}}))?"
 _TOKEN = regex.compile(
@@ -76,7 +74,7 @@ _TOKEN = regex.compile(
     (?:[\s:;,.()\[\]–—&-]|\b(?i:and|it\s+was)\b)*+
     (?: (?i: (?P<OUTCOME> (?:(?:result|outcome)\s*:\s*)? (?:{_QUESTION},?\s+)?
                (?:was\s+)? (?:put\s+and\s+)? (?:declared\s+)? (?:unanimously\s+)?
-               (?:not\s+carried|{"|".join(_OUTCOMES)})\b
+               (?:{regex.any_of(_OUTCOMES)})\b
                (?:[\s,(]+(?:unanimous(?:ly)?|as\s+amended|by\s+(?:all|the\s+required|an?)(?:\s+[\w/-]+){{0,3}}))*
                (?:[\s(:]+\d{{1,2}}\s?(?:[/:–-]|to)\s?\d{{1,2}}\b)? )
            | (?P<CUE> (?:officer(?:['’]?s['’]?)?\s+recommendation\s*(?:/|and)\s*)?
@@ -98,10 +96,11 @@ _TOKEN = regex.compile(
 )
 _END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
 _TAIL_START = regex.compile(
-    r"""(?<!\s) (?=\s++[(“"‘]?\p{Lu})
+    rf"""(?<!\s) (?=\s++[(“"‘]?\p{{Lu}})
       (?: (?<=[.;”"]) \s++                                                  # "... be let. (Ash/Elm)"
-        | (?<=[\p{Ll}\d)]) \s+ (?=(?:CARRIED|LOST|DEFEATED)\b)              # "... be let CARRIED"
-        | (?<=[\p{L}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment)) \s+ (?=(?:Carried|Lost|Defeated)\b)
+        | (?<=[\p{{Ll}}\d)]) \s+ (?=\p{{Lu}}{{2}}) (?={PLAIN_OUTCOME}\b)    # "... be let CARRIED"
+        | (?<=[\p{{L}}\d).:!?]) (?<!\b(?:was|and|declared|[Mm]otion|[Aa]mendment))
+          \s+ (?=\p{{Lu}}\p{{Ll}}) (?={PLAIN_OUTCOME}\b)
       )""",
     regex.VERBOSE,
 )
@@ -117,7 +116,7 @@ _LOOSE_CAPTION = regex.compile(  # "Proposal 2", "Green Group Amendment"
 _OFFICE_ONLY = regex.compile(rf"(?:{CIVIC_STYLE}\s+)?{OFFICE}")
 _OFFICE_BEFORE_NAME = regex.compile(rf"(?:{CIVIC_STYLE}\s+)?(?:Acting\s+)?{OFFICE}\s+")
 _NICKNAME = regex.compile(r"\(\p{L}+\)\s(?=\p{Lu})")  # "Benjamin (Ben) Elm"
-_MEMBER_TITLE = regex.compile(r"^(councillor|cllr|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
+_MEMBER_TITLE = regex.compile(rf"^({CLLR}|cr)s?\b", regex.IGNORECASE)  # also plural, or in capitals
 
 
 @lru_cache(maxsize=2048)  # the outline and the debate ask for the same text

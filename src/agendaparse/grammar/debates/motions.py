@@ -20,6 +20,7 @@ from agendaparse.grammar.debates.move_cues import (
     find_move_cues,
 )
 from agendaparse.grammar.debates.movers import Act, Movers, find_movers
+from agendaparse.grammar.debates.outcome_words import OUTCOME
 from agendaparse.grammar.debates.predicates import is_dated
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
@@ -123,7 +124,7 @@ _WORDING_AFTER_OUTCOME = regex.compile(  # "... seconded by B and resolved that 
     (?:,?\s+(?P<wording>(?:that|(?:not\s+)?to|[bf]od|y\s+dyl\w+)\s.+))?""",
     regex.VERBOSE,
 )
-_OUTCOME = r"(?:\w+ly\s+|then\s+)?(?:not\s+)?(?i:carried|lost|defeated|approved|agreed|rejected|withdrawn|supported)\b"
+_OUTCOME = rf"(?:\w+ly\s+|then\s+)?(?:not\s+)?(?i:{OUTCOME}|withdrawn|supported)\b"
 _OUTCOME_AS_PREDICATE = regex.compile(  # "to let the hall was lost"
     rf"\s*,?\s+(?:(?:was|were|is)\s+{_OUTCOME}|(?:(?:died|fell|failed)\sfor\s|\w+ed\s(?=no\s))?(?x:{NO_SECONDER})).*"
 )

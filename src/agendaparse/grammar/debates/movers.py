@@ -15,12 +15,13 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import MoveCue, find_move_cues, stand_ins
+from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WORDS, REJECTED_WORDS
 from agendaparse.grammar.debates.voters import OFFICE, holder_of, is_known
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText, find_people, same_person
 from agendaparse.grammar.names.person import PARTICLE
 from agendaparse.grammar.names.titles import ANY_TITLE, CABINET_MEMBER, PRESIDER
-from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS
+from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS, SHORT_MEMBER_TITLES
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import fold, folded_words
 
@@ -28,10 +29,15 @@ OFFICE_WINDOW = 120  # characters before a name in which its office is looked fo
 NAME_WINDOW = 80  # characters before a cue in which a name without a title is looked for
 MAX_CHARS_FROM_SUBJECT = 240  # to its cue: "Cllr Ash introduced the report and moved"
 
-_NO_NAMES = frozenset({"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", "cllr", "cllrs"})
+_NO_NAMES = frozenset(
+    {"it", "he", "she", "we", "both", "when", "after", "as", "then", "otherwise", *SHORT_MEMBER_TITLES}
+)
 _PRONOUNS = ("He ", "She ")
-_KEYWORDS = """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover Vote Voting Voted For Against Not Carried
-    Resolved Agreed Approved Accepted Passed Lost Defeated Withdrawn Unanimous Unanimously Nem""".split()
+_KEYWORDS = (
+    """Seconded Seconder Second Sec Proposed Proposer Prop Moved Mover Vote Voting Voted For Against Not Carried
+    Resolved Withdrawn Unanimous Unanimously Nem""".split()
+    + [word.capitalize() for word in (*CARRIED_WORDS, *DEFEATED_WORDS, *REJECTED_WORDS) if " " not in word]
+)
 _CAPITALISED_KEYWORD = regex.compile(  # would be read as part of the name before it: "Cllr Ash Seconded: Cllr Elm"
     rf"\b(?:{regex.any_of([*_KEYWORDS, *(word.upper() for word in _KEYWORDS if len(word) > 3)])}|ACTION|THAT|S(?=:))\b"
 )

@@ -13,7 +13,7 @@ from typing import Literal, NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
 
 WINDOW_CHARS = 300  # read on each side of a verb, so that time is linear in a text without full stops
 
@@ -60,7 +60,7 @@ _AUXILIARY = rf"(?:was|were|is|are|has|have|had|did|(?-i:{_MODAL}))"
 _VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backwards from the end
     rf"""(?r)
     (?: \b(?: {_AUXILIARY} | be | been | being | having | to | not | never | {_ADVERB}
-            | (?<=\b(?:was|were|have|had|members|councillors|cllrs)\ )(?:all|both|declared) )
+            | (?<=\b(?:was|were|have|had|members|{CLLRS})\ )(?:all|both|declared) )
         ,?\s{{1,99}} ){{0,6}} (?:re-)?""",
     regex.IX,
 )
@@ -71,7 +71,7 @@ _PAST_VERB = r"""
 _FINITE_VERB = regex.compile(rf"\b(?:{_AUXILIARY}|{_PAST_VERB}(?!\ (?:by|on|in|at)\b))\b", regex.IX)
 _MEMBERS = rf"""
     (?: (?:(?:a|the)\ majority\ of\ )?(?:all\ (?:of\ )?)?(?:the\ )?
-        (?:(?:parish|town|community|{COMMITTEE})\ )? (?:members|council+ors|cllrs\.?|trustees)
+        (?:(?:parish|town|community|{COMMITTEE})\ )? (?:members|{CLLRS}\.?|trustees)
       | (?!(?-i:(?<=\p{{Lu}}\p{{Ll}}{{1,20}}\ )all))all(?:\ those)?       # not "Ash and Elm all"
       | everyone | those(?=\ present) | we | the\ meeting | the\ majority )
     (?:\ present)?"""
@@ -114,7 +114,7 @@ _VERB_FOLLOWS = regex.compile(  # "agreed | by us are"
     rf"(?:(?:\s(?!and\b|but\b|as\b)[\w'’]+){{1,6}}|\sby(?:\s(?!it\b|that\b)[\w'’]+){{1,24}})\s{_AUXILIARY}\b"
 )
 _PERSON = regex.compile(rf"\W*(?:{ANY_TITLE}|[Hh]e|[Ss]he|[Tt]hey|(?:[Tt]he\s)?(?:Chair\w*|Clerk|[Oo]fficers?))\b")
-_APPOSITION = regex.compile(r"(?r)(?i:chair\w*|clerk|councillor|officer), [^,]{3,40}, ")  # "The Chair, Ann Ash,"
+_APPOSITION = regex.compile(rf"(?r)(?i:chair\w*|clerk|{CLLR}|officer), [^,]{{3,40}}, ")  # "The Chair, Ann Ash,"
 _IMPERSONAL_SUBJECT = regex.compile(r"\s*it\s+")
 _IT = regex.compile(r"(?r)\bit\s+", regex.IGNORECASE)
 

@@ -12,6 +12,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import NO_SECONDER, find_move_cues
+from agendaparse.grammar.debates.outcome_words import CARRIED, CARRIED_WORDS, LOST, LOST_WORDS, OUTCOME, PLAIN_OUTCOME
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, is_dated
 from agendaparse.grammar.debates.questions import (
@@ -36,16 +37,16 @@ from agendaparse.grammar.debates.votes import (
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import last_sentence, sentence_end, sentences
 from agendaparse.grammar.text import contains_any
 
 MAX_SHORT_OUTCOME_WORDS = 4  # of a clause that states an outcome of something else: "Accounts were carried."
 
 _STEMS = (
-    "carr", "lost", "fell", "fall", "failed", "supported", "defeated", "withdr", "deferred", "negatived", "passed",
-    "vot", "favour", "unanim", "substantive", " put", "against", "agreed", "approved", "adopted", "accepted",
-    "rejected", "abst", "by all", "in agreement", "full agreement", "in favor", "majority",
+    *CARRIED_WORDS, *LOST_WORDS, "carr", "fall", "supported", "withdr", "deferred",
+    "vot", "favour", "unanim", "substantive", " put", "against", "abst",
+    "by all", "in agreement", "full agreement", "in favor", "majority",
     "successful", " won", "seconder", "not seconded", "unseconded",
     "no support", "nobody seconded", "one seconded", "died", "resolved (",
     "finding", "referred", "show of hands", "division", "incorporat", "aif",
@@ -69,9 +70,9 @@ _ANNOUNCED = regex.compile(  # reported speech that is the result of this vote
     rf"""
     \b(?:{"|".join(_ANNOUNCING_VERBS)})\s+(?:(?:the\s+)?\w+\s+(?=that))?(?:that\s+)?
     (?: the\s+(?:\w+\s+)?(?:motion|amendment)\s+(?:was|had\s+been|to\s+have\s+been)\s+(?:\w+ly\s+|therefore\s+)?
-        (?:carried|lost|defeated)                                       # declared that the motion had been lost
+        {OUTCOME}                                     # declared that the motion had been lost
         (?:\s+by\s+{NUMBER}\s+votes\s+to\s+{NUMBER})? \W*$
-      | {NUMBER}\s+(?:members|councillors)\s+had\s+voted                # advised that 5 Members had voted for
+      | {NUMBER}\s+(?:members|{CLLRS})\s+had\s+voted  # advised that 5 Members had voted for
     )""",
     regex.IX,
 )
@@ -79,7 +80,7 @@ _BODY_VOTED = regex.compile(  # "The Committee voted against the motion", but no
     rf"""
     (?:the\s+(?:(?:remainder|rest|majority)\s+of\s+the\s+)?|an?\s+majority\s+of\s+)?
     (?: (?:(?-i:\p{{Lu}})\w{{1,20}}\s(?:and\s)?){{0,5}} (?:{MEETING_NOUN}|meeting)
-      | (?:all\s+)?(?:members|councillors)(?:\s+present)? | all | the\s+majority )
+      | (?:all\s+)?(?:members|{CLLRS})(?:\s+present)? | all | the\s+majority )
     \s+ (?:\w+ly\s+|then\s+)?
     (?: voted\s+ (?:\w+ly\s+|by\s+(?:a\s+)?majority\s+)?
         (?: (?P<lost>against|to\s+reject) | for | in\s+favou?r\s+of | to\s+(?:accept|approve|support) )
@@ -123,14 +124,14 @@ _VOTE_TAKEN = regex.compile(
 )
 _TERM_OF_VOTING = regex.compile(
     rf"""
-    \b(?: (?:carried|lost|fell|fallen|defeated|withdrawn|withdrew|to\s+withdraw|deferred|negatived|passed)\b
+    \b(?: (?:{PLAIN_OUTCOME}|fell|fallen|withdrawn|withdrew|to\s+withdraw|deferred|passed)\b
         | ^motion\s+status: | (?:died|failed)\s+for\s+(?:lack|want)\b
         | not\s+(?:supported|agreed)\b | declared\s+(?:to\s+be\s+)?won\b
         | {_QUESTION}
           (?: \s+(?:\w+\s+)?
-              (?:failed|falls|died|rejected|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
+              (?:{LOST}|falls|died|did\s+not\s+(?:carry|pass)|stood\s+referred|became\s+the\s+finding)
             | \b[^.]{{0,60}}?\b(?:was|were|is)\s+(?:\w+\s+){{0,2}}?
-              (?:won|(?:un)?successful) )
+              (?:won|(?:un)?successful|turned\s+down) )
         | ^agreed\.?$ | (?:derbyniwyd|gwrthodwyd)\s+y\b )
     """,
     regex.IX,
@@ -142,12 +143,12 @@ _HYPOTHETICAL = regex.compile(r"\b(?:had|has|have|would|could|should|may(?!\s+\d
 _RECALLS = regex.compile(rf"\b{SPEECH_VERB}\sthe\s(?!vot|result)[\w\s]*$", regex.IX)  # "Cllr Ash said the plan| was"
 _CONDITIONAL = regex.compile(r"\b(?:if|unless|would|should)\b", regex.IGNORECASE)
 _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm and carried."
-    r"""
-      \b(?:approved|agreed|carried|adopted|accepted|confirmed)\b.{0,120}\bon\s+the\s+(?:motion|proposition|proposal)\s+of\b
-    | second(?:ed|er)\b.{0,600}(?:\band|\bbut|[;,(–-])\s*
+    rf"""
+      \b(?:{CARRIED}|confirmed)\b.{{0,120}}\bon\s+the\s+(?:motion|proposition|proposal)\s+of\b
+    | second(?:ed|er)\b.{{0,600}}(?:\band|\bbut|[;,(–-])\s*
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?
       (?:\w+ly\s+|by\s(?:a\s)?majority\s(?:\w+\s)?)?
-      (?:carried|lost|agreed|approved|confirmed\s+by\s+all|defeated|withdrawn|not\s+(?:carried|supported))\b
+      (?:{OUTCOME}|confirmed\s+by\s+all|withdrawn|not\s+supported)\b
     """,
     regex.IX,
 )
@@ -179,7 +180,7 @@ _SAID_OF_SOMETHING_ELSE = regex.compile(  # "The tree fell", "Lost property"; bu
 )
 _OUTCOME_WITHOUT_QUESTION = regex.compile(  # "The change was not agreed and the business continued"
     rf"""(?:this|it|the\s+(?:vote|change|request)) \s+was\s+ (?:\w+\s+){{0,4}}?
-    (?: carried | lost | defeated | not\s+agreed
+    (?: {PLAIN_OUTCOME} | not\s+agreed
       | (?:agreed|supported)\s+by\s+(?:the\s+|a\s+)?(?:{OWN_BODY}|members|majority) )\b""",
     regex.IX,
 )
@@ -198,14 +199,16 @@ _UNANIMOUS_NO = regex.compile(
     (?P<on_question> \W* (?:unanimous\w*\W*)? $ | \s(?:to\s)? (?: it | (?:the|this)\s(?:\w+\s)?{_QUESTION} )\b )?""",
     regex.IX,
 )
-_PLAIN_OUTCOME = regex.compile(r"\b(?:carried|lost|fell|defeated)\b", regex.IGNORECASE)
-_QUOTED_OUTCOME = regex.compile(r"[“\"‘'](?P<outcome>(?i:(?:carried|lost|defeated)(?: unanimously)?))[”\"’']")
+_PLAIN_OUTCOME = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell)\b", regex.IGNORECASE)
+_QUOTED_OUTCOME = regex.compile(
+    rf"[“\"‘'](?P<outcome>(?i:(?:{PLAIN_OUTCOME}|(?<=declared\s.){OUTCOME})(?: unanimously)?))[”\"’']"
+)
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
     r"""
     [\s,;.:()\[\]–—-]* (?:and\s+|(?:result|outcome):\s*)?
     (?:(?:it|this)\s+)? (?:(?:was|were)\s+)? (?:(?:duly|unanimously|all)\s+)?
-    (?P<outcome>(?:not\s+)?\w++)
+    (?P<outcome>(?:not\s+)?\w++(?:\sdown\b)?)
     (?!\s+(?:that|to|by)\b)""",
     regex.IX,
 )
@@ -310,9 +313,13 @@ def outcome_in_decision(decision: str) -> tuple[QuestionKind | None, Outcome] | 
     return (question_named(match["question"]), outcome) if outcome is not None else None
 
 
+def _is_announced(text: str) -> bool:
+    return contains_any(text.lower(), _ANNOUNCING_VERBS) and _ANNOUNCED.search(text) is not None
+
+
 def _asserted(sentence: str) -> str:
     """Blank out quotations, the wording of motions and reported speech, keeping the offsets of the rest."""
-    if contains_any(sentence, _ANNOUNCING_VERBS) and _ANNOUNCED.search(sentence):
+    if _is_announced(sentence):
         return sentence
     return _NOT_ASSERTED.sub(lambda match: "~" * len(match.group()), sentence)
 
@@ -373,7 +380,7 @@ def _stated_result(clause: str, start: int, vote: VoteText | None, *, put: bool)
 
 def _is_declared(clause: str) -> bool:
     """Return whether an outcome is stated so plainly that no vote needs to be mentioned."""
-    if _TERM_OF_VOTING.search(clause):
+    if _TERM_OF_VOTING.search(clause) or _is_announced(clause):
         return True
     return any(_disposes_of_question(one, clause) for one in find_predicates(clause, past_only=True))
 
@@ -390,7 +397,7 @@ def _disposes_of_question(verb: Predicate, clause: str) -> bool:
 def _is_fact(result: VoteResult, clause: str, *, voted: bool, after_seconder: bool) -> bool:
     """Return whether a clause states its result, and does not suppose it or use its words of something else."""
     counted = result.vote is not None and (result.vote.unanimous or len(result.vote.counts) > 1)
-    if counted or (result.outcome is not None and (after_seconder or _ANNOUNCED.search(clause))):
+    if counted or (result.outcome is not None and (after_seconder or _is_announced(clause))):
         return True
     if _HYPOTHETICAL.search(clause) and not (voted and (result.put or result.outcome)):
         return False
@@ -401,7 +408,7 @@ def _as_analysed(result: VoteResult, text: str) -> VoteResult | None:
     """Apply what the verbs of a result show: when the vote was, whose it was, and whether it was only on procedure."""
     clause = text[result.start : result.end]
     verbs = [one for one in find_predicates(clause) if one.is_narrated]
-    if not verbs or _ANNOUNCED.search(clause):
+    if not verbs or _is_announced(clause):
         return result
     if all(_is_earlier(one, clause, result) for one in verbs):
         return None

@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import find_move_cues
+from agendaparse.grammar.debates.outcome_words import OUTCOME, PLAIN_OUTCOME
 from agendaparse.grammar.debates.questions import QuestionReference, reference_in
 from agendaparse.grammar.debates.vote_words import VOTE_WORDS, reworded
 from agendaparse.grammar.debates.voters import is_name_list, names_end, split_count
@@ -49,7 +50,7 @@ _HEADING = regex.compile(
     {_SIDE}
     (?:\s+from\s+voting(?:\s+on)?)? (?:\s+(?:of\s+)?(?:the\s+)?(?P<question>{_QUESTION}))?
     (?P<verb>\s+(?:was|were|there\s+voted))?
-    (?: \s*[:=–—-]*\s* (?: \(\s*(?:votes\s+)?(?P<count>{NUMBER})(?:\s+(?:votes?|members?|councillors?))?\s*\)
+    (?: \s*[:=–—-]*\s* (?: \(\s*(?:votes\s+)?(?P<count>{NUMBER})(?:\s+(?:votes?|members?|{ANY_CLLR}))?\s*\)
                          | (?!a\b)(?P<count>{NUMBER})(?:\s+(?:votes?|members?))?
                            (?=\s*(?:[-–—:;,.()]|$|as\s+follows|(?-i:\p{{Lu}}))) ) )?
     (?:,?\s+(?:as\s+follows|namely|viz\.?))?
@@ -70,17 +71,17 @@ _AFTER_NAMES = regex.compile(  # "Councillors Ash and Elm| voted against the mot
     regex.IGNORECASE | regex.VERBOSE,
 )
 _OUTCOME_AFTER_NAMES = regex.compile(
-    r"""(?:\s[-–—]|[,;])? \s
-    (?: whereupon\s                                                     # and Oak (3) - whereupon it was carried
+    rf"""(?:\s[-–—]|[,;])? \s
+    (?: whereupon\s                                                             # and Oak (3) - whereupon it was carried
       | (?:and|so)\s(?:accordingly\s)?the\s(?:motion|amendment)\s(?:\w+\s)?was\s
-      | (?=(?i:(?:motion\s)?(?:carried|lost|defeated))(?:\s\d\d?[/:-]\d\d?)?\.?$) )  # and Oak CARRIED 5/3""",
+      | (?=(?i:motion\s{OUTCOME}|{PLAIN_OUTCOME})(?:\s\d\d?[/:-]\d\d?)?\.?$) )  # and Oak CARRIED 5/3""",
     regex.VERBOSE,
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
 _NEXT_LIST = regex.compile(rf";|,(?=\s{ANY_CLLR}\b)", regex.IGNORECASE)
 _UNTITLED_NAMES = regex.compile(r"(?r)\b\p{Lu}[\p{L}'’.-]{0,30}(?:(?:,|,?\sand|\s&)?\s\p{Lu}[\p{L}'’.-]{0,30}){0,40}$")
 _WORD_LAST = regex.compile(r"(?r)\s\p{Ll}+$")  # the subject of the verb: "Ash and Elm were away, four voted for"
-_WITH_BEFORE = regex.compile(r"(?r)\b(?:carried|lost|agreed|approved|passed|defeated),?\swith\s$", regex.IGNORECASE)
+_WITH_BEFORE = regex.compile(rf"(?r)\b{OUTCOME},?\swith\s$", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
     rf"(?:the\s+)?(?P<question>(?:motion|amendment)(?:\s+[1-9A-H](?=\s*(?:$|[:(–-])))?)"

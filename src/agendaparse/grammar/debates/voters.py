@@ -12,7 +12,7 @@ from agendaparse.grammar.names.entries import read_as_members, read_entry, witho
 from agendaparse.grammar.names.known import find_holder
 from agendaparse.grammar.names.parse import PersonText, same_person, starts_with_person
 from agendaparse.grammar.names.person import PARTICLE
-from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, MEMBER_TITLES, VICE
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CIVIC_HEAD, CLLR, VICE
 from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.grammar.values import parse_int
@@ -26,13 +26,14 @@ OFFICE = rf"(?:[Tt]he\s+)?(?P<office>(?P<vice>{VICE}|{VICE.lower()})?(?:{_PRESID
 OFFICE_STEMS: tuple[str, ...] = ("conven", "chair", "mayor", "provost", "leader")
 """One of these is in every office, in lower case: a cheap test before the pattern."""
 
-_OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*Councillor\b)|and\b|$))[;,]?\s*")
+_OFFICE_IN_LIST = regex.compile(rf"(?<=^|[;,]\s|\band\s){OFFICE}(?=\s*(?:[;,](?!\s*{CLLR}\b)|and\b|$))[;,]?\s*")
 _SEPARATOR = regex.compile(r"[,;&]|\band\b|\n")
 _COUNT_LAST = regex.compile(  # "... (3)", "... - 3 votes", "... total 3"
     r"(?<![\s.…_(=–—-])[\s.…_(=–—-]++(?:total\W*)?(?P<count>\d{1,3})(?:\s(?:votes?|members?))?[\s).]*$",
     regex.IGNORECASE,
 )
 _SIDE_ONLY = regex.compile(rf"(?:{'|'.join(SIDES.values())})\.?", regex.IGNORECASE)  # "2 - Against 1 - Abstention"
+_TITLE = regex.compile(ANY_CLLR)
 _LEADING_TITLE = regex.compile(rf"^{ANY_CLLR}\.?\s+")
 _ORDINARY_WORD = regex.compile(  # a lower-case word that no list of names contains
     rf"(?<![\p{{L}}'’-])(?!{PARTICLE}|(?:and|(?<=(?:Member|Holder)\s)for|the|of|(?i:{ANY_CLLR}))\b)\p{{Ll}}{{2,}}\b(?!['’-])"
@@ -151,7 +152,7 @@ def _attends(person: PersonText, attending: Sequence[PersonText]) -> bool:
 def _short_parts(text: str) -> list[PersonText]:
     """Take every part of a list as a name, if all are short and untitled. It needs other evidence, such as a count."""
     parts = [part.strip(" .") for part in _SEPARATOR.split(_LEADING_TITLE.sub("", text)) if part.strip(" .")]
-    plain = all(len(part.split()) <= MAX_NAME_WORDS and not part.startswith(tuple(MEMBER_TITLES)) for part in parts)
+    plain = all(len(part.split()) <= MAX_NAME_WORDS and not _TITLE.match(part) for part in parts)
     return [PersonText(name=part, raw=part) for part in parts] if plain else []
 
 

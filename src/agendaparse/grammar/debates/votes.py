@@ -9,7 +9,16 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.debates.outcome_words import (
+    CARRIED,
+    DEFEATED,
+    FAILED_WORDS,
+    OUTCOME,
+    PLAIN_OUTCOME,
+    REJECTED_WORDS,
+)
 from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.names.titles import ANY_CLLR, CLLRS, SHORT_CLLR
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import ONES, TENS, parse_int
 
@@ -54,12 +63,12 @@ NUMBER: str = rf"(?:(?<![\d£$\#/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_W
 """A number of votes in digits or words, as a pattern."""
 
 _MONTH = regex.any_of(MONTHS)
-_FILLER = r"""
-    (?: \s*\(? (?: members? | councillors? | cllrs?\.? | votes? | voting | voted | were | was | people | persons
-                 | in | of | the | them | who | had | having | being | cast
+_FILLER = rf"""
+    (?: \s*\(? (?: members? | {ANY_CLLR} | {SHORT_CLLR}\. | votes? | voting | voted | were | was
+                 | people | persons | in | of | the | them | who | had | having | being | cast
                  | aelodau? | pleidlais | recorded | with ) \b\)? )*"""
 _NO_NOUN_NEXT = rf"""  # a number that another word follows counts something else: "5 January", "3 years"
-    (?!\s+(?!(?:votes?|members?|councillors?|cllrs?|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
+    (?!\s+(?!(?:votes?|members?|{ANY_CLLR}|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
               |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|(?:{_MONTH})\b))"""
 _NO_PURPOSE_NEXT = r"(?!(?<=for)\s+(?:consideration|information|decision|discussion|noting|further|an?)\b)"
 _AGREED = r"(?:agreed|in\s+agreement)(?:(?=\W{1,3}(?:and\s)?\w+\s(?:abst|against))|(?<=against\b.{1,30}))"
@@ -88,13 +97,14 @@ _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?,?\s+to\s+(?P<second>{NUMBER})                        # 31 votes to 29
-    | \b(?:carried|lost|agreed|approved|adopted|failed|defeated|passed|tied|vot(?:e|es|ed|ing)\s*:?)
+    | \b(?:{OUTCOME}|tied|vot(?:e|es|ed|ing)\s*:?)
       ,?\s*(?:(?:by|with|on|of|was)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
-    | \b(?:carried|lost|resolved|passed|failed|defeated)(?:\s+unanimously)?\s*
+    | \b(?:{OUTCOME}|resolved)(?:\s+unanimously)?\s*
       \((?P<first>\d{{1,3}})(?:[:/]|\sto\s)(?P<second>\d{{1,3}})\)                      # carried (5:2)
-    | \b(?:carried|lost|defeated)(?:\s+unanimously)?\s+(?P<first>\d\d?)/(?P<second>\d\d?)\b(?!/)   # carried 5/2
+    | \b(?:{PLAIN_OUTCOME}|(?:motion|amendment)\s(?:was\s)?{OUTCOME})
+      (?:\s+unanimously)?\s+(?P<first>\d\d?)/(?P<second>\d\d?)\b(?!/)                   # carried 5/2
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -111,12 +121,12 @@ _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"
 _UNANIMOUS_STEMS = ("unanim", "nem", "without", "all", "every", "unfrydol", "awb", "aif")
 _UNANIMOUS = regex.compile(
-    r"""
+    rf"""
     \b(?: unanimous(?:ly)? | nem\.?\s*(?:con|diss) | without\s+(?:dissent|division)
-        | all\s+(?:(?:of|the|those|members|councillors|cllrs|were|being|voted|voting|present|(?<=voted\s)and)\s+){0,5}
+        | all\s+(?:(?:of|the|those|members|{CLLRS}|were|being|voted|voting|present|(?<=voted\s)and)\s+){{0,5}}
           (?:in\s+(?:favou?r|(?:full\s+)?agreement)|agreed|for|(?<=vot\w+\s)(?:yes|aye))
         | every(?:one|body)\s+(?:present\s+)?(?:agreed|(?:was|voted)\s+in\s+(?:favou?r|agreement))
-        | (?<!\b(?:by|proposed|seconded)\W{1,3})(?-i:AIF)(?!\s\w)          # "all in favour", unless it is initials
+        | (?<!\b(?:by|proposed|seconded)\W{{1,3}})(?-i:AIF)(?!\s\w)          # "all in favour", unless it is initials
         | unfrydol | ph?awb\s+(?:arall\s+)?yn\s+gyt[uû]n )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -148,23 +158,23 @@ _OTHER_SENSE = regex.compile(  # of a word for an outcome
 )
 _OUTCOME_WORDS = (  # in order of precedence: "the motion was approved" is weaker evidence than "... was lost"
     regex.compile(
-        r"""
-        \b(?: (?P<lost> lost | died | fell | falls | fallen | failed | defeated | negatived | unsuccessful
-                | voted\s+down | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
-                  (?:carr(?:y|ied)|agreed|approved|pass(?:ed)?|supported|adopted|accepted|successful)
-                | (?<=\b(?:voted|agreed|decided)\b[^.;]{0,40})
+        rf"""
+        \b(?: (?P<lost> {DEFEATED} | {regex.any_of(FAILED_WORDS)} | died | falls | fallen
+                | (?:not|n['’]t)\s+(?:\w+ly\s+|therefore\s+)?
+                  (?:{CARRIED}|carry|pass|supported|successful)
+                | (?<=\b(?:voted|agreed|decided)\b[^.;]{{0,40}})
                   (?:to\sreject|not\sto\s(?:accept|support))(?=\sthe\s(?:motion|amendment)\b)
                 | gwrthodwyd | collwyd | syrthiodd )
             | (?P<carried> carried | cariwyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,
     ),
     regex.compile(
-        r"""
-        \b(?: (?P<lost> rejected | disagreed )
+        rf"""
+        \b(?: (?P<lost> {regex.any_of(REJECTED_WORDS)} | disagreed )
             | (?P<withdrawn> withdrawn | withdrew | (?:agreed|leave)\s+to\s+withdraw | tynnwyd\s+yn\s+ôl )
             | (?P<deferred> deferred | adjourned | postponed | (?:left|laid)\s+on\s+the\s+table
                 | stood\s+(?:over|referred) | gohiriwyd )
-            | (?P<carried> agreed | passed | approved | adopted | accepted | won | (?<=was\s)confirmed(?=\s+by\s+all)
+            | (?P<carried> {CARRIED} | won | (?<=was\s)confirmed(?=\s+by\s+all)
                 | (?<=was\s)successful | (?<=was\s(?:\w+ly\s)?)supported(?=\W*$)
                 | became\s+the\s+(?:finding|decision) | derbyniwyd | ch?ytunwyd | ch?ymeradwywyd ) )\b""",
         regex.IGNORECASE | regex.VERBOSE,

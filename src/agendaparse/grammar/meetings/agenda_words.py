@@ -5,6 +5,7 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.person import is_job_title
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.text import fold
 
@@ -83,22 +84,22 @@ _OTHER_BUSINESS = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NOTE = regex.compile(
-    r"""
+    rf"""
       (?:the\s+)?(?:dates?|list)\s+of\s+(?:the\s+)?(?:next|future|forthcoming|later|remaining)\b   # Dates of future ...
-    | (?:future|later|forthcoming|next|remaining)\s+(?:\p{L}+\s+){0,3}?meetings?\b | dyddiadau?\b
+    | (?:future|later|forthcoming|next|remaining)\s+(?:\p{{L}}+\s+){{0,3}}?meetings?\b | dyddiadau?\b
     | (?:if|should)\s+you\s+(?:wish|would|require|need|have|want|are)\b | anyone\s+(?:who|wishing)\b
     | (?:for\s+(?:further|more|any)|further)\s+(?:information|details|queries|assistance)
-    | (?:please\s+)?(?:nb|n\.b\.|notes?|please\s+note|important)\b | \*\s*\p{L}
+    | (?:please\s+)?(?:nb|n\.b\.|notes?|please\s+note|important)\b | \*\s*\p{{L}}
     | exempt\s+information\b | access\s+to\s+information\b | at\s+the\s+time\s+of\s+preparing\b
     | (?:members\s+of\s+the\s+)?(?:press\s+and\s+)?public\s+(?:are|is|may|can|who|wishing)\b     # The public may attend
     | (?:the\s+)?(?:press|public)\s+(?:and\s+(?:the\s+)?(?:press|public)\s+)?(?:are|is|may|have)\b
     | members\s+of\s+the\s+(?:public|press)\b | members\s+are\s+(?:reminded|requested|asked)\b
-    | all\s+(?:members|councillors|residents)\b.{0,30}\b(?:welcome|invited|reminded)\b
+    | all\s+(?:members|{CLLRS}|residents)\b.{{0,30}}\b(?:welcome|invited|reminded)\b
     | (?:copies|hard\s+copies)\s+of\b | background\s+papers?\b
     | (?:this|the)\s+(?:agenda|document|meeting|reports?)\s+(?:is|are|can|will|may|and)\b           # This agenda is ...
     | agenda\s+ends\b | about\s+this\s+(?:agenda|meeting)\b
     | (?:to|circulation|distribution|membership|quorum|contact|contacts|enquiries|signed|dated?|issued|published)\s*:
-    | membership\s+of\s+(?:the\s+)?\p{Lu} | (?:membership|quorum|distribution|circulation)\b\s*$
+    | membership\s+of\s+(?:the\s+)?\p{{Lu}} | (?:membership|quorum|distribution|circulation)\b\s*$
     | (?:dated|issued|despatched|dispatched|published)\b | yours\s+(?:sincerely|faithfully) | by\s+order\s+of\b
     | (?:recording|filming|webcast|audio|mobile\s+phones?|fire\s+(?:drill|evacuation|alarm|procedure) # standing notices
         |emergency\s+(?:evacuation|exit|procedure))\b

@@ -11,6 +11,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.outcome_words import LOST
 from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.meetings.exempt import find_ground, group_heading
 from agendaparse.grammar.sentences import sentences
@@ -50,9 +51,9 @@ _NO_CERTAIN_ITEM = regex.compile(
     regex.IX,
 )
 _NOT_PASSED = regex.compile(
-    r"""
-      \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){0,6} \s exclu    # no need to exclude
-    | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:lost|defeated|withdrawn|not\s(?:carried|seconded))\b
+    rf"""
+      \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){{0,6}} \s exclu    # no need to exclude
+    | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{LOST}|withdrawn|not\sseconded)\b
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
     regex.IX,

@@ -7,7 +7,7 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.titles import CHAIR, VICE
+from agendaparse.grammar.names.titles import CHAIR, CLLR, VICE
 from agendaparse.grammar.text import contains_any
 
 NAME_ENDING = rf"(?:{ANY_BODY_NOUN}|Court|Cabinet\sMember)"
@@ -103,7 +103,7 @@ SIGNATURE: regex.Pattern[str] = regex.compile(
           | date(?:\s+of\s+signing)? | dated | clerk | in\s+the\s+chair )\b
         \s*[:.…_\-–\s]*(?:of\s+the\s+\w+)?(?:date\b.*)?[.…_\-–\s]*      # Chair ........ Date ........
       | $                                                               # only a dotted line
-      | [-–—]?\s*councillor\s[\p{{L}}.'’\-\ ]{{3,50}},\s*
+      | [-–—]?\s*{CLLR}\.?\s[\p{{L}}.'’\-\ ]{{3,50}},\s*
         {VICE}?(?:{CHAIR}|provost)\.?                                   # Councillor Ann Ash, Convener
       | (?-i:\p{{Lu}}[\p{{Lu}}.'’\-\ ]{{3,40}}),\s*(?:lord\s+)?(?:conven[eo]r|provost)\.?   # ANN ASH, Lord Provost
       | {CHAIR}\s*:.{{0,50}} | date\s*:.{{0,40}}                        # Chair: A. Ash

@@ -24,7 +24,7 @@ from agendaparse.grammar.meetings.nouns import (
     WELSH_HEADS,
 )
 from agendaparse.grammar.meetings.venues import ONLINE, POSTCODE, is_place
-from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, PRESIDER, VICE
+from agendaparse.grammar.names.titles import ANY_CLLR, CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
 from agendaparse.grammar.text import fold, folded_words, lower_case_words
 
@@ -136,7 +136,7 @@ _MEETING_KIND = regex.compile(
     | ^ \p{{L}}+ \s+ meeting \s+ of \s+ (?: the\s+ )?                # "Monthly Meeting of Council"
     | ^ (?: {ONLINE} | hybrid ) \s (?! school | safety | services | areas | working | and \b | & )   # "Virtual Cabinet"
     | \s (?: [-–] \s | \( )? (?: held \s )? (?: (?: via | on | by ) \s )? (?: {ONLINE} | hybrid ) \)? $  # "(Zoom)"
-    | \s* \( (?: councillors? | cllrs? ) \b .* $                      # "Cabinet (Councillors Ash (Chair) and Elm)"
+    | \s* \( {ANY_CLLR} \b .* $                                      # "Cabinet (Councillors Ash (Chair) and Elm)"
     | \s* \( [^()]* \b (?: meeting | quorum ) \b [^()]* \) $         # "Council Assembly (Ordinary Meeting)"
     """,
     regex.IGNORECASE,

@@ -8,6 +8,7 @@ from typing import Literal, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.person import TITLED_NAME, PersonText, is_job_title
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import ORGANISATIONS, PARTIES
 from agendaparse.grammar.text import folded_words
 
@@ -17,8 +18,8 @@ MIN_KNOWN_PARTIES = 2  # entries from which a list is taken to print a party aft
 
 _NOT_IN_PARTIES = ORGANISATIONS - {"alliance", "association", "citizens", "network", "uk", "union"}
 _HEADING = regex.compile(
-    r"""(?ix)
-      (?: (?P<name> (?: (?:full|councillor|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:councillor|member)
+    rf"""(?ix)
+      (?: (?P<name> (?: (?:full|{CLLR}|member) (?:['’]s)? \s+ )? names? | name \s+ of \s+ (?:{CLLR}|member)
                   | (?: sur | (?:last|family) \s* ) name )
         | (?P<forename> (?: fore | (?:first|given) \s* ) name (?:s|\(s\))? )
         | (?P<ward> (?:electoral\s+)? (?:ward|division) (?:s|\(s\))? (?: \s+ (?:name|represented) )?
@@ -26,14 +27,14 @@ _HEADING = regex.compile(
         | (?P<party> (?:political\s+)? (?:party|group) | (?:political|party) \s+ (?:affiliation|group) )
         | (?P<role> (?:committee\s+)? role | (?:job\s+)? title | position | post | designation | status )
         | (?P<other> organisation | representing | portfolios? | department | initials )
-      ) (?: (?:\s*/\s*|\s+or\s+) \p{L}+ )? :?                                  # "Ward / Division"
-    | (?P<name> councillor | member | officer | attendee )"""
+      ) (?: (?:\s*/\s*|\s+or\s+) \p{{L}}+ )? :?                                  # "Ward / Division"
+    | (?P<name> {CLLR} | member | officer | attendee )"""
 )
 _WARD = regex.compile(
-    r"""(?x) (?i:ward|division) \s*[:–-]\s* (?P<ward> \p{Lu}.+ )                # "Ward: Mill"
-    | (?P<ward> (?i:ward) \s \d{1,2} \b .* )                                   # "Ward 3 - Mill"
-    | (?i: (?:member|councillor) \s for \s (?:the\s)? )?+
-      (?P<ward> \p{Lu} [^():\t]{1,60} \s (?i:ward|division) )                  # "Member for Mill Ward"
+    rf"""(?x) (?i:ward|division) \s*[:–-]\s* (?P<ward> \p{{Lu}}.+ )                # "Ward: Mill"
+    | (?P<ward> (?i:ward) \s \d{{1,2}} \b .* )                     # "Ward 3 - Mill"
+    | (?i: (?:member|{CLLR}) \s for \s (?:the\s)? )?+
+      (?P<ward> \p{{Lu}} [^():\t]{{1,60}} \s (?i:ward|division) )  # "Member for Mill Ward"
     """
 )
 

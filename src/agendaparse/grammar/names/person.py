@@ -33,6 +33,8 @@ from agendaparse.grammar.names.words import (
     PRINCIPAL_COUNCILS,
     RARE_GIVEN_NAMES,
     RARE_SURNAMES,
+    SERVICES,
+    SHORT_MEMBER_TITLES,
     SHORTENED_NAMES,
     SURNAMES_TOO,
     PostKind,
@@ -101,7 +103,7 @@ MEMBERS: WordList[str] = WordList("members")
 POSTS: WordList[PostKind] = WordList("posts", POST_KINDS)
 """The built-in posts and those that a profile adds."""
 
-_TWO_WORD_POSTS = {post for post in POST_KINDS if " " in post and post.endswith("er")}  # a person, and not a service
+_TWO_WORD_POSTS = {post for post, kind in POST_KINDS.items() if kind == "paid" and " " in post}.difference(SERVICES)
 
 HONORARY_POST = regex.compile(
     rf"""(?ix) (?: (?:hon\w*\.?|acting|assistant|joint|planning|correspondence|membership) \s+ )?
@@ -386,7 +388,7 @@ def _follows_name(words: Sequence[str], index: int, *, titled: bool) -> bool:
         return True
     if (titled or index > 1) and is_post_nominal(word):
         return True
-    if word.lower().rstrip(".") in ("cllr", "cllrs", "cr", "crs"):  # "As Cllr Ash was leaving"
+    if word.lower().rstrip(".") in SHORT_MEMBER_TITLES:  # "As Cllr Ash was leaving"
         return True
     return after_full_name and _ABBREVIATION.fullmatch(word) is not None and not before.isupper()  # "Ann Ash NHS"
 

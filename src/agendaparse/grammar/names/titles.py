@@ -1,6 +1,6 @@
-"""The titles and posts printed with a name, English and Welsh, as words and as parts of patterns.
+"""The titles and posts printed with a name, English and Welsh, as parts of patterns.
 
-Every pattern that looks for "Cllr" is built from these, so a title added here is recognised in attendance lists,
+Every pattern that looks for "Cllr" is built from these, so a title added to `words` is recognised in attendance lists,
 motions, votes and headings alike. Each part is a group without capture, and has no word boundary at either end.
 """
 
@@ -8,40 +8,49 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.lazy_regex import any_title_case
-from agendaparse.grammar.names.words import CHAIR_WORDS, COMMON_HONORIFICS, NOBLE_HONORIFICS, SHORT_HONORIFICS
+from agendaparse.grammar.names.words import (
+    CHAIR_WORDS,
+    COMMON_HONORIFICS,
+    MEMBER_TITLES,
+    NOBLE_HONORIFICS,
+    SHORT_HONORIFICS,
+    SHORT_MEMBER_TITLES,
+)
 
-MEMBER_TITLES: dict[str, str] = {
-    "Councillor": "Councillors",
-    "Cllr": "Cllrs",
-    "Alderman": "Aldermen",
-    "Bailie": "Bailies",
-    "Councilmember": "Councilmembers",
-    "Cynghorydd": "Cynghorwyr",
-    "Gynghorydd": "Gynghorwyr",  # after the Welsh soft mutation
+_WHOLE_WORDS = {
+    "Coun": r"Coun\b",  # not the start of "County"
+    "Couns": r"Couns\b",
+    "Cyng": r"Cyng\b",
+    "Cr": r"\b(?-i:Cr)\b",  # "CR" is somebody's initials
+    "Crs": r"\b(?-i:Crs)\b",
 }
-"""The titles of a council's members, and their plurals."""
 
-MEMBER_TITLE_WORDS = frozenset(title.lower() for title in (*MEMBER_TITLES, *MEMBER_TITLES.values()))
-"""The same titles and plurals in lower case."""
 
-_SINGULAR = "|".join([*MEMBER_TITLES, r"Cyng\b", r"\b(?-i:Cr)\b"])  # "CR" is somebody's initials
-_PLURAL = "|".join([*MEMBER_TITLES.values(), r"\b(?-i:Crs)\b"])
+def _any_of(*titles: str) -> str:
+    """Write a group that matches any of the titles. One that can be part of another word must stand alone."""
+    distinctive = regex.any_of(title for title in titles if title not in _WHOLE_WORDS)
+    whole_words = "|".join(_WHOLE_WORDS[title] for title in titles if title in _WHOLE_WORDS)
+    return f"(?:{distinctive}|{whole_words})"
 
-CLLR = f"(?:{_SINGULAR})"
+
+CLLR = _any_of(*MEMBER_TITLES, "Cyng")
 """The title of one member."""
 
-CLLRS = f"(?:{_PLURAL})"
+CLLRS = _any_of(*MEMBER_TITLES.values())
 """The title of several members."""
 
-ANY_CLLR = f"(?:{_PLURAL}|{_SINGULAR})"
+ANY_CLLR = _any_of(*MEMBER_TITLES.values(), *MEMBER_TITLES, "Cyng")
 """The title of one member or several."""
+
+SHORT_CLLR = _any_of(*map(str.title, SHORT_MEMBER_TITLES))
+"""An abbreviated title. Unlike "Councillor", it is seldom an ordinary noun in a heading, or a surname."""
 
 COMMON_HONORIFIC = any_title_case(COMMON_HONORIFICS)
 NOBLE_HONORIFIC = any_title_case(NOBLE_HONORIFICS)
-ANY_TITLE = f"(?:{_PLURAL}|{_SINGULAR}|{COMMON_HONORIFIC})"
+ANY_TITLE = f"(?:{ANY_CLLR}|{COMMON_HONORIFIC})"
 """The title of one member or several, or a common honorific."""
 
-SHORT_TITLE = any_title_case((*SHORT_HONORIFICS, "cllrs", "cllr", "crs", "cr", "cyng", "gyng", "ald", "clr"))
+SHORT_TITLE = any_title_case((*SHORT_HONORIFICS, *SHORT_MEMBER_TITLES))
 """An abbreviated title. A full stop after it does not end a sentence."""
 
 CIVIC_STYLE = (

@@ -8,22 +8,41 @@ from typing import Literal
 from agendaparse.grammar.lazy_regex import any_title_case
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, SERVICE_WORDS
 
-_OFFICES = """Cllr, Cllr., Clr, Cllor, CClr, CCllr, Councillor, Councilor, Coun, Coun., Cr, Cr., Councilmember,
-    Council Member, Councilman, Councilwoman, Alderman, Ald., Alderwoman, Mayor, Deputy Mayor, Lord Mayor,
-    Deputy Lord Mayor, Acting Mayor, Vice Mayor, Mayor Pro Tem, Deputy Reeve, Provost, Lord Provost, Depute Provost,
-    Depute Lord Provost, Bailie, Cynghorydd, Gynghorydd, Cynghorydd Sir, Gynghorydd Sir, Cyng., Cyng"""
-OFFICES = {office.lower(): office for office in map(str.strip, _OFFICES.split(","))}
+MEMBER_TITLES: dict[str, str] = {
+    "Councillor": "Councillors",
+    "Councilor": "Councilors",
+    "Cllr": "Cllrs",
+    "Cllor": "Cllors",
+    "Clr": "Clrs",
+    "Coun": "Couns",
+    "Cr": "Crs",
+    "Alderman": "Aldermen",
+    "Alderwoman": "Alderwomen",
+    "Bailie": "Bailies",
+    "Councilmember": "Councilmembers",
+    "Cynghorydd": "Cynghorwyr",
+    "Gynghorydd": "Gynghorwyr",  # after the Welsh soft mutation
+}
+"""The one list of the titles of a council's members, and their plurals."""
+
+PLURAL_TITLE_WORDS = frozenset(map(str.lower, MEMBER_TITLES.values()))
+MEMBER_TITLE_WORDS = PLURAL_TITLE_WORDS.union(map(str.lower, MEMBER_TITLES))
+SHORT_MEMBER_TITLES = ("cllr", "cllrs", "clr", "coun", "couns", "cr", "crs", "cyng", "gyng", "ald")  # may have a stop
+
+_OTHER_OFFICES = """Cllr., CClr, CCllr, Coun., Cr., Council Member, Councilman, Councilwoman, Ald., Mayor, Deputy Mayor,
+    Lord Mayor, Deputy Lord Mayor, Acting Mayor, Vice Mayor, Mayor Pro Tem, Deputy Reeve, Provost, Lord Provost,
+    Depute Provost, Depute Lord Provost, Cynghorydd Sir, Gynghorydd Sir, Cyng., Cyng"""
+OFFICES = {office.lower(): office for office in (*MEMBER_TITLES, *map(str.strip, _OTHER_OFFICES.split(",")))}
 """Offices printed before a name."""
 
 PLURAL_OFFICES: dict[str, str] = {
-    "cllrs": "Cllr", "cllrs.": "Cllr.", "clrs": "Clr", "cclrs": "CClr", "ccllrs": "CCllr",
-    "councillors": "Councillor", "councilors": "Councilor", "aldermen": "Alderman", "bailies": "Bailie",
-    "crs": "Cr", "crs.": "Cr.", "councilmembers": "Councilmember", "council members": "Council Member",
-    "cynghorwyr": "Cynghorydd", "gynghorwyr": "Cynghorydd",
+    **{plural.lower(): title for title, plural in MEMBER_TITLES.items()},
+    "cllrs.": "Cllr.", "cclrs": "CClr", "ccllrs": "CCllr", "crs.": "Cr.", "couns.": "Coun.",
+    "council members": "Council Member", "gynghorwyr": "Cynghorydd",
     "cllr's": "Cllr", "cllr’s": "Cllr", "cllrs'": "Cllr", "cllrs’": "Cllr", "cllr(s)": "Cllr",
     "councillors.": "Councillor", "councillor(s)": "Councillor",
     "councillors messrs": "Councillor", "councillors mesdames": "Councillor",
-    "messrs": "", "messrs.": "", "mesdames": "", "pcs": "", "couns": "Coun", "couns.": "Coun.", "cllors": "Cllor",
+    "messrs": "", "messrs.": "", "mesdames": "", "pcs": "",
 }  # fmt: skip
 """Offices printed once for many names, and their singular. "Messrs" heads names in the same way, but is no office."""
 
@@ -122,15 +141,20 @@ _POSTS: dict[PostKind, str] = {
         pennaeth, planner, practitioner, principal, recorder, registrar, researcher, rfo, rheolwr, secretary,
         solicitor, specialist, superintendent, supervisor, surveyor, swyddog, team leader, technician, trainee,
         treasurer, warden, weithredwr, church warden, dog warden, flood warden, footpath warden, snow warden,
-        traffic warden, tree warden, cabinet office, governor services, mayor s office, member development,
-        committee services, committee support, committee team, democratic services, democratic support,
-        democratic team, governance services, governance support, governance team, legal services, legal support,
-        legal team, member services, member support, members services, members support""",
+        traffic warden, tree warden""",
     "external": """chaplain, commander, constable, coroner, editor, guest, independent person, invitee, journalist,
         member of the public, minister, observer, ombudsman, pcso, police, reporter, resident, sergeant""",
 }
+_SERVICES = """cabinet office, governor services, mayor s office, member development, committee services,
+    committee support, committee team, democratic services, democratic support, democratic team, governance services,
+    governance support, governance team, legal services, legal support, legal team, member services, member support,
+    members services, members support"""
+SERVICES = tuple(map(str.strip, _SERVICES.split(",")))
+"""Services that are printed in place of an officer's post: "Ann Ash (Legal Services)"."""
+
 POST_KINDS: dict[str, PostKind] = {
-    " ".join(post.split()): kind for kind, posts in _POSTS.items() for post in posts.split(",")
+    **{" ".join(post.split()): kind for kind, posts in _POSTS.items() for post in posts.split(",")},
+    **dict.fromkeys(SERVICES, "paid"),
 }
 """The one list of posts, in lower case. A job title has the kind of its main word."""
 

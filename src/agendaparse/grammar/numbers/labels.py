@@ -14,7 +14,7 @@ from string import ascii_letters
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.names.words import SECOND_SURNAMES
+from agendaparse.grammar.names.words import MEMBER_TITLES, SECOND_SURNAMES
 from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.syntax import NUMBER
 from agendaparse.grammar.values import look_up, parse_int
@@ -27,7 +27,7 @@ DASH_BULLETS: str = "-–—"
 """Dashes that are bullets when a space and no number follows."""
 
 COUNT_NOUNS: tuple[str, ...] = (
-    "Act", "Acts", "Members", "Member", "Councillors", "Cllrs", "Officers", "Order", "Regulations", "For",
+    "Act", "Acts", "Members", "Member", *MEMBER_TITLES.values(), "Officers", "Order", "Regulations", "For",
     "Against", "Abstentions", "Votes", "Ayes", "Noes", "January", "February", "March", "April", "May", "June",
     "July", "August", "September", "October", "November", "December", "FTE", "GMT", "BST", "Hours",
     "AM", "PM", "Noon", "NOON", "Million", "Billion", "MW", "KW", "GB", "MB", "Rhagfyr", "Tachwedd",

@@ -13,6 +13,7 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, BODY_NOUNS
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import STAFF_POST
 from agendaparse.grammar.numbers.heading_numbers import MAX_NUMBER_CHARS
 from agendaparse.grammar.numbers.labels import read_number
@@ -205,7 +206,7 @@ _PROPOSAL = regex.compile(
     rf"""
       (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
     | (?:the\s+)?{BODY_NOUN}\s+resolves
-    | recommendations?\s+(?:of|from)\s+(?:councillor|cllr|the\s+(?:leader|portfolio|cabinet\s+member))\b.*
+    | recommendations?\s+(?:of|from)\s+(?:{CLLR}|the\s+(?:leader|portfolio|cabinet\s+member))\b.*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -10,6 +10,7 @@ from functools import lru_cache
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLR, RANK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
@@ -52,7 +53,7 @@ PROTECTIVE_MARKINGS = r"""
 GENERIC_TITLES = rf"""
       (?:(?:(?!commission|panel|forum){BODY_NOUN}                    # their reports go to another body under that title
            |officer'?s?|decision|public|open|full|covering|cover|key|delegated
-           |joint|agenda|(?:member|councillor)[s'’]*(?=\s+briefing)|member|scrutiny|overview|planning|report|staff
+           |joint|agenda|(?:member|{CLLR})[s'’]*(?=\s+briefing)|member|scrutiny|overview|planning|report|staff
            |information|action|administrative|discussion|city|town|corporate|briefing)\s+)*
       (?: (?:report|paper|decision|item)s? (?:\s+(?:sheet|form|template))?                # Cabinet Decision Form
         | memo(?:randum)? | (?:cover|front)\s*sheet | briefing | (?:briefing|information|covering)\s+note )
@@ -293,6 +294,8 @@ def _read_unpunctuated(text: str) -> LabelText | None:
         continues = value[:1].islower() or (label.endswith(("MEMBER", "OFFICER")) and value.startswith("FOR "))
         if label.endswith(("'s", "’s")) or (continues and fold(label) not in RUN_ON_LABELS):
             continue  # the sentence or the job title continues
+        if label.count(" ") > 1 and starts_with_person(text[label.rfind(" ") + 1 :]):
+            continue  # the title belongs to the name: "Portfolio Holder Councillor Ash"
         if _MEMBER_NAME.match(value) and fold(label) == "ward":
             return None  # "Ward Councillor Ada Brook"
         if (field := label_field(label)) is not None:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import with_bracket_closed
 
 EDGE_PUNCTUATION = " -–—,:;|.()"
@@ -27,11 +28,11 @@ _MAX_BODY_WORDS = 14
 _LETTERS = regex.compile(r"\p{L}+")
 _DATE_WORDS = frozenset(("at", "on", "date", "of", "for", "meeting", "the", "dated", "held", "to", "be", "this"))
 _BEFORE_BODY = regex.compile(
-    r"""
-    ^(?: (?:(?:the|honou?rable|(?:his|her)\s+worship)\s+)*(?:chair\p{L}*|mayor|warden|president)\s+(?:and|&)\s+
+    rf"""
+    ^(?: (?:(?:the|honou?rable|(?:his|her)\s+worship)\s+)*(?:chair\p{{L}}*|mayor|warden|president)\s+(?:and|&)\s+
          members(?:\s+of|,)?\s+                                                           # Mayor and Members of
        | (?:(?:public|open)\s+)?(?:report\s+)?to\s*:?\s+(?:the\s+)?
-         (?:(?:chair\p{L}*|convener|mayor|leader)\s+and\s+)?(?:members|councillors)\s+of\s+  # To the Members of
+         (?:(?:chair\p{{L}}*|convener|mayor|leader)\s+and\s+)?(?:members|{CLLRS})\s+of\s+  # To the Members of
        | (?:(?:public|open)\s+)?report\s+(?:to|for)\s+                                    # Report to
        | (?:an?\s+)?(?:meeting|record\s+of\s+decisions?)\s+of\s+                        # Meeting of
     )?(?:the\s+)?

@@ -9,7 +9,8 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, parse_date
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.titles import ANY_CLLR, MEMBER_TITLE_WORDS
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.grammar.text import contains_any
 
 _TIER = r"(?:county|district|borough|ward|city|unitary|town|parish|local)"

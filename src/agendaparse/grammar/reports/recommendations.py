@@ -5,13 +5,15 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, MEETING_NOUN
+from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grammar.names.words import PLURAL_TITLE_WORDS
 from agendaparse.grammar.vocabulary import cached
 
 _MAX_LEAD_IN_CHARS = 400
 
 _NOT_A_BODY = frozenset(
     ("members", "members of the committee", "members of the council", "all members", "committee members",
-     "councillors", "officers", "you", "it", "we", "i", "they", "report", "this report", "following")
+     *PLURAL_TITLE_WORDS, "officers", "you", "it", "we", "i", "they", "report", "this report", "following")
 )  # fmt: skip
 
 _ASKED = r"(?:(?:being|respectfully|formally)\s+)?(?:asked|recommended|invited|requested|required|advised|urged)"
@@ -185,9 +187,9 @@ _CUE = regex.compile(
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
     | (?=(?:It\sis|I|We|Officers)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)     # It is recommended that
-    | (?! (?:Members|Councillors|(?:The\s)?+(?!Full\s)(?:\p{{Lu}}\S*\s){{1,3}}Council)   # which may be another council
+    | (?! (?:Members|{CLLRS}|(?:The\s)?+(?!Full\s)(?:\p{{Lu}}\S*\s){{1,3}}Council)    # which may be another council
           \s(?:is|are)\s(?:invited|requested)\sto\s(?!(?i:{_DECIDE}|adopt)\b) )      # not "to arrive", "to comment"
-      (?=(?:Members|Councillors|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})    # The Parks Committee
+      (?=(?:Members|{CLLRS}|(?:(?:\p{{Lu}}\S*|and|&)\s){{0,6}}{MEETING_NOUN})         # The Parks Committee
         \s(?:is|are)\s(?:therefore\s)?(?i:asked|recommended|invited|requested)        # ... is asked to
         \sto\b(?!\s(?:attend|bring|contact|declare)\b))
     """,

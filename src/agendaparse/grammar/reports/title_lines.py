@@ -91,7 +91,7 @@ _DEPARTMENT = regex.compile(
 )
 _SERVICE_WORDS = frozenset(words_of(" ".join((*SERVICE_WORDS, "& , s"))))
 _SALUTATION = regex.compile(  # "To: Chair, Ladies and Gentlemen", "To: All Members"
-    rf"(?:(?:all|the|and|{CHAIR}s?|ladies|gentlemen|members|councillors|colleagues)\b[\s,]*)+", regex.I
+    rf"(?:(?:all|the|and|{CHAIR}s?|ladies|gentlemen|members|{CLLRS}|colleagues)\b[\s,]*)+", regex.I
 )
 _POST = regex.compile(
     rf"""
@@ -124,7 +124,7 @@ _ABOUT_A_BODY = regex.compile(  # "Review of the Pension Board", but not "Policy
 )
 _DECIDES = regex.compile(
     rf"""(?ix) \b(?: {ANY_BODY_NOUN}|\w+committee|party|body|meeting|scrutiny|planning|trust\w*
-                   | leader|mayor|member|councillor|holder|director|officer|head )s?\b"""
+                   | leader|mayor|member|{CLLR}|holder|director|officer|head )s?\b"""
 )
 _DECIDING_MEMBER = regex.compile(
     rf"""

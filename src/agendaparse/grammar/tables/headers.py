@@ -5,13 +5,14 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.plan_columns import plan_role
 from agendaparse.grammar.text import folded_words
 
 _COMMON_HEADER = regex.compile(
-    r"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
+    rf"""  question | answer | explanation(?:\s*/\s*evidence)? | evidence | response | options? | criteri(?:on|a)
         # money
         | cost | amount.* | sum | fee | year | total | budget | forecast | outturn | variance | actual | payee | net
         | vat | gross | income | expenditure | receipts | payments | paid\s+(?:in|out)
@@ -20,7 +21,7 @@ _COMMON_HEADER = regex.compile(
         | project(?:\s+summary)? | recommendation | item(?:\s+no\.?)? | pages? | report | subject | minute | date | time
         | venue | action | discussion | decision | type | no\.? | works | impact | likelihood
         # people and votes
-        | name | councillor | member | party | ward | telephone | tel | e-?mail | contact.* | position | organisation
+        | name | {CLLR} | member | party | ward | telephone | tel | e-?mail | contact.* | position | organisation
         | present | apolog(?:y|ies) | representative | substitute | attendance | (?:nature\s+of\s+)?interests?
         | for | against | abstain(?:ed)?
         # applications and places

@@ -9,6 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.tables.columns import HEADER_SPACES, column_role, header_words, without_brackets
 from agendaparse.grammar.tables.periods import quarter_of
@@ -26,7 +27,7 @@ _PATTERNS: tuple[tuple[PlanRole, tuple[str, ...]], ...] = (
         r"\b(?:date|when) (?:of )?(?:entry|entered|raised|requested|included|notice|notified|last)\b",  # Date of entry
         r"\b(?:first|last|previously) (?:included|entered|listed|considered|reviewed|reported|seen)\b",  # Last seen
         r"^originally due\b|^decision status$",  # Originally due
-        r"^lead (?:member|councillor)|\brequested by\b|\bother committees\b",  # Lead member
+        rf"^lead (?:member|{CLLR})|\brequested by\b|\bother committees\b",  # Lead member
     )),
     ("title", (
         # Title and summary

@@ -8,12 +8,13 @@ from typing import TYPE_CHECKING, NamedTuple
 from agendaparse.document import Block
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE
+from agendaparse.grammar.names.titles import CLLR
 from agendaparse.readers.html.tables import cell_text, rows_of
 
 if TYPE_CHECKING:
     from lxml.html import HtmlElement
 
-_NAME_HEADER = regex.compile(r"(?:name|attendee|member|councillor|officer|person)s?", regex.IGNORECASE)
+_NAME_HEADER = regex.compile(rf"(?:name|attendee|member|{CLLR}|officer|person)s?", regex.IGNORECASE)
 _STATUS_HEADER = regex.compile(r"attendance|status|expected|present\??", regex.IGNORECASE)
 _ROLE_HEADER = regex.compile(r"role|position|office|capacity|title", regex.IGNORECASE)
 _ORDINARY_MEMBER = regex.compile(rf"(?:{COMMITTEE}|council)?\s*members?", regex.IGNORECASE)

@@ -14,7 +14,7 @@ from agendaparse.grammar.debates.motion_lines import Part, parts_of
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import is_job_title
-from agendaparse.grammar.names.titles import ANY_TITLE, NOBLE_HONORIFIC
+from agendaparse.grammar.names.titles import ANY_TITLE, NOBLE_HONORIFIC, SHORT_CLLR
 from agendaparse.grammar.numbers.labels import Label, parse_label
 from agendaparse.grammar.numbers.pages import bare_page_number, item_stamp, page_stamp
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
@@ -37,7 +37,7 @@ _NOT_A_TITLE = regex.compile(
       | (?:Page\s*\|?\s*)?\d+(?:\s+of\s+\d+)?$                                    # "Page 2 of 5"
       | .*\b\d{{1,2}}(?:st|nd|rd|th)?\s+(?:of\s+)?\p{{Lu}}\p{{L}}+,?\s+\d{{4}}$   # "held on 4 May 2031"
       | .*\d{{1,2}}[.:]\d\d\s*[ap]\.?m                                            # "Closed at 8.30 pm"
-      | (?:{ANY_TITLE}|{NOBLE_HONORIFIC}|Prof|The\s+Mayor)\b | .*\bCllrs?\b
+      | (?:{ANY_TITLE}|{NOBLE_HONORIFIC}|Prof|The\s+Mayor)\b | .*\b{SHORT_CLLR}\b
       | There\s+(?:is|are|was|were)\b                                             # "There were none"
       | \(.*\)$ | .*\.{{4}} | .*; | .*:[ ]                                        # a note, dot leaders, a list, a label
     """,

@@ -14,7 +14,8 @@ from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.debates.motion_lines import parts_of
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
-from agendaparse.grammar.names.parse import is_job_title, is_person_name
+from agendaparse.grammar.names.parse import find_people, is_job_title, is_person_name
+from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.labels import read_label
@@ -28,6 +29,7 @@ MIN_COLUMN_CHARS = 32
 MIN_FULL_TITLE_CHARS = 55
 MIN_CAPITALS_CHARS = 40  # the same for a title in capitals
 FULL_SHARE = 0.85  # of the longest line of a title, which each line would have passed with the next word
+_MEMBER = regex.compile(rf"{ANY_CLLR}\b", regex.IGNORECASE)
 
 _PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
 _ITEM_NOTE = regex.compile(r"\(Item \w+\)")
@@ -105,7 +107,7 @@ def _stands_alone(line: str) -> bool:
 
 def _names_presenter(line: str) -> bool:
     """Whether a line is a member or an officer: "Cllr Ash", "Ann Ash, Clerk", "Town Clerk", "Director of Finance"."""
-    if line.upper().startswith("CLLR") or is_job_title(line.partition(", ")[2]):
+    if (_MEMBER.match(line) and find_people(line)) or is_job_title(line.partition(", ")[2]):
         return True
     post = line.partition(" of ")[0].rpartition(" ")[2]  # "Officer Update" does not end in one
     return 1 < len(line.split()) <= MAX_POST_WORDS and is_job_title(line) and is_job_title(post)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
@@ -78,7 +79,7 @@ _PRESIDED_BY = regex.compile(  # before a name; `(?r)` matches backwards
     (?: (?:the\s)? {VICE}{PRESIDER} ,?\s )?"""
 )
 _DID_NOT_PRESIDE = regex.compile(
-    r"(?i)\b(?:declined|lost|defeated|if|(?:at|of|for)\sthe\s(?:last|previous|next)\s(?:\w+\s)?meeting)\b"
+    rf"(?i)\b(?:declined|{DEFEATED}|if|(?:at|of|for)\sthe\s(?:last|previous|next)\s(?:\w+\s)?meeting)\b"
 )
 _DEPUTY_PRESIDED = regex.compile(rf"(?i)\bthe\s{VICE}{CHAIR}\s(?:took\sthe\schair|chaired\sthe\smeeting|presided)")
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)

@@ -51,7 +51,7 @@ from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import is_group_heading, is_titled
 from agendaparse.grammar.names.members import mentions_committee
 from agendaparse.grammar.names.parse import find_people
-from agendaparse.grammar.names.titles import ANY_TITLE, VICE
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS, VICE
 from agendaparse.grammar.sentences import sentence_end
 from agendaparse.runtime.interruptions import reraise_interruption
 
@@ -68,6 +68,7 @@ _LISTS = ("present", "apologies", "attending")
 _ABSENCE = regex.compile(r"app?oll?og|ymddiheur|absence|regrets", regex.IGNORECASE)
 _PRESENCE = regex.compile(r"\bpresent\b|\battend(?:ance|ing|ees)\b|sederunt|[pb]resennol|\broll\b", regex.IGNORECASE)
 _SUBSTITUTES = regex.compile(r"\breserves?\b|substitut|alternate|eilydd|membership|temporary\s+appoint", regex.I)
+_MEMBERS = regex.compile(rf"{CLLRS}|members:", regex.IGNORECASE)
 _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
 _OPENING = regex.compile(
     r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
@@ -242,7 +243,7 @@ def _below_letterhead(preamble: list[Block]) -> list[Block]:
 
 
 def _starts_members(block: Block) -> bool:
-    return block.text.lower().startswith(("councillors", "members:"))
+    return _MEMBERS.match(block.text) is not None
 
 
 def _read_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster, *, is_opening: bool) -> None:

@@ -25,7 +25,7 @@ from agendaparse.grammar.names.cells import forename_last, is_one_person
 from agendaparse.grammar.names.job_titles import names_organisation, separate_post
 from agendaparse.grammar.names.parse import parse_people
 from agendaparse.grammar.names.person import is_job_title, parse_role, post_kind
-from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.sentences import sentence_end, without_brackets
 from agendaparse.grammar.vocabulary import cached
@@ -80,7 +80,7 @@ _STATUS_IN_LIST = regex.compile(
       (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
     ) (?![^()]{0,200}+\))"""
 )
-_TITLE_WITHOUT_SPACE = regex.compile(r"(?=Cllr|Councillor|Mrs?\b)(?<=\p{Ll}{3})")  # "fromCllr Ash"
+_TITLE_WITHOUT_SPACE = regex.compile(rf"(?={CLLR}|Mrs?\b)(?<=\p{{Ll}}{{3}})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
 _WHO = regex.compile(r",?\swho\s.*")
@@ -102,7 +102,7 @@ _VERB = regex.compile(
     | ^ \p{L}{4,} (?:odd|wyd) \s+ (?:yr?|gan|i|[bf]od) \b      # Welsh starts with the verb: "Croesawodd y Cyng. Ash"
     """
 )
-_COUNCILLORS = regex.compile(rf"(?:{ANY_CLLR}|councilors?)\b", regex.IGNORECASE)
+_COUNCILLORS = regex.compile(rf"{ANY_CLLR}\b", regex.IGNORECASE)
 
 LabelMatch = tuple[AttendanceKind, int]
 """What a label announces, and the index at which it ends."""

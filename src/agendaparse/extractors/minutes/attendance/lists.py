@@ -58,7 +58,7 @@ _CHAIR_LABEL = regex.compile(
 )
 _CIVIC_OFFICE = regex.compile(rf"\b{CIVIC_HEAD}$", regex.IGNORECASE)
 _ONE_OFFICER = regex.compile(r"\bclerk\b|\btake[rn]\b", regex.IGNORECASE)
-_OTHER_MEMBERS = regex.compile(r"other\s+(?:members|councillors)", regex.IGNORECASE)
+_OTHER_MEMBERS = regex.compile(rf"other\s+(?:members|{CLLRS})", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"\bmembers\b", regex.IGNORECASE)
 _OUTSIDERS = regex.compile(r"guest|witness|external|other\s+bodies", regex.IGNORECASE)
 _EXECUTIVE = regex.compile(r"cabinet|executive|portfolio", regex.IGNORECASE)

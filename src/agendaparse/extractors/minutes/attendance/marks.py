@@ -10,6 +10,7 @@ from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind
 from agendaparse.grammar.names.columns import is_column_header
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 MarkKey = Mapping[str, AttendanceKind]
 """What each mark means."""
@@ -43,7 +44,7 @@ _KEY_ENTRY = regex.compile(
     rf"""(?ix) (?:^|(?<=[\s,;(]))
     \(? (?P<mark> {_SYMBOL}                 # "* Absent"
                 | (?:\p{{L}}{{1,2}}|/) (?=\)?\s*(?:[:=–-]|denotes|indicates))     # "P = Present"
-    ) \)? \s* [:=–-]? \s* (?:(?:denotes|indicates)\s+)? (?:(?:the|an?|those)\s+)? (?:(?:members?|councillors?)\s+)?
+    ) \)? \s* [:=–-]? \s* (?:(?:denotes|indicates)\s+)? (?:(?:the|an?|those)\s+)? (?:(?:members?|{ANY_CLLR})\s+)?
     {_MEANING} \s* (?= $ | [,;.)] | \(? (?:[*†‡+]|\p{{L}}{{1,2}}\)?\s*[:=–-]) )"""
 )
 _KEY_MEANING_FIRST = regex.compile(

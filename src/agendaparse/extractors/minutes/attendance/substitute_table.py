@@ -11,9 +11,10 @@ from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan, c
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.cells import is_name_cell
 from agendaparse.grammar.names.entries import read_entry
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 _SUBSTITUTE_HEADER = regex.compile(
-    r"(?:(?:reserve|substitute|alternate)s?(?:\s+(?:members?|councillors?))?|substituted\s+by|temporary\s+appointment):?",
+    rf"(?:(?:reserve|substitute|alternate)s?(?:\s+(?:members?|{ANY_CLLR}))?|substituted\s+by|temporary\s+appointment):?",
     regex.IGNORECASE,
 )
 

@@ -47,6 +47,7 @@ from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import BODY, BODY_FOR
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, PARENT_BODY
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import is_finished, is_unfinished, last_sentence
 from agendaparse.models import ResolutionBasis
 
@@ -63,7 +64,7 @@ _BODY_BEFORE_LIST = regex.compile(
 )
 _OWN_SUBJECT = regex.compile(rf"(?:[Tt]he\s)?(?!.{{0,40}}\b(?:District|Borough|County)\sCouncil)(?:{BODY}|Members)\s")
 _LINK_TO_NEXT_CUE = regex.compile(  # "... be paid and it was" before another "RESOLVED"
-    r"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{Lu}[\p{L}-]+|(?<=\.\s)(?:Members|Councillors))"
+    rf"(?:\s+and)?(?:\s+(?:[Ii]t\s+was|The\s+\p{{Lu}}[\p{{L}}-]+|(?<=\.\s)(?:Members|{CLLRS}))"
     r"(?:\s+(?:also|further|then))?)?\s*$"
 )
 _STARTS_WITH_MOVER = regex.compile(r"\W*(?:it\s+was\s+)?(?:proposed|moved)\b", regex.IGNORECASE)

@@ -29,6 +29,7 @@ from agendaparse.grammar.debates.motion_lines import (
 )
 from agendaparse.grammar.debates.motions import MotionKind, find_moves, has_move
 from agendaparse.grammar.debates.movers import parse_movers_heading
+from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME_WORDS
 from agendaparse.grammar.debates.paragraph_kinds import (
     is_afterword,
     is_narrative,
@@ -56,7 +57,7 @@ _VOTE_CAPTION = regex.compile(  # "Recorded vote:", "The vote was"
 )
 _CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
 _LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
-_OUTCOME_WORDS = ("Carried", "Carried unanimously", "Lost", "Defeated", "Withdrawn", "Deferred", "Tabled")
+_OUTCOME_WORDS = (*map(str.capitalize, PLAIN_OUTCOME_WORDS), "Carried unanimously", "Withdrawn", "Deferred", "Tabled")
 _OUTCOME_ENDINGS = (*_OUTCOME_WORDS, *map(str.upper, _OUTCOME_WORDS), "Carried Unanimously")
 
 

@@ -33,7 +33,7 @@ MAX_ENTRY_CHARS = 80  # of one voter with a remark
 ROW_TOLERANCE = 4.0  # points between the tops of two headings that are side by side
 COLUMN_TOLERANCE = 40.0  # points by which a name may start to the left of its heading
 
-_TITLE_ONLY = regex.compile(rf"(?:{ANY_CLLR}|alderm[ae]n)s?\W*", regex.IGNORECASE)  # a sub-heading within a side
+_TITLE_ONLY = regex.compile(rf"{ANY_CLLR}\W*", regex.IGNORECASE)  # a sub-heading within a side
 _TOTAL = regex.compile(r"(?:total(?:\s+votes)?[\s:=–-]*\(?|\()(?P<count>\d{1,3})\)?\.?", regex.IGNORECASE)  # "Total: 4"
 
 

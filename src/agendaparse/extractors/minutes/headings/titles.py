@@ -35,10 +35,10 @@ SENTENCE_WORD: regex.Pattern[str] = regex.compile(
     r"welcomed|thanked|informed|stated|conveyed|explained|confirmed)\b"
 )
 """Verbs that no title has."""
-_ABBREVIATION_STOP = r"""  # in "S.106", "P.C. Meetings" and "St. Ann’s", but not in "A.O.B. The Clerk ..."
-    \. (?: (?<=\b\p{Lu}\.) (?=\w) | (?<=\b(?:\p{Lu}|St|Rd|No)\.) (?=[^.:;–—]{0,40}(?:[:–—]|\s-\s))
-                                  (?!.{0,45}[-–—]\s(?:\p{Ll}+\s)?noted)  # a letter in a list: "A.B.C. Survey - noted"
-                                  (?!\s(?:The|There|It|No|None|Cllr|Mrs?)\b) )"""
+_ABBREVIATION_STOP = rf"""  # in "S.106", "P.C. Meetings" and "St. Ann’s", but not in "A.O.B. The Clerk ..."
+    \. (?: (?<=\b\p{{Lu}}\.) (?=\w) | (?<=\b(?:\p{{Lu}}|St|Rd|No)\.) (?=[^.:;–—]{{0,40}}(?:[:–—]|\s-\s))
+            (?!.{{0,45}}[-–—]\s(?:\p{{Ll}}+\s)?noted)  # a letter in a list: "A.B.C. Survey - noted"
+            (?!\s(?:The|There|It|No|None|{CLLR}|Mrs?)\b) )"""
 _PUNCTUATED_TITLE = regex.compile(
     rf"""
       (?= [^.:;…–—-]{{0,111}}+ \s*+ [.:…–—-] . )                    # a quick test for the next lines

@@ -17,6 +17,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.decision_sentences import names_business, statements
 from agendaparse.grammar.debates.decisions import Cue
 from agendaparse.grammar.debates.motions import has_move
+from agendaparse.grammar.debates.outcome_words import CARRIED
 from agendaparse.grammar.debates.pairing import (
     MAX_GAP_PARAGRAPHS,
     PrintedMotion,
@@ -34,7 +35,7 @@ MIN_WORDING_WORDS = 6  # of a motion without a verb
 
 _OUTCOME_AT_END = regex.compile(
     r"(?ir)(?:\s[-–]|,(?: and)?)\s"
-    r"(?:this (?:\w+ )?was |all )?(?:unanimously )?(?:agreed|carried|passed)(?: unanimously)?\.?$"
+    rf"(?:this (?:\w+ )?was |all )?(?:unanimously )?{CARRIED}(?: unanimously)?\.?$"
 )
 
 
