@@ -1,13 +1,15 @@
 """`save_pdf` and `agendaparse sections --split`."""
 
+import errno
 from email.message import EmailMessage
 from io import BytesIO
 
 import pikepdf
+import pypdfium2
 import pytest
 from pikepdf import Dictionary, Name
 
-from agendaparse import EncryptedError, UsageError, parse, save_pdf
+from agendaparse import EncryptedError, SourceError, UsageError, parse, save_pdf
 from agendaparse.exporters.pdf import file_names
 from agendaparse.exporters.pdf_pages import copy_pages
 from agendaparse.readers import read
@@ -47,6 +49,18 @@ def test_the_command_saves_each_paper_and_overwrites_only_when_asked(source, tmp
     assert (front.exists(), pier.read_bytes()) == (False, b"mine")
     assert run("sections", source, "--split", folder, "--overwrite").exit_code == 0
     assert titles(pier) == ["Pier Repairs"]
+
+
+@pytest.mark.parametrize("room_for", [0, 1])
+def test_a_full_disk_asks_for_overwrite_if_a_paper_was_saved(source, tmp_path, monkeypatch, room_for):
+    def write(path, data):
+        if len(list(tmp_path.glob("0*.pdf"))) == room_for:
+            raise SourceError.for_writing(path, OSError(errno.ENOSPC, "full"))
+        path.write_bytes(data)
+
+    monkeypatch.setattr("agendaparse.exporters.pdf.write_bytes", write)
+    result = run("sections", source, "--split", tmp_path)
+    assert (result.exit_code, "--overwrite" in result.output) == (3, room_for > 0)
 
 
 def test_a_shared_page_is_reported(source, tmp_path):
@@ -100,15 +114,16 @@ def test_wrong_arguments_save_nothing(source, tmp_path):
     assert not target.exists()
 
 
-def test_an_encrypted_pack(source, tmp_path):
+@pytest.mark.parametrize(("password", "revision"), [("oar£", 4), ("oar£", 6), ("dŵr", 6)])
+def test_an_encrypted_pack(source, tmp_path, password, revision):
     locked = tmp_path / "locked.pdf"
     with pikepdf.open(source) as pdf:
-        pdf.save(locked, encryption=pikepdf.Encryption(user="oar", owner="oar"))
-    pack = parse(locked, password="oar")
+        pdf.save(locked, encryption=pikepdf.Encryption(user=password, owner="clerk", R=revision))
+    pack = parse(locked, password=password)
     arguments = (locked, pack.sections[1], tmp_path / "lido.pdf")
     with pytest.raises(EncryptedError):
         save_pdf(*arguments, pack=pack)
-    assert titles(save_pdf(*arguments, pack=pack, password="oar").path) == ["Lido Fees"]
+    assert titles(save_pdf(*arguments, pack=pack, password=password).path) == ["Lido Fees"]
 
 
 def first_page_of(pdf):
@@ -132,16 +147,54 @@ def test_nothing_of_another_page_is_copied():
     shared.Pattern = Dictionary(Tile=form(text("SECRET")))
     shared.Properties = Dictionary(Span=Dictionary(ActualText="SECRET"))
     field = Dictionary(T="name", Kids=[Dictionary(V="SECRET")])
+    signature = Dictionary(Type=Name.Sig, Reference=[Dictionary(Data=pdf.Root)])
     first.Annots = [
         Dictionary(Subtype=Name.Link, Rect=BOX, Dest=[second, Name.Fit]),
         Dictionary(Subtype=Name.Link, Rect=BOX, A=Dictionary(S=Name.URI, URI="https://example.org")),
         Dictionary(Subtype=Name.Widget, Rect=BOX, Parent=field, AP=Dictionary(N=form("", Resources=shared))),
+        Dictionary(Subtype=Name.Widget, Rect=BOX, MK=Dictionary(I=form("", Resources=shared))),
+        Dictionary(Subtype=Name.Widget, Rect=BOX, FT=Name.Sig, V=signature, AP=Dictionary(N=form(text("Signed")))),
+        Dictionary(Subtype=Name.Widget, Rect=BOX, Parent=Dictionary(FT=Name.Sig, V=signature)),
     ]
+    pdf.Root.AcroForm = Dictionary(Fields=[field], DR=shared, XFA="SECRET")
+    pdf.attachments["exempt.txt"] = pikepdf.AttachedFileSpec(pdf, b"SECRET")
     first.PieceInfo = Dictionary(Private="SECRET")
     pdf.docinfo.Title = "SECRET"
     saved = first_page_of(pdf)
     assert b"SECRET" not in saved
-    assert [kept for kept in (b"Public", b"Helvetica", b"example.org") if kept not in saved] == []
+    assert [kept for kept in (b"Public", b"Signed", b"Helvetica", b"example.org") if kept not in saved] == []
+
+
+def test_names_need_not_be_utf_8():
+    pdf = pikepdf.open(BytesIO(pdf_of("/L#e9gende <</MCID 0>> BDC /Entr#e9e Do EMC")))
+    forms = Dictionary()
+    forms[pikepdf.Object.parse(b"/Entr#e9e")] = pdf.make_stream(text("Shown").encode(), Subtype=Name.Form, BBox=BOX)
+    pdf.pages[0].Resources.XObject = forms
+    assert b"Shown" in first_page_of(pdf)
+
+
+def picture_of(data):
+    document = pypdfium2.PdfDocument(data)
+    document.init_forms()
+    picture = bytes(document[0].render().buffer)
+    document.close()
+    return picture
+
+
+def test_form_fields_show_the_same_answers():
+    pdf = pikepdf.open(BytesIO(pdf_of("")))
+    fonts = Dictionary(Typed=Dictionary(Type=Name.Font, Subtype=Name.Type1, BaseFont=Name.Courier))
+    pdf.Root.AcroForm = Dictionary(Fields=[], NeedAppearances=True, DA="/Typed 10 Tf 0 g", DR=Dictionary(Font=fonts))
+    pdf.pages[0].Annots = []
+    for y, party, answer in [(100, "applicant", "Ida Fenn"), (200, "agent", "Rob Tarn")]:
+        group = pdf.make_indirect(Dictionary(T=party, Q=2))
+        field = pdf.make_indirect(Dictionary(T="name", FT=Name.Tx, V=answer, Parent=group))
+        widget = pdf.make_indirect(Dictionary(Subtype=Name.Widget, F=4, Rect=[50, y, 300, y + 20], Parent=field))
+        group.Kids, field.Kids = [field], [widget]
+        pdf.Root.AcroForm.Fields.append(group)
+        pdf.pages[0].Annots.append(widget)
+    pdf.save(original := BytesIO())
+    assert picture_of(first_page_of(pdf)) == picture_of(original.getvalue()) != picture_of(pdf_of(""))
 
 
 def test_a_hidden_layer_stays_hidden():

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import os
 from pathlib import Path
 
 from agendaparse.display.console import print_message
-from agendaparse.exporters.pdf import file_names, save_each
+from agendaparse.errors import SourceError
+from agendaparse.exporters.pdf import SavedPdf, file_names, save_each
 from agendaparse.models import AgendaPack
 from agendaparse.models.navigation import file_of, parsed_file
 from agendaparse.readers import PDF
@@ -20,7 +22,17 @@ def save_papers(file: str, pack: AgendaPack, folder: Path, *, password: str | No
             if parsed_file(pack, file_of(section)).media_type != PDF:
                 print_message(f"{section.title or section.kind!r} is not in a PDF, so it is not saved.")
                 del targets[path]
-    for saved in save_each([open_source(file)], pack, targets, password=password, overwrite=overwrite):
-        print_message(f"Saved {saved.path}")
-        for page in saved.shared_pages:
-            print_message(f"Page {page} is shared with another paper, so {saved.path.name} shows a part of that too.")
+    try:
+        for saved in save_each([open_source(file)], pack, targets, password=password, overwrite=overwrite):
+            _report(saved)
+    except SourceError as error:
+        if overwrite or not any(map(os.path.lexists, targets)):
+            raise
+        remedy = f"{error.remedy} Add --overwrite to replace the papers that were saved."
+        raise SourceError(str(error), remedy=remedy) from error
+
+
+def _report(saved: SavedPdf) -> None:
+    print_message(f"Saved {saved.path}")
+    for page in saved.shared_pages:
+        print_message(f"Page {page} is shared with another paper, so {saved.path.name} shows a part of that too.")

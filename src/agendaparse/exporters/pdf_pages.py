@@ -7,24 +7,19 @@ pictures and form XObjects of the whole file, and annotations lead to the fields
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 import pikepdf
 from pikepdf import Array, Dictionary, Name, Object, Pdf, Stream
 
+from agendaparse.exporters.pdf_annotations import annotations_of, child, list_fields, only
 from agendaparse.readers.pdf.layers import layers_off
 
 _PAGE_KEYS: Final = frozenset(
     """/Contents /Resources /Annots /Group /Rotate /UserUnit
     /MediaBox /CropBox /BleedBox /TrimBox /ArtBox""".split()
 )
-_ANNOTATION_KEYS: Final = frozenset(
-    """/Type /Subtype /Rect /Contents /F /AP /AS /OC /C /IC /CA /Border /BS /DA /Q /Name
-    /QuadPoints /InkList /L /LE /Vertices /FT /Ff /T /V /MK""".split()
-)
-"""What an annotation looks like, without its references to pages, replies and other fields."""
-_FIELD_KEYS: Final = ("/FT", "/Ff", "/T", "/V", "/DA")  # which a widget inherits from its field
 _PRIVATE_KEYS: Final = ("/PieceInfo", "/Metadata")  # in which an editor may keep its whole document
 _RESOURCE_OF_OPERATOR: Final = {
     "Do": "/XObject", "Tf": "/Font", "gs": "/ExtGState", "sh": "/Shading", "scn": "/Pattern", "SCN": "/Pattern",
@@ -37,39 +32,14 @@ def copy_pages(source: Pdf, numbers: Sequence[int], target: Pdf) -> None:
     pruned: set[tuple[int, int]] = set()
     for number in numbers:
         original = source.pages[number - 1].obj
-        shown = _only(original, _PAGE_KEYS)
-        shown.Annots = Array(source.make_indirect(annotation) for annotation in _annotations_of(original))
+        shown = only(original, _PAGE_KEYS)
+        shown.Annots = Array(source.make_indirect(annotation) for annotation in annotations_of(original, source))
         page = target.add_blank_page().obj
         for key, value in target.copy_foreign(source.make_indirect(shown)).items():
             page[key] = value
         _prune_resources(page, pruned)
-    _list_fields(target)
+    list_fields(source, target)
     _hide_layers(source, target)
-
-
-def _only(dictionary: Object, keys: Container[str]) -> Dictionary:
-    return Dictionary({key: value for key, value in dictionary.items() if key in keys and value is not None})
-
-
-def _annotations_of(page: Object) -> Iterator[Dictionary]:
-    """Yield standalone copies of a page's annotations. A link is kept only if it leads to a URL."""
-    for annotation in page.get("/Annots", Array()):
-        if not isinstance(annotation, Dictionary) or annotation.get("/Subtype") == Name.Popup:
-            continue
-        copy = _only(annotation, _ANNOTATION_KEYS)
-        for key, value in _only(_child(annotation, "/Parent"), _FIELD_KEYS).items():
-            if key not in copy:
-                copy[key] = value
-        if "/URI" in _child(annotation, "/A"):
-            copy.A = Dictionary(S=Name.URI, URI=annotation.A.URI)
-        if "/A" in copy or copy.get("/Subtype") != Name.Link:
-            yield copy
-
-
-def _child(parent: Object, key: str) -> Object:
-    """The dictionary under a key; an empty one if there is none."""
-    child = parent.get(key)
-    return child if isinstance(child, Dictionary) else Dictionary()
 
 
 def _prune_resources(page: Object, pruned: set[tuple[int, int]]) -> None:
@@ -79,7 +49,7 @@ def _prune_resources(page: Object, pruned: set[tuple[int, int]]) -> None:
     """
     owners = [page]
     for annotation in page.Annots:
-        for appearance in _child(annotation, "/AP").as_dict().values():
+        for appearance in child(annotation, "/AP").as_dict().values():
             states = appearance.as_dict().values() if isinstance(appearance, Dictionary) else [appearance]
             owners += [state for state in states if isinstance(state, Stream)]
     while owners:
@@ -91,8 +61,8 @@ def _prune_resources(page: Object, pruned: set[tuple[int, int]]) -> None:
 
 def _prune_own_resources(owner: Object) -> list[Object]:
     """Give a page, form, pattern or font only the resources that it uses, and return those that have their own."""
-    available = _child(owner, "/Resources")
-    used: dict[str, dict[str, Object]] = defaultdict(dict)
+    available = child(owner, "/Resources")
+    used: dict[str, Dictionary] = defaultdict(Dictionary)
     owners = []
     users = [owner]  # a form without resources uses those of its page
     while users:
@@ -101,37 +71,33 @@ def _prune_own_resources(owner: Object) -> list[Object]:
             if key in user:
                 del user[key]
         for kind, name in _names_used_by(user):
-            resource = _child(available, kind).get(name)
+            resource = child(available, kind).get(name)
             if name in used[kind] or not isinstance(resource, Dictionary | Stream):
                 continue
             used[kind][name] = resource
-            drawn = _child(resource, "/SMask").get("/G", resource)  # a graphics state draws its soft mask
+            drawn = child(resource, "/SMask").get("/G", resource)  # a graphics state draws its soft mask
             if "/Resources" in drawn:
                 owners.append(drawn)
             else:
                 users.append(drawn)
-    owner.Resources = Dictionary({**used, "/ColorSpace": _child(available, "/ColorSpace")})
+    owner.Resources = Dictionary({**used, "/ColorSpace": child(available, "/ColorSpace")})
     return owners
 
 
-def _names_used_by(user: Object) -> Iterator[tuple[str, str]]:
-    """Yield the kind and name of each resource in the content of a page, form, tiling pattern or Type 3 font."""
+def _names_used_by(user: Object) -> Iterator[tuple[str, Name]]:
+    """Yield the kind and name of each resource in the content of a page, form, tiling pattern or Type 3 font.
+
+    A name is not converted to a string, because it need not be UTF-8.
+    """
     is_drawing = isinstance(user, Stream) and user.get("/Subtype") != Name.Image and "/ShadingType" not in user
     if is_drawing or user.get("/Type") == Name.Page:
         contents = [user]
     else:
-        contents = list(_child(user, "/CharProcs").as_dict().values())
+        contents = list(child(user, "/CharProcs").as_dict().values())
     for content in contents:
         for instruction in pikepdf.parse_content_stream(content, " ".join(_RESOURCE_OF_OPERATOR)):
             kind = _RESOURCE_OF_OPERATOR[str(instruction.operator)]
-            yield from ((kind, str(operand)) for operand in instruction.operands if isinstance(operand, Name))
-
-
-def _list_fields(pdf: Pdf) -> None:
-    """List the fields of forms in the catalogue, without which some viewers do not show them."""
-    annotations = (annotation for page in pdf.pages for annotation in page.obj.Annots)
-    if widgets := [annotation for annotation in annotations if annotation.get("/Subtype") == Name.Widget]:
-        pdf.Root.AcroForm = Dictionary(Fields=widgets)
+            yield from ((kind, operand) for operand in instruction.operands if isinstance(operand, Name))
 
 
 def _hide_layers(source: Pdf, target: Pdf) -> None:

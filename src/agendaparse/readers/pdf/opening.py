@@ -5,7 +5,7 @@ from __future__ import annotations
 import ctypes
 import sys
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from io import BytesIO
 from pathlib import Path
 
@@ -26,15 +26,8 @@ MAX_IN_MEMORY_BYTES = 4 << 20
 
 def open_structure(source: Source, password: str | None, notes: list[Notice]) -> pikepdf.Pdf | None:
     """Open the file in pikepdf, and add a note if it is damaged. Return None if pikepdf cannot open it."""
-
-    def open_with(password: str) -> pikepdf.Pdf:
-        return pikepdf.open(source.path if source.path is not None else BytesIO(source.data or b""), password=password)
-
     try:
-        try:
-            structure = open_with("")  # pikepdf warns about a password that was not needed
-        except pikepdf.PasswordError:
-            structure = open_with(password or "")
+        structure = _open_in_pikepdf(source, password or "")
     except pikepdf.PasswordError:
         return None  # `opened` raises the error
     except STRUCTURE_ERRORS as error:
@@ -45,6 +38,17 @@ def open_structure(source: Source, password: str | None, notes: list[Notice]) ->
     if warnings:
         notes.append(Notice("document-repaired", f"The file is damaged and was repaired: {reason_of(warnings[0])}"))
     return structure
+
+
+def _open_in_pikepdf(source: Source, password: str) -> pikepdf.Pdf:
+    def open_with(key: bytes) -> pikepdf.Pdf:
+        return pikepdf.open(source.path if source.path is not None else BytesIO(source.data or b""), password=key)
+
+    with suppress(pikepdf.PasswordError):
+        return open_with(b"")  # pikepdf warns about a password that was not needed
+    with suppress(pikepdf.PasswordError, UnicodeEncodeError):
+        return open_with(password.encode("latin-1"))  # for encryption before AES-256, as PDFium tries it
+    return open_with(password.encode("utf-8", "replace"))
 
 
 @contextmanager
