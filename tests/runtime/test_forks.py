@@ -109,3 +109,30 @@ assert os.wait()[1] == 0
 @pytest.mark.extended
 def test_a_fork_during_the_first_imports():
     assert subprocess.run([sys.executable, "-c", FORK_DURING_FIRST_PARSE], check=False).returncode == 0
+
+
+FORK_BEFORE_A_POOL_STARTS = """
+import os, threading, time
+from agendaparse.runtime import forks
+from agendaparse.runtime.workers import WorkerPool
+
+def work():
+    with forks.delaying_forks(), WorkerPool(1, "ocr") as pool:
+        started.set()
+        while not forks._forking_threads:
+            time.sleep(0.001)
+        pool.submit(int)
+        submitted.set()
+
+started, submitted = threading.Event(), threading.Event()
+threading.Thread(target=work).start()
+started.wait()
+if os.fork() == 0:
+    os._exit(not submitted.is_set())
+assert os.wait()[1] == 0
+"""
+
+
+@pytest.mark.extended
+def test_a_waiting_fork_does_not_block_a_thread_pool():
+    assert subprocess.run([sys.executable, "-c", FORK_BEFORE_A_POOL_STARTS], check=False).returncode == 0

@@ -6,7 +6,9 @@ was changing stays half changed. That includes PDFium's state and Python's own l
 
 from __future__ import annotations
 
-import logging  # noqa: F401  # fork hooks run in reverse order, and ours must wait before logging's takes its lock
+# Fork hooks run in reverse order, and ours must wait before the hooks of these two modules take their locks.
+import concurrent.futures.thread  # noqa: F401
+import logging  # noqa: F401
 import os
 import sys
 import threading
