@@ -287,7 +287,7 @@ class EncryptedError(AgendaParseError):
 
 
 class DamagedError(AgendaParseError):
-    """The PDF is damaged beyond repair. A single damaged page is a `page-unreadable` diagnostic instead."""
+    """The file is damaged beyond repair. A single damaged page is a `page-unreadable` diagnostic instead."""
 
     exit_code = 6
 

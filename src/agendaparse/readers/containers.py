@@ -16,6 +16,8 @@ _FOLDERS = {
     "xl/": f"{OFFICE}spreadsheetml.sheet",
     "ppt/": f"{OFFICE}presentationml.presentation",
 }
+_DOCUMENT_PARTS = (b"word/document.xml", b"word/_rels/", b"mimetypeapplication/vnd.oasis.opendocument.text")
+_START_BYTES = 1 << 16  # enough to hold the name of one of those parts
 # The stream names that identify old Office formats.
 _STREAMS = {
     "EncryptedPackage": ENCRYPTED,
@@ -41,6 +43,14 @@ def identify_container(source: Source, kind: str) -> str:
         content = source.content()
         return next((media_type for name, media_type in _STREAMS.items() if name.encode("utf-16-le") in content), OTHER)
     return kind
+
+
+def is_truncated_document(source: Source) -> bool:
+    """Whether a ZIP file starts like a .docx or .odt, or is named like one, but lacks the index at its end."""
+    with source.stream() as stream:
+        start = stream.read(_START_BYTES)
+        is_document = source.name.lower().endswith((".docx", ".odt")) or any(part in start for part in _DOCUMENT_PARTS)
+        return is_document and not zipfile.is_zipfile(stream)
 
 
 def _in_zip(source: Source) -> str | None:

@@ -31,3 +31,13 @@ def test_slanted_words_are_a_stamp_with_and_without_their_frame(degrees: float, 
     words, stamps = separate_stamps([*BODY, found], find_components(to_grey(stamped_page(degrees, framed=framed))))
     assert stamps == ([[found]] if stamped else [])
     assert (found in words) != stamped
+
+
+@pytest.mark.filterwarnings("error")
+def test_marks_above_each_other_are_not_a_stamp() -> None:
+    page = blank()
+    for y in range(300, 480, 30):
+        write(page, "8", 300, y, 0.8, 2)
+    found = word("888888", 290, y=470, line=2)
+    found.top = 270
+    assert separate_stamps([*BODY, found], find_components(to_grey(page)))[1] == []

@@ -249,8 +249,10 @@ def test_a_file_without_text_is_reported() -> None:
 
 def test_damaged_encrypted_and_other_files_raise_specific_errors() -> None:
     complete = docx(p("Minutes"))
-    with pytest.raises(NotAPdfError):
+    with pytest.raises(DamagedError, match="its end is missing"):
         read(complete[: len(complete) // 2])
+    with pytest.raises(NotAPdfError, match="ZIP"):
+        read(packed({"notes.txt": "Minutes"})[:40])
     with pytest.raises(DamagedError, match="the part that holds its text"):
         read(packed({"[Content_Types].xml": "<Types/>", "word/other.xml": "<a/>"}))
     locked = b"\xd0\xcf\x11\xe0" + bytes(600) + "EncryptedPackage".encode("utf-16-le")

@@ -78,6 +78,8 @@ def read_pdf(
             stack.enter_context(structure)
         shown, hidden_layers = name_hidden_layers(source, structure)
         document = stack.enter_context(opened(shown, password, structure, notes))
+        with pdfium_lock(), suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
+            document.init_forms()  # pypdfium2 requires this before the pages are counted
         page_count = count_pages(document)
         numbers = _page_numbers(pages, page_count, source.called)
         counter = PageCounter(progress, len(numbers), ocr)
@@ -165,8 +167,6 @@ def _read_pages(
 ) -> Iterator[Page]:
     """Read the pages with PDFium. Other threads can use it between two pages."""
     with pdfium_lock():
-        with suppress(pypdfium2.PdfiumError):  # a broken form loses its values, not the pages
-            document.init_forms()
         scanner = scanner_for(document, hidden_layers)
     guard = Guard(structure) if structure else None
     checks = guard.check_pages(numbers) if guard else repeat((None, False))
