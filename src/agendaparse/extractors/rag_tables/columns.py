@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import filterfalse, islice
 
@@ -57,6 +57,8 @@ class RagColumn:
     period: Period | None
     cells: list[Cell]
     key: Key
+    # The cells read so far with their statuses, by identity. Many rules ask for the same ones.
+    _read: dict[int, tuple[Cell | None, CellStatus | None]] = field(default_factory=dict, init=False, repr=False)
 
     @cached_property
     def texts(self) -> list[str]:
@@ -126,11 +128,6 @@ class RagColumn:
         if id(cell) not in self._read:
             self._read[id(cell)] = cell, read_cell(cell, self.key, header=self.header, initials=self.has_initials)
         return self._read[id(cell)][1]
-
-    @cached_property
-    def _read(self) -> dict[int, tuple[Cell | None, CellStatus | None]]:
-        """The cells that were read so far with their statuses, by identity. Many rules ask for the same ones."""
-        return {}
 
     @cached_property
     def readings(self) -> list[CellStatus]:

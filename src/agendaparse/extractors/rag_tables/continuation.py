@@ -31,6 +31,8 @@ class TableParts:
         self._header = header
         self._cells = list(first.cells)
         self._height = len(first.rows)
+        self._words: Counter[tuple[int, str]] = Counter()  # by column, in the first `_counted` cells
+        self._counted = 0
         self._breaks: set[int] = set()  # the first rows of parts that start on the page where the last one ends
 
     def joined(self) -> Table:
@@ -48,6 +50,8 @@ class TableParts:
             table: The next table.
             group: A heading printed between the two. Only a part without a header continues after one.
         """
+        if group is None and len(table.rows) == 1 and table.text in self._header.captions:
+            return True  # the caption again, tagged as a table of its own
         header = find_header(table)
         if _names(header) and _names(header) == _names(self._header):
             if group is None:
@@ -121,6 +125,8 @@ class TableParts:
             return list(range(first.width)) if table.width == first.width > 2 else []
         if not (first.ruled or table.ruled) and table.width == first.width and abs(table.box.x0 - first.box.x0) < SNAP:
             return list(range(first.width))  # without rules, a part is only as wide as its text
+        if table.width == first.width > 2 and any(cell.box is None for cell in table.cells):
+            return list(range(first.width))  # its box lacks the cells that are empty
         if abs(table.box.width - first.box.width) > MAX_WIDTH_CHANGE * first.box.width or table.width < 3:
             return []
         if table.width == first.width:
@@ -139,11 +145,12 @@ class TableParts:
         width = self.parts[0].width
         if table.width != width - 1 or any(header.columns):
             return []
-        printed = Counter((cell.column, word) for cell in self._cells for word in set(folded_words(cell.text)))
-        words = [(cell.column, word) for cell in table.cells for word in set(folded_words(cell.text))]
+        self._words.update(_words_by_column(self._cells[self._counted :]))
+        self._counted = len(self._cells)
+        words = _words_by_column(table.cells)
         readings = ([n for n in range(width) if n != missing] for missing in range(width))
         scored = sorted(
-            (sum(printed[columns[column], word] for column, word in words), columns)
+            (sum(self._words[columns[column], word] for column, word in words), columns)
             for columns in readings
             if self._continues_rows(table, header, columns)
         )
@@ -153,6 +160,10 @@ class TableParts:
     @cached_property
     def _edges(self) -> list[float]:
         return column_edges(self.parts[0])
+
+
+def _words_by_column(cells: Sequence[Cell]) -> list[tuple[int, str]]:
+    return [(cell.column, word) for cell in cells for word in set(folded_words(cell.text))]
 
 
 def _names(header: TableHeader) -> list[str]:

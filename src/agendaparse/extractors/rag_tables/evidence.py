@@ -2,18 +2,28 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Sequence
 
 from agendaparse.extractors.common.cell_colours import is_stripe
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
-from agendaparse.extractors.rag_tables.columns import RagColumn
+from agendaparse.extractors.rag_tables.columns import RagColumn, is_value
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
 from agendaparse.grammar.tables.columns import FIGURE, names_rag
 from agendaparse.grammar.tables.status import read_direction, read_status
+from agendaparse.grammar.tables.status_keys import defined_status
+from agendaparse.grammar.text import fold
 
 _ASSESSMENT = regex.compile(
     r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
+)
+_UNDER_WAY = regex.compile(r"(?i)in progress|under ?way|part(?:ial)?ly (?:implemented|completed?)")
+_VERDICT = regex.compile(
+    r"""(?ix) \b(?: high | medium | low | major | moderate | minor | severe | significant           # of a risk
+                  | substantial | reasonable | limited | assurance | compliant | full | part(?:ial|ly)\w*  # of an audit
+                  | good | fair | poor | strong | weak | (?:in)?adequate | (?:un)?satisfactory | pass | fail
+                  | yes | met | late | delay\w* | progress\w* | concerns? | problems? | issues | risk )\b"""
 )
 
 # Shares of the rows that must show a status.
@@ -22,9 +32,13 @@ HEADED_RAG = 0.15  # in a column headed "RAG"; the rest may be indicators withou
 HEADED = 0.4  # in another status column, in results, or in a column that has several of red, amber and green
 UNHEADED = 0.8  # in any other column
 
+MIN_FOLLOWED = 3  # rows for each name in another column, for colours not to follow it by chance
+MIN_SHADED = 4  # figures in one fill; fewer may agree by chance
+SHADED_SHARE = 0.95  # of the figures in a shaded column have its fill; a long list has a few slips or highlights
+
 
 def rated_columns(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
-    """The columns that rate their rows by colours or by words. Failing those, one that calls every row complete."""
+    """The columns that rate their rows by colours or by words. Failing those, one that says which are complete."""
     roles = {c.role for c in columns}
     scorecard = "target" in roles and any(c.is_result for c in columns)
     rated = [
@@ -32,11 +46,29 @@ def rated_columns(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
         for c in columns
         if is_headed_rating(c, rows) or _is_coloured(c, rows, roles) or _is_worded(c, rows, scorecard=scorecard)
     ]
+    rated = [c for c in rated if not _is_shading(c, scorecard=scorecard)]
     if _are_whole_rows(rated, columns):
         return [c for c in rated if c.is_text][:1] or rated  # the name stands for its row
     if any(c.variety > 1 for c in rated):  # another period or aspect may happen to be all in one colour
         return [c for c in columns if c in rated or _is_rated_like(c, rated)]
-    return rated or [c for c in columns if _is_all_complete(c, rows)]
+    return rated or [c for c in columns if _tracks_completion(c, rows, roles)]
+
+
+def _is_shading(column: RagColumn, *, scorecard: bool) -> bool:
+    """Whether a column's figures have one fill, and nothing else grades them. Bands across the table do not count."""
+    if column.role in ("status", "previous_status") or any(grade.source != "colour" for grade in column.grades):
+        return False
+    fills = Counter(cell.fill for cell in column.cells if is_value(cell.text))
+    if fills.total() < MIN_SHADED or not column.mostly(is_value):
+        return False
+    fill, count = fills.most_common(1)[0]
+    if fill is None or count < SHADED_SHARE * fills.total():
+        return False
+    # Every result of a scorecard may be on target, and every risk in a list may be high.
+    are_scores = column.holds_ratings and not any(unit in column.header for unit in "£%")
+    if are_scores or (scorecard and column.is_result):
+        return len(fills) == 1 and is_pale(fill)
+    return True
 
 
 def _are_whole_rows(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
@@ -111,7 +143,7 @@ def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     if not may_be_rated or not _states_statuses(column, UNHEADED * rows) or not column.grades:
         return False
     assessed = scorecard or _ASSESSMENT.search(column.header) is not None
-    phrases = all(reading.named and not _names_colour(reading.raw) for reading in column.grades)
+    phrases = all(reading.is_graded_in_words and not _names_colour(reading.raw) for reading in column.grades)
     if column.variety == 1:
         return phrases and assessed
     assessed = assessed or (column.role == "commentary" and column.variety == len(GRADES))  # "Position"
@@ -125,7 +157,7 @@ def _are_rated_results(column: RagColumn, rows: int, *, scorecard: bool) -> bool
     if len(column.readings) < HEADED * rows:
         return False
     is_stated = column.variety > 1 and (scorecard or all(grade.source != "colour" for grade in column.grades))
-    return is_stated or any(grade.named for grade in column.grades)
+    return is_stated or any(grade.is_graded_in_words for grade in column.grades)
 
 
 def _states_statuses(column: RagColumn, count: float) -> bool:
@@ -156,7 +188,33 @@ def _is_rated_like(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
     return any(cell.fill is None or cell.fill in fills or not is_pale(cell.fill) for cell in column.cells)
 
 
-def _is_all_complete(column: RagColumn, rows: int) -> bool:
+def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
+    """Whether all rows are complete, or some are and others report their progress. "Open" or "Closed" is only a log."""
     if column.role != "status" and not _ASSESSMENT.search(column.header):
         return False
-    return sum(reading.status == "complete" and not reading.rest for reading in column.readings) == rows
+    complete = sum(reading.status == "complete" and not reading.rest for reading in column.readings)
+    is_tracker = column.role == "status" and "commentary" in roles and any(map(_UNDER_WAY.fullmatch, column.texts))
+    return complete == rows or (is_tracker and complete > 0 and len(column.readings) >= HEADED * rows)
+
+
+def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColumn | None:
+    """The column of words that grade nothing, if the colours only follow them: green "Statutory", amber "Optional"."""
+    is_stated = status.is_declared or names_rag(status.header) or any(one.source == "text" for one in status.grades)
+    if is_stated or status.variety < 2:
+        return None
+    colours = {cell.row: light for cell in status.cells if (light := light_in(cell))}
+    is_headed = status.role == "status" or _ASSESSMENT.search(status.header) is not None
+    has_scores = status.holds_ratings and bool(status.texts)
+    for column in [status] if is_headed or has_scores else columns:
+        pairs = [(cell.text, colours[cell.row]) for cell in column.cells if cell.text and cell.row in colours]
+        names = {name for name, _ in pairs}
+        recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)
+        is_followed = column.is_text and recur and len(names) == len({*pairs}) >= status.variety
+        if is_followed and not any(_is_verdict(name) or fold(name) in status.key.labels for name in names):
+            return column
+    return None
+
+
+def _is_verdict(text: str) -> bool:
+    word = read_status(text)
+    return bool((word and word.status) or defined_status(text) or read_direction(text) or _VERDICT.search(text))

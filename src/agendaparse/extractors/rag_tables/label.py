@@ -137,7 +137,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     from agendaparse.extractors.rag_tables.tables import find_tables
     from agendaparse.extractors.rag_tables.totals import Totals
 
-    key = read_key(item for paper in papers for item in paper.items)
+    key = read_key([item for paper in papers for item in paper.items])
     periods = PeriodFinder(papers)
     totals: list[Totals] = []
     for paper in papers:

@@ -83,13 +83,14 @@ class _Entry(NamedTuple):
     fill: int | None = None
 
 
-def read_key(items: Iterable[Item]) -> Key:
+def read_key(items: Sequence[Item]) -> Key:
     """Collect the key entries printed in some paragraphs and small tables."""
     symbols: list[tuple[str, Status]] = []
     colours: list[tuple[str, Status]] = []
     labels: list[tuple[str, Status]] = []
     arrows: list[tuple[Arrow, Direction]] = []
     entries = [entry for item in items for entry in _entries(item)]
+    entries += _loose_entries([item for item in items if isinstance(item, Block) and len(item.lines) == 1])
     for entry in entries:
         if entry.arrow and (direction := defined_direction(entry.definition)):
             arrows.append((entry.arrow, direction))
@@ -145,6 +146,19 @@ def _entries(item: Item) -> Iterator[_Entry]:
         yield from _line_entries(f"{item.label or ''} {item.text}".strip())
     elif len((last := split_at_key(item)[-1]).rows) <= MAX_ROWS:
         yield from _table_entries(last)
+
+
+def _loose_entries(blocks: Sequence[Block]) -> Iterator[_Entry]:
+    """The entries of a key whose symbols are in other blocks than the words on their line."""
+    for number, block in enumerate(blocks):
+        if block.text.isascii() or any(map(str.isalnum, block.text)):
+            continue
+        line = block.lines[0]
+        near = (other.lines[0] for other in blocks[max(number - MAX_ROWS, 0) : number + MAX_ROWS])
+        beside = [other for other in near if other.page == line.page and other.box.overlap_y(line.box) > 0]
+        segments = sorted((segment for other in beside for segment in other.segments), key=lambda one: one.box.x0)
+        if segments and not has_words(segments[0].text):
+            yield from _line_entries(" ".join(segment.text for segment in segments))
 
 
 def _line_entries(text: str) -> Iterator[_Entry]:

@@ -8,6 +8,7 @@ from enum import Enum
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.cells import fill_name
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn
+from agendaparse.extractors.rag_tables.evidence import category_column
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import PARTIES
@@ -20,6 +21,7 @@ from agendaparse.grammar.values import has_digits
 
 _SEVERITY: dict[str | None, int] = {"green": 0, "amber": 1, "red": 2}
 _DEFINES = regex.compile(r"(?i)\b(?:(?:definition|meaning|descriptor)s?|means|(?<!success )criteri\w+|legend)\b|^key$")
+_SCALE = regex.compile(r"(?i)(?:risk |assurance )?(?:category|level|priority|band|grade|opinion)")
 _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
 _SUBJECT = regex.compile(
     r"\b(?:risk|project|scheme|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
@@ -80,13 +82,15 @@ def objection_to(
     others = [c for c in columns if c not in chosen]
     if sorted(map(fold, (status.header, *status.texts))) == sorted(GRADES):  # its first entry is tagged as a header
         return Objection.KEY
-    if not _tracks_progress(status, others) and all(_is_key(c, others) for c in chosen):
+    may_be_key = not _tracks_progress(status, others) or _is_about_ratings(status, others)
+    if may_be_key and all(_is_key(c, others) for c in chosen):
         return Objection.KEY
     if _lists_criteria(status, others, rows):
         return Objection.CRITERIA
     if any(c.texts and all(map(_STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
         return Objection.NO_TITLE
-    if status.role == "status" or any(reading.named for c in chosen for reading in c.grades if reading.raw != "Green"):
+    grades = (grade for c in chosen for grade in c.grades)
+    if status.role == "status" or any(grade.is_graded_in_words and grade.raw != "Green" for grade in grades):
         return None
     if _is_timetable(chosen, columns, len(rows)):
         return Objection.TIMETABLE
@@ -96,7 +100,9 @@ def objection_to(
         or _follows_groups(status, others, rows)
     ):
         return Objection.CATEGORIES
-    return _coloured_names(status, others)
+    if objection := _coloured_names(status, others):
+        return objection
+    return Objection.COLOURED_NAMES if status.variety < len(GRADES) and category_column(status, columns) else None
 
 
 def is_heat_map(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:
@@ -122,6 +128,15 @@ def _tracks_progress(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     roles = {c.role for c in others}
     is_ranked = bool(status.texts) and all(map(RANK.fullmatch, status.texts))
     return not roles.isdisjoint(("lead", "target", "actual")) or ("due" in roles and not is_ranked)
+
+
+def _is_about_ratings(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+    """Whether ratings come before their definitions, and nothing is measured. A key may say who acts, and how soon."""
+    if any(c.is_result and c.is_numeric for c in others):
+        return False
+    if any(c.is_text and c.index < status.index and not _holds_levels(c) for c in others):
+        return False
+    return _SCALE.fullmatch(status.header) is not None or _defines_scale(status, others)
 
 
 def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
@@ -169,7 +184,9 @@ def _defines_scale(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     count, texts = len(status.readings), [c for c in others if c.is_text]
     is_scale = sorted(status.texts) == [str(n + 1) for n in range(count)]
     has_ranges = any(2 * sum(bool(_RANGE.search(text)) for text in c.texts) > count for c in (status, *others))
-    return has_ranges or is_scale or any(_DEFINES.search(c.header) for c in texts[1:] or texts)
+    if len(texts) > 1 and texts[0].index < status.index:
+        texts = texts[1:]  # "Criterion | RAG | Comment" assesses the criteria
+    return has_ranges or is_scale or any(_DEFINES.search(c.header) for c in texts)
 
 
 def _holds_levels(column: RagColumn) -> bool:

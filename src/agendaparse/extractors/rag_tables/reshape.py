@@ -4,23 +4,26 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
 from agendaparse.extractors.rag_tables.boxes import Unfolded
-from agendaparse.extractors.rag_tables.cells import fill_status
+from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
-from agendaparse.grammar.tables.status import could_start_with_status, read_status
+from agendaparse.grammar.tables.stated import group_status, stated_status
+from agendaparse.grammar.tables.status import read_status
 
 STATUS = "RAG"
 """The header given to a status column that is not printed as one."""
 
 MARKED_SHARE = 0.8  # of the rows must be marked in exactly one of the columns headed by a status
 MARKED_AMOUNT_SHARE = 0.5  # the same for amounts, which some rows divide between the columns
+STATED_SHARE = 0.4  # of the rows must state their status in a sentence
 MAX_TRANSPOSED_ROWS = 14
 MAX_LABEL = 30  # characters of a row's label, such as "Target"
 
@@ -29,16 +32,6 @@ _COLOUR_UNDER_HEADER = regex.compile(
     r"(?i)(?:(?!red|amber|green)\S+ ){0,6}(?P<colour>red|amber|green|blue)(?: \(?£\S{0,6})?"
 )
 _NOTHING = regex.compile(r"[-–—]?|£?0(?:\.0+)?|nil", regex.IGNORECASE)
-_COLOUR_WORD = regex.compile(r"\b(?:red|amber|green|blue|grey|o(?:n|ff)[\ -](?:track|target))\b", regex.I)
-_RATED = r"(?:indicators|measures|actions|risks|k?pis|projects|milestones)"
-_STATUS_GROUP = regex.compile(rf"(?P<status>.{{3,30}}?)(?: rated)? {_RATED}\b.*", regex.I)
-_RATED_HEADING = regex.compile(
-    rf"""(?ix)
-      (?P<status>{_COLOUR_WORD.pattern})['’”]?[\ -](?:status|rat(?:ed|ing)|(?:performance\ )?{_RATED})\b  # Red risks
-    | \b(?:rated|status:?|{_RATED}(?:\ that\ are|\ [-–]|:)?)\ (?:as\ )?['‘“]?
-      (?P<status>{_COLOUR_WORD.pattern})['’”]?(?:$|\ (?:in|at|for)\b|\ [-–(])                   # Actions rated red"""
-)
-_NOT_CURRENT = regex.compile(r"\b(?:not?|non|previous(?:ly)?|from|last|were|criteria|definitions?)\b", regex.I)
 
 
 def transposed(table: Table) -> Table | None:
@@ -69,6 +62,7 @@ def _has_result_row(rows: Sequence[Sequence[Cell]]) -> bool:
 
 def reshaped(header: TableHeader, rows: list[BodyRow]) -> Unfolded:
     """The header and rows with one column each for the status, the result and the target."""
+    _join_swatches(header, rows)
     body = _pivot_value_rows(header, rows) or (header, rows)
     body = split_compound_columns(*body)
     if any(column_role(name) == "status" and not _graded(_last_level(name)) for name in header.columns):
@@ -124,24 +118,39 @@ def _marked_column(row: BodyRow, columns: Sequence[int], *, money: bool) -> int 
 def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
     """Read the status from the heading row above each group."""
     statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
-    if not all(statuses.values()) or sum(map(_graded, {*statuses.values()})) < 2:
+    if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(_graded, {*statuses.values()})) < 2:
         return None
     return with_status(header, rows, [statuses[row.group] for row in rows])
 
 
-def group_status(text: str) -> str:
-    """The status words in the heading of a group, such as "Red indicators" or "On track"; empty if it has none."""
-    if not could_start_with_status(text):
-        return ""
-    match = _STATUS_GROUP.fullmatch(text)
-    word = read_status(match["status"] if match else text)
-    return word.raw if word is not None and word.strength != "letter" else ""
+def status_from_sentences(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+    """Read the status from a column whose notes state one in many rows: "The project is now rated amber"."""
+    for column in reversed(range(1, len(header.columns))):
+        stated = [stated_status(row.text(column)) for row in rows]
+        if sum(map(bool, stated)) >= max(2, STATED_SHARE * len(rows)):
+            return with_status(header, rows, [one.status if one else "" for one in stated])
+    return None
 
 
-def heading_status(text: str) -> str:
-    """The only status that the heading of a table gives its rows; empty if it has none."""
-    match = _RATED_HEADING.search(text) if len(_COLOUR_WORD.findall(text)) < 2 else None
-    return match["status"] if match and not _NOT_CURRENT.search(text) else ""
+def _join_swatches(header: TableHeader, rows: Sequence[BodyRow]) -> None:
+    """Where one status header is above a column of colours and a column of words, move the colours to the words."""
+    for left, names in enumerate(pairwise(header.columns)):
+        if [column_role(name) for name in {*names} if name] != ["status"]:
+            continue
+        whole = [row for row in rows if left in row.cells and left + 1 in row.cells]
+        for swatch, words in ((left, left + 1), (left + 1, left)):
+            if _are_swatches([row.cells[swatch] for row in whole], [row.cells[words] for row in whole]):
+                for row in whole:
+                    colour = row.cells.pop(swatch)
+                    row.cells[words] = replace(row.cells[words], fill=colour.fill, drawings=colour.drawings)
+                break
+
+
+def _are_swatches(swatches: Sequence[Cell], words: Sequence[Cell]) -> bool:
+    """Whether some cells have only colours, and those beside them only short phrases, some of which are statuses."""
+    if any(cell.blocks for cell in swatches) or any(map(light_in, words)) or all(map(arrow_in, swatches)):
+        return False
+    return any(map(light_in, swatches)) and any(read_status(cell.text, leading=False) for cell in words)
 
 
 def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:

@@ -25,6 +25,7 @@ from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
+from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells
@@ -71,7 +72,10 @@ def _is_status_value(cell: Cell, row: Sequence[Cell]) -> bool:
 def find_header(table: Table) -> TableHeader:
     """The table's header, which may start below title rows and may have a second level that is not emphasised."""
     header = read_header(table)
-    if not any(map(names_columns, table.rows[: header.rows])):
+    if _has_banner(table):
+        banner = " ".join(cell.text for cell in table.rows[0])
+        header = TableHeader((banner,), _joined_headers([()] * table.width, table.rows[1]), 2)
+    elif not any(map(names_columns, table.rows[: header.rows])):
         top = next(
             (
                 n
@@ -88,6 +92,15 @@ def find_header(table: Table) -> TableHeader:
         columns = _joined_headers([(name,) for name in header.columns], table.rows[header.rows])
         header = TableHeader(header.captions, columns, header.rows + 1)
     return header
+
+
+def _has_banner(table: Table) -> bool:
+    """Whether the row above the headers is a label and a name, and not their upper level: "Aim 2 | Safer streets"."""
+    if len(table.rows) < 2 or len(table.rows[0]) != 2 or not 2 < len(table.rows[1]) == table.width:
+        return False
+    label = table.rows[0][0].text
+    is_numbered = label[-1:].isdecimal() and find_period(label) is None
+    return (is_numbered or label.endswith(":")) and names_columns(table.rows[1])
 
 
 def plain_header(table: Table, header: TableHeader) -> TableHeader:
@@ -238,7 +251,9 @@ def _comment(row: Sequence[Cell], width: int) -> Cell | None:
     filled = [cell for cell in row if cell.text]
     if not filled or len(filled) > 2 or 2 * filled[-1].colspan <= width or width < 3:
         return None
-    if _COMMENT_LABEL.match(filled[0].text):
+    label, colon, _ = filled[0].text.partition(":")
+    is_label = bool(colon or filled[1:]) and len(label) <= MAX_HEADER and is_known_header(label)
+    if _COMMENT_LABEL.match(filled[0].text) or (is_label and column_role(label) == "commentary"):
         return filled[-1]
     text = filled[0].text
     is_prose = (
@@ -308,7 +323,7 @@ def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list
 
 
 def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[ColumnRole, int]) -> list[BodyRow]:
-    """Interpret rows without a status in a converted table, which has no rules or fills to explain them.
+    """Interpret rows without a status at the top of a page, or in a converted table, which has no rules or fills.
 
     One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
     """
@@ -318,13 +333,26 @@ def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[Co
     for row in rows:
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
         is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
-        if is_partial and resolved and fields.get("ref") not in filled and _is_remainder(row.text(title)):
+        is_unnamed = bool(resolved) and not row.text(fields.get("ref")) and _is_remainder(row.text(title))
+        if is_unnamed and (is_partial or _overflows(row, resolved[-1], fields)):
             _extend(resolved[-1], replace(row, cells=filled))
         elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
             group = next(iter(filled.values())).text
         else:
             resolved.append(replace(row, group=row.group or group))
     return resolved
+
+
+def _overflows(row: BodyRow, above: BodyRow, fields: Mapping[ColumnRole, int]) -> bool:
+    """Whether a row starts a page, and has no result or status that the row before has too. A fill runs on."""
+    if row.own[0].page == above.own[-1].page:
+        return False
+    if any(row.text(column) and above.text(column) for column in (fields["status"], fields.get("actual"))):
+        return False
+    upper, lower = above.cells.get(fields["status"]), row.cells.get(fields["status"])
+    if upper is None or lower is None:
+        return True
+    return lower.fill in (None, upper.fill) and not (upper.drawings and lower.drawings)
 
 
 def _is_remainder(title: str) -> bool:

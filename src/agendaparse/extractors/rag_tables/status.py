@@ -62,6 +62,12 @@ class CellStatus:
     named: bool = False
     previous: Status | None = None
 
+    @property
+    def is_graded_in_words(self) -> bool:
+        """Whether its words give a status themselves. In "n/a" on amber, only the fill does."""
+        word = read_status(self.raw or "")
+        return self.named and (self.source == "text" or (word is not None and word.status is not None))
+
 
 def read_cell(
     cell: Cell | None, key: Key = NO_KEY, *, standalone: bool = False, header: str = "", initials: bool = True

@@ -14,7 +14,7 @@ from agendaparse.extractors.rag_tables.fields import Fields, PeriodColumns, assi
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
 from agendaparse.extractors.rag_tables.objections import Objection
 from agendaparse.extractors.rag_tables.ratings import status_columns
-from agendaparse.extractors.rag_tables.reshape import STATUS, group_status, reshaped, transposed, with_status
+from agendaparse.extractors.rag_tables.reshape import STATUS, reshaped, status_from_sentences, transposed, with_status
 from agendaparse.extractors.rag_tables.rows import (
     find_header,
     merge_spanned_rows,
@@ -24,9 +24,11 @@ from agendaparse.extractors.rag_tables.rows import (
 )
 from agendaparse.extractors.rag_tables.series import unfold_series, with_latest_periods
 from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.extractors.rag_tables.subtotals import without_totals
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.rated_lists import REFERENCE
+from agendaparse.grammar.tables.stated import group_status, stated_status
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.layout.tables.cut_rows import join_cut_rows
@@ -96,7 +98,11 @@ def structure_or_objection(table: Table, key: Key, above: Block | None = None) -
     if (series := unfold_series(header, rows, above)) is not None:
         return box_structure(*series, key) or Objection.NO_COLUMN
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
-    return _structure(header, rows, [column_role(name) for name in header.columns], key)
+    found = _structure(header, rows, [column_role(name) for name in header.columns], key)
+    if found is Objection.NO_COLUMN and (stated := status_from_sentences(header, rows)) is not None:
+        header, rows = stated
+        return _structure(header, rows, [column_role(name) for name in header.columns], key)
+    return found
 
 
 def _list_structure(table: Table, key: Key) -> RagStructure | Objection:
@@ -128,7 +134,7 @@ def structure_with_status(table: Table, status: str, key: Key) -> RagStructure |
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
     """Whether any cell shows a status, which spares most tables the search for headers and columns."""
-    if ADDED_HEADERS.added:
+    if ADDED_HEADERS.added or key.status_headers:
         return True
     for cell in table.cells:
         if not has_content(cell):
@@ -136,7 +142,7 @@ def _could_have_statuses(table: Table, key: Key) -> bool:
         reading = read_cell(cell, key, header=_ANY_STATUS_HEADER)
         if reading and reading.status not in (None, "grey") and (cell.row or reading.source != "colour"):
             return True
-        if cell.column == 0 and group_status(cell.text):
+        if (cell.column == 0 and group_status(cell.text)) or stated_status(cell.text):
             return True
     return False
 
@@ -167,6 +173,7 @@ def _structure(
     is_headed = columns[fields["status"]].is_declared or roles[fields["status"]] == "status"
     if not is_headed and 2 * sum(bool(row.text(fields["title"])) for row in rows) <= len(rows):
         return Objection.NO_TITLE  # the panels of a leaflet, or the bars of a chart
+    rows = without_totals(rows, fields, columns[fields["status"]])
     return RagStructure(header, rows, columns, fields, period_columns(columns, ratings), rivals)
 
 

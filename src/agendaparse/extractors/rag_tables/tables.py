@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
@@ -11,7 +12,6 @@ from agendaparse.extractors.rag_tables.cards import with_cards
 from agendaparse.extractors.rag_tables.continuation import TableParts
 from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
-from agendaparse.extractors.rag_tables.reshape import heading_status
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.structure import (
@@ -27,6 +27,8 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.tables.columns import column_role, names_subject
+from agendaparse.grammar.tables.stated import heading_status
+from agendaparse.grammar.tables.status import rag_grade, read_status
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.split import Paper
 
@@ -85,6 +87,7 @@ class _TableGroup:
     structure: RagStructure | None
     headings: list[Block]
     above: Block | None = None  # the heading since the table before
+    follows_table: bool = False  # with no text between them
     parts: TableParts | None = None  # made when another table follows directly
     boxes: list[tuple[Table, Unfolded]] = field(default_factory=list)
 
@@ -94,19 +97,16 @@ def find_tables(items: Sequence[Item], key: Key, pages: Sequence[PageLayout] = (
     found: list[FoundRagTable | Totals] = []
     candidates = _candidates(with_cards(with_sheets_joined(items), {page.number: page.marks for page in pages}), key)
     _rate_by_headings(candidates, key)
-    by_header = {one.structure.header.columns: one.structure for one in candidates if one.structure is not None}
-    for candidate in candidates:
-        structure, parts = candidate.structure, [candidate.table]
-        if len(candidate.boxes) > 1 or any("target" in map(column_role, one[0].columns) for _, one in candidate.boxes):
-            parts = [table for table, _ in candidate.boxes]
-            structure = box_structure(*join_boxes([one for _, one in candidate.boxes]), key)
-        elif candidate.parts is not None and len(candidate.parts.parts) > 1:
-            parts = candidate.parts.parts
-            structure = read_structure(candidate.parts.joined(), key)
+    readings = [_read_whole(candidate, key) for candidate in candidates]
+    structures = [*(one.structure for one in candidates), *(structure for structure, _ in readings)]
+    by_header = {one.header.columns: one for one in structures if one is not None}
+    for candidate, (whole, all_parts) in zip(candidates, readings, strict=True):
+        structure, parts = whole, all_parts
+        if structure is None and by_header:
+            joined = candidate.parts.joined() if candidate.parts else candidate.table
+            structure = _read_like_neighbour(joined, by_header, key)
         if structure is None and candidate.structure is not None:  # the later parts were another table after all
             structure, parts = candidate.structure, [candidate.table]
-        if structure is None and by_header:
-            structure = _read_like_neighbour(candidate.table, by_header, key)
         if structure is not None:
             found.append(FoundRagTable(structure, candidate.headings, parts))
         else:
@@ -115,25 +115,61 @@ def find_tables(items: Sequence[Item], key: Key, pages: Sequence[PageLayout] = (
     return rest if len(found) - len(rest) > 1 else found  # a table of bands for each criterion
 
 
+def _read_whole(candidate: _TableGroup, key: Key) -> tuple[RagStructure | None, list[Table]]:
+    """The structure of all the parts or boxes of a table together, and those parts."""
+    boxes = [box for _, box in candidate.boxes]
+    if len(boxes) > 1 or any("target" in map(column_role, header.columns) for header, _ in boxes):
+        return box_structure(*join_boxes(boxes), key), [table for table, _ in candidate.boxes]
+    if candidate.parts is not None and len(candidate.parts.parts) > 1:
+        return read_structure(candidate.parts.joined(), key), candidate.parts.parts
+    return candidate.structure, [candidate.table]
+
+
 def _rate_by_headings(candidates: Sequence[_TableGroup], key: Key) -> None:
-    """Read the tables whose heading is their status. "Green projects" alone may be about the environment."""
-    unrated = (one for one in candidates if one.structure is None and not one.boxes)
-    stated = [(one, status) for one in unrated if one.above and (status := heading_status(one.above.text))]
-    if any(status.lower() not in ("green", "blue", "grey") for _, status in stated):
-        for one, status in stated:
-            one.structure = structure_with_status(one.table, status, key)
+    """Read the tables whose heading is their status, and the others of their series, which have the same headers."""
+    unrated = [one for one in candidates if one.structure is None and not one.boxes]
+    stated = [(one, _status_above(one)) for one in unrated]
+    if not _are_ratings({status for _, status in stated}):
+        return
+    series = Counter(find_header(one.table).columns for one, status in stated if status)
+    previous = ""
+    for one, status in stated:
+        header = find_header(one.table)
+        is_continued = one.follows_table and not header.captions and header.columns in series
+        previous = status or (previous if is_continued else "")
+        if previous or series[header.columns] > 1:
+            one.structure = structure_with_status(one.table, previous, key)
+
+
+def _status_above(candidate: _TableGroup) -> str:
+    """The status words in a table's caption row or heading; empty if there are none."""
+    names = [row[0].text for row in candidate.table.rows[:1] if len(row) == 1]
+    if candidate.above:
+        names.append(candidate.above.text)
+    return next(filter(None, map(heading_status, names)), "")
+
+
+def _are_ratings(words: set[str]) -> bool:
+    """Whether the statuses in some headings rate. "Green projects" or "Overdue actions" alone is only a subject."""
+    if any(rag_grade(text) and text.lower() != "green" for text in words):
+        return True
+    statuses = {word.status for word in map(read_status, words) if word and word.status}
+    return len(statuses) > 1 and not statuses.isdisjoint(("red", "amber"))
 
 
 def _read_like_neighbour(
     table: Table, by_header: Mapping[tuple[str, ...], RagStructure], key: Key
 ) -> RagStructure | None:
-    """Read a table that shows too little by itself ("Complete" in every row), if a RAG table has the same headers."""
+    """Read a table that shows too little by itself ("In progress" in every row), if a RAG table has its headers."""
     neighbour = by_header.get(find_header(table).columns)
     if neighbour is None or not (header := neighbour.status.header):
         return None
     structure = read_structure(table, replace(key, status_headers=frozenset({header})))
+    if structure is None:
+        return None
+    has_words = column_role(header) == "status" and structure.status.is_text
     return (
-        structure if structure and any(one.status not in (None, "grey") for one in structure.status.readings) else None
+        structure if has_words or any(one.status not in (None, "grey") for one in structure.status.readings) else None
     )
 
 
@@ -162,7 +198,7 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
             continued = bool(candidates) and _continue(candidates[-1], item, between, key)
             is_headed = structure is not None and any(structure.header.columns)
             if not continued and (is_headed or not _resume(candidates, item, headings, key)):
-                candidates.append(_TableGroup(item, structure, headings, above))
+                candidates.append(_TableGroup(item, structure, headings, above, follows_table=not between))
         between = []
     return candidates
 

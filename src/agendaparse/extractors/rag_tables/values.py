@@ -12,6 +12,8 @@ from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.aspects import aspect_columns
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
+from agendaparse.extractors.rag_tables.columns import RagColumn
+from agendaparse.extractors.rag_tables.evidence import category_column
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
 from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
@@ -26,8 +28,6 @@ from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
 from agendaparse.models.rag import StatusSource
 
-_TOTAL = regex.compile(r"(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cyfanswm", regex.IGNORECASE)
-_ENDS_IN_TOTAL = regex.compile(r".*\b(?:sub-?)?total", regex.IGNORECASE)
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
 _NAME_FIELDS: tuple[ColumnRole, ...] = ("lead", "partners")
@@ -86,17 +86,27 @@ class Finding(NamedTuple):
 
 
 def read_rows(structure: RagStructure) -> tuple[list[RowValues], list[Finding]]:
-    """The values of each row except totals and empty rows, and what was repaired or found to conflict."""
+    """The values of each row that is not empty, and what was repaired or found to conflict."""
     values = _row_values(structure)
     refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
     reader = _RowReader(structure)
     rows = (reader.read(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
     found = [row for row in rows if row is not None]
     reader.findings += (_close_choice(structure, role) for role in structure.rivals)
+    if categories := category_column(structure.status, structure.columns):
+        reader.findings.append(_unexplained_colours(categories))
     if (conflicts := sum(one.code == "status-conflict" for one in reader.findings)) >= MIN_CONTRADICTIONS:
         message = f"In {conflicts} of {len(found)} rows, the status contradicts the colour of its cell."
         return found, [*reader.findings, Finding("status-column-conflict", message, structure.status.cells)]
     return found, reader.findings
+
+
+def _unexplained_colours(categories: RagColumn) -> Finding:
+    message = (
+        f"`status` was read from colours that only follow words such as {categories.texts[0]!r}, and no key explains "
+        "them. Add the words to a profile's `[statuses]`, or the coloured column to its `[ignore]`."
+    )
+    return Finding("rag-column-uncertain", message, categories.cells)
 
 
 def _close_choice(structure: RagStructure, role: ColumnRole) -> Finding:
@@ -172,12 +182,12 @@ class _RowReader:
         self.findings.append(Finding(code, message, cells))
 
     def read(self, row: BodyRow, values: Values, ref: str | None) -> RowValues | None:
-        """The values of a row; None for a total or an empty row."""
+        """The values of a row; None for an empty row."""
         name = ref or (values["title"] or "a row")[:60]
         reading = self._status(row, values, name)
         raw = (reading.raw if reading else None) or _unknown_status(values["status"], self._fields)
         status = reading.status if reading else None
-        if ref is None and _is_total_or_blank(row, values["title"], has_status=status is not None):
+        if ref is None and values["title"] is None and _is_blank(row, has_status=status is not None):
             return None
         printed_ref = values.get("ref")
         self._note_repaired_ref(row, ref, printed_ref)
@@ -349,11 +359,9 @@ class _RowReader:
         return len({*colours}) > 1 and colours != statuses
 
 
-def _is_total_or_blank(row: BodyRow, title: str | None, *, has_status: bool) -> bool:
-    """Whether a row is not a measure. A blank row may keep the fill of the one above, and a total may have a status."""
-    if title is None:
-        return not has_status or not any(cell.text or cell.drawings for cell in row.cells.values())
-    return _TOTAL.fullmatch(title) is not None or (not has_status and _ENDS_IN_TOTAL.fullmatch(title) is not None)
+def _is_blank(row: BodyRow, *, has_status: bool) -> bool:
+    """Whether a row without a name is no measure. It may only keep the fill of the one above."""
+    return not has_status or not any(cell.text or cell.drawings for cell in row.cells.values())
 
 
 def _arrow_colour(cell: Cell) -> str | None:

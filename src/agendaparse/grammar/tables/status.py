@@ -59,8 +59,8 @@ STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
         "ar y trywydd(?: iawn)?", "ar darged", "wedi cyrraedd y targed",
     ),
     "complete": (
-        "(?:all )?(?:fully )?(?:completed?|closed|done|finished|implemented|delivered|discharged"
-        "|ended)(?: and closed)?", "wedi(?:'i gwblhau| cwblhau)", "cwblhawyd", "cyflawn",
+        "(?:all )?(?:fully |successfully )?(?:completed?|closed|done|finished|implemented|delivered|discharged"
+        "|ended)(?: and closed| successfully| in full)?", "wedi(?:'i gwblhau| cwblhau)", "cwblhawyd", "cyflawn",
     ),
     "not_started": (
         "(?:(?:has )?not (?:yet )?|yet to |awaiting |to )(?:be )?(?:start(?:ed)?|commenced?|begun)",

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Box, Page, Run
 from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, without
-from agendaparse.layout.tables.edges import SNAP
+from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
 from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns
@@ -35,8 +35,8 @@ def find_ruled_tables(
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
     grids = _without_bands(grids)
-    strips = [grid for grid in grids if _is_strip(grid)]
-    closed = (grid for grid in grids if not _is_strip(grid) and could_be_table(grid))
+    strips = [grid for grid in grids if _is_strip(grid, rules)]
+    closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
     tables = (fill_grid(subdivided(with_continued_columns(grid, runs), runs), runs, page.number) for grid in closed)
     found = [
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
@@ -64,9 +64,17 @@ def _without_bands(grids: list[RuledGrid]) -> list[RuledGrid]:
     return [grid for grid in grids if id(grid) not in tops]
 
 
-def _is_strip(grid: RuledGrid) -> bool:
+def _is_strip(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
     """Whether a grid is only fills between horizontal rules, with no vertical rule."""
-    return grid.open_left and grid.open_right and not grid.ruled
+    return not grid.ruled and ((grid.open_left and grid.open_right) or _heads_rules(grid, rules))
+
+
+def _heads_rules(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
+    """Whether a grid is a shaded header of two levels, above rules of its width that divide the rows."""
+    if grid.rows != 2 or None in grid.fills:
+        return False
+    below = (rule for rule in rules if rule.ruled and rule.at > grid.ys[-1])
+    return any(abs(rule.start - grid.xs[0]) <= SNAP and abs(rule.end - grid.xs[-1]) <= SNAP for rule in below)
 
 
 def _is_table(found: FoundTable) -> bool:

@@ -1,11 +1,14 @@
-"""Correct a tagged table whose tags put figures in the wrong columns, because merged cells are missing or extra."""
+"""Correct a tagged table whose tags put text in the wrong columns, because cells are missing, extra or reordered."""
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from itertools import pairwise
+from collections.abc import Mapping, Sequence
+from itertools import pairwise, takewhile
 
 from agendaparse.layout.tables.columns import Interval, extents_of, is_numeric
+from agendaparse.layout.tables.edges import SNAP
+from agendaparse.layout.tables.grid import RuledGrid
+from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.tagged_cells import TaggedCell, by_row
 
 MIN_MISPLACED = 3  # figures, which show that the tags are wrong
@@ -69,3 +72,33 @@ def _places(row: Sequence[TaggedCell], extents: Sequence[Interval]) -> list[rang
         columns = _overlapped(cell, extents) or [distances.index(min(distances))]
         places.append(range(columns[0], columns[-1] + 1))
     return places
+
+
+def place_second_halves(cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[RuledGrid]]) -> None:
+    """Move the text that continues a row of the page before to the columns where it is printed.
+
+    Word tags the empty cells of such a row first. The page may have no whole row to compare it with, so the rules
+    give the columns.
+    """
+    top = takewhile(lambda cell: cell.row <= MAX_HEADER_ROWS, cells)
+    for row in by_row(top).values():
+        filled = [cell for cell in row if cell.runs]
+        if row[0].runs or not filled or any(cell.column != n or cell.colspan > 1 for n, cell in enumerate(row)):
+            continue
+        columns = [column for cell in filled if (column := _ruled_column(cell, grids, len(row))) is not None]
+        if len(set(columns)) == len(filled):
+            empty = [cell for cell in row if not cell.runs]
+            free = [column for column in range(len(row)) if column not in columns]
+            for cell, column in zip(filled + empty, columns + free, strict=True):
+                cell.column = column
+
+
+def _ruled_column(cell: TaggedCell, grids: Mapping[int, Sequence[RuledGrid]], width: int) -> int | None:
+    """A cell's column among the rules that run from its text to the foot of the grid; None unless they make `width`."""
+    page = min(cell.runs)
+    box = cell.runs[page][0].box
+    for grid in grids[page]:
+        rules = {edge.at for edge in grid.vertical if edge.start <= box.mid_y and edge.end >= grid.ys[-1] - SNAP}
+        if len(rules) == width + 1 and min(rules) < box.mid_x < max(rules) and box.mid_y < grid.ys[-1]:
+            return sum(x < box.mid_x for x in rules) - 1
+    return None

@@ -14,7 +14,7 @@ from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.marks import with_marks
-from agendaparse.layout.tables.shifted_rows import realigned
+from agendaparse.layout.tables.shifted_rows import place_second_halves, realigned
 from agendaparse.layout.tables.tagged_cells import (
     CELL_ROLES,
     ROW_GROUPS,
@@ -70,6 +70,7 @@ class TaggedTables:
             return None
         tagged = realigned(tagged)
         grids = {page: self._grids(page) for page in pages}
+        place_second_halves(tagged, grids)
         match = GridMatch(tagged, grids)
         if match.restore_columns(tagged):
             match = GridMatch(tagged, grids)

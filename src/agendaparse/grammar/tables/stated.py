@@ -1,0 +1,132 @@
+"""Statuses that are stated in a heading or a sentence: "Red risks", "Pier repairs - Amber", "It is rated green"."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.status import could_start_with_status, read_status
+from agendaparse.grammar.tables.status_keys import defined_status
+from agendaparse.grammar.text import contains_any
+
+MAX_HEADING_CHARS = 200
+MAX_CLAUSE_CHARS = 200  # before a status, that are searched for its subject and tense
+
+_GRADES = ("red", "amber", "green")
+_GRADE = r"(?:red|amber|green)(?:[/-](?:red|amber|green))?"
+_COLOUR = r"(?:red|amber|green|blue|grey)"
+_PROGRESS = r"""(?: (?:on|off|not\ on|behind|below)[\ -](?:track|target|schedule) | at\ risk | within\ tolerance
+                  | overdue | delayed | in\ progress | on\ hold | outstanding | not\ (?:yet\ )?(?:started|due)
+                  | (?:not\ )?(?:completed?|implemented|achieved) | closed )"""
+_STATUS = rf"(?:{_COLOUR}|{_PROGRESS})"
+_RATED_THINGS = ("indicators", "measures", "actions", "risks", "pis", "projects", "milestones", "recommendations")
+_RATED = rf"(?:{'|'.join(_RATED_THINGS)}|kpis|schemes|savings)"
+
+_ANY_STATUS = regex.compile(rf"(?ix)\b(?:(?P<colour>{_COLOUR})|{_PROGRESS})\b")
+_STATUS_GROUP = regex.compile(rf"(?i)(?P<status>.{{3,30}}?)(?: rated)? {_RATED}\b.*")
+_RATES_TABLE = regex.compile(
+    rf"""(?ix)
+      \b{_STATUS}['’”)]?[\ -](?:status|rat(?:ed|ing)|(?:performance\ |audit\ )?{_RATED})\b    # Red risks
+    | \b(?:rated|status:?|{_RATED}(?:\ (?:that|which)\ are|\ [-–]|:)?)\ (?:as\ )?['‘“(]?
+      {_STATUS}['’”)]?(?:$|\ (?:in|at|for|since|this)\b|\ [-–(])                              # Actions rated red
+    | \b{_RATED}\b[^()]{{0,60}}\({_COLOUR}\)$                                                 # Actions of concern (Red)
+    | ^(?:table\ \w{{1,3}}\W{{1,3}})?{_STATUS}(?:\W{{1,3}}{_STATUS})?(?:\ \(\d+)?\)?$         # Red: overdue"""
+)
+_NOT_CURRENT = regex.compile(
+    r"(?i)\b(?:not?|non|previous(?:ly)?|from|(?<!since (?:the )?)last|were|criteria|definitions?)\b"
+)
+
+_LABEL = r"(?:(?:overall|current|b?rag|status|rating|rated):?\ ){0,3}"
+_ENDS_TITLE = regex.compile(
+    rf"""(?ix) (?: (?:\ [-–—|]\ |:\ |\ ?[(\[]) {_LABEL} (?P<status>{_GRADE}|{_STATUS})      # Pier (RAG: Amber)
+                 | (?-i:(?<=\p{{Ll}})\ (?P<status>RED|AMBER|GREEN))                         # Pier AMBER
+                 | \ (?P<status>[🟢🟠🟡🔴]) )
+               (?:\ \([\w\ ]{{1,30}})? [)\]]? [.:]? $"""
+)
+_STARTS_TITLE = regex.compile(rf"(?i)[(\[]?(?P<status>{_GRADE})(?:[)\]:]| [-–—]) |(?P<status>[🟢🟠🟡🔴]) ")
+
+_IN_SENTENCE = regex.compile(
+    rf"""(?ix) \b(?:
+          (?: (?P<verb>rated|assessed|graded|reported|flagged|rating\ of|status\ of)          # is rated amber
+            | (?P<verb>status|rating|rag)(?::|\ [-–]|\ is|\ remains)?                         # The status is red
+            | is | remains | stays | now | turned
+            | (?P<verb>moved?|changed|improved|worsened|slipped|returned|(?:up|down)graded)
+              \ (?:from\ {_GRADE}\ )?to )                                                     # moved from red to amber
+          (?:\ (?:as|at|now|still|currently|therefore|overall))* \ ['‘“"]? (?P<status>{_GRADE})
+          (?= ['’”"]? (?: $ | [.,;:)] | \ [-–(] | \ (?: and|as|at|because|but|due|following|for|in|on|overall|owing
+                                                    | pending|since|this|until|while|with|after|although|by|given
+                                                    | again|to|rated|last|previously )\b ) )
+        | (?:has|given|retains|is)\ (?:an?\ )?(?P<status>{_GRADE})[\ -](?P<verb>rag|status|rating|rated)\b
+    )"""
+)
+_CLAUSE_START = regex.compile(r"(?r)[.;!?] |\b(?:but|and|so) (?=(?:it |the \w+ )?(?:is|has|now|remains)\b)")
+_NOT_ONE_NOW = regex.compile(
+    r"""(?ix) \b(?: are | were | have | those | any | each | none | no | not | never        # several, or none
+                  | if | unless | when | where | until | will | would | could | (?-i:may) | should | expected
+                  | was | had | previous(?:ly)? )\b | ^(?:an?|one)\b"""
+)
+_RATED_SUBJECT = regex.compile(  # unlike "The door is green"
+    r"""(?ix) ^(?:it\ |this\ )?$
+      | \b(?:action|delivery|indicator|measure|overall|programme|progress|project|rating|risk|scheme|status)\b"""
+)
+_AUXILIARIES = regex.compile(
+    r"(?i)(?: (?:is|has|been|remains|now|still|currently|therefore|rag|continues to be)){0,4}[ -]?$"
+)
+
+
+class RatedText(NamedTuple):
+    """The printed words of a status, and of what it rates."""
+
+    subject: str
+    status: str
+
+
+def group_status(text: str) -> str:
+    """The status words in the heading of a group, such as "Red indicators" or "On track"; empty if it has none."""
+    if could_start_with_status(text):
+        match = _STATUS_GROUP.fullmatch(text)
+        word = read_status(match["status"] if match else text)
+        if word is not None and word.strength != "letter":
+            return word.raw
+    return heading_status(text) if contains_any(text.lower(), _RATED_THINGS) else ""
+
+
+def heading_status(text: str) -> str:
+    """The only status that the heading of a table gives its rows; empty if it has none. A colour outranks words."""
+    if len(text) > MAX_HEADING_CHARS or not _RATES_TABLE.search(text):
+        return ""
+    found = list(_ANY_STATUS.finditer(text))
+    found = [match for match in found if match["colour"]] or found
+    return found[0].group() if len(found) == 1 and not _NOT_CURRENT.search(_ANY_STATUS.sub("", text)) else ""
+
+
+def rated_title(text: str) -> RatedText | None:
+    """The name and the status in a title such as "Pier repairs - AMBER". "Red: behind target" is part of a key."""
+    if len(text) > MAX_HEADING_CHARS:
+        return None
+    if match := _ENDS_TITLE.search(text):
+        return RatedText(text[: match.start()].rstrip(" -–—:"), match["status"])
+    match = _STARTS_TITLE.match(text)
+    if match and defined_status(text[match.end() :]) is None:
+        return RatedText(text[match.end() :], match["status"])
+    return None
+
+
+def stated_status(text: str) -> RatedText | None:
+    """The one colour that sentences give to something now, with the words of its clause before the verb.
+
+    Counts ("Two are rated red"), the past and forecasts give None, and so do several colours, unless one is overall.
+    """
+    if " " not in text or not contains_any(text.lower(), _GRADES):
+        return None
+    found: list[RatedText] = []
+    for match in _IN_SENTENCE.finditer(text):
+        before = text[max(match.start() - MAX_CLAUSE_CHARS, 0) : match.start()]
+        start = _CLAUSE_START.search(before + match.group())
+        clause = before[start.end() :] if start else before
+        is_past = text.startswith((" last", " previously"), match.end())
+        is_rating = match["verb"] or match["status"] not in ("red", "green") or _RATED_SUBJECT.search(clause)
+        if is_rating and not is_past and not _NOT_ONE_NOW.search(clause):
+            found.append(RatedText(_AUXILIARIES.sub("", " " + clause).strip(), match["status"]))
+    found = [one for one in found if "overall" in one.subject.lower()] or found
+    return found[0] if len({one.status.lower() for one in found}) == 1 else None
