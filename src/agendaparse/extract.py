@@ -13,6 +13,7 @@ from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 from agendaparse.grammar.part_marks import MarkedPart
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Member, Minutes, RagTable, Report
 from agendaparse.models.common import describe_start
+from agendaparse.models.lists import RecordTuple
 from agendaparse.pipeline.model_options import ModelOptions
 from agendaparse.pipeline.single_part import warnings_about
 from agendaparse.profiles import ProfileLike
@@ -58,7 +59,7 @@ class ExtractOptions(TypedDict, total=False):
 @checks_types("source")
 def extract_membership(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
-) -> tuple[Member, ...]:
+) -> RecordTuple[Member]:
     """Return the members of the committee with their roles, as in `AgendaPack.membership`.
 
     Args:
@@ -75,7 +76,7 @@ def extract_membership(
 @checks_types("source")
 def extract_agenda(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
-) -> tuple[AgendaItem, ...]:
+) -> RecordTuple[AgendaItem]:
     """Return the items of the agenda, as in `AgendaPack.agenda`.
 
     Args:
@@ -92,7 +93,7 @@ def extract_agenda(
 @checks_types("source")
 def extract_minutes(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
-) -> tuple[Minutes, ...]:
+) -> RecordTuple[Minutes]:
     """Return each set of minutes with its attendance, items and decisions, as in `AgendaPack.minutes`.
 
     Args:
@@ -109,7 +110,7 @@ def extract_minutes(
 @checks_types("source")
 def extract_reports(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
-) -> tuple[Report, ...]:
+) -> RecordTuple[Report]:
     """Return each officer report with its title block and recommendations, as in `AgendaPack.reports`.
 
     Args:
@@ -126,7 +127,7 @@ def extract_reports(
 @checks_types("source")
 def extract_rag_tables(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
-) -> tuple[RagTable, ...]:
+) -> RecordTuple[RagTable]:
     """Return each red/amber/green table with its rows, as in `AgendaPack.rag_tables`.
 
     Args:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import pickle
 
 import pytest
+from lxml.html import fromstring
 
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Table, WorkPlan
 from fixtures.render.manifest import load
@@ -16,6 +17,10 @@ from tests.display.rag_tables import TABLES
 def shown(record: object) -> str | None:
     """The HTML that a notebook displays for an object."""
     return record._repr_html_()
+
+
+def count_parts(html: str) -> int:
+    return len(fromstring(html).findall("div/details"))
 
 
 @pytest.fixture(scope="module")
@@ -36,7 +41,7 @@ def test_ipython_displays_the_views(pack: AgendaPack) -> None:
 def test_a_pack_shows_all_its_parts(pack: AgendaPack) -> None:
     html = shown(pack) or ""
     parts = (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans)
-    assert html.count("<details") == 2 + len(parts) + 2  # members, agenda, papers, sections and diagnostics
+    assert count_parts(html) == 2 + len(parts) + 2  # members, agenda, papers, sections and diagnostics
     for item in pack.agenda:
         assert item.title.replace("&", "&amp;") in html
 
@@ -82,8 +87,8 @@ def test_the_lists_of_a_pack_are_tables_however_it_was_made(pack: AgendaPack) ->
         assert one == pack
         for records in (one.agenda, one.agenda[:2], one.membership, one.sections, one.reports[0].recommendations):
             assert (shown(records) or "").count("<tr>") == 1 + len(records)
-        assert (shown(one.reports) or "").count("<details") == len(one.reports)
-    assert shown(pack.agenda[:0]) is None
+        assert count_parts(shown(one.reports)) == len(one.reports)
+    assert "Nothing was found." in shown(pack.agenda[:0])
 
 
 def test_the_decisions_and_attendance_of_minutes_are_tables(pack: AgendaPack) -> None:
@@ -112,8 +117,8 @@ def test_a_table_has_its_colours_and_names_those_of_cells_without_words() -> Non
         assert ">(green)<" in html
 
 
-def test_small_records_keep_their_repr(pack: AgendaPack) -> None:
-    assert shown(pack.agenda[0]) is None
+def test_a_single_record_shows_its_fields(pack: AgendaPack) -> None:
+    assert f">{pack.agenda[0].title}<" in shown(pack.agenda[0])
 
 
 def test_status_is_a_word_and_a_colour() -> None:

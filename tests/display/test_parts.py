@@ -7,9 +7,10 @@ import io
 
 from rich.console import Console
 
-from agendaparse.display.parts import DisplayPart, StatusCell, part_of
+from agendaparse.display.parts import part_of
 from agendaparse.display.summary import print_part
-from agendaparse.models import MinuteItem, Minutes, WorkPlan, WorkPlanEntry
+from agendaparse.display.view import DisplayPart, StatusCell
+from agendaparse.models import AgendaPack, MinuteItem, Minutes, RagTable, Report, WorkPlan, WorkPlanEntry
 from agendaparse.models.common import Model
 from tests.display.rag_tables import TABLES
 from tests.extractors.minutes.build import minutes_of
@@ -41,12 +42,12 @@ def part(record: Model) -> DisplayPart:
 def printed(record: Model, *, colour: bool = False) -> str:
     out = io.StringIO()
     console = Console(file=out, width=110, force_terminal=colour, color_system="truecolor" if colour else None)
-    print_part(part(record), console)
+    print_part(part(record).folded(), console)
     return out.getvalue()
 
 
 def test_minutes_show_attendance_and_decisions() -> None:
-    about, items = part(minutes_of(MINUTES)).grids
+    about, items = part(minutes_of(MINUTES)).body
     assert dict(about.rows) == {
         "When": "Monday 3 March 2031, 19:00 to 21:26",
         "Where": "Moot Hall, Hazelmoor",
@@ -73,7 +74,7 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
             {"text": "The report was noted.", "basis": "narrative", "kind": "noted"},
         ],
     )
-    assert part(Minutes(items=(item,))).grids[1].rows[0][2] == [
+    assert part(Minutes(items=(item,))).body[1].rows[0][2] == [
         "Declared by Ash (personal; items 4, 5; stayed): an interest",
         "Motion: carried",
         "Motion: lost: to sell it",
@@ -83,7 +84,7 @@ def test_a_decision_without_a_cue_is_shown_once_and_not_as_resolved() -> None:
 
 
 def test_a_rag_table_is_summarised_in_words_and_colours() -> None:
-    counts, rows = part(TABLES[1]).grids
+    counts, rows = part(TABLES[1]).body
     texts = [cell.text for cell in counts.rows[0] if isinstance(cell, StatusCell)]
     assert texts == ["1 red", "4 amber", "12 green", "2 complete", "1 not started", "1 missing", "1 not found"]
     assert len(rows.rows) == 22
@@ -98,3 +99,24 @@ def test_work_plans() -> None:
     text = printed(WorkPlan(title="Work Plan", as_at=datetime.date(2030, 5, 1), entries=(summer, autumn)))
     assert "Work Plan · as at 2030-05-01" in text
     assert text.index("2030-06-04") < text.index("Budget") < text.index("Autumn 2030")
+
+
+def test_a_summary_lists_all_red_rows_before_the_first_amber_ones() -> None:
+    rows = [{"title": "Paint", "status": "amber"}] * 23 + [{"title": "Dredge", "status": "red"}] * 120
+    text = printed(RagTable(rows=[*rows, {"title": "Sweep", "status": "green"}]))
+    assert [text.count(word) for word in ("Dredge", "Paint", "Sweep", "3 more amber")] == [120, 20, 0, 1]
+    assert text.rindex("Dredge") < text.index("Paint")
+
+
+def test_a_report_starts_with_its_summary_and_recommendations() -> None:
+    report = Report(author="Clerk", executive_summary="It leaks.", recommendations=[{"to": "Cabinet", "text": "Mend."}])
+    for text in (printed(report), str(report)):
+        assert " ".join(text.split()) == "Report Summary It leaks. Recommendation To Cabinet: Mend. By Clerk"
+
+
+def test_notes_share_one_line_and_warnings_keep_their_message() -> None:
+    notes = [{"code": "ref-repaired", "message": "A reference was repaired."}] * 2
+    warning = {"code": "nobody-present", "message": "Nobody came."}
+    pack = AgendaPack(source={"sha256": "0" * 64}, diagnostics=[*notes, warning])
+    assert str(pack).endswith("Nobody came.\nNotes that need no action: ref-repaired (2)")
+    assert "A reference was repaired." in pack._repr_html_()

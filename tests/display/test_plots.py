@@ -20,6 +20,7 @@ from tests.models.example import pack as example_pack
 matplotlib = pytest.importorskip("matplotlib")
 
 from matplotlib.axes import Axes  # noqa: E402
+from matplotlib.figure import Figure  # noqa: E402
 from matplotlib.testing.compare import compare_images  # noqa: E402
 
 from agendaparse.display.plots import plot_indicator, plot_rag_bars, plot_status_timeline  # noqa: E402
@@ -116,3 +117,22 @@ def test_an_indicator_is_drawn_against_its_target_in_the_colours_of_its_statuses
         plot_indicator(RagRow(title="Mend the pier"))
     with pytest.raises(UsageError, match="one history or one RAG row, not list"):
         plot_indicator([])
+
+
+def test_a_table_is_plotted_by_a_field_or_a_printed_column():
+    rows = [("Port", "red"), (None, "green"), ("Port", "red")]
+    table = RagTable(rows=[RagRow(group=group, status=status, cells={"Ward": "Quay"}) for group, status in rows])
+    axes = table.plot(by="group")
+    assert [label.get_text() for label in axes.get_yticklabels()] == ["Port", "(no group)"]
+    bars = {matplotlib.colors.to_hex(bar.get_facecolor()): bar.get_width() for bar in axes.patches if bar.get_width()}
+    assert bars == {COLOURS["red"]: 2, COLOURS["green"]: 1}
+    assert [label.get_text() for label in table.plot(by="Ward").get_yticklabels()] == ["Quay"]
+    with pytest.raises(UsageError, match="cannot be plotted by 'theme'"):
+        table.plot(by="theme")
+
+
+def test_the_callers_own_labels_follow_the_statuses_in_the_legend():
+    axes = Figure().subplots()
+    axes.axvline(1, label="Last year")
+    plot_rag_bars(TABLES[0], axes)
+    assert [text.get_text() for text in axes.get_legend().get_texts()] == ["amber", "green", "Last year"]

@@ -137,7 +137,9 @@ def test_a_meeting_without_any_decision_is_listed(tmp_path):
     assert report.notes == [
         "Flagged when parsed, which is what `batch` counts: 0; flagged only by comparing meetings: 1."
     ]
-    assert "&lt;June&gt;.md, line 1</div>No decision was read in the minutes of 2030-06-04." in report._repr_html_()
+    assert (
+        "&lt;June&gt;.md, line 1</div><div>No decision was read in the minutes of 2030-06-04." in report._repr_html_()
+    )
 
 
 def test_minutes_without_narrative_decisions_are_to_be_parsed_again(archive):

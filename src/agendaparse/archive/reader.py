@@ -15,10 +15,10 @@ import pyarrow.compute as pc
 from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.connections import Connections
-from agendaparse.archive.query.history import RagHistory, find_histories
+from agendaparse.archive.query.history import RagHistories, find_histories
 from agendaparse.archive.query.meetings import ArchivedMeeting, find_meeting, to_date
 from agendaparse.archive.query.people import ArchivedPerson, find_people
-from agendaparse.archive.query.results import NotebookDisplay
+from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.in_archive import Searcher
 from agendaparse.archive.query.search.scope import Filters
@@ -31,6 +31,7 @@ from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catal
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.models.lists import RecordList
 from agendaparse.readers import Source, open_source
 from agendaparse.utils.arguments import checks_types
 
@@ -38,9 +39,10 @@ if TYPE_CHECKING:
     import duckdb
 
     from agendaparse.display.check_report import CheckReport
+    from agendaparse.display.review.result import ReviewPage
 
 
-class Archive(NotebookDisplay):
+class Archive(ArchiveResult):
     """A snapshot of an archive. Call `refresh` to see what was committed after it was opened.
 
     Attributes:
@@ -146,7 +148,7 @@ class Archive(NotebookDisplay):
         return find_meeting(self.tables, council, committee, date)
 
     @checks_types()
-    def person(self, name: str, *, council: str | None = None) -> list[ArchivedPerson]:
+    def person(self, name: str, *, council: str | None = None) -> RecordList[ArchivedPerson]:
         """Find people by name, across meetings and spellings.
 
         A shared surname alone never merges two people. Spellings are merged only within one council, and each
@@ -238,7 +240,7 @@ class Archive(NotebookDisplay):
         title: str | None = None,
         council: str | None = None,
         committee: str | None = None,
-    ) -> list[RagHistory]:
+    ) -> RagHistories:
         """Follow an action, measure or indicator from period to period.
 
         Args:
@@ -318,7 +320,7 @@ class Archive(NotebookDisplay):
         return write(ArchiveRows(self))
 
     @checks_types()
-    def review(self, cited: Citation | ArchivedMeeting | str) -> str:
+    def review(self, cited: Citation | ArchivedMeeting | str) -> ReviewPage:
         """Show a document beside its result, as `agendaparse.review` does.
 
         Args:

@@ -19,9 +19,14 @@ from agendaparse.archive.storage.corrections import corrections_name
 from agendaparse.archive.storage.folder import Store, staged_name
 from agendaparse.archive.storage.lock import locked
 from agendaparse.archive.storage.manifest import load_catalogue
+from agendaparse.batch.displays import removal_view
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
+from agendaparse.display.view import (
+    DisplayPart,
+)
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
@@ -30,7 +35,7 @@ _JOURNAL: Final = "removing.json"
 
 
 @dataclass(frozen=True, slots=True)
-class Removal:
+class Removal(Displayed):
     """What a removal deletes. Each file has the `source`, `name` and `pack` of its row in the table `files`.
 
     Attributes:
@@ -61,6 +66,9 @@ class Removal:
     def files(self) -> tuple[ArchivedFile, ...]:
         """The papers, their copies and their earlier versions."""
         return (*self.papers, *self.copies, *self.earlier_versions)
+
+    def _view(self) -> DisplayPart:
+        return removal_view(self)
 
 
 def plan_removal(store: Store, names: Sequence[str]) -> Removal:

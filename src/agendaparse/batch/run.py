@@ -24,6 +24,7 @@ from agendaparse.archive.storage.manifest import (
     new_chunk,
     sweep,
 )
+from agendaparse.batch.displays import summary_view
 from agendaparse.batch.engines import Engine
 from agendaparse.batch.jobs import Job, Outcome, Setup, Waiting
 from agendaparse.batch.locations import MissingPapers
@@ -33,7 +34,11 @@ from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
 from agendaparse.checks.profile_entries import UnmatchedEntries
+from agendaparse.display.view import (
+    DisplayPart,
+)
 from agendaparse.errors import SourceError
+from agendaparse.models.displayed import Displayed
 
 if TYPE_CHECKING:
     from agendaparse.batch.model import WaitingFiles
@@ -47,7 +52,7 @@ _POLL_SECONDS = 0.25  # between checks for an interruption
 
 
 @dataclass(slots=True)
-class Summary:
+class Summary(Displayed):
     """The counts for a finished run.
 
     Attributes:
@@ -103,6 +108,9 @@ class Summary:
     councils: int = 0
     gone: tuple[str, ...] = ()
     partly_removed: tuple[str, ...] = ()
+
+    def _view(self) -> DisplayPart:
+        return summary_view(self)
 
     def count(self, outcome: Outcome) -> None:
         """Count the final outcome of a file."""

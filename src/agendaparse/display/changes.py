@@ -11,6 +11,7 @@ from typing import Any, Literal, NamedTuple
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.models import AgendaPack, Evidence, MinuteItem, Person, Record
 from agendaparse.models.common import describe_start
+from agendaparse.models.lists import Result
 from agendaparse.utils.grouping import group_by
 
 _NAMES = ("person", "name", "title", "text", "reference", "number")  # the first that a record has identifies it
@@ -21,7 +22,7 @@ _NOT_FACTS = frozenset((
 
 
 @dataclass(frozen=True)
-class FactChange:
+class FactChange(Result):
     """One fact that a profile changes.
 
     Attributes:
@@ -107,7 +108,7 @@ def _facts(record: AgendaPack | Record, path: str, owner: dict[str, str]) -> Ite
 
 
 @dataclass(frozen=True)
-class ProfileComparison:
+class ProfileComparison(Result):
     """What a profile did. Print it for a count and one example of each kind of change.
 
     Attributes:

@@ -7,14 +7,18 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from lxml.html import HtmlElement
-
 from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.display.changes import ProfileComparison
-from agendaparse.display.tables import E, markup, table
+from agendaparse.display.view import (
+    Cell,
+    DisplayPart,
+    DisplayTable,
+    Line,
+)
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.common import describe_start
+from agendaparse.models.lists import RecordTuple, Result
 from agendaparse.utils.grouping import group_by
 from agendaparse.utils.plurals import plural
 
@@ -29,7 +33,7 @@ _LOST_RECORDS = (
 
 
 @dataclass(frozen=True)
-class CheckedPaper:
+class CheckedPaper(Result):
     """The quality of one file's result.
 
     Attributes:
@@ -61,10 +65,12 @@ class CheckedPaper:
     lacks_narrative: bool = False
 
     @cached_property
-    def warnings(self) -> tuple[Diagnostic, ...]:
+    def warnings(self) -> RecordTuple[Diagnostic]:
         """Its errors and warnings, most serious first. For an archive, this reads the stored result."""
         own = self._warnings if self._warnings is not None or self.load is None else self.load().diagnostics
-        return tuple(sorted(warnings_in((*self.findings, *(own or ()))), key=lambda one: _rank(one.code)))
+        return RecordTuple.of(
+            Diagnostic, sorted(warnings_in((*self.findings, *(own or ()))), key=lambda one: _rank(one.code))
+        )
 
 
 def with_findings(paper: CheckedPaper, findings: Sequence[Diagnostic]) -> CheckedPaper:
@@ -75,7 +81,7 @@ def with_findings(paper: CheckedPaper, findings: Sequence[Diagnostic]) -> Checke
 
 
 @dataclass(frozen=True)
-class ReviewGroup:
+class ReviewGroup(Result):
     """The papers of one council that have the same main reason, which usually means the same house style.
 
     Attributes:
@@ -108,7 +114,7 @@ class ReviewGroup:
 
 
 @dataclass(frozen=True)
-class CheckReport:
+class CheckReport(Result):
     """Which results need review. Print it for a summary.
 
     Attributes:
@@ -124,21 +130,24 @@ class CheckReport:
     comparison: ProfileComparison | None = None
 
     @cached_property
-    def needing_review(self) -> tuple[CheckedPaper, ...]:
+    def needing_review(self) -> RecordTuple[CheckedPaper]:
         """The papers that need review, worst first. Files that could not be parsed come first."""
-        return tuple(sorted((paper for paper in self.papers if paper.needs_review), key=_worst_first))
+        return RecordTuple.of(
+            CheckedPaper, sorted((paper for paper in self.papers if paper.needs_review), key=_worst_first)
+        )
 
     @property
-    def not_assessed(self) -> tuple[CheckedPaper, ...]:
+    def not_assessed(self) -> RecordTuple[CheckedPaper]:
         """The papers without a quality assessment, because an earlier release stored them or `parts` skipped pages."""
-        return tuple(paper for paper in self.papers if paper.needs_review is None)
+        return RecordTuple.of(CheckedPaper, (paper for paper in self.papers if paper.needs_review is None))
 
     @cached_property
-    def groups(self) -> tuple[ReviewGroup, ...]:
+    def groups(self) -> RecordTuple[ReviewGroup]:
         """The papers that need review, grouped by council and main reason. The most serious reason comes first."""
         grouped = group_by(self.needing_review, lambda paper: ((paper.council or "").casefold(), paper.reasons[0]))
         members = sorted(grouped.values(), key=lambda papers: (_worst_first(papers[0])[:2], -len(papers)))
-        return tuple(ReviewGroup(papers[0].council, papers[0].reasons[0], tuple(papers)) for papers in members)
+        groups = (ReviewGroup(papers[0].council, papers[0].reasons[0], tuple(papers)) for papers in members)
+        return RecordTuple.of(ReviewGroup, groups)
 
     @property
     def headline(self) -> str:
@@ -173,11 +182,9 @@ class CheckReport:
         """The headline, each group with its examples, and the notes."""
         return "\n\n".join((self.headline, *map(_describe, self.groups), *self.notes))
 
-    def _repr_html_(self) -> str:
-        rows = list(map(_row, self.groups))
-        groups = [table(("papers", "reason", "council", "examples"), rows)] if rows else []
-        notes = (E.pre(note) if "\n  " in note else E.p(note) for note in self.notes)
-        return markup(E.div(E.h4(self.headline), *groups, *notes))
+    def _view(self) -> DisplayPart:
+        groups = DisplayTable(("papers", "reason", "council", "examples"), list(map(_row, self.groups)))
+        return DisplayPart("", [Line(self.headline, "strong"), groups, *map(Line, self.notes)])
 
 
 def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:
@@ -208,10 +215,10 @@ def _describe(group: ReviewGroup) -> str:
     return "\n".join((f"{heading} (also {others})" if others else heading, *examples))
 
 
-def _row(group: ReviewGroup) -> tuple[str, HtmlElement, str | None, HtmlElement]:
-    others = (E.div({"class": "faint"}, f"also {reason} ({count})") for reason, count in group.other_reasons.items())
-    examples = (E.div(E.div({"class": "faint"}, place), message) for place, message in group.examples)
-    return f"{len(group.papers):,}", E.div({"class": "short"}, group.reason, *others), group.council, E.div(*examples)
+def _row(group: ReviewGroup) -> Sequence[Cell]:
+    others = (Line(f"also {reason} ({count})", "faint") for reason, count in group.other_reasons.items())
+    examples = [line for place, message in group.examples for line in (Line(place, "faint"), Line(message))]
+    return f"{len(group.papers):,}", [Line(group.reason), *others], group.council, examples
 
 
 def _example(paper: CheckedPaper, warning: Diagnostic | None) -> tuple[str, str]:

@@ -21,11 +21,13 @@ from agendaparse.models import AgendaPack, Model, RagTable
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import install_command
+from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 HATCHES: dict[RagStatus | None, str] = {"missing": "///", None: "...", "not_started": "", "amber": "", "red": ""}
+GROUPING_FIELDS = ("group", "lead", "partners", "due", "direction", "status", "previous_status", "ref", "title")
 MAX_LEGEND_COLUMNS = 5  # statuses
 MAX_WIDTH_INCHES = 12.0  # of a timeline
 MAX_LABEL_CHARS = 38  # of a table's or row's name
@@ -37,7 +39,11 @@ MIN_LABELLED_SHARE = 0.035  # of the longest bar; a shorter segment has no space
 
 @checks_types("tables")
 def plot_rag_bars(
-    tables: AgendaPack | RagTable | Iterable[RagTable], ax: Axes | None = None, *, share: bool = False
+    tables: AgendaPack | RagTable | Iterable[RagTable],
+    ax: Axes | None = None,
+    *,
+    share: bool = False,
+    by: str | None = None,
 ) -> Axes:
     """Draw a stacked bar for each table, its length the number of rows of each status.
 
@@ -45,15 +51,19 @@ def plot_rag_bars(
         tables: A pack, one RAG table, or several, which are drawn from the top in this order.
         ax: The axes to draw on; a new figure if None.
         share: Give all bars the same length, so that they show proportions.
+        by: A field of the rows, such as "group" or "lead", or a printed column. Each of its values gets a bar,
+            instead of each table.
 
     Returns:
         The axes. New axes display their figure in a notebook, and have a `savefig` method.
 
     Raises:
         ImportError: matplotlib is not installed.
-        UsageError: Something other than RAG tables was given.
+        UsageError: Something other than RAG tables was given, or the rows have no such field or column.
     """
     tables = _rag_tables(tables)
+    if by is not None:
+        tables = _regrouped(tables, by)
     axes = _axes(ax, 1.1 + 0.45 * max(len(tables), 1))
     positions = range(len(tables))
     left = [0.0] * len(tables)
@@ -79,7 +89,7 @@ def plot_rag_bars(
                     bbox=background,
                 )
             left[position] += width
-    axes.set_yticks(list(positions), [_shortened(table.title or "untitled") for table in tables])
+    axes.set_yticks(list(positions), [_on_two_lines(table.title or "untitled") for table in tables], parse_math=False)
     axes.invert_yaxis()
     axes.set_xlabel("share of rows" if share else "rows")
     axes.set_xlim(0, _longest(tables, share))
@@ -129,7 +139,7 @@ def plot_status_timeline(
             seen.add(row.status)
             position = positions[key]
             axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(row.status))
-    axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()])
+    axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()], parse_math=False)
     axes.set_xticks(range(len(pairs)), [f"{day.day} {day:%b %Y}" for day, _ in pairs], rotation=35, ha="right")
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
     axes.invert_yaxis()
@@ -194,6 +204,16 @@ def _rag_tables(given: object) -> list[RagTable]:
     return tables
 
 
+def _regrouped(tables: Sequence[RagTable], by: str) -> list[RagTable]:
+    """A table for each value of a field or a printed column, in order of first appearance."""
+    rows = [row for table in tables for row in table.rows]
+    choices = dict.fromkeys((*GROUPING_FIELDS, *(column for row in rows for column in row.cells)))
+    if by not in choices:
+        raise UsageError(f"RAG rows cannot be plotted by {by!r}.", remedy=f"Use one of: {', '.join(choices)}.")
+    groups = group_by(rows, lambda row: (getattr(row, by) if by in GROUPING_FIELDS else row.cells.get(by)) or None)
+    return [RagTable(title=value or f"(no {by})", rows=same) for value, same in groups.items()]
+
+
 def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
     pairs: list[tuple[datetime.date, RagTable]] = []
     for entry in _entries(given):
@@ -242,9 +262,9 @@ def _bar_style(status: RagStatus | None) -> dict[str, Any]:
 
 
 def _legend(axes: Axes) -> None:
-    """The statuses drawn, in the order of `COLOURS`, at most five in a line."""
+    """The statuses drawn, in the order of `COLOURS`, and then the caller's own labels; at most five in a line."""
     handles, labels = axes.get_legend_handles_labels()
-    order = [status_word(status) for status in COLOURS]
+    order = [status_word(status) for status in COLOURS] + labels
     pairs = sorted(zip(labels, handles, strict=True), key=lambda pair: order.index(pair[0]))
     if pairs:
         names, patches = zip(*pairs, strict=True)
@@ -264,6 +284,10 @@ def _hide_frame(axes: Axes) -> None:
     for side in ("top", "right", "left"):
         axes.spines[side].set_visible(False)
     axes.tick_params(axis="y", length=0)
+
+
+def _on_two_lines(text: str) -> str:
+    return textwrap.fill(text, MAX_LABEL_CHARS, max_lines=2, placeholder="…")
 
 
 def _shortened(text: str) -> str:

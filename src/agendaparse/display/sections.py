@@ -24,10 +24,11 @@ def sections_text(pack: AgendaPack, form: str, *, terminal: bool) -> str:
         terminal: Whether the text goes to a terminal.
     """
     if form == "table":
-        from agendaparse.display.parts import sections_part
+        from agendaparse.display.record_tables import sections_table
         from agendaparse.display.summary import print_part
+        from agendaparse.display.view import DisplayPart
 
-        part = sections_part(pack.sections)._replace(title=f"Sections of {pack.source.name or 'the document'}")
+        part = DisplayPart(f"Sections of {pack.source.name or 'the document'}", [sections_table(pack.sections)])
         return render_text(lambda console: print_part(part, console), terminal=terminal)
     listed = [section.model_dump(mode="json", exclude={"blocks"}) for section in pack.sections]
     if form == "json":

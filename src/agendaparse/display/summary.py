@@ -8,11 +8,6 @@ from rich.table import Table
 from rich.text import Text
 
 from agendaparse.display.parts import (
-    Cell,
-    ColouredCell,
-    DisplayPart,
-    DisplayTable,
-    StatusCell,
     describe_contents,
     describe_model,
     describe_quality,
@@ -20,6 +15,14 @@ from agendaparse.display.parts import (
     parts_of,
 )
 from agendaparse.display.status import COLOURS, DARK
+from agendaparse.display.view import (
+    Cell,
+    DisplayPart,
+    DisplayTable,
+    Line,
+    StatusCell,
+    text_of,
+)
 from agendaparse.models import AgendaPack, Source
 
 MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
@@ -44,11 +47,13 @@ def print_summary(pack: AgendaPack, console: Console) -> None:
 
 
 def print_part(part: DisplayPart, console: Console) -> None:
-    """Print a part without its details."""
+    """Print the lines and tables of a part, with all their rows."""
     console.print(Text(part.title, style="bold"))
-    for grid in part.grids:
-        if grid.rows and not grid.details:
-            console.print(_table(grid))
+    for content in part.printed:
+        if isinstance(content, Line):
+            console.print(Text(content.text, style="dim" if content.style == "faint" else ""))
+        elif isinstance(content, DisplayTable) and content.rows:
+            console.print(_table(content.trimmed(max_rows=None)))
     console.print()
 
 
@@ -62,11 +67,10 @@ def _describe_file(source: Source) -> str:
 def _table(grid: DisplayTable) -> Table:
     table = Table(box=None, header_style="dim", pad_edge=False, show_header=bool(grid.heading))
     columns = [list(map(_text, column)) for column in zip(*grid.rows, strict=True)]
-    kept = [index for index, column in enumerate(columns) if any(column)]
-    for index in kept:
-        widest = max(len(line) for text in columns[index] for line in text.plain.split("\n"))
+    for index, column in enumerate(columns):
+        widest = max(len(line) for text in column for line in text.plain.split("\n"))
         table.add_column(grid.heading[index] if grid.heading else "", no_wrap=widest <= MAX_UNWRAPPED_CHARS)
-    for row in zip(*(columns[index] for index in kept), strict=True):
+    for row in zip(*columns, strict=True):
         table.add_row(*row)
     return table
 
@@ -74,6 +78,4 @@ def _table(grid: DisplayTable) -> Table:
 def _text(cell: Cell) -> Text:
     if isinstance(cell, StatusCell):
         return Text(cell.text, style=f"{'white' if cell.status in DARK else 'black'} on {COLOURS[cell.status]}")
-    if isinstance(cell, ColouredCell):
-        return Text(cell.text)
-    return Text("\n".join(cell) if isinstance(cell, list) else cell or "")
+    return Text(text_of(cell))

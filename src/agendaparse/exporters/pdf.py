@@ -18,6 +18,7 @@ from agendaparse.errors import DamagedError, EncryptedError, UsageError
 from agendaparse.exporters.pdf_pages import copy_pages
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.models import AgendaPack, ItemPapers, Section
+from agendaparse.models.displayed import Displayed
 from agendaparse.models.navigation import file_of, parsed_file
 from agendaparse.readers import PDF, papers_in
 from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS
@@ -35,7 +36,7 @@ _Page = tuple[str | None, int]
 
 
 @dataclass(frozen=True, slots=True)
-class SavedPdf:
+class SavedPdf(Displayed):
     """A PDF that was saved from a pack.
 
     Attributes:

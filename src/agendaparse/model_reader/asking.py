@@ -17,6 +17,7 @@ from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.server import MAX_TOKENS_VARIABLE, NoReplyError, Server
 from agendaparse.model_reader.settings import CONCURRENT_REQUESTS, ModelSettings, reply_text
 from agendaparse.model_reader.store import MANUAL, AnswerStore, StoredAnswer
+from agendaparse.models.displayed import Displayed
 from agendaparse.runtime.workers import result_of
 
 MAX_FAILURES_IN_A_ROW = 10  # after which the server is taken to be down
@@ -30,7 +31,7 @@ class Unanswered(NamedTuple):
 
 
 @dataclass(slots=True)
-class Usage:
+class Usage(Displayed):
     """What a run asked.
 
     Attributes:

@@ -8,6 +8,7 @@ from typing import Protocol
 from pydantic import Field
 
 from agendaparse.models.common import Contact, Evidence, MarkdownMixin, PageRange, Record
+from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 
 
 class ItemDocument(Record):
@@ -18,7 +19,7 @@ class ItemDocument(Record):
     where: Evidence = ()
 
 
-class AgendaItem(MarkdownMixin, Record):
+class AgendaItem(MarkdownMixin, Record, WithRecordTuples):
     """One item of the agenda, numbered or not."""
 
     number: str | None = Field(
@@ -31,7 +32,7 @@ class AgendaItem(MarkdownMixin, Record):
     )
     description: str | None = Field(default=None, description="Text under the title, or null.")
     pages: PageRange | None = Field(default=None, description="Printed page numbers of its papers, or null.")
-    contacts: tuple[Contact, ...] = Field(default=(), description="Officers named beside the item.")
+    contacts: Records[Contact] = Field(default=EMPTY, description="Officers named beside the item.")
     group: str | None = Field(
         default=None, description="Heading that the item is listed under ('UNRESTRICTED ITEMS'), or null."
     )
@@ -41,8 +42,8 @@ class AgendaItem(MarkdownMixin, Record):
     )
     withdrawn: bool = Field(default=False, description="True when struck through or marked as withdrawn.")
     level: int = Field(default=0, ge=0, description="0 for a top-level item, 1 for a sub-item.")
-    documents: tuple[ItemDocument, ...] = Field(
-        default=(), description="On a saved meeting page, the documents linked under the item; else empty."
+    documents: Records[ItemDocument] = Field(
+        default=EMPTY, description="On a saved meeting page, the documents linked under the item; else empty."
     )
     where: Evidence = ()
 

@@ -6,12 +6,19 @@ import json
 from dataclasses import dataclass
 from typing import Final
 
+from agendaparse.models.displayed import Displayed
+
 MAX_CHARS: Final = 1500
 """Default length of the longest chunk: about 350 tokens, which most embedding models accept."""
 
+METADATA_KEYS: Final = (
+    "id", "council", "committee", "date", "item_number", "item_title", "section_kind", "section_title", "heading_path",
+    "first_page", "last_page", "printed_page", "file", "sha256", "first_line", "last_line",
+)  # fmt: skip
+
 
 @dataclass(frozen=True, slots=True)
-class TextChunk:
+class TextChunk(Displayed):
     """Text from one section and one item, with flat metadata that says where it is from.
 
     Attributes:

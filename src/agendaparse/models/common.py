@@ -23,6 +23,7 @@ from pydantic import (
     model_validator,
 )
 
+from agendaparse.models.displayed import Displayed
 from agendaparse.models.docstrings import docstring_with_fields, remove_fields_from_description
 from agendaparse.utils.deferred import deferred
 from agendaparse.utils.plurals import plural
@@ -105,7 +106,7 @@ PdfPage = Annotated[int, Field(ge=1)]
 """A PDF page: the position of a page in the file, from 1, as opposed to its printed page number."""
 
 
-class Model(BaseModel):
+class Model(Displayed, BaseModel):
     """Base class of all models. They are frozen, and ignore fields that a later version added."""
 
     model_config = ConfigDict(
@@ -137,19 +138,12 @@ class Model(BaseModel):
             value = getattr(self, name)
             if name in _NOT_IN_REPR or name.endswith("raw") or value in (None, "", ()) or value is False:
                 continue
-            if isinstance(value, Model) and type(value).__str__ is Model.__str__:
+            if isinstance(value, Model) and not isinstance(value, PageRange):
                 yield from ((f"{name}.{inner}", short) for inner, short in islice(value._short_fields(), 1))
             elif isinstance(value, tuple | dict) and name not in ("bbox", "lines"):
                 yield name, f"[{len(value)} {plural('item', len(value))}]"
             else:
                 yield name, _quoted(value) if isinstance(value, str) else str(value)
-
-    __str__ = __repr__
-
-    def _repr_html_(self) -> str | None:
-        """Return HTML for a notebook, or None for a small model whose `repr` is enough."""
-        html: str | None = deferred("notebook")(self)
-        return html
 
 
 class Where(Model):
@@ -326,6 +320,10 @@ class Person(Record):
     post_nominals: tuple[str, ...] = Field(default=(), description="Post-nominal letters ('OBE'), in printed order.")
     raw: str | None = Field(default=None, description="The full name as printed, with office and post-nominals.")
     where: Evidence = ()
+
+    def __str__(self) -> str:
+        """Return the name with its office and letters: "Cllr. Ann Ash OBE"."""
+        return " ".join((*filter(None, (self.office, self.name)), *self.post_nominals))
 
 
 class Contact(Record):

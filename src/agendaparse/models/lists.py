@@ -1,37 +1,173 @@
-"""Tuples and dictionaries of records that a notebook shows as tables. In every other way they are the plain types."""
+"""Tuples, lists and dictionaries of records that display as tables and have `to_frame`.
+
+In every other way they are the plain types.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from typing import Any, Self, TypeVar
+from collections.abc import Iterable, Iterator, Mapping
+from functools import cache
+from typing import TYPE_CHECKING, Any, Self, SupportsIndex, TypeVar, get_args, get_origin, get_type_hints, overload
 
+from pydantic import BaseModel
+
+from agendaparse.errors import UsageError
 from agendaparse.models.common import Model
+from agendaparse.models.displayed import Displayed
 from agendaparse.utils.deferred import deferred
 
+if TYPE_CHECKING:
+    import pandas as pd
+
+    from agendaparse.display.view import DisplayPart
+
 K = TypeVar("K")
-M = TypeVar("M", bound=Model)
+R = TypeVar("R", bound=Displayed)
+R_co = TypeVar("R_co", bound=Displayed, covariant=True)
 
 
-class RecordTuple(tuple[M, ...]):
-    """A tuple of records of one type."""
+class RecordSequence(Displayed):
+    """The methods that a tuple and a list of records share."""
 
-    __slots__ = ()
+    _type_if_empty: type[Displayed] | None = None
 
+    if TYPE_CHECKING:
+
+        def __init__(self, records: Iterable[Any] = (), /) -> None: ...  # noqa: D107
+        def __iter__(self) -> Iterator[Any]: ...  # noqa: D105
+
+    @classmethod
+    def of(cls, kind: type[Displayed] | None, records: Iterable[Any] = ()) -> Self:
+        """Collect records. If there are none, their type still gives the columns of the data frame."""
+        found = cls(records)
+        if not found:
+            found._type_if_empty = kind
+        return found
+
+    @property
+    def _record_type(self) -> type[Displayed] | None:
+        return next(map(type, self), self._type_if_empty)
+
+    def _checked_type(self) -> type[Displayed] | None:
+        kind = self._record_type
+        if kind and not (issubclass(kind, Displayed) and all(isinstance(record, kind) for record in self)):
+            names = ", ".join(sorted({type(record).__name__ for record in self}))
+            raise UsageError(f"A table needs records of one type, not {names}.", remedy="Make a list for each type.")
+        return kind
+
+    def _view(self) -> DisplayPart:
+        kind = self._checked_type()
+        return kind._list_view(list(self)) if self and kind else self._list_view(())
+
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
+
+        The columns are the records' fields, followed by where each is printed. Dates have pandas' own type, and a
+        list becomes text.
+
+        Args:
+            tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
+
+        Raises:
+            ImportError: pandas is not installed.
+        """
+        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy)
+        return frame
+
+
+class RecordTuple(RecordSequence, tuple[R_co, ...]):
+    """A tuple of records of one type. Wrap your own selection in one to display it or to call `to_frame`."""
+
+    if TYPE_CHECKING:
+
+        def __init__(self, records: Iterable[R_co] = (), /) -> None: ...  # noqa: D107
+        def __iter__(self) -> Iterator[R_co]: ...  # noqa: D105
+
+    @overload
+    def __getitem__(self, index: SupportsIndex) -> R_co: ...
+    @overload
+    def __getitem__(self, index: slice) -> RecordTuple[R_co]: ...
     def __getitem__(self, index: Any) -> Any:
         """Return a record, or a slice that is a table too."""
-        found = super().__getitem__(index)
-        return RecordTuple(found) if isinstance(index, slice) else found
+        found = tuple.__getitem__(self, index)
+        return RecordTuple.of(self._record_type, found) if isinstance(index, slice) else found
 
-    def _repr_html_(self) -> str | None:
-        html: str | None = deferred("notebook")(self)
-        return html
+    def __add__(self, other: Any) -> Any:
+        """Join two tuples. The result is a table if both have the same type of record."""
+        both = tuple(self) + other
+        is_same_type = isinstance(other, RecordTuple) and other._record_type is self._record_type
+        return RecordTuple.of(self._record_type, both) if is_same_type else both
 
 
-class RecordGroups(dict[K, tuple[M, ...]]):
+class RecordList(RecordSequence, list[R]):
+    """A list of records of one type."""
+
+    if TYPE_CHECKING:
+
+        def __init__(self, records: Iterable[R] = (), /) -> None: ...  # noqa: D107
+        def __iter__(self) -> Iterator[R]: ...  # noqa: D105
+
+    @overload
+    def __getitem__(self, index: SupportsIndex) -> R: ...
+    @overload
+    def __getitem__(self, index: slice) -> RecordList[R]: ...
+    def __getitem__(self, index: Any) -> Any:
+        """Return a record, or a slice that is a table too."""
+        found = list.__getitem__(self, index)
+        return RecordList.of(self._record_type, found) if isinstance(index, slice) else found
+
+
+class RecordGroups(Displayed, dict[K, RecordTuple[R]]):
     """A dictionary of records that are grouped by one of their fields."""
 
-    def _repr_html_(self) -> str | None:
-        return RecordTuple(record for group in self.values() for record in group)._repr_html_()
+    def _records(self) -> RecordTuple[R]:
+        return RecordTuple(record for group in self.values() for record in group)
+
+    def _view(self) -> DisplayPart:
+        return self._records()._view()
+
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return the records of all groups as one data frame; see `RecordTuple.to_frame`."""
+        return self._records().to_frame(tidy=tidy)
+
+
+# The type of a field that lists records. Pydantic validates a plain tuple, which `WithRecordTuples` then converts.
+if TYPE_CHECKING:
+    Records = RecordTuple
+else:
+    Records = tuple[R, ...]
+
+EMPTY: Any = ()
+"""The default of such a field."""
+
+
+@cache
+def field_types(kind: type) -> dict[str, Any]:
+    """The type of each field of a model, a dataclass or a named tuple."""
+    if issubclass(kind, BaseModel):
+        return {name: field.annotation for name, field in kind.model_fields.items()}
+    return get_type_hints(kind)
+
+
+@cache
+def _record_lists(kind: type) -> dict[str, RecordTuple[Any]]:
+    """The fields of a type that list records, each with its empty value."""
+    lists: dict[str, RecordTuple[Any]] = {}
+    for name, annotation in field_types(kind).items():
+        entry = get_args(annotation)[0] if get_origin(annotation) is tuple else None
+        if name != "where" and isinstance(entry, type) and issubclass(entry, Displayed):
+            lists[name] = RecordTuple.of(entry)
+    return lists
+
+
+def _convert_tuples(result: object) -> None:
+    kind: type = type(result)
+    for name, empty in _record_lists(kind).items():
+        records = getattr(result, name)
+        if not records:
+            object.__setattr__(result, name, empty)
+        elif type(records) is tuple:
+            object.__setattr__(result, name, RecordTuple(records))
 
 
 class WithRecordTuples(Model):
@@ -39,12 +175,25 @@ class WithRecordTuples(Model):
 
     def model_post_init(self, context: Any, /) -> None:
         """Convert the tuples."""
-        for name, value in vars(self).items():
-            if type(value) is tuple and value and isinstance(value[0], Model) and name != "where":
-                vars(self)[name] = RecordTuple(value)
+        _convert_tuples(self)
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Copy the model. Pydantic does not validate a copy, so its new tuples are converted here."""
         copy = super().model_copy(update=update, deep=deep)
-        copy.model_post_init(None)
+        _convert_tuples(copy)
         return copy
+
+    def __setstate__(self, state: dict[Any, Any]) -> None:
+        """Unpickle the model. An earlier version's pickle has plain tuples."""
+        super().__setstate__(state)
+        _convert_tuples(self)
+
+
+class Result(Displayed):
+    """A dataclass that displays itself, and in which each tuple of records is a `RecordTuple`."""
+
+    __slots__ = ()
+
+    def __post_init__(self) -> None:
+        """Convert the tuples."""
+        _convert_tuples(self)

@@ -8,6 +8,7 @@ from typing import Literal
 from pydantic import Field
 
 from agendaparse.models.common import Contact, Evidence, Person, Record, Signatory, TimeOfDay
+from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""
@@ -16,7 +17,7 @@ MemberRole = Literal["chair", "vice_chair", "member", "substitute", "co_opted", 
 """A member's role on the committee."""
 
 
-class Meeting(Record):
+class Meeting(Record, WithRecordTuples):
     """The meeting announced by the document."""
 
     council: str | None = Field(
@@ -35,9 +36,9 @@ class Meeting(Record):
     published: dt.date | None = Field(default=None, description="Date the agenda was despatched or is dated.")
     kind: MeetingKind | None = Field(default=None, description="Kind of meeting where printed, else null.")
     supplement: bool = Field(default=False, description="True when the document adds to an agenda already published.")
-    contacts: tuple[Contact, ...] = Field(default=(), description="Contact officers for the meeting.")
-    signatories: tuple[Signatory, ...] = Field(
-        default=(),
+    contacts: Records[Contact] = Field(default=EMPTY, description="Contact officers for the meeting.")
+    signatories: Records[Signatory] = Field(
+        default=EMPTY,
         description="Signatories of the summons. Those with a telephone number or e-mail are also in `contacts`.",
     )
     notices: tuple[str, ...] = Field(

@@ -9,7 +9,7 @@ from pydantic import Field
 
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
-from agendaparse.models.lists import RecordGroups, RecordTuple, WithRecordTuples
+from agendaparse.models.lists import EMPTY, RecordGroups, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.table import Table
 from agendaparse.models.values import end_date
 from agendaparse.utils.deferred import deferred
@@ -65,12 +65,12 @@ class Declaration(Record):
     where: Evidence = ()
 
 
-class VoteSide(Record):
+class VoteSide(Record, WithRecordTuples):
     """One side of a vote."""
 
     count: int | None = Field(default=None, ge=0, description="Printed number; null when not printed.")
-    people: tuple[Person, ...] = Field(
-        default=(), description="Named voters in printed order; empty if only a count is printed."
+    people: Records[Person] = Field(
+        default=EMPTY, description="Named voters in printed order; empty if only a count is printed."
     )
     where: Evidence = ()
 
@@ -112,7 +112,7 @@ class ResolutionClause(Record):
     where: Evidence = ()
 
 
-class Resolution(Record):
+class Resolution(Record, WithRecordTuples):
     """A decision of the meeting, however the minutes record it."""
 
     kind: ResolutionKind = Field(default="resolved", description="Kind of decision.")
@@ -120,7 +120,7 @@ class Resolution(Record):
     text: str = Field(
         description=("The full decision with its clauses and their labels, without the cue ('RESOLVED:').")
     )
-    clauses: tuple[ResolutionClause, ...] = Field(default=(), description="Its lettered or numbered clauses.")
+    clauses: Records[ResolutionClause] = Field(default=EMPTY, description="Its lettered or numbered clauses.")
     motion_index: int | None = Field(
         default=None,
         ge=0,
@@ -166,15 +166,15 @@ class MinuteItem(MarkdownMixin, Record, WithRecordTuples):
     level: int = Field(
         default=0, ge=0, description="0 for an item, 1 for a sub-item. Sub-items keep their printed numbers."
     )
-    paragraphs: tuple[MinuteParagraph, ...] = Field(default=(), description="Its top-level paragraphs.")
-    declarations: tuple[Declaration, ...] = Field(default=(), description="Interests declared under it.")
-    motions: tuple[Motion, ...] = Field(default=(), description="Motions put under it.")
-    resolutions: tuple[Resolution, ...] = Field(default=(), description="Decisions made under it.")
-    applications: tuple[Application, ...] = Field(
-        default=(), description="Planning and licensing applications decided or commented on under it."
+    paragraphs: Records[MinuteParagraph] = Field(default=EMPTY, description="Its top-level paragraphs.")
+    declarations: Records[Declaration] = Field(default=EMPTY, description="Interests declared under it.")
+    motions: Records[Motion] = Field(default=EMPTY, description="Motions put under it.")
+    resolutions: Records[Resolution] = Field(default=EMPTY, description="Decisions made under it.")
+    applications: Records[Application] = Field(
+        default=EMPTY, description="Planning and licensing applications decided or commented on under it."
     )
-    actions: tuple[Action, ...] = Field(default=(), description="Actions assigned under it.")
-    tables: tuple[Table, ...] = Field(default=(), description="Tables printed in it.")
+    actions: Records[Action] = Field(default=EMPTY, description="Actions assigned under it.")
+    tables: Records[Table] = Field(default=EMPTY, description="Tables printed in it.")
     where: Evidence = ()
 
 
@@ -187,10 +187,10 @@ class Minutes(MarkdownMixin, Record, WithRecordTuples):
     venue: str | None = Field(default=None, description="Venue, as printed.")
     commenced: TimeOfDay | None = Field(default=None, description="Local start time.")
     concluded: TimeOfDay | None = Field(default=None, description="Local end time.")
-    attendance: tuple[Attendance, ...] = Field(
-        default=(), description="The attendance list. Contradictory statements are kept as two entries."
+    attendance: Records[Attendance] = Field(
+        default=EMPTY, description="The attendance list. Contradictory statements are kept as two entries."
     )
-    items: tuple[MinuteItem, ...] = Field(default=(), description="The minutes, in printed order.")
+    items: Records[MinuteItem] = Field(default=EMPTY, description="The minutes, in printed order.")
     agenda_item: str | None = Field(default=None, description="Item of the pack's agenda that they belong to, or null.")
     draft: bool = Field(default=False, description="True when marked as draft or unconfirmed.")
     next_meeting: dt.date | None = Field(default=None, description="Date of the next meeting, or null.")
@@ -207,11 +207,11 @@ class Minutes(MarkdownMixin, Record, WithRecordTuples):
         """
         return next((item for item in self.items if same_number(item.number, number)), None)
 
-    def decisions(self) -> tuple[Resolution, ...]:
+    def decisions(self) -> RecordTuple[Resolution]:
         """Return the resolutions of all items, in printed order."""
-        return RecordTuple(resolution for item in self.items for resolution in item.resolutions)
+        return RecordTuple.of(Resolution, (resolution for item in self.items for resolution in item.resolutions))
 
-    def declarations_for(self, item: MinuteItem | str | int) -> tuple[Declaration, ...]:
+    def declarations_for(self, item: MinuteItem | str | int) -> RecordTuple[Declaration]:
         """Find the interests that were declared in an item, at the start of the meeting or during the item.
 
         Args:
@@ -227,9 +227,9 @@ class Minutes(MarkdownMixin, Record, WithRecordTuples):
         if wanted not in self.items:
             raise ValueError(f"These minutes have no item {item!r}. Pass one of `minutes.items`, or its number.")
         links = (link for link in deferred("interests")(self) if self.items[link.business] == wanted)
-        return RecordTuple(self.items[link.item].declarations[link.declaration] for link in links)
+        return RecordTuple.of(Declaration, (self.items[link.item].declarations[link.declaration] for link in links))
 
-    def attendance_by_status(self) -> dict[AttendanceStatus, tuple[Attendance, ...]]:
+    def attendance_by_status(self) -> RecordGroups[AttendanceStatus, Attendance]:
         """Group the attendance list by status.
 
         Returns:

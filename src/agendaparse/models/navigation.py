@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, number_key
+from agendaparse.models.lists import EMPTY, Records, RecordTuple, Result
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -23,7 +24,7 @@ Paper = Minutes | Report | RagTable | WorkPlan
 
 
 @dataclass(frozen=True, slots=True)
-class ItemPapers(MarkdownMixin):
+class ItemPapers(MarkdownMixin, Result):
     """Everything that a pack holds for one agenda item and its sub-items.
 
     `to_markdown` gives the agenda entry followed by the full text of the sections.
@@ -38,16 +39,16 @@ class ItemPapers(MarkdownMixin):
     """
 
     item: AgendaItem
-    sections: tuple[Section, ...] = ()
-    reports: tuple[Report, ...] = ()
-    minutes: tuple[Minutes, ...] = ()
-    rag_tables: tuple[RagTable, ...] = ()
-    work_plans: tuple[WorkPlan, ...] = ()
+    sections: Records[Section] = EMPTY
+    reports: Records[Report] = EMPTY
+    minutes: Records[Minutes] = EMPTY
+    rag_tables: Records[RagTable] = EMPTY
+    work_plans: Records[WorkPlan] = EMPTY
 
     @property
-    def appendices(self) -> tuple[Section, ...]:
+    def appendices(self) -> RecordTuple[Section]:
         """The sections that are appendices."""
-        return tuple(section for section in self.sections if section.kind == "appendix")
+        return RecordTuple.of(Section, (section for section in self.sections if section.kind == "appendix"))
 
     @property
     def pages(self) -> tuple[int, ...]:
@@ -67,11 +68,11 @@ def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
 
     return ItemPapers(
         item,
-        sections=tuple(filter(belongs, pack.sections)),
-        reports=tuple(filter(belongs, pack.reports)),
-        minutes=tuple(filter(belongs, pack.minutes)),
-        rag_tables=tuple(filter(belongs, pack.rag_tables)),
-        work_plans=tuple(plan for plan in pack.work_plans if belongs(sections.section_of(plan))),
+        sections=RecordTuple(filter(belongs, pack.sections)),
+        reports=RecordTuple(filter(belongs, pack.reports)),
+        minutes=RecordTuple(filter(belongs, pack.minutes)),
+        rag_tables=RecordTuple(filter(belongs, pack.rag_tables)),
+        work_plans=RecordTuple(plan for plan in pack.work_plans if belongs(sections.section_of(plan))),
     )
 
 

@@ -11,10 +11,10 @@ from pydantic import AfterValidator, Field
 from agendaparse.models import navigation
 from agendaparse.models.agenda import AgendaItem, full_numbers
 from agendaparse.models.chunk import MAX_CHARS, TextChunk
-from agendaparse.models.common import MarkdownMixin, Model, same_number
+from agendaparse.models.common import MarkdownMixin, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
-from agendaparse.models.lists import WithRecordTuples
+from agendaparse.models.lists import EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.quality import Quality
@@ -53,7 +53,7 @@ PartName = Literal["meeting", "membership", "agenda", "minutes", "reports", "rag
 """A value for the `parts` argument of `parse`: the name of a field in `AgendaPack`."""
 
 
-class Source(Model):
+class Source(WithRecordTuples):
     """The document that was parsed."""
 
     name: str | None = Field(default=None, description="File name without folder; null for unnamed bytes.")
@@ -67,8 +67,8 @@ class Source(Model):
     text_layer: TextLayer = Field(default="native", description="Where the text comes from.")
     language: str | None = Field(default=None, description="Language of the text ('en', 'cy'), or null.")
     url: str | None = Field(default=None, description="Where the file came from, or null if that is not known.")
-    files: tuple[Source, ...] = Field(
-        default=(), description="For a merged pack, its files with the front sheet first; else empty."
+    files: Records[Source] = Field(
+        default=EMPTY, description="For a merged pack, its files with the front sheet first; else empty."
     )
 
 
@@ -85,28 +85,28 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
     meeting: Meeting | None = Field(
         default=None, description="Meeting the pack was published for; null when none is announced."
     )
-    membership: tuple[Member, ...] = Field(default=(), description="The committee's membership as printed.")
-    agenda: tuple[AgendaItem, ...] = Field(
-        default=(), description="Agenda items in printed order, unnumbered ones included."
+    membership: Records[Member] = Field(default=EMPTY, description="The committee's membership as printed.")
+    agenda: Records[AgendaItem] = Field(
+        default=EMPTY, description="Agenda items in printed order, unnumbered ones included."
     )
-    minutes: tuple[Minutes, ...] = Field(default=(), description="Every set of minutes in the document.")
-    reports: tuple[Report, ...] = Field(default=(), description="Every officer report.")
-    rag_tables: tuple[RagTable, ...] = Field(
-        default=(), description="Every table that reports red/amber/green status, in document order."
+    minutes: Records[Minutes] = Field(default=EMPTY, description="Every set of minutes in the document.")
+    reports: Records[Report] = Field(default=EMPTY, description="Every officer report.")
+    rag_tables: Records[RagTable] = Field(
+        default=EMPTY, description="Every table that reports red/amber/green status, in document order."
     )
-    work_plans: tuple[WorkPlan, ...] = Field(default=(), description="Work programmes and forward plans.")
-    sections: tuple[Section, ...] = Field(
-        default=(), description="The papers of the document, in order. Two may share a page."
+    work_plans: Records[WorkPlan] = Field(default=EMPTY, description="Work programmes and forward plans.")
+    sections: Records[Section] = Field(
+        default=EMPTY, description="The papers of the document, in order. Two may share a page."
     )
-    diagnostics: tuple[Diagnostic, ...] = Field(
-        default=(), description="Everything that was uncertain, repaired or inconsistent."
+    diagnostics: Records[Diagnostic] = Field(
+        default=EMPTY, description="Everything that was uncertain, repaired or inconsistent."
     )
     quality: Quality | None = Field(
         default=None,
         description="Whether something may be missing from it. Null if that was not assessed, as before JSON 1.2.",
     )
-    corrections: tuple[Correction, ...] = Field(
-        default=(), description="The corrections that were applied, each with the value it replaced."
+    corrections: Records[Correction] = Field(
+        default=EMPTY, description="The corrections that were applied, each with the value it replaced."
     )
     parts: tuple[PartName, ...] | None = Field(
         default=None,
@@ -155,12 +155,12 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return navigation.papers_for(self, found)
 
     @checks_types()
-    def appendices_of(self, report: Report) -> tuple[Section, ...]:
+    def appendices_of(self, report: Report) -> RecordTuple[Section]:
         """Return the appendices that follow a report under its agenda item, each with its full text.
 
         `Report.appendices` has only the titles that the report lists.
         """
-        return navigation.appendices_of(self, report)
+        return RecordTuple.of(Section, navigation.appendices_of(self, report))
 
     @checks_types()
     def section_of(self, record: Minutes | Report | RagTable | WorkPlan) -> Section | None:
@@ -189,7 +189,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return hits
 
     @checks_types()
-    def chunks(self, max_chars: float = MAX_CHARS) -> list[TextChunk]:
+    def chunks(self, max_chars: float = MAX_CHARS) -> RecordList[TextChunk]:
         """Cut the full text into chunks for search and retrieval.
 
         A chunk never crosses a section, an agenda item or a minute. Chunks do not overlap, except that each part of a
@@ -204,8 +204,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         Raises:
             UsageError: `max_chars` is not positive.
         """
-        chunks: list[TextChunk] = deferred("chunks")(self, max_chars)
-        return chunks
+        return RecordList.of(TextChunk, deferred("chunks")(self, max_chars))
 
     @checks_types()
     def to_frame(self, name: str, *, tidy: bool = False) -> pd.DataFrame:

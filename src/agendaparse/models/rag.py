@@ -11,11 +11,14 @@ from pydantic import AfterValidator, Field
 
 from agendaparse.grammar.numbers.quantity import Quantity
 from agendaparse.models.common import CountMap, Evidence, FrozenMap, MarkdownMixin, Record, TextMap, line_columns
+from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
+from agendaparse.utils.deferred import deferred
 from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd
+    from matplotlib.axes import Axes
 
 RagStatus = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
 """Status of a row, normalised; `missing` is a status reported as missing, not one that was not found."""
@@ -75,7 +78,7 @@ class RagPeriod(Record):
         return figure(self.actual, "actual", vars(self).get(_ROW_CELLS, {}))
 
 
-class RagRow(Record):
+class RagRow(Record, WithRecordTuples):
     """One action, measure or indicator and its status."""
 
     ref: str | None = Field(default=None, description="Reference ('CS 1.1'), corrected if mistyped, or null.")
@@ -98,8 +101,8 @@ class RagRow(Record):
     )
     actual: str | None = Field(default=None, description="Latest result with its unit, as printed, or null.")
     previous: str | None = Field(default=None, description="Result in the previous period, as printed, or null.")
-    history: tuple[RagPeriod, ...] = Field(
-        default=(), description="Each period printed side by side, the latest included; empty for a single period."
+    history: Records[RagPeriod] = Field(
+        default=EMPTY, description="Each period printed side by side, the latest included; empty for a single period."
     )
     commentary: str | None = Field(default=None, description="Commentary, verbatim, or null.")
     cells: TextMap = Field(
@@ -114,6 +117,7 @@ class RagRow(Record):
 
     def model_post_init(self, context: Any, /) -> None:
         """Give each period the row's cells, whose headers scale its figures. They are not stored or compared there."""
+        super().model_post_init(context)
         for period in self.history:
             vars(period)[_ROW_CELLS] = self.cells
 
@@ -145,7 +149,7 @@ class RagRow(Record):
         return is_lower_better(self.target, self.tolerance, self.cells)
 
 
-class RagTable(MarkdownMixin, Record):
+class RagTable(MarkdownMixin, Record, WithRecordTuples):
     """A red/amber/green (RAG) status table. One that runs over several pages is joined."""
 
     title: str | None = Field(
@@ -160,7 +164,7 @@ class RagTable(MarkdownMixin, Record):
     columns: tuple[str, ...] = Field(
         default=(), description="Header texts in order; a two-level heading is joined ('RAG rating Latest')."
     )
-    rows: tuple[RagRow, ...] = Field(default=(), description="Its rows in printed order.")
+    rows: Records[RagRow] = Field(default=EMPTY, description="Its rows in printed order.")
     summary: CountMap | None = Field(
         default=None, description="The printed total for each status or direction; null when none are printed."
     )
@@ -179,6 +183,21 @@ class RagTable(MarkdownMixin, Record):
             not found are counted under None, so the numbers add up to the rows. Any other status gives 0.
         """
         return StatusCounts(Counter(row.status for row in self.rows))
+
+    def plot(self, ax: Axes | None = None, *, by: str | None = None, share: bool = False) -> Axes:
+        """Draw the number of rows of each status as stacked bars, in the statuses' colours.
+
+        Args:
+            ax: The axes to draw on; a new figure if None.
+            by: A field of the rows, such as "group" or "lead", or a printed column. Each of its values gets a bar.
+            share: Give all bars the same length, so that they show proportions.
+
+        Raises:
+            ImportError: matplotlib is not installed.
+            UsageError: The rows have no such field or column.
+        """
+        axes: Axes = deferred("plot")(self, ax, by=by, share=share)
+        return axes
 
     def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Turn the rows into a pandas data frame.

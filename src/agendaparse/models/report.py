@@ -20,7 +20,7 @@ from agendaparse.models.common import (
     TextMap,
     best_match,
 )
-from agendaparse.models.lists import WithRecordTuples
+from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 from agendaparse.models.table import Table
 from agendaparse.utils.arguments import checks_types
 
@@ -33,12 +33,12 @@ class Consideration(Record):
     where: Evidence = ()
 
 
-class Recommendation(Record):
+class Recommendation(Record, WithRecordTuples):
     """What the report asks a body to decide. A recommendation that is printed twice has one record."""
 
     to: str | None = Field(default=None, description="Body it is addressed to, or null.")
     text: str = Field(description="The text without its lead-in, verbatim.")
-    clauses: tuple[Clause, ...] = Field(default=(), description="Its lettered or numbered clauses.")
+    clauses: Records[Clause] = Field(default=EMPTY, description="Its lettered or numbered clauses.")
     lead_in: str | None = Field(
         default=None,
         description="The words or subheading that introduce it ('Cabinet is asked to note:'), verbatim, or null.",
@@ -62,14 +62,14 @@ class ReportParagraph(Record):
     where: Evidence = ()
 
 
-class Part(Record):
+class Part(Record, WithRecordTuples):
     """A headed part of a report's body. Parts form a flat list, and `level` gives the depth."""
 
     number: str | None = Field(default=None, description="Number of the heading as printed, or null.")
     heading: str | None = Field(default=None, description="Heading without its number; null before the first one.")
     level: int = Field(default=1, ge=1, description="1 for a main heading, 2 for one under it, and so on.")
-    paragraphs: tuple[ReportParagraph, ...] = Field(
-        default=(), description="Paragraphs between this heading and the next."
+    paragraphs: Records[ReportParagraph] = Field(
+        default=EMPTY, description="Paragraphs between this heading and the next."
     )
     where: Evidence = ()
 
@@ -99,7 +99,7 @@ class BackgroundPaper(Record):
     where: Evidence = ()
 
 
-class Report(MarkdownMixin, WithRecordTuples, Record):
+class Report(MarkdownMixin, Record, WithRecordTuples):
     """One officer report."""
 
     title: str | None = Field(default=None, description="Title, verbatim, or null.")
@@ -117,16 +117,16 @@ class Report(MarkdownMixin, WithRecordTuples, Record):
         description="Every printed label of the title block, without its colon → its text.",
     )
     key_decision: bool | None = Field(default=None, description="Whether it is a key decision; null if not stated.")
-    also_considered_by: tuple[Consideration, ...] = Field(default=(), description="Other bodies that consider it.")
+    also_considered_by: Records[Consideration] = Field(default=EMPTY, description="Other bodies that consider it.")
     executive_summary: str | None = Field(default=None, description="The executive summary, verbatim, or null.")
     supports: str | None = Field(default=None, description="The 'supports the Key Aim of' text, or null.")
-    portfolio_holders: tuple[Person, ...] = Field(default=(), description="Portfolio holders named.")
-    contact_officers: tuple[Contact, ...] = Field(
-        default=(), description="Contact officers; an extension goes in `telephone`."
+    portfolio_holders: Records[Person] = Field(default=EMPTY, description="Portfolio holders named.")
+    contact_officers: Records[Contact] = Field(
+        default=EMPTY, description="Contact officers; an extension goes in `telephone`."
     )
-    recommendations: tuple[Recommendation, ...] = Field(default=(), description="What it recommends.")
-    applications: tuple[Application, ...] = Field(
-        default=(), description="Planning and licensing applications it puts forward, with the recommended outcome."
+    recommendations: Records[Recommendation] = Field(default=EMPTY, description="What it recommends.")
+    applications: Records[Application] = Field(
+        default=EMPTY, description="Planning and licensing applications it puts forward, with the recommended outcome."
     )
     reason_for_recommendation: str | None = Field(default=None, description="The printed reason, verbatim, or null.")
     decision: str | None = Field(
@@ -138,22 +138,22 @@ class Report(MarkdownMixin, WithRecordTuples, Record):
         default=None, description="The 'Purpose of report' text, which is also in `content`, or null."
     )
     wards: str | None = Field(default=None, description="Wards affected, as printed, or null.")
-    content: tuple[Part, ...] = Field(
-        default=(),
+    content: Records[Part] = Field(
+        default=EMPTY,
         description="The body without recommendations, list of appendices, background papers and contacts.",
     )
-    implications: tuple[Implication, ...] = Field(
-        default=(),
+    implications: Records[Implication] = Field(
+        default=EMPTY,
         description="Financial, legal and other implications; numbered ones are also in `content`.",
     )
-    equality: tuple[EqualityAnswer, ...] = Field(default=(), description="Answers of the equality form.")
+    equality: Records[EqualityAnswer] = Field(default=EMPTY, description="Answers of the equality form.")
     appendices: tuple[str, ...] = Field(
         default=(), description="Listed appendices, verbatim, except entries marked No or None."
     )
-    background_papers: tuple[BackgroundPaper, ...] = Field(default=(), description="Listed background papers.")
-    signatories: tuple[Signatory, ...] = Field(default=(), description="Its signatories.")
-    tables: tuple[Table, ...] = Field(
-        default=(), description="Every table of the report and its appendices that has no field of its own."
+    background_papers: Records[BackgroundPaper] = Field(default=EMPTY, description="Listed background papers.")
+    signatories: Records[Signatory] = Field(default=EMPTY, description="Its signatories.")
+    tables: Records[Table] = Field(
+        default=EMPTY, description="Every table of the report and its appendices that has no field of its own."
     )
     exempt: bool | None = Field(
         default=None,

@@ -7,6 +7,7 @@ from typing import Literal
 from pydantic import Field, model_validator
 
 from agendaparse.models.common import Evidence, LineRange, MarkdownMixin, Model, PdfPage, Record
+from agendaparse.models.lists import EMPTY, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.quality import Quality
 from agendaparse.models.table import Table
 
@@ -75,7 +76,7 @@ class ModelUse(Model):
     )
 
 
-class Section(MarkdownMixin, Record):
+class Section(MarkdownMixin, Record, WithRecordTuples):
     """One document of the pack. All text is in exactly one section; two sections may share a page."""
 
     kind: SectionKind = Field(description="The kind of document.")
@@ -90,8 +91,8 @@ class Section(MarkdownMixin, Record):
     last_page: PdfPage | None = Field(
         default=None, description="Last PDF page, inclusive; null where the source has no pages."
     )
-    blocks: tuple[SectionBlock, ...] = Field(
-        default=(),
+    blocks: Records[SectionBlock] = Field(
+        default=EMPTY,
         description=(
             "All text of the section in reading order, without headers, footers and stamps. "
             "Empty in results stored before version 1.2."
@@ -120,14 +121,14 @@ class Section(MarkdownMixin, Record):
         return "\n\n".join(block.full_text for block in self.blocks)
 
     @property
-    def tables(self) -> tuple[Table, ...]:
+    def tables(self) -> RecordTuple[Table]:
         """The tables in `blocks`, each with the caption, unit and notes that are printed beside it."""
         from agendaparse.grammar.tables.captions import TextLine, choose_title, find_caption_lines
 
         blocks = self.blocks
         tables = {index: block.table for index, block in enumerate(blocks) if block.table is not None}
         if not tables:
-            return ()
+            return RecordTuple.of(Table)
         lines = [TextLine(block.text, block.kind == "heading") if block.table is None else None for block in blocks]
         for index, caption in find_caption_lines(lines).items():
             table = tables[index]
@@ -135,7 +136,7 @@ class Section(MarkdownMixin, Record):
             title, unit = choose_title(table.title, beside, is_explicit=caption.is_explicit)
             notes = filter(None, (unit, table.notes, *(blocks[at].full_text for at in caption.notes)))
             tables[index] = table.model_copy(update={"title": title, "notes": " ".join(notes) or None})
-        return tuple(tables.values())
+        return RecordTuple(tables.values())
 
     @model_validator(mode="after")
     def _in_order(self) -> Section:

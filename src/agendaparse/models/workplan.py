@@ -8,6 +8,7 @@ import warnings
 from pydantic import Field
 
 from agendaparse.models.common import Evidence, FrozenMap, MarkdownMixin, Record, TextMap
+from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 
 
 class WorkPlanEntry(Record):
@@ -42,16 +43,16 @@ with warnings.catch_warnings():
     # That method is never called on a work plan.
     warnings.filterwarnings("ignore", message='Field name "register"')
 
-    class WorkPlan(MarkdownMixin, Record):
+    class WorkPlan(MarkdownMixin, Record, WithRecordTuples):
         """A work programme or forward plan."""
 
         title: str | None = Field(default=None, description="Title without the as-at note, or null.")
         as_at: dt.date | None = Field(default=None, description="Date on which it was drawn up, or null.")
-        entries: tuple[WorkPlanEntry, ...] = Field(
-            default=(),
+        entries: Records[WorkPlanEntry] = Field(
+            default=EMPTY,
             description="Meetings and their items; for a register, its rows grouped by meeting date.",
         )
-        register: tuple[RegisterEntry, ...] = Field(
-            default=(), description="Its rows, when it is printed as a forward-plan register."
+        register: Records[RegisterEntry] = Field(
+            default=EMPTY, description="Its rows, when it is printed as a forward-plan register."
         )
         where: Evidence = ()

@@ -11,6 +11,11 @@ from importlib import import_module
 from typing import Any, Final
 
 _FUNCTIONS: Final = {
+    "view": ("agendaparse.display.results", "view_of"),
+    "list_view": ("agendaparse.display.results", "list_view"),
+    "plain": ("agendaparse.display.plain", "to_text"),
+    "records_frame": ("agendaparse.display.frames", "records_frame"),
+    "plot": ("agendaparse.display.plots", "plot_rag_bars"),
     "notebook": ("agendaparse.display.notebook", "to_html"),
     "frame": ("agendaparse.exporters.frames", "rag_frame"),
     "table_frame": ("agendaparse.exporters.frames", "table_frame"),

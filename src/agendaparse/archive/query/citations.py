@@ -3,17 +3,22 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field, fields, replace
 from typing import Any, TypeVar, cast
 
 from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.display.view import (
+    DisplayPart,
+    Line,
+)
 from agendaparse.models.common import describe_lines
+from agendaparse.models.lists import Result
 
 T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
-class Citation:
+class Citation(Result):
     """A page of a document, or some lines of a text file.
 
     Attributes:
@@ -51,6 +56,14 @@ class Citation:
     def link(self) -> str | None:
         """`url` with the fragment that opens a PDF at the page."""
         return f"{self.url}#page={self.page}" if self.url and self.page and "#" not in self.url else self.url
+
+    def _view(self) -> DisplayPart:
+        return DisplayPart("", [citation_line(self)._replace(style="")])
+
+
+def citation_line(cited: Citation) -> Line:
+    """A citation to display, as a link if the document has a URL."""
+    return Line(str(replace(cited, url=None)), "faint", cited.link)
 
 
 def citation(row: Mapping[str, Any], files: Mapping[str, PackFile]) -> Citation:

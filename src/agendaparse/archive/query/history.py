@@ -6,14 +6,14 @@ import datetime as dt
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
 from itertools import zip_longest
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.indicators import INDICATOR_COLUMNS, history_order, indicator_ids
 from agendaparse.archive.query.citations import Citation, from_row
-from agendaparse.archive.query.results import NotebookDisplay, ResultList
+from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
@@ -22,7 +22,9 @@ from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ref_key
 from agendaparse.models import Quantity
+from agendaparse.models.lists import RecordList
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -30,7 +32,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class RagPoint:
+class RagPoint(ArchiveResult):
     """The status of an action in one period.
 
     Attributes:
@@ -89,7 +91,7 @@ class RagPoint:
 
 
 @dataclass(frozen=True, slots=True)
-class RagHistory(NotebookDisplay):
+class RagHistory(ArchiveResult):
     """One action, measure or indicator of one council and committee.
 
     Attributes:
@@ -120,10 +122,8 @@ class RagHistory(NotebookDisplay):
         pairs = zip(self.points, self.points[1:], strict=False)
         return tuple((before, after) for before, after in pairs if before.status != after.status)
 
-    def to_pandas(self, *, tidy: bool = False) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Return a data frame with one row for each point. With `tidy`, the dates have pandas' own type."""
-        import pandas as pd
-
         names = [member.name for member in fields(RagPoint) if member.name != "cells"] + ["due_date"]
         records = [
             {name: getattr(point, name) for name in names}
@@ -131,17 +131,36 @@ class RagHistory(NotebookDisplay):
             | figure_columns(point.target_value, point.actual_value)
             for point in self.points
         ]
-        frame = pd.DataFrame(records, columns=[*names, *FIGURE_COLUMNS]).astype(FIGURE_COLUMNS)
+        frame = import_pandas().DataFrame(records, columns=[*names, *FIGURE_COLUMNS]).astype(FIGURE_COLUMNS)
         return tidy_frame(frame, first=["date"], dates=["date", "as_at", "due_date"]) if tidy else frame
+
+    to_pandas = to_frame
 
     def plot(self, ax: Axes | None = None) -> Axes:
         """Draw its results against its target, on `ax` or a new figure; see `display.plots.plot_indicator`."""
         return plot_indicator(self, ax)
 
 
+class RagHistories(RecordList[RagHistory]):
+    """A list of histories."""
+
+    def __getitem__(self, index: Any) -> Any:
+        """Return a history, or a slice that has the same kind of frame."""
+        found = super().__getitem__(index)
+        return RagHistories(found) if isinstance(index, slice) else found
+
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return the points of all the histories as one data frame, with their `ref`, `committee` and `council`."""
+        frames = [
+            history.to_frame(tidy=tidy).assign(ref=history.ref, committee=history.committee, council=history.council)
+            for history in self or [RagHistory(None, None, None, ())]
+        ]
+        return import_pandas().concat(frames, ignore_index=True)
+
+
 def find_histories(
     tables: Tables, ref: str | None, *, title: str | None, council: str | None, committee: str | None
-) -> list[RagHistory]:
+) -> RagHistories:
     """Find the histories of the matching actions; see `Archive.rag_history`."""
     if not ref_key(ref) and not (title or "").strip():
         raise UsageError("A reference or a title is needed.", remedy='Pass ref="CS 3.1" or title="street lamps".')
@@ -153,7 +172,7 @@ def find_histories(
     rows = sorted(_rows_of_indicators(matching.rows("id", "indicator_id"), of_bodies), key=history_order)
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     histories = [_history(same, files) for same in grouped(rows, "indicator_id").values()]
-    return ResultList(sorted(histories, key=lambda history: -len(history.points)))
+    return RagHistories(sorted(histories, key=lambda history: -len(history.points)))
 
 
 def _rows_of_indicators(matches: list[Row], table: TableReader) -> list[Row]:

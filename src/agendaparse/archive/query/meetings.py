@@ -19,15 +19,16 @@ from agendaparse.archive.names import (
     normalise_name,
 )
 from agendaparse.archive.query.citations import Citation, citation
-from agendaparse.archive.query.results import NotebookDisplay
+from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.tables import TableReader, Tables, cited_files
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
+from agendaparse.models.lists import Result
 
 
 @dataclass(frozen=True, slots=True)
-class MeetingDocument:
+class MeetingDocument(Result):
     """A document about a meeting.
 
     Attributes:
@@ -46,7 +47,7 @@ Telling = MeetingDocument
 
 
 @dataclass(frozen=True)
-class ArchivedMeeting(NotebookDisplay):
+class ArchivedMeeting(ArchiveResult):
     """A meeting, combined from all documents about it.
 
     Attributes:

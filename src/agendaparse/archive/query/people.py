@@ -16,18 +16,18 @@ from agendaparse.archive.people import namesakes_key, resolve_people, stated_nam
 from agendaparse.archive.query.citations import from_row
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.persons import ArchivedPerson, AttendanceRate, DeclaredInterest, Mention, MergeEvidence
-from agendaparse.archive.query.results import ResultList
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.archive.query.views.members import AttendanceCounter
 from agendaparse.errors import UsageError
 from agendaparse.grammar.names.parse import parse_person, same_person
+from agendaparse.models.lists import RecordList
 from agendaparse.utils.grouping import group_pairs
 
 __all__ = ["ArchivedPerson", "Mention", "MergeEvidence", "find_people", "resolve_people"]
 
 
-def find_people(tables: Tables, name: str, council: str | None = None) -> list[ArchivedPerson]:
+def find_people(tables: Tables, name: str, council: str | None = None) -> RecordList[ArchivedPerson]:
     """Find people by name; see `Archive.person`."""
     wanted = parsed.name if (parsed := parse_person(name)) is not None else name
     if not person_key(wanted):
@@ -59,7 +59,8 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> list[A
         for person in found
         if person.mentions
     ]
-    return ResultList(sorted(found, key=lambda person: (-len(person.mentions), person.name, person.council or "")))
+    found.sort(key=lambda person: (-len(person.mentions), person.name, person.council or ""))
+    return RecordList.of(ArchivedPerson, found)
 
 
 def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackFile]) -> tuple[DeclaredInterest, ...]:

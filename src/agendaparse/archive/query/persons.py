@@ -6,12 +6,13 @@ import datetime as dt
 from dataclasses import dataclass, field
 
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.results import NotebookDisplay
+from agendaparse.archive.query.results import ArchiveResult
+from agendaparse.models.lists import Result
 from agendaparse.utils.plurals import plural
 
 
 @dataclass(frozen=True, slots=True)
-class Mention:
+class Mention(Result):
     """One mention of a person.
 
     Attributes:
@@ -44,7 +45,7 @@ class Mention:
 
 
 @dataclass(frozen=True, slots=True)
-class MergeEvidence:
+class MergeEvidence(Result):
     """Why two spellings were merged into one person.
 
     Attributes:
@@ -67,7 +68,7 @@ class MergeEvidence:
 
 
 @dataclass(frozen=True, slots=True)
-class DeclaredInterest:
+class DeclaredInterest(Result):
     """A row of the view `interests`: a declaration, with one decision or named vote of the business that it concerns.
 
     Attributes:
@@ -104,7 +105,7 @@ class DeclaredInterest:
 
 
 @dataclass(frozen=True, slots=True)
-class AttendanceRate:
+class AttendanceRate(Result):
     """How often a person attended the committees that have ever listed them as a member, or as absent.
 
     Attributes:
@@ -125,7 +126,7 @@ class AttendanceRate:
 
 
 @dataclass(frozen=True, slots=True)
-class ArchivedPerson(NotebookDisplay):
+class ArchivedPerson(ArchiveResult):
     """A person of one council, as far as the documents show.
 
     Attributes:

@@ -1,8 +1,14 @@
-"""Notebook display and pickling for the results of archive queries."""
+"""Display and pickling for the results of archive queries."""
 
 from __future__ import annotations
 
-from typing import TypeVar
+from collections.abc import Sequence
+from typing import Any, TypeVar
+
+from agendaparse.display.view import (
+    DisplayPart,
+)
+from agendaparse.models.lists import RecordList, Result
 
 T = TypeVar("T")
 
@@ -13,16 +19,22 @@ def unpickled_with_defaults(kind: type[T]) -> type[T]:
     return kind
 
 
-class NotebookDisplay:
-    """Mixin that displays an object as a table in a notebook."""
+class ArchiveResult(Result):
+    """A result whose view is in `archive/displays.py`."""
 
     __slots__ = ()
 
-    def _repr_html_(self) -> str:
-        from agendaparse.archive.notebook import to_html  # only a notebook needs it
+    def _view(self) -> DisplayPart:
+        from agendaparse.archive.displays import view_of  # it imports every type of result
 
-        return to_html(self)
+        return view_of(self)
+
+    @classmethod
+    def _list_view(cls, records: Sequence[Any]) -> DisplayPart:
+        from agendaparse.archive.displays import list_view
+
+        return list_view(records)
 
 
-class ResultList(NotebookDisplay, list[T]):
-    """A list whose entries are the rows of a table in a notebook."""
+ResultList = RecordList
+"""The name of `RecordList` in earlier releases' pickles."""

@@ -20,6 +20,7 @@ from agendaparse.archive.names import ID_HASH_CHARS, name_patterns
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests
 from agendaparse.archive.query.paper_flags import with_paper_flags
+from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.similar_names import LIST_COLUMNS, with_similar_names
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, PackFile, files_by_pack
 from agendaparse.archive.query.tidy import tidy_table
@@ -28,6 +29,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
 from agendaparse.errors import UsageError
 from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -35,7 +37,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True)
-class TableReader:
+class TableReader(ArchiveResult):
     """A lazy view of a table, or of some of its rows.
 
     It implements the Arrow C stream interface, so `polars.from_arrow`, `pyarrow.table` and DuckDB accept it.
@@ -139,7 +141,7 @@ class TableReader:
             return self.dataset.to_table(columns=list(columns) or None, filter=self.condition)
 
     @checks_types()
-    def to_pandas(self, *columns: str, tidy: bool = False) -> pd.DataFrame:
+    def to_frame(self, *columns: str, tidy: bool = False) -> pd.DataFrame:
         """Read the given columns, or all of them, as an Arrow-backed pandas frame. Missing values are `pandas.NA`.
 
         Args:
@@ -149,10 +151,10 @@ class TableReader:
         """
         if tidy:
             return tidy_table(self, columns)
-        import pandas as pd
-
-        frame: pd.DataFrame = self.to_arrow(*columns).to_pandas(types_mapper=pd.ArrowDtype)
+        frame: pd.DataFrame = self.to_arrow(*columns).to_pandas(types_mapper=import_pandas().ArrowDtype)
         return frame
+
+    to_pandas = to_frame
 
     @checks_types()
     def to_polars(self, *columns: str) -> pl.DataFrame:
@@ -186,7 +188,7 @@ class TableReader:
         return found
 
 
-class Tables(Mapping[str, TableReader]):
+class Tables(ArchiveResult, Mapping[str, TableReader]):
     """The tables of an archive by name: `tables["minutes"]` or `tables.minutes`.
 
     Each record is included once. `tables.all_minutes` and so on have it as often as it was published.
@@ -245,6 +247,13 @@ class Tables(Mapping[str, TableReader]):
         if not name.startswith("_") and name in self._readers:
             return self._readers[name]
         raise AttributeError(f"an archive has no table {name!r}; it has {', '.join(TABLES)}")
+
+    def __dir__(self) -> list[str]:
+        """Its attributes and the names of the tables, for completion with Tab."""
+        return [*super().__dir__(), *self._readers]
+
+    def _ipython_key_completions_(self) -> list[str]:
+        return list(self._readers)
 
     def __iter__(self) -> Iterator[str]:
         """Names of the tables that hold each record once."""

@@ -71,10 +71,20 @@ _PARENT: Final = {
 def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame:
     """Read a table as a tidy frame. Columns that are named are all returned, in the order given."""
     pandas = import_pandas()
-    table = reader.to_arrow(*(columns or _tidy_columns(reader.about)))
-    values = [_readable_column(reader, name, table[name]) for name in table.column_names]
+    table = _readable_table(reader, reader.to_arrow(*(columns or _tidy_columns(reader.about))))
     nullable = {pa.int32(): pandas.Int64Dtype(), pa.int64(): pandas.Int64Dtype(), pa.bool_(): pandas.BooleanDtype()}
-    return pa.table(values, names=table.column_names).to_pandas(types_mapper=nullable.get, date_as_object=False)
+    return table.to_pandas(types_mapper=nullable.get, date_as_object=False)
+
+
+def first_rows(reader: TableReader, count: int) -> pa.Table:
+    """Read only the first rows of a table, with the columns of its tidy frame."""
+    with reader.catalogue.store.expecting_files():
+        table = reader.dataset.head(count, columns=_tidy_columns(reader.about), filter=reader.condition)
+    return _readable_table(reader, table)
+
+
+def _readable_table(reader: TableReader, table: pa.Table) -> pa.Table:
+    return pa.table({name: _readable_column(reader, name, table[name]) for name in table.column_names})
 
 
 def _tidy_columns(table: ArchiveTable) -> list[str]:

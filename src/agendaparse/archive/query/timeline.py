@@ -17,7 +17,7 @@ from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
 from agendaparse.archive.query.parts import Position, read_parts
-from agendaparse.archive.query.results import NotebookDisplay, unpickled_with_defaults
+from agendaparse.archive.query.results import ArchiveResult, unpickled_with_defaults
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
@@ -28,6 +28,7 @@ from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.tables.payments import money_in
 from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
 from agendaparse.models import Recommendation
+from agendaparse.utils.extras import import_pandas
 from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
@@ -46,7 +47,7 @@ _SIDES = {"ayes": "for", "noes": "against", "abstentions": "abstained"}
 
 @unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
-class TimelineEvent:
+class TimelineEvent(ArchiveResult):
     """One step of a matter.
 
     Attributes:
@@ -78,7 +79,7 @@ class TimelineEvent:
 
 
 @dataclass(frozen=True, slots=True)
-class Timeline(NotebookDisplay):
+class Timeline(ArchiveResult):
     """One piece of business across meetings, or all items that match a search.
 
     Attributes:
@@ -102,15 +103,15 @@ class Timeline(NotebookDisplay):
         shared = (matter for matter, count in counts.items() if matter and count > 1)
         return {matter: number for number, matter in enumerate(shared, 1)}
 
-    def to_pandas(self, *, tidy: bool = False) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Return a data frame with one row for each event. With `tidy`, it has pandas' own dates and no ids."""
-        import pandas as pd
-
-        frame = pd.DataFrame([asdict(event) | {"citation": str(event.citation)} for event in self.events])
+        frame = import_pandas().DataFrame([asdict(event) | {"citation": str(event.citation)} for event in self.events])
         if not tidy:
             return frame
         content = ["date", "kind", "text", "outcome"]
         return tidy_frame(frame, first=content, without=["item_id", "matter_id"], dates=["date"])
+
+    to_pandas = to_frame
 
 
 class _Step(NamedTuple):

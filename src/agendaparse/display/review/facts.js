@@ -57,7 +57,10 @@ const HEADLINES = {
   ResolutionClause: (one) => [one.label, one.text],
   Resolution: (one) => [spaced(one.kind) + (one.to ? ` to ${one.to}` : ""), BASES[one.basis], one.text],
   Vote: (one) => [
-    ["ayes", "noes", "abstentions"].map((side) => one[side]?.count ?? "?").join(" - "),
+    Object.entries({ ayes: "for", noes: "against", abstentions: "abstaining" })
+      .filter(([side]) => Number.isInteger(one[side]?.count))
+      .map(([side, word]) => `${one[side].count} ${word}`)
+      .join(", "),
     one.unanimous && "unanimous",
   ],
   VoteSide: (one) => [String(one.count ?? "not counted"), one.people.map(personName).join(", ")],

@@ -39,7 +39,8 @@ function select(path, keepScroll = false) {
   document.getElementById("quote").hidden = false;
   for (const old of document.querySelectorAll(".selected")) old.classList.remove("selected");
   elementAt(path)?.classList.add("selected");
-  history.replaceState(null, "", `#${formatPath(path)}`); // so that the URL can be bookmarked
+  // So that the URL can be bookmarked. In a notebook the page has none.
+  if (location.protocol !== "about:") history.replaceState(null, "", `#${formatPath(path)}`);
   mark(path, keepScroll);
 }
 

@@ -23,6 +23,7 @@ from agendaparse.diagnostics import CATALOGUE
 from agendaparse.display.parts import coloured_blocks, describe_model, describe_quality
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.display.review.parts import ReviewData, combine_files
+from agendaparse.display.review.result import ReviewPage
 from agendaparse.display.status import CELL_FILLS
 from agendaparse.display.tracing import blocks_by_path, has_boxes, number_blocks
 from agendaparse.models import AgendaPack
@@ -54,7 +55,7 @@ def review(
     progress: Callable[[int, int], None] | None = None,
     profile: ProfileLike | None = None,
     **model_options: Unpack[ModelOptions],
-) -> str:
+) -> ReviewPage:
     """Make a page that shows a document next to its parsed data, for checking and correcting.
 
     Args:
@@ -72,7 +73,7 @@ def review(
         **model_options: `model` and the other options of the model reader, as in `parse`.
 
     Returns:
-        A self-contained HTML page. Write it to a file and open it in a browser; it needs no network.
+        A self-contained HTML page, as a string. A notebook shows it, and its `save` writes a file for a browser.
 
     Raises:
         AgendaParseError: The same errors as `parse`.
@@ -148,7 +149,7 @@ def _render_html(
     corrections: str | os.PathLike[str] | None,
     first: int | None,
     lines: tuple[int, int] | None = None,
-) -> str:
+) -> ReviewPage:
     pack, pages, images, traced = content
     shown = _without_text(pack)
     here = files(__package__)
@@ -166,7 +167,7 @@ def _render_html(
         "codes": {code: (entry.meaning, f"What to do: {entry.remedy}") for code, entry in CATALOGUE.items()},
         **_saved_changes(pack, corrections),
     }
-    return Template(here.joinpath("review.html").read_text("utf-8")).substitute(
+    html = Template(here.joinpath("review.html").read_text("utf-8")).substitute(
         title=escape(_title(pack)),
         style=here.joinpath("review.css").read_text("utf-8"),
         script=script,
@@ -174,3 +175,4 @@ def _render_html(
         data=json.dumps(data, ensure_ascii=False, separators=(",", ":")).replace("<", "\\u003c"),
         pictures="\n".join(f'<script type="text/plain" id="picture-{n}">{url}</script>' for n, url in images),
     )
+    return ReviewPage(html)

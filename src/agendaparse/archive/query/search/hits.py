@@ -3,24 +3,29 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from textwrap import shorten
 from typing import NamedTuple
 
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.results import NotebookDisplay, ResultList, unpickled_with_defaults
+from agendaparse.archive.query.results import unpickled_with_defaults
 from agendaparse.archive.query.rows import grouped
+from agendaparse.archive.query.search.hit_views import hit_view, hits_view, results_view
 from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
+from agendaparse.display.view import (
+    DisplayPart,
+)
+from agendaparse.models.lists import RecordList, Records, RecordTuple, Result
 
 
 @unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
-class Hit(NotebookDisplay):
+class Hit(Result):
     """A search result.
 
     Attributes:
@@ -94,8 +99,20 @@ class Hit(NotebookDisplay):
                 done = end
         yield self.snippet[done:], False
 
+    def _view(self) -> DisplayPart:
+        return hit_view(self)
 
-class ItemHits(NamedTuple):
+    @classmethod
+    def _list_view(cls, records: Sequence[Hit]) -> DisplayPart:
+        return hits_view(records)
+
+
+class _ItemHits(NamedTuple):
+    hits: Records[Hit]
+    more: int
+
+
+class ItemHits(Result, _ItemHits):
     """The hits in one item of business, or in one paper that belongs to no item.
 
     Attributes:
@@ -103,11 +120,10 @@ class ItemHits(NamedTuple):
         more: The number of other texts in it that match.
     """
 
-    hits: tuple[Hit, ...]
-    more: int
+    __slots__ = ()
 
 
-class SearchResults(ResultList[Hit]):
+class SearchResults(RecordList[Hit]):
     """The matches of a search, best first.
 
     Attributes:
@@ -121,16 +137,21 @@ class SearchResults(ResultList[Hit]):
     suggestion: str | None = None
     searched: Searched | None = None
     query: Query = Query()
+    _type_if_empty = Hit
 
     def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
         """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
         super().__init__(hits)
         groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date))
         more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
-        self.by_item = tuple(ItemHits(tuple(group), more.get(item, 0)) for item, group in groups.items())
+        by_item = (ItemHits(RecordTuple(group), more.get(item, 0)) for item, group in groups.items())
+        self.by_item: RecordTuple[ItemHits] = RecordTuple.of(ItemHits, by_item)
         self.more = sum(more.values())
 
+    def _view(self) -> DisplayPart:
+        return results_view(self)
+
     @cached_property
-    def near(self) -> ResultList[Hit]:
+    def near(self) -> RecordList[Hit]:
         """If the matches are fewer than the limit, the best texts that lack a word or have a close spelling."""
-        return ResultList()
+        return RecordList.of(Hit)

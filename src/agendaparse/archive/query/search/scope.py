@@ -10,6 +10,7 @@ from typing import NamedTuple, Protocol
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.stored_files import PackFile
+from agendaparse.models.lists import Result
 from agendaparse.utils.plurals import plural
 
 
@@ -41,7 +42,7 @@ class Part(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Searched:
+class Searched(Result):
     """What a search covered.
 
     Attributes:

@@ -1,0 +1,64 @@
+"""How search hits are displayed."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING
+
+from agendaparse.archive.query.citations import citation_line
+from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, Line
+from agendaparse.display.wording import joined
+
+if TYPE_CHECKING:
+    from agendaparse.archive.query.search.hits import Hit, SearchResults
+
+
+def results_view(found: SearchResults) -> DisplayPart:
+    """The matches, followed by a spelling to try and the near matches."""
+    body: list[Content] = [_by_item(found) if found else Line(f"No matches. {found.searched or ''}")]
+    if found.more:
+        body.append(Line(f"{found.more:,} more not shown; raise the limit or narrow the search."))
+    if found.suggestion:
+        body.append(Line(f"Did you mean: {found.suggestion}"))
+    if found.near:
+        rows = [(f"near[{index}]", _lines(hit)) for index, hit in enumerate(found.near)]
+        body.append(DisplayPart("Near matches", [DisplayTable((), rows)]))
+    return DisplayPart("", body)
+
+
+def hits_view(hits: Sequence[Hit]) -> DisplayPart:
+    """Hits in the order given, each with its index."""
+    return DisplayPart("", [DisplayTable((), [(str(index), _lines(hit)) for index, hit in enumerate(hits)])])
+
+
+def hit_view(hit: Hit) -> DisplayPart:
+    """A hit, with its full text folded below it."""
+    is_cut = " ".join(hit.text.split()) not in hit.snippet
+    return DisplayPart("", [*_lines(hit), DisplayPart("Full text", [Line(hit.text)]).folded() if is_cut else None])
+
+
+def _by_item(found: SearchResults) -> DisplayTable:
+    """Hits grouped by item. Each has its index in the list, and only the first of an item names the meeting."""
+    indexes = {id(hit): str(index) for index, hit in enumerate(found)}
+    rows: list[Sequence[Cell]] = []
+    for hits, more in found.by_item:
+        for hit in hits:
+            lines = _lines(hit, with_meeting=hit is hits[0])
+            if more and hit is hits[-1]:
+                lines.append(Line(f"{more:,} more in this item", "faint"))
+            if id(hit) in indexes:  # the caller may have removed it from the list
+                rows.append((indexes[id(hit)], lines))
+    return DisplayTable((), rows)
+
+
+def _lines(hit: Hit, *, with_meeting: bool = True) -> list[Line]:
+    item = f"item {hit.agenda_item}" if hit.agenda_item else None
+    meeting = joined(dict.fromkeys((hit.date, hit.committee, hit.council, item))) if with_meeting else ""
+    number = hit.number if hit.number != hit.agenda_item else None
+    return [
+        Line(meeting, "strong"),
+        Line(joined((hit.kind.replace("_", " "), number, hit.heading)), "faint"),
+        Line(hit.snippet, highlights=hit.highlights),
+        Line(hit.difference or "", "flagged"),
+        citation_line(hit.citation),
+    ]

@@ -1,0 +1,81 @@
+"""Any list of records as a pandas data frame."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+from agendaparse.display.columns import Column, columns_of, is_internal, one_line
+from agendaparse.models import RagRow, RagTable, TextChunk, Where
+from agendaparse.models.chunk import METADATA_KEYS
+from agendaparse.models.common import line_columns
+from agendaparse.models.displayed import Displayed
+from agendaparse.models.lists import field_types
+from agendaparse.utils.extras import import_pandas
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+_DTYPES = {dt.date: "datetime64[ms]", int: "Int64", float: "float64", bool: "boolean"}
+_PLACE = {"page": int, "label": str, "first_line": int, "last_line": int, "page_file": str}
+_CITATION = {"citation": str, "file": str, "url": str, **_PLACE}
+
+
+def records_frame(kind: type | None, records: Sequence[Any], *, tidy: bool = False) -> pd.DataFrame:
+    """See `RecordTuple.to_frame`. `kind` is the type of the records, if it is known."""
+    pandas = import_pandas()
+    if kind is None:
+        return pandas.DataFrame()
+    if kind is RagRow:
+        return RagTable(rows=records).to_frame(tidy=tidy)
+    if kind is RagTable:
+        return _rows_of_tables(records, tidy=tidy)
+    if kind is TextChunk:
+        rows = [{"text": chunk.text, **chunk.metadata} for chunk in records]
+        return pandas.DataFrame(rows, columns=["text", *METADATA_KEYS])
+    columns = (column for column in columns_of(kind) if not (tidy and is_internal(column.name)))
+    series = {column.name: _series([_scalar(column, record) for record in records], column.kind) for column in columns}
+    for name, values in _evidence(kind, records).items():
+        series[f"page_{name}" if name in series else name] = values  # a clause has a `label` of its own
+    return pandas.DataFrame(series)
+
+
+def _rows_of_tables(tables: Sequence[RagTable], *, tidy: bool) -> pd.DataFrame:
+    frames = [
+        table.to_frame(tidy=tidy).assign(table=table.title, agenda_item=table.agenda_item, period=table.period)
+        for table in tables or [RagTable()]
+    ]
+    return import_pandas().concat(frames, ignore_index=True)
+
+
+def _scalar(column: Column, record: object) -> object:
+    value = column.value(record)
+    if isinstance(value, tuple | list | Mapping | Displayed):
+        return one_line(value) or None
+    return value
+
+
+def _series(values: list[Any], kind: Any) -> pd.Series:
+    return import_pandas().Series(values, dtype=_DTYPES.get(kind))
+
+
+def _evidence(kind: type, records: Sequence[Any]) -> dict[str, pd.Series]:
+    """The columns that say where each record starts, under the names that an archive's tables use."""
+    if "where" in field_types(kind):
+        types, rows = _PLACE, [_place(record.where) for record in records]
+    elif "citation" in field_types(kind):
+        types, rows = _CITATION, [_citation(record.citation) for record in records]
+    else:
+        return {}
+    return {name: _series([row[name] for row in rows], types[name]) for name in types}
+
+
+def _place(where: Sequence[Where]) -> dict[str, object]:
+    first = where[0] if where else Where()
+    return {"page": first.page, "label": first.label, **line_columns(where), "page_file": first.file}
+
+
+def _citation(cited: Any) -> dict[str, object]:
+    where = Where(page=cited.page, label=cited.label, lines=cited.lines, file=cited.page_file)
+    return {"citation": str(cited), "file": cited.file, "url": cited.url, **_place([where])}

@@ -1,0 +1,168 @@
+"""The columns that are shown for the common types of record. Any other type shows all its fields."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import Any
+
+from agendaparse.display.columns import one_line
+from agendaparse.display.status import ARROWS
+from agendaparse.display.view import (
+    DisplayTable,
+    Line,
+    shortened,
+    status_cell,
+)
+from agendaparse.display.wording import (
+    attendee,
+    cited,
+    declarer,
+    interest_details,
+    outcome_lines,
+)
+from agendaparse.models import (
+    AgendaItem,
+    Attendance,
+    Declaration,
+    Diagnostic,
+    Member,
+    MinuteItem,
+    MinuteParagraph,
+    RagRow,
+    Recommendation,
+    ReportParagraph,
+    Resolution,
+    Section,
+    SectionBlock,
+    TextChunk,
+)
+from agendaparse.models.common import line_span
+
+
+def table_of(records: Sequence[object]) -> DisplayTable | None:
+    """A row for each of some records of one type; None if there are none, or if their type has no such table."""
+    build = _TABLES.get(type(records[0])) if records else None
+    return build(records) if build else None
+
+
+def agenda_table(items: Sequence[AgendaItem]) -> DisplayTable:
+    """Agenda items with their printed pages."""
+    rows = [(item.number, _agenda_title(item), str(item.pages or "")) for item in items]
+    return DisplayTable(("", "item", "printed pages"), rows)
+
+
+def _agenda_title(item: AgendaItem) -> str:
+    title = item.title
+    if item.exempt:
+        title += " (exempt)"
+    if item.withdrawn:
+        title += " (withdrawn)"
+    return title
+
+
+def members_table(members: Sequence[Member]) -> DisplayTable:
+    """Members with their roles."""
+    rows = [
+        (str(member.person), member.role.replace("_", " "), member.party, member.ward, cited(member.where))
+        for member in members
+    ]
+    return DisplayTable(("member", "role", "party", "ward", ""), rows)
+
+
+def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
+    return DisplayTable(("status", "person", ""), [(one.status, attendee(one), cited(one.where)) for one in entries])
+
+
+def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
+    """Minutes with what was declared, moved and decided in each."""
+    rows = [(item.number, item.title, list(outcome_lines(item)), cited(item.where)) for item in items]
+    return DisplayTable(("", "minute", "decisions", ""), rows)
+
+
+def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
+    rows = [(one.kind, one.to, one.text, one.basis, cited(one.where)) for one in decisions]
+    return DisplayTable(("kind", "to", "decision", "basis", ""), rows)
+
+
+def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
+    rows = [(declarer(one), *interest_details(one), one.interest, cited(one.where)) for one in declarations]
+    return DisplayTable(("declared by", "kind", "in", "", "interest", ""), rows)
+
+
+def _recommendations_table(recommendations: Sequence[Recommendation]) -> DisplayTable:
+    rows = [(entry.to, entry.full_text, cited(entry.where)) for entry in recommendations]
+    return DisplayTable(("to", "recommendation", ""), rows)
+
+
+def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
+    rows = [(one.severity, one.code, one.message, cited(one.where)) for one in diagnostics]
+    return DisplayTable(("severity", "code", "message", ""), rows)
+
+
+def sections_table(sections: Iterable[Section]) -> DisplayTable:
+    """The sections of a pack, each with its main reason for review if it has one."""
+    rows = [
+        (
+            "-".join(dict.fromkeys(str(page) for page in (one.first_page, one.last_page) if page)),
+            "-".join(map(str, line_span(one.where) or ())),
+            one.kind.replace("_", " "),
+            one.agenda_item,
+            one.title,
+            next(iter(one.quality.reasons), None) if one.quality else None,
+        )
+        for one in sections
+    ]
+    return DisplayTable(("PDF pages", "lines", "kind", "item", "title", "needs review"), rows)
+
+
+def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
+    """Rows of a RAG table under the headings of their groups, each with its ratings and commentary below its title."""
+    cells = [
+        (row.ref, status_cell(row.status), ARROWS[row.direction],
+         [Line(row.title or ""), Line(one_line(row.ratings)), Line(shortened(row.commentary), "faint")],
+         row.actual, row.target, row.lead, row.due, cited(row.where))
+        for row in rows
+    ]  # fmt: skip
+    heading = ("", "status", "", "action or measure", "actual", "target", "lead", "due", "")
+    return DisplayTable(heading, cells, groups=[row.group for row in rows])
+
+
+def paragraphs_table(paragraphs: Sequence[MinuteParagraph]) -> DisplayTable:
+    """The full text of a minute."""
+    return DisplayTable((), [(one.label, one.text) for one in paragraphs])
+
+
+def _report_paragraphs_table(paragraphs: Sequence[ReportParagraph]) -> DisplayTable:
+    return DisplayTable((), [(one.number, [one.text, *(f"• {text}" for text in one.bullets)]) for one in paragraphs])
+
+
+def _blocks_table(blocks: Sequence[SectionBlock]) -> DisplayTable:
+    rows = [(cited(one.where), one.kind.replace("_", " "), shortened(one.full_text).splitlines()) for one in blocks]
+    return DisplayTable(("", "kind", "text"), rows)
+
+
+def _chunks_table(chunks: Sequence[TextChunk]) -> DisplayTable:
+    names = ("item_number", "section_kind", "first_page", "first_line")
+    rows = [
+        (*(str(one.metadata.get(name) or "") for name in names), shortened(" ".join(one.text.split())))
+        for one in chunks
+    ]
+    return DisplayTable((*names, "text"), rows)
+
+
+_TABLES: dict[type, Callable[[Any], DisplayTable]] = {
+    AgendaItem: agenda_table,
+    Member: members_table,
+    Attendance: _attendance_table,
+    MinuteItem: items_table,
+    Resolution: _decisions_table,
+    Declaration: _declarations_table,
+    Recommendation: _recommendations_table,
+    Diagnostic: _diagnostics_table,
+    Section: sections_table,
+    SectionBlock: _blocks_table,
+    RagRow: rag_rows_table,
+    MinuteParagraph: paragraphs_table,
+    ReportParagraph: _report_paragraphs_table,
+    TextChunk: _chunks_table,
+}

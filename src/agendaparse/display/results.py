@@ -1,0 +1,99 @@
+"""The view of any result or list of results: its own if it has one, and otherwise a table of its fields."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+from agendaparse.display.columns import Column, fields_of, is_internal, one_line
+from agendaparse.display.parts import part_of
+from agendaparse.display.record_tables import table_of
+from agendaparse.display.view import (
+    MAX_PARTS,
+    MAX_ROWS,
+    MAX_TEXT_CHARS,
+    Cell,
+    DisplayPart,
+    DisplayTable,
+    Line,
+    labelled,
+    not_shown,
+    shortened,
+    status_cell,
+)
+from agendaparse.display.wording import cited, joined
+from agendaparse.models import Minutes, RagTable, Report, Table, WorkPlan
+from agendaparse.models.lists import RecordTuple
+from agendaparse.models.rag import RagStatus
+
+MAX_ENTRIES = 20  # of a list or a dictionary in one cell
+MAX_FIELD_CHARS = 5000  # of a text in the view of a single record
+
+
+def view_of(result: object) -> DisplayPart:
+    """The view of a single result."""
+    return part_of(result) or fields_view(result)
+
+
+def list_view(records: Sequence[Any]) -> DisplayPart:
+    """The view of some records of one type: a row for each, or a part for each if they have tables of their own."""
+    if not records:
+        return DisplayPart("", [Line("Nothing was found.")])
+    if isinstance(records[0], Minutes | Report | RagTable | WorkPlan | Table):
+        return parts_view(records, view_of)
+    shown = records[:MAX_ROWS]
+    table = table_of(shown) or _fields_table(shown)
+    return DisplayPart("", [table._replace(total=len(records))])
+
+
+def parts_view(records: Sequence[Any], view: Callable[[Any], DisplayPart]) -> DisplayPart:
+    """A part for each record, folded if there are several."""
+    parts = [view(record)._replace(is_folded=len(records) > 1) for record in records[:MAX_PARTS]]
+    return DisplayPart("", [*parts, not_shown(len(records) - MAX_PARTS, "record")])
+
+
+def fields_view(result: object) -> DisplayPart:
+    """Each field that has a value, under the name that code uses. Its lists of records follow as tables."""
+    rows: list[tuple[str, Cell]] = []
+    lists = []
+    for field in _shown_fields(type(result)):
+        value = field.value(result)
+        if isinstance(value, RecordTuple) and value:
+            lists.append(value._view()._replace(title=f"{field.name} ({len(value):,})"))
+        elif isinstance(value, Table):
+            lists.append(view_of(value))
+        elif field.name == "cells" and value:  # they repeat the other fields
+            lists.append(DisplayPart("cells", [labelled(value.items())]).folded())
+        else:
+            rows.append((field.name, _cell(field, value, MAX_FIELD_CHARS)))
+    return DisplayPart(joined((type(result).__name__, _place(result))), [labelled(rows), *lists])
+
+
+def _fields_table(records: Sequence[object]) -> DisplayTable:
+    fields = [field for field in _shown_fields(type(records[0])) if field.name not in ("cells", "raw")]
+    rows = [
+        [*(_cell(field, field.value(record), MAX_TEXT_CHARS) for field in fields), _place(record)] for record in records
+    ]
+    return DisplayTable((*(field.name for field in fields), ""), rows)
+
+
+def _shown_fields(kind: type) -> list[Column]:
+    return [field for field in fields_of(kind) if not is_internal(field.name)]
+
+
+def _cell(field: Column, value: Any, max_chars: int) -> Cell:
+    if value and field.kind == RagStatus:
+        return status_cell(value)
+    if isinstance(value, Mapping):
+        value = [{key: entry} for key, entry in value.items() if not is_internal(key)]
+    if not isinstance(value, tuple | list) or all(isinstance(entry, int | float) for entry in value):
+        return shortened(one_line(value), max_chars)
+    lines = [shortened(one_line(entry), max_chars) for entry in value[:MAX_ENTRIES]]
+    if len(value) > MAX_ENTRIES:
+        lines.append(f"… {len(value) - MAX_ENTRIES:,} more")
+    return lines
+
+
+def _place(result: object) -> str:
+    """Where a record of a pack, or a result from an archive, is printed."""
+    return cited(getattr(result, "where", ())) or str(getattr(result, "citation", ""))

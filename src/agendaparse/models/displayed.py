@@ -1,0 +1,43 @@
+"""The mixin that displays a result, in a notebook and under `print`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+from agendaparse.utils.deferred import deferred
+
+if TYPE_CHECKING:
+    from agendaparse.display.view import DisplayPart
+
+
+class Displayed:
+    """A result that displays itself. Its HTML and its text are both rendered from one view.
+
+    By default the view is a table of its fields, so a new model or dataclass needs no display code.
+    """
+
+    __slots__ = ()
+
+    def _view(self) -> DisplayPart:
+        view: DisplayPart = deferred("view")(self)
+        return view
+
+    @classmethod
+    def _list_view(cls, records: Sequence[Any]) -> DisplayPart:
+        """The view of one or more results of this type."""
+        view: DisplayPart = deferred("list_view")(records)
+        return view
+
+    def __str__(self) -> str:
+        """Return the result as lines of text to read."""
+        text: str = deferred("plain")(self._view())
+        return text
+
+    def _repr_html_(self) -> str:
+        html: str = deferred("notebook")(self._view())
+        return html
+
+    def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
+        """Give IPython the text too. It would otherwise show, and store in the notebook, a `repr` of any length."""
+        return {"text/plain": str(self), "text/html": self._repr_html_()}
