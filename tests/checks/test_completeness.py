@@ -205,7 +205,8 @@ def test_a_fault_in_a_report_is_reported(path, value, code, words):
 @pytest.mark.parametrize(
     ("text", "path", "value", "code", "words"),
     [
-        (RAG, "rag_tables", [], "table-unclaimed", "Indicator"),
+        (RAG, "rag_tables.0.rows.0", {"status_raw": "Ambre"}, "status-missing", "Ambre"),
+        (RAG, "rag_tables.0.rows", [{"title": "Net score"}, {"title": "Off track"}], "value-implausible", "a rating"),
         (RAG, "rag_tables.0.rows", [{"title": "Trees"}], "status-missing", "1 of 1"),
         (RAG, "rag_tables.0.rows", [{"status": "red"}], "field-missing", "titles, targets, actual values, directions"),
         (RAG, "rag_tables.0.rows.0.actual", "44 Green", "value-implausible", "another cell"),
@@ -273,26 +274,6 @@ def test_a_clause_left_out_of_the_recommendations_is_reported():
 def test_a_title_that_lost_its_second_line_is_reported():
     blocks = [{"kind": "paragraph", "text": text} for text in ("Street Trees", "Five-Year Programme")]
     assert_reported(with_fault(REPORT, "sections.0.blocks", blocks), "value-implausible", "Five-Year")
-
-
-def test_statuses_outside_any_table_are_reported():
-    blocks = [{"kind": "paragraph", "text": f"40% {colour}"} for colour in ("Red", "Amber", "Green", "Green")]
-    assert_reported(with_fault(REPORT, "sections.0.blocks", blocks), "table-unclaimed", "4 RAG statuses")
-
-
-@pytest.mark.parametrize(("cited_bottom", "count"), [(200, 1), (260, 0)], ids=["left out", "joined"])
-def test_rated_rows_left_out_under_a_rag_table_are_reported(cited_bottom, count):
-    def place(top, bottom):
-        return [{"page": 1, "bbox": [50, top, 500, bottom]}]
-
-    data = result(RAG)
-    blocks = data["sections"][0]["blocks"]
-    blocks[-1]["table"]["where"] = place(100, 200)
-    rest = {"columns": [], "rows": [["T9", "Hedges laid", "June", "Green"]], "where": place(210, 260)}
-    blocks.append(blocks[-1] | {"table": rest})
-    data["rag_tables"][0]["where"] = place(100, cited_bottom)
-    found = check_completeness(AgendaPack.model_validate(data))
-    assert sum("Hedges laid" in diagnostic.message for diagnostic in found) == count
 
 
 def with_blocks_added(text, *blocks):

@@ -12,6 +12,7 @@ from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import with_quality
 from agendaparse.checks.rag import check_rag_tables
 from agendaparse.checks.readings import check_attendance, check_minute_headings, check_outline, check_title_block
+from agendaparse.checks.statuses import check_statuses
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.extract import with_front_sheet
@@ -32,11 +33,13 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
     roles = labelled.source_roles(reports=False)  # a report has no boilerplate
     coverages = ctx.guarded(check_coverage, pack, papers, roles, ctx) if pack.parts is None else None
     ctx.guarded(check_rag_tables, pack, ctx)
+    if pack.parts is None or "rag_tables" in pack.parts:
+        ctx.guarded(check_statuses, pack, papers, ctx)
     if pack.sections:
         ctx.guarded(check_counted_pages, papers, ctx)
     found = [
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
-        *(ctx.guarded(check_completeness, pack) or ()),
+        *(ctx.guarded(check_completeness, pack, ctx.diagnostics) or ()),
     ]
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()

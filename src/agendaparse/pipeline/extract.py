@@ -13,7 +13,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import extract_meeting
 from agendaparse.extractors.membership.records import extract_membership
 from agendaparse.extractors.rag_tables import label_rag_tables, status_test
-from agendaparse.extractors.rag_tables.records import extract_rag_tables, report_unrated_tables
+from agendaparse.extractors.rag_tables.records import extract_rag_tables
 from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
 from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
@@ -37,8 +37,6 @@ def extract_pack(
     members = ctx.guarded(extract_membership, labelled.front.members, ctx) if "membership" in parts else None
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
     rag_tables = ctx.guarded(label_rag_tables, papers) if "rag_tables" in parts else None
-    if rag_tables is not None:
-        ctx.guarded(report_unrated_tables, papers, rag_tables, ctx)
     reports = tuple(_reports(labelled.reports, agenda, status_test(rag_tables or ()), ctx)) if labelled.reports else ()
     planned = (ctx.guarded(label_work_plans, [paper], papers) for paper in papers if "work_plans" in parts)
     work_plans = [plan for plans in planned for plan in plans or ()]

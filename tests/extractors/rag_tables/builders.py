@@ -5,11 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from math import cos, pi, sin
 
+from agendaparse.checks.statuses import check_statuses
 from agendaparse.document import Block, Box, Cell, Item, PageLayout, Shape, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.rag_tables import label_rag_tables
 from agendaparse.extractors.rag_tables.records import extract_rag_tables
-from agendaparse.models import RagTable
+from agendaparse.models import AgendaPack, Diagnostic, RagTable, Source
 from agendaparse.models.section import SectionKind
 from agendaparse.split.paper import Paper
 
@@ -135,6 +136,17 @@ def read_tables(
     """The RAG tables of one paper, and the context with its diagnostics."""
     ctx = Context({}, {})
     return extract_rag_tables(label_rag_tables([paper(*items, kind=kind, title=title)]), ctx), ctx
+
+
+def status_findings(
+    *items: Item, kind: SectionKind = "appendix", found: Sequence[RagTable] | None = None
+) -> list[Diagnostic]:
+    """What the check of statuses says about a paper, given the tables `found` or else those that are read from it."""
+    found = read_tables(*items, kind=kind)[0] if found is None else found
+    pack = AgendaPack.model_construct(source=Source.model_construct(media_type="text/html"), rag_tables=found)
+    ctx = Context({}, {})
+    check_statuses(pack, [paper(*items, kind=kind)], ctx)
+    return ctx.diagnostics
 
 
 def read_one(*items: Item) -> RagTable:

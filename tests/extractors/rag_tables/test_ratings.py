@@ -7,14 +7,11 @@ from hypothesis import given, seed, settings
 from hypothesis import strategies as st
 
 import agendaparse
-from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.rag_tables import label_rag_tables
-from agendaparse.extractors.rag_tables.records import report_unrated_tables
 from agendaparse.extractors.rag_tables.refs import repair_refs
 from agendaparse.grammar.tables.colours import name_colour
 from agendaparse.grammar.tables.columns import HEADERS
 from agendaparse.limits import MAX_RATED_COLUMNS
-from tests.extractors.rag_tables.builders import codes, paper, read_one, read_tables, table
+from tests.extractors.rag_tables.builders import codes, read_one, read_tables, status_findings, table
 
 
 def tables(text):
@@ -283,9 +280,7 @@ def test_the_header_of_the_only_coloured_column_does_not_matter(words, cells, gr
     ],
 )
 def test_traffic_lights_without_rows_are_reported_even_beside_a_rag_table(name, severity, reason):
-    papers, ctx = [paper(*tables(f"{UNRATED[name]} // {RATED['opinions'][0]}"))], Context({}, {})
-    report_unrated_tables(papers, label_rag_tables(papers), ctx)
-    (found,) = ctx.diagnostics
+    (found,) = status_findings(*tables(f"{UNRATED[name]} // {RATED['opinions'][0]}"))
     assert found.severity == severity
     assert reason in found.message
     assert "table.colours" in found.message

@@ -6,6 +6,8 @@ look for the wording of a fact, and report it if no record accounts for it.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from agendaparse.checks.completeness.attendance import check_attendees
 from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.findings import about
@@ -22,8 +24,13 @@ from agendaparse.checks.completeness.tables import check_tables
 from agendaparse.models import AgendaPack, Diagnostic
 
 
-def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
-    """Report text that should have given a record, records that lack a field, and implausible values."""
+def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> list[Diagnostic]:
+    """Report text that should have given a record, records that lack a field, and implausible values.
+
+    Args:
+        pack: The pack as extracted.
+        earlier: The findings of other checks. A table that they report is not reported again.
+    """
     found = [*check_papers(pack), *check_front_sheet(pack)] if pack.parts is None else []
     for minutes, blocks in with_blocks(pack.minutes, pack.sections, "minutes"):
         found += about(
@@ -40,6 +47,7 @@ def check_completeness(pack: AgendaPack) -> list[Diagnostic]:
     found += check_scales(pack)
     found += check_tables(pack)
     if pack.parts is None:
-        reported = {(table.part, table.where[:1]) for table in found if table.code == "table-unclaimed"}
-        found += [lost for lost in check_parts(pack) if (lost.part, lost.where) not in reported]
+        tables = (one for one in earlier if one.code == "table-unclaimed")
+        reported = {(table.part, where.page) for table in tables for where in table.where}
+        found += [lost for lost in check_parts(pack) if reported.isdisjoint((lost.part, w.page) for w in lost.where)]
     return found

@@ -6,12 +6,12 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import key_of, lines_of, without_ignored
-from agendaparse.checks.completeness.tables import has_traffic_lights
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.paragraph_kinds import is_proceedings
 from agendaparse.grammar.listed import IGNORED_COLUMNS
 from agendaparse.grammar.numbers.pages import without_page_range
 from agendaparse.grammar.part_marks import LIST_LINES, PAPER_LINES, MarkedPart, PartMark, find_marks, is_typed_row
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import contains_any
 from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, Section, SectionBlock
 
@@ -45,7 +45,8 @@ def _lines(block: SectionBlock) -> Iterable[str]:
     """The lines of a block. A coloured table has its own diagnostics, and a profile may ignore a table's ratings."""
     if block.table is None:
         return [block.full_text]
-    if has_traffic_lights(block.table) or any(header in IGNORED_COLUMNS for header in block.table.columns):
+    grades = GRADES.intersection(colour for row in block.table.colours for colour in row)
+    if len(grades) > 1 or any(header in IGNORED_COLUMNS for header in block.table.columns):
         return []
     return lines_of([block])
 

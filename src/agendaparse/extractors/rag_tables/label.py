@@ -15,7 +15,6 @@ from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
-    from agendaparse.extractors.rag_tables.objections import Objection
     from agendaparse.extractors.rag_tables.structure import RagStructure
     from agendaparse.extractors.rag_tables.tables import FoundRagTable
     from agendaparse.extractors.rag_tables.totals import Totals
@@ -51,19 +50,6 @@ def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
 
     used = _used_blocks(found)
     return lambda table: not used.isdisjoint(_block_ids(table)) or bool(read_totals(table))
-
-
-def unrated_tables(papers: Sequence[Paper], found: Iterable[LabelledRagTable]) -> Iterator[tuple[Table, Objection]]:
-    """The tables of traffic lights that are in none of the RAG tables found, each with the reason."""
-    used = _used_blocks(found)
-    for paper in papers:
-        unused = [item for item in paper.items if isinstance(item, Table)]
-        if used:
-            unused = [table for table in unused if used.isdisjoint(_block_ids(table))]
-        if tables := [table for table in unused if has_traffic_lights(table) and table.text]:
-            from agendaparse.extractors.rag_tables.unrated import with_reasons
-
-            yield from with_reasons(tables)
 
 
 def _used_blocks(found: Iterable[LabelledRagTable]) -> set[int]:

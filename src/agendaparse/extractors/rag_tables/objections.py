@@ -69,6 +69,11 @@ class Objection(Enum):
     NO_TITLE = "no column names what is rated"
 
     @property
+    def is_about_ratings(self) -> bool:
+        """Whether the table defines or counts ratings, so that a header such as "RAG" is to be expected."""
+        return self in (Objection.KEY, Objection.CRITERIA, Objection.TOTALS, Objection.HEAT_MAP)
+
+    @property
     def is_certain(self) -> bool:
         """Whether it says what the table is. Otherwise the table may be a RAG table that could not be read."""
         return self not in (Objection.RIVAL_COLUMNS, Objection.COLOURED_NAMES, Objection.NO_COLUMN, Objection.NO_TITLE)

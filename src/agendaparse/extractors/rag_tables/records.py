@@ -3,35 +3,20 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from textwrap import shorten
 from typing import TYPE_CHECKING
 
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.rag_tables.label import LabelledRagTable, unrated_tables
+from agendaparse.extractors.rag_tables.label import LabelledRagTable
 from agendaparse.models.rag import RagPeriod, RagRow, RagTable
-from agendaparse.split import Paper
 
 if TYPE_CHECKING:
     from agendaparse.extractors.rag_tables.values import PeriodValues, RowValues
-
-QUOTED_CHARS = 50
 
 
 def extract_rag_tables(tables: Sequence[LabelledRagTable], ctx: Context) -> tuple[RagTable, ...]:
     """Build the model of each table that has any rows."""
     built = (ctx.guarded(_build_table, table, ctx) for table in tables)
     return tuple(table for table in built if table is not None and table.rows)
-
-
-def report_unrated_tables(papers: Sequence[Paper], found: Sequence[LabelledRagTable], ctx: Context) -> None:
-    """Add a diagnostic for each table of traffic lights that gave no rows: a warning if the reason is uncertain."""
-    for table, objection in unrated_tables(papers, found):
-        start = shorten(table.text[: 2 * QUOTED_CHARS], QUOTED_CHARS, placeholder=" …")
-        message = (
-            f"The coloured table that starts {start!r} gave no RAG rows, "
-            f"because {objection.value}. Its colours are in `table.colours` of its block in `Section.blocks`."
-        )
-        ctx.add_diagnostic("table-not-rated" if objection.is_certain else "table-unclaimed", message, table)
 
 
 def _build_table(table: LabelledRagTable, ctx: Context) -> RagTable:

@@ -1,0 +1,146 @@
+"""Compare the statuses of each paper with the RAG rows, and report those that are in none."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import TYPE_CHECKING
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.statuses.claims import RowIndex, claims, is_left_out
+from agendaparse.checks.statuses.in_tables import lines_of_table
+from agendaparse.checks.statuses.in_text import group_status, statuses_in_text
+from agendaparse.checks.statuses.lost import evident_ratings, is_key, like_rows
+from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine
+from agendaparse.document import Block, Table
+from agendaparse.extractors.common.context import Context
+from agendaparse.extractors.common.printed_tables import has_traffic_lights
+from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.models import AgendaPack, RagRow
+from agendaparse.split import Paper
+from agendaparse.utils.grouping import group_by
+
+if TYPE_CHECKING:
+    from agendaparse.extractors.rag_tables.objections import Objection
+
+
+def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> None:
+    """Report the printed statuses that are in no RAG row, and explain each coloured table that rates nothing.
+
+    Args:
+        pack: The pack as extracted.
+        papers: The papers that it was extracted from.
+        ctx: Collects the diagnostics.
+    """
+    rows = RowIndex((row for table in pack.rag_tables for row in table.rows), ctx)
+    for paper in papers:
+        lines = list(_lines(paper))
+        if any(line.marks for line in lines):
+            _check_paper(paper, lines, rows, pack, ctx)
+
+
+def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pack: AgendaPack, ctx: Context) -> None:
+    claimed = claims(lines, rows)
+    reasons = _reasons(paper, claimed)
+    unclaimed = list(_unclaimed(lines, claimed, reasons, rows))
+    lost = {
+        *like_rows(unclaimed, claimed),
+        *evident_ratings([line for line in unclaimed if not _is_expected(line, paper, pack, ctx)]),
+        *(line for line, row in claimed.items() if is_left_out(line, row)),
+    }
+    _report_lost([line for line in lines if line in lost], pack, ctx)
+    reported = {line.table for line in lost}
+    for table, reason in reasons.items():
+        if table not in reported:
+            _report_unrated(table, reason, ctx)
+
+
+def _lines(paper: Paper) -> Iterator[PrintedLine]:
+    """The paragraphs and table rows of a paper, with their statuses."""
+    heading: Block | None = None  # since the last table
+    for item in paper.items:
+        if isinstance(item, Table):
+            yield from lines_of_table(item, group_status(heading) if heading else None)
+            heading = None
+        else:
+            marks = statuses_in_text(item)
+            yield PrintedLine((item,), marks, is_field=bool(marks and marks[0].label))
+            if item.emphasised or item.text.endswith(":") or item.text.startswith("Table"):
+                heading = item
+
+
+def _reasons(paper: Paper, claimed: Mapping[PrintedLine, RagRow]) -> dict[Table, Objection]:
+    """Why each table of traffic lights that has no part in a row was rejected."""
+    used = {line.table for line in claimed}
+    unused = (item for item in paper.items if isinstance(item, Table) and item not in used)
+    tables = [table for table in unused if has_traffic_lights(table) and table.text]
+    if not tables:
+        return {}
+    from agendaparse.extractors.rag_tables.unrated import with_reasons  # slow to import
+
+    return dict(with_reasons(tables))
+
+
+def _unclaimed(
+    lines: Sequence[PrintedLine],
+    claimed: Mapping[PrintedLine, RagRow],
+    reasons: Mapping[Table, Objection],
+    rows: RowIndex,
+) -> Iterator[PrintedLine]:
+    """The lines that have a status and belong to no row, except in keys, summaries and tables that have a reason."""
+    for (table, _), neighbours in groupby(lines, lambda line: (line.table, bool(line.table or line.marks))):
+        rated = [line for line in neighbours if line.marks]
+        left = [line for line in rated if line not in claimed]
+        reason = reasons.get(table) if table else None
+        if len(left) < len(rated):  # a fill may run on from the page before, without any text
+            yield from (line for line in left if line.text and line.marks[0].status != BLANK)
+        elif reason is None:
+            if left and not is_key(left):
+                yield from (line for line in left if not rows.named_in(line))
+        elif _outweigh(left, reason):
+            yield from (line for line in left if line.marks[0].label and not rows.named_in(line))
+
+
+def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:
+    """Whether a table's labelled statuses are reported in place of the reason why it was rejected."""
+    if len(lines) == 1:  # no key or matrix has only one
+        return True
+    if reason.is_certain:  # a label such as "RAG" says more than a guess at what the colours are for
+        return not reason.is_about_ratings
+    return all(line.is_field for line in lines)  # all cards share one warning
+
+
+def _is_expected(line: PrintedLine, paper: Paper, pack: AgendaPack, ctx: Context) -> bool:
+    """Whether a status is one that gives no row by design: in a discussion, a log of actions or a work plan."""
+    mark = line.marks[0]
+    is_proceedings = paper.kind in ("minutes", "front_sheet")
+    if line.table is None and mark.form is not Form.LABELLED:
+        has_rows = any(table.agenda_item == paper.agenda_item for table in pack.rag_tables)
+        return mark.form is Form.SENTENCE and (is_proceedings or has_rows)
+    if is_proceedings:
+        return mark.form in (Form.SENTENCE, Form.GROUP) or not (mark.status in GRADES or names_rag(mark.label))
+    planned = {where.page for plan in pack.work_plans for where in plan.where}
+    return paper.kind == "work_plan" or (bool(planned) and any(one.page in planned for one in ctx.where(line.parts)))
+
+
+def _report_lost(lost: Sequence[PrintedLine], pack: AgendaPack, ctx: Context) -> None:
+    """Add one warning for the statuses in a paper's tables, and one for those in its text."""
+    for is_text, lines in group_by(lost, lambda line: line.table is None).items():
+        count, start = len(lines), quoted(lines[0].text)
+        if count == 1:
+            message = f"The status of {start} is in no RAG row."
+        else:
+            message = f"{count} printed statuses are in no RAG row, from {start}."
+        if is_text and pack.source.media_type in ("text/plain", "text/markdown"):
+            message += " If the text was taken from a PDF, pass the PDF itself, which keeps the cells of its tables."
+        ctx.add_diagnostic("table-unclaimed", message, *(line.parts for line in lines), counts={"statuses": count})
+
+
+def _report_unrated(table: Table, reason: Objection, ctx: Context) -> None:
+    """Say why a coloured table gave no rows, in a warning if the reason is uncertain."""
+    message = (
+        f"The coloured table that starts {quoted(table.text)} gave no RAG rows, "
+        f"because {reason.value}. Its colours are in `table.colours` of its block in `Section.blocks`."
+    )
+    ctx.add_diagnostic("table-not-rated" if reason.is_certain else "table-unclaimed", message, table)

@@ -1,0 +1,148 @@
+"""Find the status words, fills and icons in the rows of any table, without deciding what its columns are for."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterator, Sequence
+
+from agendaparse.checks.statuses.in_text import group_status, may_have_status, statuses_in_text
+from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine, StatusMark
+from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.cell_colours import mark_colour
+from agendaparse.extractors.rag_tables.cells import light_in, symbol_in
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.listed import IGNORED_COLUMNS
+from agendaparse.grammar.tables.colours import is_pale
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, column_role, names_rag
+from agendaparse.grammar.tables.status import STATUS_SYMBOLS, has_words, rag_grade, read_status
+from agendaparse.grammar.tables.status_keys import KEY_HEADING
+from agendaparse.runtime.deadline import checkpoint
+
+MAX_LABEL_CHARS = 40  # and of a status
+
+_LABEL_WORD = re.compile(r"stat[uw]s|rag|r/a/g|rating|score|risk|light|confidence|overall|health|\?")
+_TOTAL = regex.compile(r"(?i)(?:grand |sub[- ]?)?totals?\b|.*\b(?:sub-?)?totals?\W*$")
+
+
+def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLine]:
+    """Each row of a table down to any key, with its statuses. `group` is the status in the heading above it."""
+    if IGNORED_COLUMNS.added and any(cell.text in IGNORED_COLUMNS for cell in table.cells):
+        return
+    if group is None and not any(map(_may_show_status, table.cells)):  # most tables
+        yield from (PrintedLine(row, table=table) for row in table.rows)
+        return
+    headers: dict[int, str] = {}  # the status label above each column
+    for row in table.rows:
+        checkpoint()
+        texts = [cell for cell in row if cell.text]
+        if len(texts) == 1 and KEY_HEADING.match(texts[0].text):
+            return
+        if texts and _is_total(texts[0]):
+            continue
+        labels = [cell for cell in texts if _is_label(cell)]
+        marks = _marks_in_row(row, labels, headers)
+        if labels and all(mark.form is not Form.LABELLED for mark in marks):
+            headers |= {cell.column + n: cell.text for cell in labels for n in range(cell.colspan)}
+            marks = []
+        elif len(texts) == 1 and (len(row) == 1 or texts[0].bold) and (banner := group_status(texts[0])):
+            group = banner
+        elif group and not marks and _is_body_row(row, texts):
+            marks = [group._replace(source=row[0])]
+        elif headers and not marks and _is_body_row(row, texts):
+            marks = list(_unread_marks(row, headers))
+        is_field = bool(marks) and (bool(labels) or not _names_subject(texts, marks))
+        yield PrintedLine(row, sorted(marks, key=lambda mark: mark.form.value), table, is_field)
+
+
+def _may_show_status(cell: Cell) -> bool:
+    """Whether a cell has a colour, or words that make its table worth a search for labels."""
+    if light_in(cell):
+        return True
+    text = cell.text
+    if len(text) < 2 or text[-1].isdecimal():  # a letter needs a label, and most figures end in a digit
+        return text in STATUS_SYMBOLS or (" " in text and may_have_status(text))
+    if may_have_status(text) or text.upper() == "R/A/G":
+        return True
+    word = read_status(text) if len(text) <= MAX_LABEL_CHARS and text[:1].isalpha() else None
+    return bool(word and word.status) or (cell.colspan > 1 and bool(group_status(cell)))
+
+
+def _is_label(cell: Cell) -> bool:
+    """Whether a cell announces a status. "On target" is a status itself, unless it asks."""
+    text = cell.text
+    if len(text) > MAX_LABEL_CHARS or not (_LABEL_WORD.search(text.lower()) or ADDED_HEADERS.added):
+        return False
+    return column_role(text) == "status" and not read_status(text)
+
+
+def _is_total(cell: Cell) -> bool:
+    """Whether a cell starts a row of totals. An indicator, such as "Total waste collected", is not bold."""
+    return (cell.bold or cell.text.count(" ") < 2) and _TOTAL.match(cell.text) is not None
+
+
+def _is_body_row(row: Sequence[Cell], texts: Sequence[Cell]) -> bool:
+    """Whether a row starts a record, and is not a header or the rest of a row from the page before."""
+    return len(row) > 1 and not all(cell.bold for cell in texts) and texts[0].column == 0 < texts[0].row
+
+
+def _names_subject(texts: Sequence[Cell], marks: Sequence[StatusMark]) -> bool:
+    """Whether a row has words besides its statuses."""
+    rated = {id(mark.source) for mark in marks if mark.form not in (Form.COLOUR, Form.GROUP)}
+    return any(id(cell) not in rated and has_words(cell.text) for cell in texts)
+
+
+def _marks_in_row(row: Sequence[Cell], labels: Sequence[Cell], headers: dict[int, str]) -> list[StatusMark]:
+    beside = {cell.column + cell.colspan: cell for cell in labels}
+    label_columns = {cell.column for cell in labels}
+    is_band = len({cell.fill for cell in row}) == 1
+    marks: list[StatusMark] = []
+    for cell in row:
+        if cell.column in label_columns:
+            continue
+        before = beside.get(cell.column)
+        label = before.text if before else headers.get(cell.column, "")
+        if not (label or len(cell.text) == 1 or _may_show_status(cell)):
+            continue
+        is_shaded = cell.fill is not None and (is_band or (before is not None and before.fill == cell.fill))
+        mark = _mark_in_cell(cell, label.lower(), is_shaded=is_shaded)
+        in_text = statuses_in_text(cell) if " " in cell.text and (not mark or mark.form is Form.COLOUR) else []
+        marks += in_text or ([mark] if mark else [])
+    return marks
+
+
+def _mark_in_cell(cell: Cell, label: str, *, is_shaded: bool) -> StatusMark | None:
+    """The status that a whole cell shows. A label makes any status word or colour sure, but not a row's shading."""
+    text = cell.text
+    light = light_in(cell)
+    word = read_status(text, leading=bool(label)) if label or len(text) <= MAX_LABEL_CHARS else None
+    if word and word.strength == "letter" and not (label or light):
+        return StatusMark(str(word.status), Form.COLOUR, cell)  # it may be a band of council tax
+    stated = word.status if word else STATUS_SYMBOLS.get(text)
+    is_icon = light is not None and _has_icon(cell)
+    if light and not (word or stated or is_icon) and (is_shaded or not label):
+        return StatusMark(light, Form.COLOUR, cell)
+    status = stated or light or (word.raw.lower() if word and label else None)
+    if status is None:
+        return None
+    if label:
+        return StatusMark(status, Form.LABELLED, cell, label)
+    is_term = rag_grade(text) or is_icon or (stated and light and not is_shaded)
+    return StatusMark(status, Form.TERM if is_term else Form.WORD if word and stated else Form.COLOUR, cell)
+
+
+def _has_icon(cell: Cell) -> bool:
+    """Whether a cell has a coloured symbol or drawing. A bullet before a comment, or a patch of shading, is neither."""
+    is_shading = any(shape.kind == "area" and is_pale(shape.fill or 0) for shape in cell.drawings)
+    return len(cell.text) <= MAX_LABEL_CHARS and not is_shading and mark_colour(cell) is not None
+
+
+def _unread_marks(row: Sequence[Cell], headers: dict[int, str]) -> Iterator[StatusMark]:
+    """The cells under a status label that may be ratings, although they are not understood."""
+    for cell in row:
+        header = headers.get(cell.column)
+        if not header or cell.colspan > 1 or len(cell.text) > MAX_LABEL_CHARS:
+            continue
+        if cell.drawings or symbol_in(cell):
+            yield StatusMark(UNKNOWN, Form.LABELLED, cell, header.lower())
+        elif names_rag(header):
+            yield StatusMark(UNKNOWN if cell.text else BLANK, Form.LABELLED, cell, header.lower())

@@ -1,0 +1,102 @@
+"""Find the statuses in headings, labelled lines and sentences."""
+
+from __future__ import annotations
+
+import re
+
+from agendaparse.checks.statuses.marks import UNKNOWN, Form, StatusMark
+from agendaparse.document import Block, Cell
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.status import rag_grade, read_status
+from agendaparse.grammar.tables.status_keys import defined_status
+from agendaparse.grammar.text import contains_any
+
+MAX_LINE_CHARS = 300  # of a heading, or of a row that has lost its cells
+MAX_HEADING_CHARS = 100
+
+_DISCS = "🟢🟩🟠🟧🟡🟨🔴🟥"
+_HINTS = ("amber", "green", "n track", "f track", "n target", "f target", "at risk", "status")
+_SHORT_HINT = re.compile(r"r(?:ed|ag)\b(?<![ac-z]...)")  # but not "considered"
+_COLOUR = r"(?:red|amber|green(?!\ ?(?:belt|flag|party|group)))"
+_PROGRESS = r"(?:o(?:n|ff)\ t(?:rack|arget)|at\ risk)"
+_EMPTY_LABEL = regex.compile(r"RAG(?: \w+)?:")
+_LABELLED = regex.compile(
+    rf"""(?ix) \b(?P<label>status|b?rag|rating|confidence|assessment) \ ?(?::|\ [–—-]) \ ?
+         (?: (?P<grade>{_COLOUR}|{_PROGRESS})\b | (?P<other>[^.;,:(|]{{1,40}}) )"""
+)
+_STATED = regex.compile(
+    rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | remains | (?:rating|status)\ of
+                   | (?:moved|changed)\ (?:from\ \w+\ )?to )
+         \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]? (?P<status>{_COLOUR})\b"""
+)
+_COUNTED = regex.compile(  # "Four indicators are rated red" and "If it is red" rate nothing
+    r"(?i)\b(?:are|were|have|those|any|if|where|when|none|each)\b"
+)
+_ALONE = regex.compile(
+    rf"""(?x) (?<![a-z]\ |[‘“'/]) \b(?=[RAG])(?P<status>(?i:{_COLOUR}))\b (?!\ (?:[A-Z][a-z]+\ )?[a-z])  # 94% Green
+       | \b(?P<status>RED|AMBER|GREEN) $                                                        # Pier works AMBER
+       | (?:^|[–—:|-]\ |[(\[]) (?P<status>(?i:{_COLOUR}|{_PROGRESS})) (?:[)\]]|\.?$)              # Pier (on track)
+       | (?P<status>[{_DISCS}])"""
+)
+_GROUP = regex.compile(
+    rf"""(?ix) \b(?: (?:not\ (?:yet\ )?)? (?: completed? | implemented | started | achieved | met | due
+                                          | (?:on|off|above|below|behind|meeting|near)\ (?:track|target|schedule) )
+                   | {_COLOUR} | overdue | delayed | at\ risk | in\ progress | within\ tolerance )\b"""
+)
+
+
+def statuses_in_text(source: Block | Cell) -> list[StatusMark]:
+    """The statuses that a text gives to something. One that defines or counts ratings has none."""
+    text = source.text
+    if not may_have_status(text):
+        return []
+    return _labelled(source) or _stated(source) or _alone(source)
+
+
+def may_have_status(text: str) -> bool:
+    """A cheap test before the patterns."""
+    lower = text.lower()
+    if contains_any(lower, _HINTS) or (("red" in lower or "rag" in lower) and _SHORT_HINT.search(lower)):
+        return True
+    return not text.isascii() and contains_any(text, _DISCS)
+
+
+def _labelled(source: Block | Cell) -> list[StatusMark]:
+    """Read "Status: Amber". After "RAG status:" alone, the status was a picture."""
+    text = source.text
+    if _EMPTY_LABEL.fullmatch(text):
+        return [StatusMark(UNKNOWN, Form.LABELLED, source, text.lower())]
+    marks = []
+    for match in _LABELLED.finditer(text):
+        label = match["label"].lower()
+        if label == "status" or match["grade"]:
+            word = read_status(match["grade"] or match["other"])
+            if word and word.status:
+                marks.append(StatusMark(word.status, Form.LABELLED, source, label))
+    return marks
+
+
+def _stated(source: Block | Cell) -> list[StatusMark]:
+    for match in _STATED.finditer(source.text):
+        clause = source.text[max(match.start() - MAX_HEADING_CHARS, 0) : match.start()].rpartition(". ")[2]
+        if not _COUNTED.search(clause):
+            return [StatusMark(match["status"].lower(), Form.SENTENCE, source)]
+    return []
+
+
+def _alone(source: Block | Cell) -> list[StatusMark]:
+    """The colours outside sentences, as in a heading or in a table that was not detected."""
+    text = source.text
+    matches = list(_ALONE.finditer(text)) if len(text) <= MAX_LINE_CHARS else []
+    if isinstance(source, Cell):  # "Green Corridors" is a name
+        matches = [match for match in matches if not text[match.end() :].lstrip()[:1].isalpha() or match[0] in _DISCS]
+    if matches and matches[0].start() == 0 and defined_status(text[matches[0].end() :]):
+        return []  # "Amber: within 5% of target"
+    return [StatusMark(status, Form.TERM, source) for match in matches if (status := rag_grade(match["status"]))]
+
+
+def group_status(source: Block | Cell) -> StatusMark | None:
+    """The status that a heading may give to the rows below it: "Table 2: Overdue actions"."""
+    match = _GROUP.search(source.text) if len(source.text) <= MAX_HEADING_CHARS else None
+    word = read_status(match.group()) if match else None
+    return StatusMark(word.status or word.raw.lower(), Form.GROUP, source) if word else None

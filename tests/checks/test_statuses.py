@@ -1,0 +1,140 @@
+"""Every printed status is in a RAG row, rates nothing, or gets a warning."""
+
+import pytest
+
+from agendaparse.checks.statuses import check_statuses
+from agendaparse.models import RagRow, RagTable
+from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.pipeline.stages import context_of, run_stages
+from agendaparse.readers import read
+from tests.conftest import FIXTURES
+from tests.extractors.rag_tables.builders import heading, paragraph, status_findings, table
+
+RATED = {"Dredge the channel": "Red", "Mend the pier": "Amber", "Paint the light": "Green", "Let the kiosk": "Green"}
+
+FORMS = {
+    "a column of words": ("Action;Status", "{title};{status}"),
+    "a column of fills": ("Action;RAG", "{title};#{letter}"),
+    "a column of letters": ("Action;R/A/G", "{title};{letter}"),
+    "words under any header": ("Job;Outlook", "{title};{status}"),
+    "icons under any header": ("Job;Outlook", "{title};@disc:{letter}"),
+    "a table for each row": ("", "{title};June;{status}\n"),
+    "a card with a label beside": ("", "Project;{title}\nOwner;Clerk\nStatus;#{letter}\nNet score;#G 4\n"),
+    "a card with a label above": ("", "*{title}\nOverall status;Cost\n{status};Amber\n"),
+    "a labelled line": ("", "*{title}\nDelivery confidence: {status}"),
+    "the end of a heading": ("", "*{title} - {status}\nThe work goes on."),
+    "a row that lost its cells": ("", "{title} 40% {status}"),
+    "a sentence": ("", "{title} is now rated {status}, as in May."),
+    "a heading above each table": ("", "*{status} actions\nAction;Lead\n{title};Clerk\n"),
+}
+
+
+def printed(text):
+    """The items of a text, in which semicolons separate cells and a star starts a heading."""
+    rows = []
+    for line in [*text.split("\n"), ""]:
+        if ";" in line:
+            rows.append(line.split(";"))
+            continue
+        if rows:
+            yield table(*rows, header=False)
+            rows = []
+        if line:
+            yield heading(line[1:]) if line.startswith("*") else paragraph(line)
+
+
+def warnings(text, rated, kind="appendix"):
+    """The warnings about a text, if a reader had found these titles and statuses in it."""
+    rows = [RagRow(title=title, status=status and status.lower()) for title, status in rated.items()]
+    found = [RagTable(agenda_item="7", rows=rows)] if rows else []
+    return [one for one in status_findings(*printed(text), kind=kind, found=found) if one.severity == "warning"]
+
+
+def in_form(name):
+    header, record = FORMS[name]
+    records = (record.format(title=title, status=status, letter=status[0]) for title, status in RATED.items())
+    return "\n".join([header, *records])
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_statuses_are_reported_unless_each_has_its_row(form):
+    text = in_form(form)
+    assert warnings(text, RATED) == []
+    assert [one.code for one in warnings(text, {})] == ["table-unclaimed"]
+    for lost in RATED:
+        others = {title: status for title, status in RATED.items() if title != lost}
+        assert [one.code for one in warnings(text, others)] == ["table-unclaimed"], lost
+
+
+@pytest.mark.parametrize("status", [None, "Green"])
+def test_a_row_without_its_printed_status_is_reported(status):
+    (found,) = warnings(in_form("a column of words"), RATED | {"Mend the pier": status})
+    assert found.message == "The status of “Mend the pier | Amber” is in no RAG row."
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Action;Status\nBuy a van;In progress\nSell a van;In progress",
+        "Action;Lead;RAG\nBuy a van;Clerk;\nSell a van;Clerk;",
+        "Action;Status\nBuy a van;@picture\nSell a van;@picture",
+    ],
+)
+def test_a_column_of_statuses_without_grades_is_reported(text):
+    assert [one.counts["statuses"] for one in warnings(text, {})] == [2]
+
+
+@pytest.mark.parametrize("has_rows", [False, True])
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Status;Meaning\nRed;Late\nAmber;Slipping a little\nGreen;Going to plan",
+        "Red: a month late\nAmber: a week late\nGreen: no delay",
+        "RAG;Number\n#R Red;1\n#A Amber;1\n#G Green;2",
+        "Service;Red;Amber;Green\nParks;1;1;2",
+        "Two are rated red.\nOne in five were rated amber.\nSix are rated green.",
+        "Ann Ash (Green)\nBo Green\nThe Red Lion",
+        "Site;Status\nNorth Field;Green Belt\nSouth Field;Freehold",
+        "Band;Charge\nA;£10\nB;£12\nG;£20",
+        "Status: For decision",
+    ],
+)
+def test_keys_totals_and_names_are_not_reported(text, has_rows):
+    scorecard = in_form("a column of words") if has_rows else ""
+    assert warnings(f"{text}\n*Progress\n{scorecard}", RATED if has_rows else {}) == []
+
+
+def test_minutes_may_log_actions_and_discuss_ratings():
+    text = f"Action;Status\nBuy a van;Complete\nSell a van;In progress\n{in_form('a sentence')}"
+    assert warnings(text, {}, kind="minutes") == []
+
+
+def without_row(pack, lost):
+    tables = [one.model_copy(update={"rows": [row for row in one.rows if row is not lost]}) for one in pack.rag_tables]
+    return pack.model_copy(update={"rag_tables": tables})
+
+
+def warnings_of(pack, stages):
+    ctx = context_of(stages.layout)
+    check_statuses(pack, stages.labelled.papers, ctx)
+    return [one for one in ctx.diagnostics if one.severity == "warning"]
+
+
+def test_a_warning_cites_the_line_of_the_lost_row():
+    stages = run_stages(lay_out_pack(read(in_form("a column of words").replace(";", " | ").encode(), form="text")))
+    lost = stages.pack.rag_tables[0].rows[1]
+    (found,) = warnings_of(without_row(stages.pack, lost), stages)
+    assert [where.lines for where in found.where] == [(3, 3)]
+
+
+@pytest.mark.extended
+def test_nine_in_ten_removed_rows_are_noticed():
+    noticed = []
+    for pattern in ("styles/rag-forms/*/paper.*", "styles/tables/*/paper.*", "cases/tables/*/input.*"):
+        for path in sorted((FIXTURES / "gate").glob(pattern)):
+            stages = run_stages(lay_out_pack(read(path, ocr=False)))
+            if not warnings_of(stages.pack, stages):
+                rows = (row for one in stages.pack.rag_tables for row in one.rows if row.status)
+                noticed += [bool(warnings_of(without_row(stages.pack, row), stages)) for row in rows]
+    assert len(noticed) > 300
+    assert sum(noticed) >= 0.9 * len(noticed)
