@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+import agendaparse
 from agendaparse.pipeline.kinds import resolve_kinds
 from tests.extractors.front_sheets import context, paper_of
 
@@ -58,3 +59,52 @@ def test_a_recommendation_keeps_the_likelier_kind_a_report(heading: str, kind: s
     paper = paper_of(f"# Pier Review\n# 1. Background\nThe pier is old.\n# 2. {heading}\nThat it be mended.", "report")
     paper.kind_probabilities = {"report": 0.5, "other": 0.4}
     assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == kind
+
+
+ASKS = "The lamps have been dark since May.\n# Recommendation\nThat the lamps be mended."
+
+
+def resolved_kind(text: str, report: float, *, is_alone: bool) -> str:
+    """The final kind of a paper to which the classifier gives some probability of being a report."""
+    paper = paper_of(text, "report" if report > 0.5 else "other")
+    paper.kind_probabilities = {kind: share for kind, share in (("report", report), ("other", 1 - report)) if share}
+    paper.pages[0].number = 1 if is_alone else 5
+    return resolve_kinds([paper] if is_alone else [paper_of("# Agenda"), paper], context())[0][-1].kind
+
+
+@pytest.mark.parametrize("is_alone", [True, False])
+@pytest.mark.parametrize("probability", [0, 0.4, 0.6])
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"# Review of the Pier\n{ASKS}",
+        f"# Job Description for the Pier Master\n{ASKS}",
+        f"# Objection to Tree Order 4\nReport of the Town Clerk\n{ASKS}",
+        "# Pier Committee - 4 June 2030\nReport by the Town Clerk\n# Lamps\nThe policy applies to them.",
+    ],
+)
+def test_the_structure_of_a_report_outranks_its_probability(text: str, probability: float, is_alone: bool) -> None:
+    assert resolved_kind(text, probability, is_alone=is_alone) == "report"
+
+
+@pytest.mark.parametrize("is_alone", [True, False])
+@pytest.mark.parametrize("probability", [0, 0.4, 1])
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"From: Di Yew\nSent: 4 June 2030 09:12\nTo: Pier Committee\nSubject: Lamps\n{ASKS}",
+        f"From: di@example.org\nTo: clerk@example.org\nDate: 4 June 2030\nSubject: Lamps\n{ASKS}",
+        f"# Kiosk on the Pier\nWe wish to object to this application.\n{ASKS}",
+        "# Objection to the Kiosk\nSite: The Pier\nProposal: A kiosk\nIt would hide the view.",
+        "# Pier Master: Role Profile\nTitle: Pier Master\nReports to: Town Clerk\nPurpose: To run the pier.",
+    ],
+)
+def test_papers_that_only_resemble_reports(text: str, probability: float, is_alone: bool) -> None:
+    assert resolved_kind(text, probability, is_alone=is_alone) == "other"
+
+
+@pytest.mark.parametrize("title", ["Report on the Pier Survey", "Pier Survey Report", "Pier Survey Report 2030"])
+def test_the_paper_of_an_item_is_a_report_if_it_says_so(title: str) -> None:
+    front = f"Ambry Town Council\nMeeting on 4 June 2030 at 7 pm\n\nAGENDA\n\n1. Apologies\n2. Minutes\n3. {title}\n"
+    paper = f"Agenda Item 3\n\n{title}\n\nWe asked you about our pier.\n\nWe thank you for your 90 responses.\n"
+    assert [one.kind for one in agendaparse.parse_text(f"{front}\f{paper}").sections] == ["front_sheet", "report"]

@@ -30,10 +30,12 @@ from agendaparse.split.pages.first_pages import (
     has_report_title_block,
     is_appendix,
     is_briefing,
+    is_enclosed_letter,
     is_slide_deck,
     is_standing_notice,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
+from agendaparse.split.pages.other_papers import has_other_title, is_correspondence
 from agendaparse.split.second_pass.marks import texts_of
 from agendaparse.utils.readings import Choice, Reading, choose
 
@@ -102,10 +104,38 @@ class KindEvidence:
         titled_as_plan = is_plan_title(paper.title or "")
         if paper.kind == "work_plan" and not titled_as_plan and not self.has_plan and self.is_report:
             yield Reading(BY_STRUCTURE, "report", self._support("report"))  # a decision record has a plan's labels
+        elif paper.may_be_other and self._is_evident_report:
+            yield Reading(BY_STRUCTURE, "report", 1.0)
         elif _may_be_report(paper) and (self.is_report or is_briefing(paper.pages)):
             yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
         elif paper.kind == "minutes" and _may_be_log(paper):
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
+
+    @property
+    def _is_evident_report(self) -> bool:
+        """Whether the paper has the structure of a report, and does not say that it is something else."""
+        paper = self.paper
+        if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
+            return False
+        return self._has_report_structure
+
+    @property
+    def _has_report_structure(self) -> bool:
+        """Whether the paper has a title and recommendations, or a title block with its author, committee and date."""
+        if self._report is None:
+            return False
+        block = self._report.title_block
+        if (block.title or block.site) and self._report.recommendations:
+            return True
+        return bool(block.author and block.committee and block.date)
+
+    @property
+    def only_resembles_report(self) -> bool:
+        """Whether the paper is an e-mail, an objection, a job description or a bare RAG table."""
+        first = self.paper.pages[0]
+        if is_correspondence(first) or self._is_bare_rag_table:
+            return True
+        return has_other_title(first) and not self._has_report_structure
 
     @property
     def needs_minutes_structure(self) -> bool:
@@ -113,7 +143,7 @@ class KindEvidence:
         return _is_uncertain(self.paper) or not claims_to_be_minutes(self.paper.pages, self.paper.title)
 
     @property
-    def is_bare_rag_table(self) -> bool:
+    def _is_bare_rag_table(self) -> bool:
         """Whether the paper is RAG tables with at most a heading and a key. Their headers look like labels."""
         rest = [item for item in self.paper.items if not isinstance(item, Table)]
         if len(rest) > MAX_CAPTION_WORDS or sum(block.word_count for block in rest) > MAX_CAPTION_WORDS:
@@ -262,7 +292,7 @@ def resolve_kinds(
         kind = evidence.likeliest_kind
         message = None
         kinds = {kind}
-        if kind == "report" and evidence.is_bare_rag_table:
+        if kind == "report" and evidence.only_resembles_report:
             kind = "other"
         elif not evidence.is_plausible(kind):
             message = f"No {kind} could be read from this paper, so it gives no record."
@@ -310,11 +340,14 @@ def _may_be_log(paper: Paper) -> bool:
 
 def _may_be_report(paper: Paper) -> bool:
     """Whether a paper that the classifier took for an enclosure may be a report without labels, as inside a pack."""
-    if paper.kind != "other" or paper.place == (1, 0) or _is_uncertain(paper):
-        return False
+    return paper.kind == "other" and paper.place != (1, 0) and not _is_uncertain(paper) and not _is_routine(paper)
+
+
+def _is_routine(paper: Paper) -> bool:
+    """Whether a paper is a standing notice, slides or a motion, any of which may ask the meeting for something."""
     if is_standing_notice(paper.pages, paper.title) or is_slide_deck(paper.pages):
-        return False
-    return not any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0]))
+        return True
+    return any(has_cue(text, "motion form") for text in opening_texts(paper.pages[0]))
 
 
 def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: bool) -> SectionKind:

@@ -46,6 +46,11 @@ class Paper:
     index: int = 0
     starts: Sequence[Start] = ()
 
+    @property
+    def may_be_other(self) -> bool:
+        """Whether its kind is `other`, or is `report` with `other` close behind."""
+        return self.kind == "other" or (self.kind == "report" and "other" in self.kind_probabilities)
+
     def set_kind(self, kind: SectionKind) -> None:
         """Give it a kind that is certain."""
         self.kind = kind

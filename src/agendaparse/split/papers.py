@@ -26,6 +26,7 @@ from agendaparse.split.pages.first_pages import (
     is_appendix,
     is_briefing,
     is_distribution_list,
+    is_report_title,
     is_short_report,
     is_slide_deck,
     is_standing_notice,
@@ -333,11 +334,19 @@ def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
 
 
 def _is_report_of_item(paper: Paper, paged: bool) -> bool:
-    """Whether the first paper of an item is its report. Prose is, if it would be a report when published alone."""
-    if paper.kind != "other":
+    """Whether the first paper of an item is its report, although it may be of kind `other`.
+
+    Running text is, if it calls itself a report or would be one when published alone.
+    """
+    if not paper.may_be_other:
         return False
     if has_report_wording(paper.pages) or is_briefing(paper.pages):
         return True
-    if not has_prose(paper.pages[0]) or is_slide_deck(paper.pages) or is_standing_notice(paper.pages, paper.title):
+    if is_slide_deck(paper.pages) or is_standing_notice(paper.pages, paper.title):
+        return False
+    texts = opening_texts(paper.pages[0])
+    if any(map(is_report_title, texts[:2])) and any(text.endswith(".") for text in texts):
+        return True
+    if not has_prose(paper.pages[0]):
         return False
     return next(iter(likely_kinds(_pages_to_classify(paper.pages, paged), first=True))) == "report"

@@ -55,6 +55,7 @@ _DISTRIBUTION_LIST = regex.compile(r"\b(?:distribution|circulation) list\b", reg
 SALUTATION = regex.compile(r"(?:Dear|Annwyl) \p{Lu}.{1,60}")
 _NO_PAPER = regex.compile(r"\(?(?:verbal|oral|late\s+paper|to\s+follow|presentation)\b", regex.IGNORECASE)
 _REPORT_NAME = regex.compile(rf"(?:\w+\ )?(?:{REPORT_OF}|report(?:\ (?:to|for|title)\b|$))", regex.IX)  # Annual report
+_REPORT_TITLE = regex.compile(r"(?:[^\s:]+ ){0,8}report(?: (?:(?:on|to|for)\b|[-–\d])[^.]*)?$", regex.IGNORECASE)
 
 
 def heads_minutes(text: str) -> bool:
@@ -177,6 +178,11 @@ def continues_list_of_appendices(page: PageLayout, before: PageLayout) -> bool:
 def names_report(page: PageLayout) -> bool:
     """Whether the top of a page says whose report it is or which body it is for, as most title blocks do."""
     return any(map(_identifies_report, opening_texts(page)[:LABEL_BLOCKS]))
+
+
+def is_report_title(text: str) -> bool:
+    """Whether a line calls its paper a report: "Report on Fees", "Report of the Clerk", "Harbour Annual Report"."""
+    return _REPORT_TITLE.match(text) is not None or starts_with_report_of(text)
 
 
 def _identifies_report(text: str) -> bool:

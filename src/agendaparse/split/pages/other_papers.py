@@ -1,0 +1,42 @@
+"""Recognise the papers that have a report's labels or recommend something, but are not reports."""
+
+from __future__ import annotations
+
+from agendaparse.document import PageLayout
+from agendaparse.document.texts import opening_texts
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.split.pages.first_pages import HEAD_BLOCKS, SHORT_WORDS, TITLE_BLOCKS, is_report_title
+
+_ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
+_OBJECTS = regex.compile(r"(?:I|We) (?:\w+ ){0,4}object\b")  # "We are writing to strongly object"
+_OTHER_TITLE = regex.compile(
+    r"""
+      (?:job|role)\ (?:description|profile) | person\ specification    # Park Ranger: Job Description
+    | ^(?:letter\ of\ )?objection\b                                    # Objection to application 31/0412
+    """,
+    regex.IX,
+)
+
+
+def is_correspondence(page: PageLayout) -> bool:
+    """Whether a page starts as an e-mail or as somebody's objection, and does not call itself a report."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    if not (_is_email_header(texts) or any(map(_OBJECTS.match, texts))):
+        return False
+    return not any(is_report_title(text.removeprefix("Subject: ")) for text in texts)
+
+
+def _is_email_header(texts: list[str]) -> bool:
+    """Whether some lines have a sender, and the time of sending or two addresses. A report may have "From:" too."""
+    if not any(text.startswith("From:") for text in texts):
+        return False
+    addresses = [text for text in texts if _ADDRESS_FIELD.match(text)]
+    return len(addresses) > 1 or any(Mark.SENT in marks_in(text) for text in texts)
+
+
+def has_other_title(page: PageLayout) -> bool:
+    """Whether a page is titled as a job description or an objection. A report about one may have that title too."""
+    texts = opening_texts(page)[:TITLE_BLOCKS]
+    titles = (text for text in texts if text.count(" ") < SHORT_WORDS and not text.endswith("."))
+    return any(map(_OTHER_TITLE.search, titles)) and not any(map(is_report_title, texts))
