@@ -1,1 +1,1 @@
-"""Fits the weights of `agendaparse.extractors.common` on real papers: `python -m tools.training --help`."""
+"""Fits the weights for kinds of paper and for item headings: `python -m tools.training --help`."""

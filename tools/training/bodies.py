@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from tests.gate.papers import EXACT_SUITES, INVENTED_SUITES, Paper
 
+FOLDS = 5  # groups of bodies, each of which is left out once
 PRINCIPAL_COUNCILS = ("birmingham", "bristol", "kent", "kingston", "lambeth", "sevenoaks", "southwark")
 """The principal councils of the UK among the real bodies. Their figures are printed apart."""
 

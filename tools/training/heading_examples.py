@@ -128,18 +128,28 @@ def _match(number: list[str], title: list[str], text: list[str]) -> float:
 
 
 def sketches() -> Iterator[Example]:
-    """The invented minutes of `minutes.txt`, whose first lines explain the format, and generated ones."""
-    _, *written = SKETCHES.read_text("utf8").split("\n=\n")
+    """The written sketches, and then generated ones."""
+    written = list(written_sketches())
+    yield from written
     generated = [*map(generate, range(GENERATED)), *map(generate_formal, range(GENERATED_FORMAL))]
-    for position, part in enumerate([*written, *generated], 1):
-        lines = part.strip().split("\n")
-        items = [_item(line.removeprefix("> ")) for line in lines]
-        marked = [item for item, line in zip(items, lines, strict=True) if line.startswith("> ")]
-        sources = {id(item if isinstance(item, Block) else item.cells[-1].blocks[0]) for item in marked}
-        blocks = prepare_blocks(items)
-        headings = {at for at, one in enumerate(blocks) if not sources.isdisjoint(map(id, one.sources))}
-        kind = "sketch" if position <= len(written) else "generated"
-        yield _example(f"sketch {position}", kind, blocks, headings)
+    for position, text in enumerate(generated, len(written) + 1):
+        yield _sketch(position, "generated", text)
+
+
+def written_sketches() -> Iterator[Example]:
+    """The invented minutes of `minutes.txt`, whose first lines explain the format."""
+    _, *written = SKETCHES.read_text("utf8").split("\n=\n")
+    return (_sketch(position, "sketch", text) for position, text in enumerate(written, 1))
+
+
+def _sketch(position: int, kind: str, text: str) -> Example:
+    lines = text.strip().split("\n")
+    items = [_item(line.removeprefix("> ")) for line in lines]
+    marked = [item for item, line in zip(items, lines, strict=True) if line.startswith("> ")]
+    sources = {id(item if isinstance(item, Block) else item.cells[-1].blocks[0]) for item in marked}
+    blocks = prepare_blocks(items)
+    headings = {at for at, one in enumerate(blocks) if not sources.isdisjoint(map(id, one.sources))}
+    return _example(f"sketch {position}", kind, blocks, headings)
 
 
 def _item(line: str) -> Item:

@@ -13,7 +13,7 @@ import lightgbm
 import numpy as np
 
 from agendaparse.extractors.minutes.headings.features import add_word_features, context_features
-from agendaparse.extractors.minutes.headings.weights import DECIMALS, Trees, Weights
+from agendaparse.extractors.minutes.headings.weights import DECIMALS
 from tools.training.heading_examples import Example
 
 RISING = (
@@ -43,8 +43,8 @@ def folds_of(examples: Sequence[Example], count: int) -> dict[str, int]:
     return {body: position % count for position, (_, body) in enumerate(in_order)}
 
 
-def fit(examples: Sequence[Example]) -> Weights:
-    """Fit both passes.
+def fit(examples: Sequence[Example]) -> dict[str, Any]:
+    """Fit both passes, and return the weights as they are stored.
 
     Each must learn from inputs that are as poor as those of a new body. So a body's words are weighted by the votes of
     the others, and the second pass sees the probabilities of a first pass that was fitted without that body.
@@ -74,7 +74,7 @@ def fit(examples: Sequence[Example]) -> Weights:
     added, context = _matrix([row for rows in contexts for row in rows.values()])
     kept = (unseen > 0) | labels
     second = _boost(np.hstack([rows, context])[kept], labels[kept], shares[kept], names + added, SECOND_TREES)
-    return Weights(votes.odds(), _trees(first, names), _trees(second, names + added))
+    return {"words": votes.odds(), "first_pass": _trees(first, names), "second_pass": _trees(second, names + added)}
 
 
 class WordVotes:
@@ -138,7 +138,7 @@ def _boost(rows: Any, labels: Any, shares: Any, names: Sequence[str], trees: int
     )
 
 
-def _trees(booster: lightgbm.Booster, names: Sequence[str]) -> Trees:
+def _trees(booster: lightgbm.Booster, names: Sequence[str]) -> dict[str, Any]:
     """Convert LightGBM's trees, keeping only the features that they use."""
     used: dict[str, int] = {}
 
@@ -150,13 +150,14 @@ def _trees(booster: lightgbm.Booster, names: Sequence[str]) -> Trees:
         return [feature, threshold, converted(node["left_child"]), converted(node["right_child"])]
 
     roots = [converted(tree["tree_structure"]) for tree in booster.dump_model()["tree_info"]]
-    return Trees(list(used), roots)
+    return {"features": list(used), "roots": roots}
 
 
-def to_text(weights: Weights) -> str:
+def to_text(weights: Mapping[str, Any]) -> str:
     """The weights as JSON, with one tree on each line."""
-    parts = [f'"words": {json.dumps(weights.words, indent=0, ensure_ascii=False)}']
-    for name, trees in (("first_pass", weights.first_pass), ("second_pass", weights.second_pass)):
-        roots = ",\n".join(json.dumps(root, separators=(",", ":")) for root in trees.roots)
-        parts.append(f'"{name}": {{"features": {json.dumps(trees.features, indent=0)},\n"roots": [\n{roots}\n]}}')
+    parts = [f'"words": {json.dumps(weights["words"], indent=0, ensure_ascii=False)}']
+    for name in ("first_pass", "second_pass"):
+        trees = weights[name]
+        roots = ",\n".join(json.dumps(root, separators=(",", ":")) for root in trees["roots"])
+        parts.append(f'"{name}": {{"features": {json.dumps(trees["features"], indent=0)},\n"roots": [\n{roots}\n]}}')
     return "{\n" + ",\n".join(parts) + "\n}\n"

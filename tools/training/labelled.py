@@ -37,6 +37,7 @@ class LabelledPaper:
         pages: Its pages after layout.
         first: Whether it is the first paper of its file.
         title: Its bookmark, or None.
+        path: Its file; None for a sketch.
     """
 
     name: str
@@ -45,6 +46,7 @@ class LabelledPaper:
     pages: Sequence[PageLayout]
     first: bool
     title: str | None = None
+    path: Path | None = None
 
 
 def labelled(cache: Path | None = None) -> Iterator[LabelledPaper]:
@@ -63,7 +65,7 @@ def labelled(cache: Path | None = None) -> Iterator[LabelledPaper]:
         for index, (kind, first, last) in enumerate(spans):
             pages = [page for page in layout.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):
-                yield LabelledPaper(name, body, TRAINED_AS.get(kind, kind), pages, first=index == 0)
+                yield LabelledPaper(name, body, TRAINED_AS.get(kind, kind), pages, first=index == 0, path=path)
     yield from sketches()
 
 

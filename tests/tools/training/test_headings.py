@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from itertools import islice
 
@@ -10,14 +11,14 @@ import pytest
 
 from agendaparse.extractors.minutes.headings.choice import score
 from agendaparse.extractors.minutes.headings.features import context_features
-from agendaparse.extractors.minutes.headings.weights import weights
+from agendaparse.extractors.minutes.headings.weights import Trees, weights
 from tests.extractors.minutes.build import paper_of
 from tests.markers import NEEDS_DEV
 
 pytest.importorskip("lightgbm", reason=NEEDS_DEV)
 
 from tools.training import __main__ as training
-from tools.training import headings
+from tools.training import drift, headings, labelled
 from tools.training.heading_examples import align, examples_of, sketches
 
 pytestmark = pytest.mark.extended
@@ -61,7 +62,7 @@ def test_the_converted_trees_agree_with_lightgbm():
     rows = np.random.default_rng(1).integers(-3, 4, (300, 3)).astype(float)
     names = ["a", "b", "c"]
     booster = headings._boost(rows, rows[:, 0] * rows[:, 1] + rows[:, 2] > 0, None, names, 20)
-    trees = headings._trees(booster, names)
+    trees = Trees(**headings._trees(booster, names))
     found = [trees.probability(dict(zip(names, row, strict=True))) for row in rows]
     assert found == pytest.approx(booster.predict(rows), abs=0.005)
 
@@ -71,11 +72,19 @@ def test_the_weights_are_small_and_fit_the_features():
     score(candidates)
     known = candidates[0].features | context_features(candidates, [0.5] * len(candidates))[candidates[0].heading.index]
     assert {*weights().first_pass.features, *weights().second_pass.features} <= set(known)
-    assert training.HEADING_WEIGHTS.stat().st_size < 1_000_000
+    assert training.STORED["headings"].stat().st_size < 1_000_000
 
 
-def test_nothing_is_written_without_the_real_papers(monkeypatch):
-    monkeypatch.setattr(training, "missing_suites", lambda: ["councils"])
-    monkeypatch.setattr(training, "train_kinds", pytest.fail)
-    with pytest.raises(SystemExit, match=r"not changed.*councils"):
-        training.main([])
+def test_the_stored_weights_are_replaced_only_when_asked(monkeypatch, tmp_path, capsys):
+    stored, recorded = tmp_path / "kinds.json", tmp_path / "features.json"
+    for path in (stored, recorded):
+        path.write_text("{}", "utf8")
+    monkeypatch.setitem(training.STORED, "kinds", stored)
+    monkeypatch.setattr(drift, "RECORDED", recorded)
+    monkeypatch.setattr(labelled, "_files", list)  # only the sketches are present
+    training.main(["--only", "kinds"])
+    assert "with the body left out" in capsys.readouterr().out
+    assert stored.read_text("utf8") == recorded.read_text("utf8") == "{}"
+    training.main(["--only", "kinds", "--no-scores", "--write"])
+    assert "report" in json.loads(stored.read_text("utf8"))
+    assert not drift.drifted("kinds")

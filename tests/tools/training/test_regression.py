@@ -7,7 +7,8 @@ import pytest
 from agendaparse.grammar.meetings.paper_words import CUES
 from agendaparse.split.pages.features import features
 from agendaparse.split.pages.kinds import ranked, weights
-from tools.training.labelled import sketches
+from tools.training.kinds import changed_papers
+from tools.training.labelled import LabelledPaper, cached_layout, sketches
 from tools.training.regression import even_shares, fit
 
 CUE_FORMS = ("at top", "rate", "count", "in bookmark")
@@ -28,3 +29,12 @@ def test_every_weighted_feature_is_in_the_vocabulary() -> None:
     weighted = {name for by in weights().values() for name in by}
     cues = {name.removesuffix(f" {form}") for name in weighted for form in CUE_FORMS if name.endswith(f" {form}")}
     assert cues - {"case", "date", "time"} <= set(CUES)
+
+
+def test_a_paper_that_new_weights_lose_is_listed(tmp_path) -> None:
+    path = tmp_path / "report.txt"
+    path.write_text("Title: Pier Lamps\n\nPurpose: To report on the lamps.\n\nBackground\n\nTwo are dark.\n", "utf8")
+    papers = [LabelledPaper("lamps", "ambry", "report", cached_layout(path, None).pages, first=True, path=path)]
+    assert not list(changed_papers(papers, weights(), None))
+    always_other = {"other": {"always": 9.0}, "report": {}}
+    assert list(changed_papers(papers, always_other, None)) == ["lost report: lamps page 1 becomes other"]

@@ -14,17 +14,17 @@ DECIMALS = 3  # of a probability, so that the last bits of `exp` cannot change a
 
 
 class Trees:
-    """Decision trees whose leaves add up to log-odds.
-
-    Attributes:
-        features: The names of the features that they use.
-        roots: The trees. A node is a leaf's value, or a list of the position of a feature in `features`, a threshold,
-            the node for values up to the threshold, and the node for greater ones.
-    """
+    """Decision trees whose leaves add up to log-odds."""
 
     def __init__(self, features: Sequence[str], roots: Sequence[Any]) -> None:
-        """Take the trees as they are stored."""
-        self.features, self.roots = features, roots
+        """Take the trees as they are stored.
+
+        Args:
+            features: The names of the features that they use.
+            roots: The trees. A node is a leaf's value, or a list of the position of a feature in `features`, a
+                threshold, the node for values up to the threshold, and the node for greater ones.
+        """
+        self.features = features
         self._values = itemgetter(*features)
         self._nodes = list(map(_as_node, roots))
 
@@ -54,9 +54,13 @@ class Weights(NamedTuple):
     first_pass: Trees
     second_pass: Trees
 
+    @classmethod
+    def from_stored(cls, stored: Mapping[str, Any]) -> Weights:
+        """Build them from the contents of `weights.json`."""
+        return cls(stored["words"], Trees(**stored["first_pass"]), Trees(**stored["second_pass"]))
+
 
 @cache
 def weights() -> Weights:
     """The weights in the package."""
-    stored = json.loads(files(__package__).joinpath("weights.json").read_text("utf8"))
-    return Weights(stored["words"], Trees(**stored["first_pass"]), Trees(**stored["second_pass"]))
+    return Weights.from_stored(json.loads(files(__package__).joinpath("weights.json").read_text("utf8")))
