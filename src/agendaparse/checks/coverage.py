@@ -22,7 +22,6 @@ from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
-from agendaparse.utils.grouping import batched
 
 MIN_PAIR_SHARE = 0.55  # share of a block's word pairs that must be in the result
 MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
@@ -34,9 +33,6 @@ _FRONT_KINDS = ("front_sheet", "supplement_letter")
 MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(_FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 QUOTED_WORDS = 8
-BATCH_TEXTS = 200
-
-_BETWEEN_TEXTS = " 0endoftext0 "  # a word that no paper has, so that the ends of two texts make no pair
 
 # Words that only say what a value is. In the result, the name of a field does that.
 _LEAD_INS = regex.compile(
@@ -150,9 +146,11 @@ class RecordIndex:
         self._texts = set(texts_in(pack))
         self._pairs: set[int] = set()
         self._words: set[str] = set()
-        for words in map(lower_case_words, _joined_texts(self._texts)):
+        for text in self._texts:
+            words = lower_case_words(text)
             self._words.update(words)
-            self._pairs.update(_pairs_of(words))
+            if len(words) > 1:
+                self._pairs.update(_pairs_of(words))
 
     def lacks(self, texts: AbstractSet[str]) -> set[str]:
         """Return the texts that no record holds."""
@@ -193,13 +191,6 @@ class RecordIndex:
         words = words_in(text)
         capitalised = sum(word[0].isupper() for word in words)
         return capitalised >= MIN_CAPITALISED_SHARE * len(words) and all(w.casefold() in self._words for w in words)
-
-
-def _joined_texts(texts: AbstractSet[str]) -> Iterator[str]:
-    """Join texts, because most are short. Those that are not ASCII stay apart, as they are slower to split."""
-    for batch in batched(filter(str.isascii, texts), BATCH_TEXTS):
-        yield _BETWEEN_TEXTS.join(batch)
-    yield from filterfalse(str.isascii, texts)
 
 
 def _pairs_of(words: list[str]) -> Iterator[int]:

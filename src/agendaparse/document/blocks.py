@@ -143,8 +143,6 @@ class Block:
             return self.table.where if self.table is not None else [(page, None) for page in self.pages]
         if len(self.lines) == 1:
             return [(self.lines[0].page, self.lines[0].box)]
-        if len({line.page for line in self.lines}) == 1:
-            return [(self.lines[0].page, Box.around([part.box for line in self.lines for part in line.segments]))]
         return boxes_by_page([(line.page, line.box) for line in self.lines])
 
     @property

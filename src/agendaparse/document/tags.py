@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import final
 
 
-@final
 @dataclass(slots=True)
 class Tag:
     """One element of the structure tree.
@@ -34,7 +32,7 @@ class Tag:
 
     def _gather(self, found: list[tuple[int, int]]) -> None:
         for child in self.children:
-            if type(child) is Tag:  # quicker than `isinstance` for the many leaves
+            if isinstance(child, Tag):
                 child._gather(found)
             else:
                 found.append(child)

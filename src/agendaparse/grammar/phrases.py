@@ -19,8 +19,6 @@ _SENTENCE_MARKS = frozenset(".:")
 @lru_cache(maxsize=4096)  # a line is tried as a label and as a heading
 def words_of(text: str) -> tuple[str, ...]:
     """Split a text into lower-case, singular words and separating punctuation. "&" and "/" become "and"."""
-    if text.isascii() and text.isalpha():  # the first word of a line, which is tested by itself
-        return (_singular(text.lower()),)
     spelt_out = fold(text).replace("&", " and ").replace("/", " and ")
     has_only_words = spelt_out.replace(" ", "").isalnum()  # splitting is much faster than the pattern
     return tuple(map(_singular, spelt_out.split() if has_only_words else _TOKEN.findall(spelt_out)))

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 import datetime
 import math
-import re
 from collections.abc import Mapping
 from typing import TypeVar
 
@@ -21,7 +20,6 @@ ONES = [
 TENS = ["twenty", "thirty", "forty", "fifty", "sixty", "seventy", "eighty", "ninety"]
 # characters that case-insensitive patterns match as i, s and k
 _CASE_VARIANTS = str.maketrans({"İ": "i", "ı": "i", "ſ": "s", "\u212a": "k"})
-_ASCII_DIGIT = re.compile("[0-9]")
 
 
 def parse_int(text: str | None) -> int | None:
@@ -32,8 +30,6 @@ def parse_int(text: str | None) -> int | None:
 
 def has_digits(text: str) -> bool:
     """Whether the text has a digit, including a superscript: "Ash²" is not a name."""
-    if text.isascii():  # the pattern is several times faster
-        return _ASCII_DIGIT.search(text) is not None
     return any(map(str.isdigit, text))
 
 

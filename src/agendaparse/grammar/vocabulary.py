@@ -21,8 +21,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import lru_cache, wraps
-from inspect import signature
-from typing import Any, Generic, Literal, ParamSpec, TypeVar, cast
+from typing import Any, Generic, Literal, ParamSpec, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold
@@ -100,11 +99,7 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
         def by_vocabulary(_: Vocabulary, *args: Any, **kwargs: Any) -> T:
             return function(*args, **kwargs)
 
-        def look_up_text(text: str) -> T:
-            if (vocabulary := active()) is BUILT_IN:
-                return built_in(text)
-            return by_vocabulary(vocabulary, text)
-
+        @wraps(function)
         def look_up(*args: Any, **kwargs: Any) -> T:
             if (vocabulary := active()) is BUILT_IN:
                 return built_in(*args, **kwargs) if kwargs else built_in(*args)  # which copies no dictionary
@@ -112,8 +107,7 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
 
         register_cache(built_in.cache_clear)
         register_cache(by_vocabulary.cache_clear)
-        takes_only_text = list(signature(function).parameters) == ["text"]  # as most do, and `*args` is slow
-        return cast("Callable[P, T]", wraps(function)(look_up_text if takes_only_text else look_up))
+        return look_up
 
     return decorate
 

@@ -61,16 +61,8 @@ def _validate_time(value: dt.time) -> dt.time:
     return value
 
 
-def _rounded(edge: float) -> float:
-    """Round to two decimals, and drop the sign of zero."""
-    hundredths = edge * 100
-    if hundredths.is_integer() and hundredths / 100 == edge:  # most are rounded already, and `round` is slow
-        return edge + 0.0
-    return round(edge, 2) + 0.0
-
-
 def _validate_box(box: tuple[float, float, float, float]) -> tuple[float, float, float, float]:
-    x0, top, x1, bottom = map(_rounded, box)
+    x0, top, x1, bottom = [round(edge, 2) + 0.0 for edge in box]
     if x0 > x1 or top > bottom:
         raise ValueError("a box must be [x0, top, x1, bottom] with x0 <= x1 and top <= bottom")
     return x0, top, x1, bottom

@@ -10,7 +10,7 @@ from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_label
-from agendaparse.grammar.tables.columns import column_role, heads_status, is_known_header
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.typed import find_typed_tables, mentions_status
@@ -51,7 +51,7 @@ MEETING_WORDING = Wording(
     may_be_header=may_be_header,
     is_usual_header=is_usual_header,
     is_specific_header=is_known_header,
-    is_status_header=heads_status,
+    is_status_header=lambda text: column_role(text) == "status",
     is_list_header=is_agenda_header,
     is_field_name=lambda text: label_field(text) is not None,
     is_section_heading=_is_section_heading,

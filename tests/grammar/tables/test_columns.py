@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.tables.columns import HEADERS, column_role, heads_status, names_subject
+from agendaparse.grammar.tables.columns import HEADERS, column_role, names_subject
 from agendaparse.grammar.tables.periods import is_period, quarter_of
 from agendaparse.grammar.text import fold
 
@@ -57,7 +57,6 @@ from agendaparse.grammar.text import fold
 )
 def test_roles(header: str, role: str | None) -> None:
     assert column_role(header) == role
-    assert heads_status(header) == (role == "status")
 
 
 def test_no_header_has_two_roles() -> None:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import datetime as dt
 from dataclasses import replace
-from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import TimeText, find_dates, find_times
@@ -61,11 +60,6 @@ def find_meeting_times(text: str, earliest: int = MORNING) -> list[TimeText]:
     """
     if not may_have_time(text):
         return []
-    return list(_meeting_times_in(text, earliest))
-
-
-@lru_cache(maxsize=256)  # the date, the time and the venue are looked for in the same lines
-def _meeting_times_in(text: str, earliest: int) -> tuple[TimeText, ...]:
     found = find_times(text)
     taken = [(time.start, time.end) for time in found] + [(date.start, date.end) for date in find_dates(text)]
     for match in _WITHOUT_SUFFIX.finditer(text):
@@ -74,7 +68,7 @@ def _meeting_times_in(text: str, earliest: int) -> tuple[TimeText, ...]:
             found.append(TimeText(value, match.group(), match.start(), match.end()))
     found = [_with_range_end(text, _in_meeting_hours(time, earliest)) for time in found]
     found.extend(_parse_words(match, earliest) for match in _IN_WORDS.finditer(text))
-    return tuple(sorted(found, key=lambda time: time.start))
+    return sorted(found, key=lambda time: time.start)
 
 
 def _parse_words(match: regex.Match[str], earliest: int) -> TimeText:

@@ -46,7 +46,7 @@ LABEL: regex.Pattern[str] = regex.compile(
 _NEXT_CELL = regex.compile(r"[^\n]\t[^\n]*")
 _AND = r"(?:and|&|AND|\+|plus|[Aa]lso|ALSO|(?:together|along)\s+with|a/and)"
 _SEPARATOR = regex.compile(
-    rf"""(?x) (?= [\s,;&] | (?<=[).]) ) (?<!\s) (?:          # a quick test of the first character
+    rf"""(?x) (?<!\s) (?:
       \s* [,;] (?!\s*\() \s* (?:(?:{_AND}|ac?)\s+)*          # "Ash, Elm", "Ash; and Elm"
     | (?: \s+ | (?<=[).]) ) (?:{_AND}\s+)+                  # "Ash and Elm", "Ash (Chair)and Elm"
     | (?<=\p{{Ll}}{{2}}|\)) (?: \s*& | \s+and ) (?=\p{{Lu}})   # "Ash &Elm"

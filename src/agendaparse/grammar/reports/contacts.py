@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from functools import lru_cache
 from typing import TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
@@ -92,12 +91,7 @@ def find_emails(text: str) -> list[ContactDetail]:
 
 def find_details(text: str) -> list[ContactDetail]:
     """Find the telephone numbers and e-mail addresses, in printed order."""
-    return list(_details_in(text))
-
-
-@lru_cache(maxsize=512)  # a line is tested as a contact before it is read as one
-def _details_in(text: str) -> tuple[ContactDetail, ...]:
-    return tuple(sorted((*find_telephones(text), *find_emails(text)), key=lambda one: one.start))
+    return sorted((*find_telephones(text), *find_emails(text)), key=lambda one: one.start)
 
 
 def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:

@@ -188,7 +188,6 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     )),
 )  # fmt: skip
 _KEYWORDS = tuple((role, regex.compile("|".join(patterns))) for role, patterns in _PATTERNS)
-_STATUS_KEYWORD = regex.compile("|".join(pattern.pattern for role, pattern in _KEYWORDS if role == "status"))
 
 _TICK = regex.compile(r"[✓✔√☑✗✘☒●•⬤■◼▪◆★*]+|[xXyY]|yes|ü|\uf0fc|\uf0b7|\uf06c", regex.IGNORECASE)
 HEADER_BRACKETS = regex.compile(r"\([^()]*\)")
@@ -235,7 +234,7 @@ def column_role(header: str) -> ColumnRole | None:
     Args:
         header: The header's text, levels joined: "By When", "RAG rating Latest", "Quarter 2 1st July - 30th Sept".
     """
-    words = _role_words(header)
+    words = header_words(header).replace("qtr", "quarter")
     if not words:
         return None
     if (added := ADDED_HEADERS.get(header.strip(" :.?"))) is not None:
@@ -261,21 +260,6 @@ def column_role(header: str) -> ColumnRole | None:
 def is_known_header(header: str) -> bool:
     """Whether a header has a role and consists only of the usual header words."""
     return not names_subject(header) and column_role(header) not in (None, "period")
-
-
-def _role_words(header: str) -> str:
-    return header_words(header).replace("qtr", "quarter")
-
-
-def heads_status(header: str) -> bool:
-    """Whether the role of a header is "status". For other text it is quicker than `column_role`."""
-    return _may_head_status(header) and column_role(header) == "status"
-
-
-def _may_head_status(header: str) -> bool:
-    """A cheap test that tries the words for statuses alone, and not those of every role."""
-    words = _role_words(header)
-    return bool(ADDED_HEADERS.added) or "(" in words or words in _SYNONYMS or _STATUS_KEYWORD.search(words) is not None
 
 
 def names_rag(header: str) -> bool:

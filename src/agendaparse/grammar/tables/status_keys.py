@@ -18,7 +18,7 @@ from agendaparse.grammar.text import contains_any, fold
 
 _SYMBOL_CHARACTERS = "".join(sorted({*ARROWS, *STATUS_SYMBOLS, *"★☆✶●○⬤◉■□◼◆◇♦⚠"} - {"=", "═"}))
 _SYMBOL = rf"{regex.escape(_SYMBOL_CHARACTERS)}\uf021-\uf0ff"
-_SYMBOLS = frozenset((*_SYMBOL_CHARACTERS, *map(chr, range(0xF021, 0xF100))))  # quicker to search for than a pattern
+_HAS_SYMBOL = regex.compile(rf"[{_SYMBOL}]")
 _SYMBOL_ENTRY = regex.compile(rf"([{_SYMBOL}])\ufe0f?\)?\s*[-–—=:]*\s*(\p{{L}}[^{_SYMBOL};|]*)")
 _COLOUR = rf"\b(?:{'|'.join(COLOUR_WORDS)}|purple)\b"
 _KEY_COLOURS = frozenset({*COLOUR_WORDS, "purple"})
@@ -68,7 +68,7 @@ KEY_HEADING = regex.compile(
 
 def symbol_entries(text: str) -> list[tuple[str, str]]:
     """Each symbol in a line with the words after it: "★ Above target ▲ Behind target" gives two pairs."""
-    if text.isascii() or _SYMBOLS.isdisjoint(text):
+    if text.isascii() or not _HAS_SYMBOL.search(text):
         return []
     return [(symbol, words.strip(" ,.")) for symbol, words in _SYMBOL_ENTRY.findall(text)]
 

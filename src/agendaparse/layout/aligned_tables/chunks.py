@@ -185,7 +185,7 @@ def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
         runs = segment.runs
         cuts = [n for n, (left, right) in enumerate(pairwise(runs), 1) if _are_two_cells(left, right)]
         for low, high in pairwise([0, *cuts, len(runs)]):
-            if text := _without_space_in_number(text_of(runs[low:high]) if cuts else segment.text):
+            if text := _SPACE_IN_NUMBER.sub("", text_of(runs[low:high]) if cuts else segment.text):
                 box = Box.around(run.box for run in runs[low:high]) if cuts else segment.box
                 yield Chunk(box.x0 / char_width, box.x1 / char_width, Segment(text, box, runs[low:high]))
 
@@ -217,7 +217,3 @@ def _plain_text_chunks(line: Line) -> Iterator[Chunk]:
             text, x0 = match.group(), run.box.x0 + match.start() * CHAR_WIDTH_POINTS
             box = Box(x0, run.box.top, x0 + printed_length(text) * CHAR_WIDTH_POINTS, run.box.bottom)
             yield Chunk(x0 / CHAR_WIDTH_POINTS, x0 / CHAR_WIDTH_POINTS + len(text), _segment(run, text, box))
-
-
-def _without_space_in_number(text: str) -> str:
-    return _SPACE_IN_NUMBER.sub("", text) if " ." in text or " ," in text else text

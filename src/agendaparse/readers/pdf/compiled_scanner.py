@@ -105,8 +105,7 @@ class CompiledScanner(PageScanner):
                 style = styles.get(key) or styles.setdefault(key, self._style_of(page, *key))
                 raw = chars[start:end]
                 run = Run(raw if raw.isprintable() else clean(raw), box, baseline, style, 0, mcid, container > 0)
-                if flags & HIDDEN:
-                    run.hidden = True
+                run.hidden = flags & HIDDEN > 0
                 if flags & EVEN_GAPS:
                     evenly_spaced.append(len(texts))
                 texts.append(((run, raw, start), flags & MAY_SPLIT > 0))

@@ -100,8 +100,6 @@ def split_at_gaps(part: Part, characters: TextPage, to_page: Matrix, edges: Sequ
     """Split a run at a column, a tab, the gap after a label, or one of the page's vertical `edges`."""
     run, raw, start = part
     cuts = _column_gaps(run, raw, list(_gaps_in(part, characters, to_page)), edges)
-    if not cuts and run.text.strip() and run.text == clean(raw):  # most texts, which need no copy
-        return [part]
     parts: list[Part] = []
     x0, begin = run.box.x0, 0
     for gap in [*cuts, _Gap(len(raw), run.box.x1, run.box.x1, False)]:

@@ -85,33 +85,19 @@ class Raster:
         """The rows of the pixels that a box touches."""
         left, top, right, bottom = self._in_pixels(box)
         first, last = max(left - self._left, 0), min(right - self._left, self._width)
-        if first >= last:
-            return
-        stride = 4 * self._width
-        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)):
-            yield self.pixels[row * stride + 4 * first : row * stride + 4 * last]
+        for row in range(max(top - self._top, 0), min(bottom - self._top, self._height)) if first < last else ():
+            yield self.pixels[4 * (row * self._width + first) : 4 * (row * self._width + last)]
 
     def is_black(self, box: Box) -> bool:
         """Whether a box is on the page and all its pixels are black."""
-        if self._is_light(box.x0, box.top) or self._is_light(box.mid_x, box.mid_y):  # true of nearly every letter
-            return False
-        pixels = b"".join(self.rows(box))
-        return bool(pixels) and _are_black(pixels)
-
-    def _is_light(self, x: float, y: float) -> bool:
-        """Whether the pixel at a point was rendered, and has too much red to be black."""
-        column = floor(x * self._scale) - self._left
-        row = floor(y * self._scale) - self._top
-        if not (self.pixels and 0 <= column < self._width and 0 <= row < self._height):
-            return False
-        return self.pixels[4 * (row * self._width + column) + 2] > MAX_BLACK_CHANNEL
+        rows = self.rows(box)
+        first = next(rows, b"")
+        return bool(first) and _are_black(first) and _are_black(b"".join(rows))
 
     def _in_pixels(self, box: Box) -> tuple[int, int, int, int]:
-        scale = self._scale
-        left = max(floor(box.x0 * scale), 0)
-        top = max(floor(box.top * scale), 0)
+        x0, top, x1, bottom = (edge * self._scale for edge in box)
         width, height = self._page_size
-        return left, top, min(ceil(box.x1 * scale), width), min(ceil(box.bottom * scale), height)
+        return max(floor(x0), 0), max(floor(top), 0), min(ceil(x1), width), min(ceil(bottom), height)
 
     def _render(self, handle: c.FPDF_PAGE) -> bytes:
         bitmap = c.FPDFBitmap_Create(self._width, self._height, 0) if min(self._width, self._height) > 0 else None

@@ -6,9 +6,8 @@ PDFium's own function for the text of an object walks all characters of the page
 from __future__ import annotations
 
 import ctypes
-import sys
 from functools import cached_property, partial
-from itertools import groupby, repeat
+from itertools import groupby
 from operator import itemgetter
 from typing import Self
 
@@ -130,8 +129,7 @@ class TextPage:
             if len(text) == count:
                 return text
         # Some characters are missing from PDFium's text, or take two code units: fetch them one by one.
-        codes = map(bindings.character, repeat(self.address), range(count))
-        return "".join([chr(code if code <= sys.maxunicode else sys.maxunicode) for code in codes])
+        return "".join(chr(min(bindings.character(self.address, i), 0x10FFFF)) for i in range(count))
 
 
 _CONTROLS = {0x02: "-", 0xFFFE: "-", 0x0D: None, 0x0A: " ", ord(REMOVED): None}

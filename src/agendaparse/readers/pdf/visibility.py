@@ -13,7 +13,6 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import lru_cache
 from itertools import groupby
-from operator import sub
 
 import pypdfium2.raw as c
 
@@ -176,6 +175,6 @@ def _render_without(objects: set[int], handle: c.FPDF_PAGE, page: Page, region: 
 def _differ(one: Raster, other: Raster, box: Box) -> bool:
     """Whether two renderings differ in a box. If the page could not be rendered they are taken to."""
     return not (one.pixels and other.pixels) or any(
-        row != other_row and max(map(abs, map(sub, row, other_row))) > SAME_COLOUR
+        row != other_row and any(abs(a - b) > SAME_COLOUR for a, b in zip(row, other_row, strict=True))
         for row, other_row in zip(one.rows(box), other.rows(box), strict=True)
     )
