@@ -49,7 +49,7 @@ class Fields:
     """The values of a result, indexed by the blocks that they cite, or else by their pages."""
 
     def __init__(self, pack: AgendaPack, blocks: Iterable[Block] = ()) -> None:
-        """Index every printed value of the result. With the document's `blocks`, a title is told from its mentions."""
+        """Index every printed value of the result. With `blocks`, a title is distinguished from its mentions."""
         self._by_first_word = group_pairs((word, block) for block in blocks for word in _words_of(block)[:1])
         self._by_page: dict[int | None, list[Field]] = {}
         self._by_block: dict[int, list[Field]] = {}

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from functools import cache
 
 from agendaparse.display.evidence.lines import text_lines
 from agendaparse.display.evidence.places import CitedPlace, cited_places
-from agendaparse.display.evidence.witnesses import is_printed, witnesses_among
+from agendaparse.display.evidence.sample_records import is_printed, sample_records
 from agendaparse.document import Box, Page, Run
 from agendaparse.errors import UsageError
 from agendaparse.merge.provenance import unique_names
@@ -50,14 +51,21 @@ def _named(files: Sequence[Source], name: str) -> list[Source]:
 def _could_be_from(file: Source, places: Sequence[CitedPlace], password: str | None) -> bool:
     """Whether a file has the cited places and, as far as can be checked, the values of a record there."""
     last_line = max((place.lines[1] for place in places if place.lines), default=None)
-    if not (last_line <= len(text_lines(file)) if last_line else is_pdf(file)):
+    if last_line and last_line > len(text_lines(file)):
+        return False
+    if not last_line and not is_pdf(file):
         return False
     records = {id(place.record): place.record for place in places if place.record}
-    witnesses = witnesses_among(records.values(), places[0].file.name)
-    return not witnesses or any(_is_in_file(witness, file, password) for witness in witnesses)
+    samples = sample_records(records.values(), places[0].file.name)
+
+    @cache
+    def read_page(number: int) -> Page:
+        return read(file, password=password, ocr=False, pages=range(number, number + 1)).pages[0]
+
+    return not samples or any(_is_in_file(record, file, read_page) for record in samples)
 
 
-def _is_in_file(record: Record, file: Source, password: str | None) -> bool:
+def _is_in_file(record: Record, file: Source, read_page: Callable[[int], Page]) -> bool:
     places = cited_places(record)
     if cited := [place.lines for place in places if place.lines]:
         lines = text_lines(file)
@@ -65,7 +73,7 @@ def _is_in_file(record: Record, file: Source, password: str | None) -> bool:
     runs: list[Run] = []
     for number, box in ((place.page, place.box) for place in places if place.page and place.box):
         try:
-            page = read(file, password=password, ocr=False, pages=range(number, number + 1)).pages[0]
+            page = read_page(number)
         except UsageError:  # there is no such page
             return False
         in_box = [run for run in page.runs if box.overlap(run.box)]

@@ -12,7 +12,7 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.models import Record, Vote, VoteSide
 from agendaparse.models.texts import texts_in
 
-MAX_WITNESSES = 3  # each needs its pages to be read
+MAX_SAMPLES = 3  # each needs its pages to be read
 MIN_QUOTED_SHARE = 0.5  # of a value's characters, in whole words; a correction may have changed the others
 
 # The fields that are always copied from the cited place. The title of a paper is not: it may be a bookmark.
@@ -26,12 +26,12 @@ _WITH_PRINTED_TITLE = (
 _WORD_OR_NUMBER = re.compile(r"\d+|[^\W\d]+(?:-[^\W\d]+)?")  # "thirty-one"
 
 
-def witnesses_among(records: Iterable[Record], file: str | None) -> list[Record]:
+def sample_records(records: Iterable[Record], file: str | None) -> list[Record]:
     """Choose the records, or records in them, that are least likely to fit another file than their `where.file`."""
     nested = (record for outer in records for record in _records_in(outer))
     found = (record for record in nested if {where.file for where in record.where} == {file})
     testable = (record for record in found if _quoted_words(record) or _counts(record) or _is_unanimous(record))
-    return nlargest(MAX_WITNESSES, testable, key=lambda record: (len(record.where) == 1, len(_quoted_words(record))))
+    return nlargest(MAX_SAMPLES, testable, key=lambda record: (len(record.where) == 1, len(_quoted_words(record))))
 
 
 def is_printed(record: Record, printed: str) -> bool:
