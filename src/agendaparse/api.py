@@ -250,7 +250,7 @@ class FileParser:
             form=self.form,
         )  # fmt: skip
         if self.pages is not None:
-            document.notes += _skipped_pages(document, self.pages)
+            _note_skipped_pages(document, self.pages)
         return _layout_of(document, table_reader)
 
     def _parse_layout(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
@@ -292,11 +292,13 @@ def _read_split(split: SplitPack, reader: ModelReader | None, parts: Sequence[Pa
     return run_with_model(split, reader, parts)
 
 
-def _skipped_pages(document: Document, pages: range) -> Iterator[Notice]:
+def _note_skipped_pages(document: Document, pages: range) -> None:
     total = document.page_count if document.paged else 0
     count = sum(number in pages for number in range(1, total + 1))
     if count < total:
-        yield Notice("pages-skipped", f"{count} of the {total} pages were requested; the others were not read.")
+        message = f"{count} of the {total} pages were requested; the others were not read."
+        document.notes.append(Notice("pages-skipped", message))
+        document.is_excerpt = True
 
 
 def _layout_of(document: Document, table_reader: TableReader | None) -> DocumentLayout:

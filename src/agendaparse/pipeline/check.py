@@ -18,8 +18,6 @@ from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
-_ABOUT_ALL_PAGES = frozenset({"paper-missing", "page-range-mismatch", "pages-out-of-count"})
-
 
 def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPack:
     """Return the pack with its diagnostics and quality.
@@ -35,7 +33,8 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
     ctx.guarded(check_rag_tables, pack, ctx)
     if pack.parts is None or "rag_tables" in pack.parts:
         ctx.guarded(check_statuses, pack, papers, ctx)
-    if pack.sections:
+    is_excerpt = any(diagnostic.code == "pages-skipped" for diagnostic in pack.diagnostics)
+    if pack.sections and not is_excerpt:
         ctx.guarded(check_counted_pages, papers, ctx)
     found = [
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
@@ -44,8 +43,6 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
     if pack.parts is not None:
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
     diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
-    if any(diagnostic.code == "pages-skipped" for diagnostic in diagnostics):
-        diagnostics = tuple(diagnostic for diagnostic in diagnostics if diagnostic.code not in _ABOUT_ALL_PAGES)
     return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
 
 

@@ -53,6 +53,7 @@ class Cut(NamedTuple):
 
     papers: list[Paper]
     paging: Paging
+    is_excerpt: bool
 
 
 class Split(NamedTuple):
@@ -120,7 +121,7 @@ def cut_papers(
     """
     paging = read_paging(layout.pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
     if layout.interleaved:
-        return Cut(list(_interleaved_papers(layout.interleaved)), paging)
+        return Cut(list(_interleaved_papers(layout.interleaved)), paging, layout.source.is_excerpt)
     starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
     starts = [start for start in starts if start.page == 1 or start.place > (agenda.list_end, 0)]
     if given is not None:
@@ -133,7 +134,7 @@ def cut_papers(
         if kind := (given or {}).get(paper.place):
             paper.set_kind(kind)
     assign_by_ranges(papers, paging, agenda.ranges)
-    return Cut(papers, paging)
+    return Cut(papers, paging, layout.source.is_excerpt)
 
 
 def link_papers(cut: Cut, agenda: Listing, matches: Mapping[Place, str], *, paged: bool) -> Split:
@@ -142,7 +143,7 @@ def link_papers(cut: Cut, agenda: Listing, matches: Mapping[Place, str], *, page
     assign_items(papers, cut.paging, agenda, matches)
     papers = resume_minutes(papers, paged=paged)
     _link_appendices(papers, paged=paged)
-    return Split(papers, list(reconcile(papers, cut.paging, agenda)))
+    return Split(papers, list(reconcile(papers, cut.paging, agenda, is_excerpt=cut.is_excerpt)))
 
 
 def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> Iterator[Paper]:

@@ -18,11 +18,13 @@ from agendaparse.utils.grouping import group_pairs
 CODE = "page-range-mismatch"
 
 
-def reconcile(papers: Sequence[Paper], paging: Paging, agenda: Listing) -> Iterator[Notice]:
-    """Report where the papers that were found differ from those that the agenda lists."""
-    yield from _missing_papers(papers, agenda)
+def reconcile(papers: Sequence[Paper], paging: Paging, agenda: Listing, *, is_excerpt: bool) -> Iterator[Notice]:
+    """Report where the papers differ from those that the agenda lists. An excerpt is expected to lack some."""
+    if not is_excerpt:
+        yield from _missing_papers(papers, agenda)
     yield from filter(None, map(_minutes_in_report, papers if agenda.titles else ()))
-    yield from _wrong_ranges(papers, paging, agenda.ranges)
+    if not is_excerpt:
+        yield from _wrong_ranges(papers, paging, agenda.ranges)
 
 
 def _missing_papers(papers: Sequence[Paper], agenda: Listing) -> Iterator[Notice]:
