@@ -28,12 +28,14 @@ from agendaparse.display.view import (
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by
+from agendaparse.utils.pickling import unpickled_with_defaults
 
 MIN_HASH_CHARS: Final = 12  # that can stand for a file
 _HASH: Final = re.compile(rf"[0-9a-f]{{{MIN_HASH_CHARS},64}}")
 _JOURNAL: Final = "removing.json"
 
 
+@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class Removal(Displayed):
     """What a removal deletes. Each file has the `source`, `name` and `pack` of its row in the table `files`.

@@ -5,7 +5,6 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Mapping
 from dataclasses import dataclass, field, fields
-from itertools import zip_longest
 from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
@@ -25,12 +24,14 @@ from agendaparse.models import Quantity
 from agendaparse.models.lists import RecordList
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
 from agendaparse.utils.extras import import_pandas
+from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     import pandas as pd
     from matplotlib.axes import Axes
 
 
+@unpickled_with_defaults
 @dataclass(frozen=True, slots=True)
 class RagPoint(ArchiveResult):
     """The status of an action in one period.
@@ -68,11 +69,6 @@ class RagPoint(ArchiveResult):
     citation: Citation = field(compare=False)
     as_at: dt.date | None = field(default=None, compare=False)
     cells: Mapping[str, str] | None = field(default=None, compare=False, repr=False)
-
-    def __setstate__(self, state: list[object]) -> None:
-        """Unpickle the point. Fields that were added after it was pickled are None."""
-        for member, value in zip_longest(fields(self), state):
-            object.__setattr__(self, member.name, value)
 
     @property
     def due_date(self) -> dt.date | None:

@@ -1,4 +1,4 @@
-"""Display and pickling for the results of archive queries."""
+"""Display for the results of archive queries."""
 
 from __future__ import annotations
 
@@ -11,12 +11,6 @@ from agendaparse.display.view import (
 from agendaparse.models.lists import RecordList, Result
 
 T = TypeVar("T")
-
-
-def unpickled_with_defaults(kind: type[T]) -> type[T]:
-    """Let a dataclass with slots load the pickles of an earlier release, which lack its last fields."""
-    kind.__setstate__ = lambda self, state: self.__init__(*state)  # type: ignore[attr-defined]
-    return kind
 
 
 class ArchiveResult(Result):

@@ -17,7 +17,7 @@ from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
 from agendaparse.archive.query.parts import Position, read_parts
-from agendaparse.archive.query.results import ArchiveResult, unpickled_with_defaults
+from agendaparse.archive.query.results import ArchiveResult
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.terms import Query
@@ -30,6 +30,7 @@ from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, te
 from agendaparse.models import Recommendation
 from agendaparse.utils.extras import import_pandas
 from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.pickling import unpickled_with_defaults
 
 if TYPE_CHECKING:
     import pandas as pd

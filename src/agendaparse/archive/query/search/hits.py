@@ -10,7 +10,6 @@ from textwrap import shorten
 from typing import NamedTuple
 
 from agendaparse.archive.query.citations import Citation
-from agendaparse.archive.query.results import unpickled_with_defaults
 from agendaparse.archive.query.rows import grouped
 from agendaparse.archive.query.search.hit_views import hit_view, hits_view, results_view
 from agendaparse.archive.query.search.index import item_key
@@ -21,6 +20,7 @@ from agendaparse.display.view import (
     DisplayPart,
 )
 from agendaparse.models.lists import RecordList, Records, RecordTuple, Result
+from agendaparse.utils.pickling import unpickled_with_defaults
 
 
 @unpickled_with_defaults
