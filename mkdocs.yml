@@ -17,6 +17,7 @@ nav:
   - First steps:
       - getting-started.md
       - platforms.md
+      - upgrading.md
   - Parsing:
       - parse.md
       - command-line.md

@@ -103,7 +103,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
     )
     quality: Quality | None = Field(
         default=None,
-        description="Whether something may be missing from it. Null if that was not assessed, as before JSON 1.2.",
+        description="Whether it needs review, and why. Null if that was not assessed.",
     )
     corrections: Records[Correction] = Field(
         default=EMPTY, description="The corrections that were applied, each with the value it replaced."
@@ -199,7 +199,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
             max_chars: Length of the longest chunk, in characters; `math.inf` for no limit.
 
         Returns:
-            The chunks in printed order. There are none for a pack that was stored before version 1.2.
+            The chunks in printed order. There are none for a pack that was stored without its text.
 
         Raises:
             UsageError: `max_chars` is not positive.

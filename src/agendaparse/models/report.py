@@ -158,7 +158,7 @@ class Report(MarkdownMixin, Record, WithRecordTuples):
     exempt: bool | None = Field(
         default=None,
         description="True if it marks itself exempt, confidential or restricted, in whole or in part; false if it "
-        "marks itself public; otherwise null, as in results stored before version 1.6.",
+        "marks itself public; otherwise null.",
     )
     where: Evidence = ()
 

@@ -47,8 +47,7 @@ class SectionBlock(Record):
     page_breaks: tuple[tuple[int, PdfPage], ...] = Field(
         default=(),
         description=(
-            "Each point at which the block goes to another page: the index in its `full_text`, and that PDF page. "
-            "Empty in results stored before version 1.6."
+            "Each point at which the block goes to another page: the index in its `full_text`, and that PDF page."
         ),
     )
     where: Evidence = ()
@@ -93,14 +92,11 @@ class Section(MarkdownMixin, Record, WithRecordTuples):
     )
     blocks: Records[SectionBlock] = Field(
         default=EMPTY,
-        description=(
-            "All text of the section in reading order, without headers, footers and stamps. "
-            "Empty in results stored before version 1.2."
-        ),
+        description="All text of the section in reading order, without headers, footers and stamps.",
     )
     quality: Quality | None = Field(
         default=None,
-        description="Whether something may be missing from it. Null if that was not assessed, as before JSON 1.2.",
+        description="Whether it needs review, and why. Null if that was not assessed.",
     )
     model: ModelUse | None = Field(
         default=None, description="The language model that read it, or null if only the rules did."

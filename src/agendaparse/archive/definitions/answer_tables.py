@@ -18,7 +18,7 @@ from agendaparse.archive.definitions.columns import (
     define_table,
 )
 
-_SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if something may be missing from the row's files."))
+_SOURCE: Final = (FILE, URL, ("needs_review", BOOLEAN, "True if parsing the row's files gave a warning."))
 _WARD: Final = ("ward", TEXT, "Their ward or division, as a membership list last printed it by then.")
 _PERSON: Final = (("name", TEXT, "The member's fullest spelling."), PERSON_ID)
 _OUTCOME: Final = (

@@ -129,7 +129,7 @@ URL: Final = ("url", TEXT, "Where that file is published, if known.")
 PAPER_NEEDS_REVIEW: Final = (
     "paper_needs_review",
     BOOLEAN,
-    "True if something may be missing from its own paper; null if not known.",
+    "True if parsing its own paper gave a warning; null if not known.",
 )
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")

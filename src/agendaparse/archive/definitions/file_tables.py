@@ -50,7 +50,7 @@ FILES = define_table(
         (
             "needs_review",
             BOOLEAN,
-            "True if something may be missing. Null if the file was not parsed, or by a version before 0.2.",
+            "True if parsing it gave a warning; null if it was not parsed or not assessed.",
         ),
         ("review_reasons", TEXTS, "The codes of the diagnostics that call for review, most serious first."),
         ("coverage", DECIMAL, "Share of the printed words that typed records hold, from 0 to 1. It is not accuracy."),

@@ -48,7 +48,7 @@ MEETING_TABLES: Final = (
         key=("id", TEXT, "Primary key: the `meeting_key`; without one, and in `all_meetings`, the record's path."),
         added=[
             ("attendance_read", BOOLEAN, "True if somebody was read as present; null if it has no minutes."),
-            ("needs_review", BOOLEAN, "True if something may be missing from its minutes; null if it has none."),
+            ("needs_review", BOOLEAN, "True if parsing its minutes gave a warning; null if it has none."),
             NOT_HELD,
             ("moved_to", DATE, "The new date of a meeting that was moved, if that is known."),
         ],
