@@ -93,6 +93,18 @@ def committee_name(committee: str | None, council: str | None) -> str | None:
     return council if is_whole_council(own) and not is_lower_tier else own
 
 
+@lru_cache(maxsize=4096)
+def essential_name(committee: str, council: str) -> str:
+    """Return a normalised name without what papers may leave out: the council's place and kind, and "Annual".
+
+    In Elm Parish Council, "Elm Annual Parish Assembly" and "Parish Assembly" both give "assembly".
+    """
+    place = normalise_name(_KIND_OF_COUNCIL.sub("", council))
+    optional = {"annual", *normalise_name(council).removeprefix(place).split()}
+    words = f" {normalise_name(committee)} ".replace(f" {place} ", " ").split()
+    return " ".join(word for word in words if word not in optional)
+
+
 def is_variant(name: str, council: str) -> bool:
     """Whether a name is a council's with other capitals or punctuation, or without its kind: "Ambry Council".
 

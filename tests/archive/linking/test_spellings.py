@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.archive.names import canonical_name, committee_name
+from agendaparse.archive.names import canonical_name, committee_name, essential_name
 from agendaparse.matching.titles import same_body
 from tests.archive.papers import archive_of, minutes
 from tests.archive.small import ELMBURY
@@ -66,3 +66,39 @@ def test_the_kind_of_a_body_has_one_spelling():
 )
 def test_sister_committees_stay_apart(first, second, expected):
     assert same_body(first, second) == same_body(second, first) == expected
+
+
+PARISH = "Elmbury Parish Council"
+
+
+def agenda(council, body):
+    return f"# {council}\n\n# {body}\n\n4 June 2030 at 7.00 pm\n\n# Agenda\n\n1. Apologies\n2. Urgent Business\n"
+
+
+@pytest.mark.sweep(every=6)
+@pytest.mark.parametrize("folder", ["agendas", "minutes"])
+@pytest.mark.parametrize(
+    ("council", "announced", "minuted"),
+    [
+        (PARISH, "Annual Parish Assembly", "Elmbury Annual Parish Assembly"),
+        (PARISH, "Elmbury Annual Parish Assembly", "Parish Assembly"),
+        (ELMBURY, "Health Board", "Elmbury Health Board"),
+    ],
+)
+def test_a_meeting_is_counted_once_under_two_forms_of_its_name(tmp_path, folder, council, announced, minuted):
+    archive_of(tmp_path, {"agendas/a.md": agenda(council, announced)})
+    text = minutes(council=council, body=minuted)
+    for paper in {f"{folder}/draft.md": text}, {f"{folder}/signed.md": f"{text}Signed"}:
+        archive = archive_of(tmp_path, paper)
+        (meeting,) = archive.tables.meetings.rows()
+        for table in "files", "items", "agenda_items", "minutes":
+            assert {row["meeting"] for row in archive.tables[table].rows()} == {meeting["id"]}
+        assert len(archive.tables["items"]) == 2
+        for name in announced, minuted:
+            found = archive.meeting(council, name, "2030-06-04")
+            assert {paper.kind for paper in found.documents} == {"agenda", "minutes"}
+
+
+def test_only_the_whole_name_of_the_place_may_be_left_out():
+    council = "North East Elm District Council"
+    assert essential_name("North Area Committee", council) != essential_name("East Area Committee", council)

@@ -71,7 +71,7 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
         file.for_old_date = schedule.is_old_date(meeting, _main_meeting(file).date)
         groups[meeting][file] = Member(file, True, certain, subfolder)
         for index, named in file.minutes.items():
-            minuted = schedule.second_meetings.get(named.row) or folders[file.folder].meetings[named.row]
+            minuted = schedule.reassigned.get(named.row) or folders[file.folder].meetings[named.row]
             if not file.is_duplicate or minuted == meeting:
                 groups[minuted].setdefault(file, Member(file)).minutes += (index,)
     return {meeting: list(members.values()) for meeting, members in groups.items()}, schedule

@@ -14,7 +14,7 @@ from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.linking.files import Meeting, NamedMeeting, StoredFile
 from agendaparse.archive.linking.listings import Listings
-from agendaparse.archive.names import ID_HASH_CHARS, SITTING, key_of_day, meeting_key
+from agendaparse.archive.names import ID_HASH_CHARS, SITTING, essential_name, key_of_day, meeting_key
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.rows import with_column
@@ -40,20 +40,22 @@ class Schedule:
 
     Attributes:
         meetings: The meeting of each agenda and set of minutes, by its row in `all_meetings`.
-        second_meetings: Those of them that are not the committee's first of the day.
+        reassigned: Those of them that are a committee's later meeting of the day, or have another form of its name.
         not_held: The meetings that were cancelled or moved, by id.
         successors: Id of a moved meeting → the meeting that took its place, if the archive has that.
     """
 
     def __init__(self, files: Sequence[StoredFile], meetings: Mapping[str, Meeting], catalogue: Catalogue) -> None:
-        """Split the meetings of a day. `meetings` has those that documents name, by their rows in `all_meetings`."""
-        self._catalogue, self.meetings = catalogue, dict(meetings)
+        """Join and split the meetings of a day. `meetings` has what documents name, by row of `all_meetings`."""
+        self._catalogue = catalogue
+        self._joined = _under_other_names(files)
+        self.meetings = {row: self._joined.get(meeting.id, meeting) for row, meeting in meetings.items()}
         self.not_held: dict[str, NotHeld] = {}
         self.successors: dict[str, Meeting] = {}
         self._documents = {named.row: (file, named) for file in files if not file.is_duplicate for named in file.named}
         self._sittings: dict[Meeting, dict[Meeting, list[Outline]]] = {}
         self._split_days()
-        self.second_meetings = {row: meeting for row, meeting in self.meetings.items() if meeting != meetings[row]}
+        self.reassigned = {row: meeting for row, meeting in self.meetings.items() if meeting != meetings[row]}
         self._in_folder: dict[str, set[Meeting]] = defaultdict(set)
         for file in files if self._sittings else ():
             self._in_folder[file.folder].update(self.meetings[named.row] for named in file.named)
@@ -61,6 +63,7 @@ class Schedule:
         self._of_file: dict[tuple[str, str], str] = {}
         self._unusual = {key_of_day(key) for file in files for key in file.unusual_keys}
         self._unusual.update(day.id for day in self._sittings)
+        self._unusual.update(self._joined)
 
     def _split_days(self) -> None:
         dated = ((self.meetings[row], named) for row, (_, named) in self._documents.items())
@@ -101,6 +104,7 @@ class Schedule:
 
         Call this for all reports before any appendix.
         """
+        day = self._joined.get(day.id, day)
         if not (sittings := self._sittings.get(day)):
             return day
         titles = [file.name.rpartition(".")[0], *(row["title"] for row in file.reports)]
@@ -213,16 +217,33 @@ class Schedule:
         for record, row in zip(records, rows, strict=True):
             day = meeting_key(row["council"], row["committee"], row["meeting_date"])
             if day in self._unusual and row["pack"]:
+                is_of_meeting = key_of_day(row.get("record") or "") == day
+                if day in self._joined:
+                    day = self._joined[day].id
                 own = self.meetings.get(record)
                 key = own.id if own and key_of_day(own.id) == day else None
                 key = key or self._of_file.get((row["pack"][:ID_HASH_CHARS], day), day)
-                row["record"] = key if key_of_day(row.get("record") or "") == day else row.get("record")
+                row["record"] = key if is_of_meeting else row.get("record")
                 row["meeting_key"], row["meeting"] = key, None if key in self.not_held else key
                 row["not_held"], row["moved_to"] = self.not_held.get(key, (None, None))
         for name in columns:
             values = pa.array([row[name] for row in rows], table.schema.field(name).type)
             table = with_column(table, name, pa.chunked_array([values]))
         return table
+
+
+def _under_other_names(files: Sequence[StoredFile]) -> dict[str, Meeting]:
+    """Key of a meeting → the same meeting, where other papers of that day give its body a shorter name."""
+    forms: dict[tuple[object, ...], set[Meeting]] = defaultdict(set)
+    for meeting in {named.in_council(file.council) for file in files for named in (*file.named, file.written_for)}:
+        council, committee, date = meeting.name
+        if council and committee and date and (name := essential_name(committee, council)):
+            forms[council, name, date].add(meeting)
+    joined: dict[str, Meeting] = {}
+    for same in forms.values():
+        shortest, *others = sorted(same, key=lambda meeting: (len(meeting.id), meeting.id))
+        joined |= {other.id: shortest for other in others}
+    return joined
 
 
 def _may_be_several(documents: Sequence[NamedMeeting]) -> bool:

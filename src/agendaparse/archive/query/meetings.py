@@ -99,6 +99,7 @@ def find_meeting(
         raise UsageError(
             f"{len(keys)} meetings match: {'; '.join(shown)}.", remedy="Give more of the names, or the date."
         )
+    rows = candidates.where(meeting_key=keys[0]).rows()  # some may have another form of the name
     rows.sort(key=_order)
     first, files = rows[0], cited_files(tables.catalogue, [row["pack"] for row in rows])
     return ArchivedMeeting(
