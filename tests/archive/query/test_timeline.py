@@ -8,6 +8,7 @@ import pytest
 import agendaparse
 from tests.archive.linking.test_ids import linked
 from tests.archive.papers import archive_of, minutes
+from tests.archive.small import ELMBURY
 from tests.cli.commands import run
 from tests.conftest import ROOT
 
@@ -142,3 +143,49 @@ def test_a_vote_belongs_to_its_part_of_the_item(parts):
 
 def test_a_decision_on_the_title_is_not_about_what_is_mentioned_in_passing(parts):
     assert [one.kind for one in parts.timeline("well").events] == ["item", "mention"]
+
+
+@pytest.fixture(scope="module")
+def topics(tmp_path_factory):
+    def divided(subject):
+        return f"(a) {subject} – {AGREED}\n\n(b) Office – {OTHER}"
+
+    papers = {
+        "agenda.md": f"# {ELMBURY}\n\n# Cabinet\n\n7 May 2030 at 7 pm\n\n# Agenda\n\n1. Apologies\n"
+        "2. Ferry Road – To discuss flooding\n3. Mill Green – To discuss moles\n",
+        "may.md": minutes(("Ferry Road", "Two people wrote."), ("Mill Green", divided("Moles")), date="7 May 2030"),
+        "june.md": minutes(
+            ("Ferry Road", divided("Flooding")),
+            ("Drains and Office", divided("Drains")),
+            ("Pavilion", divided("Pavilion Roof")),
+        ),
+        "july.md": minutes(("Ferry Road", OTHER), date="2 July 2030"),
+        "august.md": minutes(date="6 August 2030").partition("##")[0]
+        + "1. Apologies – None.\n\n2. Slipway Repairs – The engineer found two cracked piles.\n\n3. Letters – None.",
+    }
+    with archive_of(tmp_path_factory.mktemp("topics"), papers) as opened:
+        yield opened
+
+
+def texts(timeline, kind):
+    return [event.text for event in timeline.events if event.kind == kind]
+
+
+@pytest.mark.sweep(every=2)
+@pytest.mark.parametrize(
+    ("words", "decisions"),
+    [("flooding", [AGREED]), ("moles", [AGREED]), ("drains", [AGREED]), ("pavilion", [AGREED, OTHER])],
+)
+def test_a_decision_on_a_neighbouring_subject_is_left_out(topics, words, decisions):
+    assert [text[-15:] for text in texts(topics.timeline(words), "decision")] == [text[-15:] for text in decisions]
+
+
+def test_a_minute_that_decides_nothing_shows_its_text(topics):
+    (hit,) = topics.search("slipway")
+    for subject in "slipway", hit:
+        assert texts(topics.timeline(subject), "mention") == ["The engineer found two cracked piles."]
+    assert texts(topics.timeline("flooding"), "mention")[0] == "Two people wrote."
+
+
+def test_a_mention_cites_its_lines(topics):
+    assert [event.citation.lines for event in topics.timeline("engineer").events] == [(9, 9), (9, 9)]

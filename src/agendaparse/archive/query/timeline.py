@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import islice
+from textwrap import shorten
 from typing import TYPE_CHECKING, NamedTuple
 
 import pyarrow.compute as pc
@@ -16,17 +17,16 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.decisions import DECISION_SOURCES, combine_decisions, is_business, recorded_decisions
 from agendaparse.archive.query.interests import combine_interests, describe_interest
-from agendaparse.archive.query.parts import Position, read_parts
 from agendaparse.archive.query.results import ArchiveResult
-from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search import Hit, SearchResults
+from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
+from agendaparse.archive.query.subjects import add_contexts, shares_topic
 from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
-from agendaparse.grammar.sentences import sentences
-from agendaparse.grammar.tables.payments import money_in
-from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, share_in, terms_of, words_only
+from agendaparse.matching.titles import share_in, terms_of
 from agendaparse.models import Recommendation
 from agendaparse.utils.extras import import_pandas
 from agendaparse.utils.grouping import group_pairs
@@ -37,9 +37,6 @@ if TYPE_CHECKING:
 
 
 MAX_MENTIONS = 3  # of one item
-MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
-MAX_LEAD_AMOUNTS = 4  # in one of them; with more it is a list of payments
-MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headings that were not found
 MIN_MENTION_CHARS = 80
 MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
 
@@ -56,7 +53,8 @@ class TimelineEvent(ArchiveResult):
         committee: Body that met, or that member or officer.
         item_id: The item at that meeting; for a decision between meetings, its `id` in `decisions`.
         kind: `item` (its title), `report`, `recommendation`, `interest` (one that was declared in it), `vote` (a motion
-            that was put), `decision`, or `mention` (the text around the words that were searched for).
+            that was put), `decision`, or `mention` (the text around the words that were searched for, or the start of
+            a minute that decides nothing).
         text: The title, or the wording as printed; None for a motion that is printed only by reference.
         outcome: For a vote, the kind of motion, its outcome and the counts. For a decision, its kind. For an item,
             `cancelled` or `moved` if its meeting was not held. For an interest, its kind and `withdrew` or `stayed`.
@@ -195,18 +193,26 @@ def check_linked(tables: Tables) -> None:
 
 def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequence[Hit]], query: Query) -> Timeline:
     items = _in_order_taken(tables, items)
-    records = _records_of(tables, [key for item in items for key in (item["id"], item["taken_with"]) if key])
+    records = _records_of(tables, [key for item in items for key in (item["id"], item["taken_with"]) if key], query)
     subjects = {_subject(item) for item in items if _is_named(item, query)}
-    titled = {_subject(item) for item in items if _is_titled(item, query)}
+    titles = group_pairs((_subject(item), title) for item in items for title in _titles_with(item, query))
     steps = []
     deciding = set()
     for item in items:
         heading, *rest = _steps(item, records)
-        if _subject(item) not in titled:
+        is_on_subject = _is_on_subject(item, titles[_subject(item)], query)
+        if is_on_subject:
+            rest = [step for step in rest if not step.row.get("other_subject")]
+        else:
             rest = _steps_about(query, item, rest, all_papers=_subject(item) in subjects or not subjects)
         if any(step.kind == "decision" for step in rest):
             deciding.add(item["id"])
         mentions = _mentions(item, (heading, *rest), hits.get(item["id"], ()), query)
+        if is_on_subject and not any(step.kind in ("vote", "decision") for step in rest):
+            minutes = records["minutes", item["taken_with"] or item["id"]]
+            if minuted := _minuted_text(minutes, hits.get(item["id"], ()), query):
+                mentions = []
+                rest.append(minuted)
         steps += [(item, step) for step in (heading, *mentions, *rest)]
     files = cited_files(tables.catalogue, {step.row["pack"] for _, step in steps})
     events = tuple(
@@ -243,11 +249,19 @@ def _subject(item: Row) -> str:
 
 
 def _is_named(item: Row, query: Query) -> bool:
-    return _is_titled(item, query) or query.is_in(item["reference"])
+    return bool(_titles_with(item, query)) or query.is_in(item["reference"])
 
 
-def _is_titled(item: Row, query: Query) -> bool:
-    return any(map(query.is_in, (item["title"], *(item["other_titles"] or ()))))
+def _titles_with(item: Row, query: Query) -> list[str]:
+    return [title or "" for title in (item["title"], *(item["other_titles"] or ())) if query.is_in(title)]
+
+
+def _is_on_subject(item: Row, titles: Sequence[str], query: Query) -> bool:
+    """Whether a whole item is about some words, given the titles in its matter that have them.
+
+    What one agenda lists under a topic such as a street need not be what other meetings discuss under it.
+    """
+    return bool(_titles_with(item, query)) or any(not shares_topic(item["title"], title) for title in titles)
 
 
 def _steps_about(query: Query, item: Row, steps: Sequence[_Step], *, all_papers: bool) -> list[_Step]:
@@ -267,20 +281,6 @@ def _steps_about(query: Query, item: Row, steps: Sequence[_Step], *, all_papers:
     return list(filter(is_about, steps))
 
 
-def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
-    """The texts that say what a motion or decision is about: its headings, and the sentences that lead up to it."""
-    *outer, part = position.part.path
-    headings = (one.opening if one.application else one.heading for one in outer)
-    lead = [text for _, text in sentences(position.lead) if len(money_in(text)) <= MAX_LEAD_AMOUNTS][
-        -MAX_LEAD_SENTENCES:
-    ]
-    subject = words_only(terms_of(minute["title"])) - ROUTINE_WORDS - STAGE_WORDS - terms_of(minute["council"])
-    if not part.opening and subject & terms_of(record["text"]):
-        lead = []  # it is about the title, and anything else was mentioned in passing
-    is_near = part.application or len(position.before) <= MAX_PART_CHARS
-    return minute["title"] or "", *headings, part.opening if is_near else "", *lead
-
-
 def _mentions(item: Row, steps: Sequence[_Step], hits: Sequence[Hit], query: Query) -> list[_Step]:
     """The best hits of an item, unless its title and its steps already show why it is listed."""
     is_named = _is_named(item, query)
@@ -289,7 +289,24 @@ def _mentions(item: Row, steps: Sequence[_Step], hits: Sequence[Hit], query: Que
     count = 1 if is_named else MAX_MENTIONS
     best = list(islice(_new_texts(hits, steps, query), count))
     best.sort(key=lambda hit: (hit.citation.pack, hit.citation.page or 0))
-    return [_Step("mention", asdict(hit.citation), hit.snippet.removeprefix(f"{item['title']}: ")) for hit in best]
+    return [_mention(hit, item["title"]) for hit in best]
+
+
+def _mention(hit: Hit, title: str | None) -> _Step:
+    first_line, last_line = hit.citation.lines or (None, None)
+    evidence = asdict(hit.citation) | {"first_line": first_line, "last_line": last_line}
+    return _Step("mention", evidence, hit.snippet.removeprefix(f"{title}: "))
+
+
+def _minuted_text(minutes: Sequence[Row], hits: Sequence[Hit], query: Query) -> _Step | None:
+    """The start of an item's minute or, if that has the words only in its text, the passage with them."""
+    minute = next((row for row in minutes if row["text"]), None)
+    if minute is None:
+        return None
+    passage = next((hit for hit in hits if hit.record == minute["id"]), None)
+    if passage and not query.is_in(minute["title"]):
+        return _mention(passage, minute["title"])
+    return _Step("mention", minute, shorten(minute["text"], SNIPPET_CHARS, placeholder=" …"))
 
 
 def _new_texts(hits: Sequence[Hit], steps: Sequence[_Step], query: Query) -> Iterator[Hit]:
@@ -302,7 +319,7 @@ def _new_texts(hits: Sequence[Hit], steps: Sequence[_Step], query: Query) -> Ite
             yield hit
 
 
-def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], list[Row]]:
+def _records_of(tables: Tables, items: Sequence[str], query: Query) -> dict[tuple[str, str], list[Row]]:
     """The rows of some items, by table and `item_id`."""
     wanted = is_in("item_id", items)
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
@@ -313,29 +330,8 @@ def _records_of(tables: Tables, items: Sequence[str]) -> dict[tuple[str, str], l
     rows["interests"] = combine_interests(declarations, tables, files).to_pylist() if declarations else []
     votes = {row["motion"]: row for row in rows["votes"]}
     rows["motions"] = [row | {"vote": votes.get(row["id"])} for row in rows["motions"]]
-    _add_contexts(tables, rows)
+    add_contexts(tables, rows, query)
     return group_pairs(((name, row["item_id"]), row) for name, found in rows.items() for row in found)
-
-
-def _add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]]) -> None:
-    """Give each motion and decision its `context`. A vote and an interest also have that of their decision."""
-    by_minute = grouped((*rows["motions"], *rows["decisions"]), "minute")
-    minutes = [row for row in rows["minutes"] if row["id"] in by_minute]
-    parts = read_parts(tables, minutes, rows["motions"], rows["decisions"])
-    for minute in minutes:
-        for row in by_minute[minute["id"]]:
-            row["context"] = _context(row, minute, parts[minute["id"]].position(row))
-    motions = {row["id"]: row for row in rows["motions"]}
-    for decision in rows["decisions"]:
-        if motion := motions.get(decision["motion"]):
-            if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
-                decision["context"] += (motion["text"] or "", *motion["context"])
-            motion["context"] += (decision["text"] or "", *(() if motion["text"] else decision["context"]))
-    contexts = {
-        (row["minute"], row["text"]): (row["text"], *row["context"]) for row in rows["decisions"] if row["text"]
-    }
-    for row in rows["interests"]:
-        row["context"] = (row["title"] or "", *contexts.get((row["minute"], row["decision"]), ()))
 
 
 def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[_Step]:

@@ -69,6 +69,8 @@ def _add_passage(owner: RowNode, passage: Passage, path: str, indexed: _Indexed,
             for part, (text, where, row_lines) in enumerate(_table_pages(block, indexed_rows)):
                 owner.add_text("table", text, f"{path}/{number}/{part}", where=where, title=title, row_lines=row_lines)
         elif text := indexed.rest_of(block.text):
+            if kind == "minute" and text != block.text and _spaced_words(text) == _spaced_words(owner.title or ""):
+                continue  # a title that runs into its text, which is indexed under it
             label = block.label if block.label and WORD.search(block.label) else None
             owner.add_text(kind, text, f"{path}/{number}", where=block.where, title=title, number=label)
 

@@ -1,0 +1,82 @@
+"""What each motion, decision and interest of a minute is about, so that a timeline can keep to one subject."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+
+from agendaparse.archive.query.parts import MinuteParts, Part, Position, read_parts
+from agendaparse.archive.query.rows import Row, grouped
+from agendaparse.archive.query.search.terms import Query
+from agendaparse.archive.query.tables import Tables
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.tables.payments import money_in
+from agendaparse.matching.titles import ROUTINE_WORDS, STAGE_WORDS, terms_of, words_only
+
+MAX_LEAD_SENTENCES = 3  # before a decision, that may name its subject
+MAX_LEAD_AMOUNTS = 4  # in one of them; with more it is a list of payments
+MAX_PART_CHARS = 2000  # from its opening to a decision; a longer part has headings that were not found
+
+_AFTER_TOPIC = regex.compile(r" [-–—] |[:.] | \(")
+
+
+def add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]], query: Query) -> None:
+    """Give each motion and decision its `context`. A vote and an interest also have that of their decision.
+
+    `other_subject` marks those that are in a part of the minute beside the one that the query is about.
+    """
+    by_minute = grouped((*rows["motions"], *rows["decisions"]), "minute")
+    minutes = [row for row in rows["minutes"] if row["id"] in by_minute]
+    parts = read_parts(tables, minutes, rows["motions"], rows["decisions"])
+    for minute in minutes:
+        for row in by_minute[minute["id"]]:
+            position = parts[minute["id"]].position(row)
+            row["context"] = _context(row, minute, position)
+            is_elsewhere = _is_other_subject(position.part, parts[minute["id"]], minute["title"], query)
+            row["other_subject"] = is_elsewhere and not query.is_in(f"{position.lead} {row['text'] or ''}")
+    motions = {row["id"]: row for row in rows["motions"]}
+    for decision in rows["decisions"]:
+        if motion := motions.get(decision["motion"]):
+            if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
+                decision["context"] += (motion["text"] or "", *motion["context"])
+            motion["context"] += (decision["text"] or "", *(() if motion["text"] else decision["context"]))
+    decisions = {(row["minute"], row["text"]): row for row in rows["decisions"] if row["text"]}
+    for row in rows["interests"]:
+        row["context"] = (row["title"] or "",)
+        if decided := decisions.get((row["minute"], row["decision"])):
+            row["context"] += (decided["text"], *decided["context"])
+            row["other_subject"] = decided["other_subject"]
+
+
+def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
+    """The texts that say what a motion or decision is about: its headings, and the sentences that lead up to it."""
+    *outer, part = position.part.path
+    headings = (one.opening if one.application else one.heading for one in outer)
+    lead = [text for _, text in sentences(position.lead) if len(money_in(text)) <= MAX_LEAD_AMOUNTS][
+        -MAX_LEAD_SENTENCES:
+    ]
+    subject = words_only(terms_of(minute["title"])) - ROUTINE_WORDS - STAGE_WORDS - terms_of(minute["council"])
+    if not part.opening and subject & terms_of(record["text"]):
+        lead = []  # it is about the title, and anything else was mentioned in passing
+    is_near = part.application or len(position.before) <= MAX_PART_CHARS
+    return minute["title"] or "", *headings, part.opening if is_near else "", *lead
+
+
+def _is_other_subject(part: Part, parts: MinuteParts, title: str | None, query: Query) -> bool:
+    """Whether a part has a subject of its own, while another part of the minute opens with some words.
+
+    If the title has the words, every part is about them, unless the title also lists that part: "Drains and Benches".
+    """
+    with_words = [one for one in parts.parts if query.is_in(one.opening)]
+    if not part.opening or not with_words or any(one in with_words for one in part.path):
+        return False
+    if not query.is_in(title):
+        return True
+    heading = terms_of(part.path[0].heading)
+    return bool(heading) and heading < terms_of(title)
+
+
+def shares_topic(title: str | None, fuller_title: str) -> bool:
+    """Whether two titles start with one topic: "Mill Lane" and "Mill Lane – to discuss drains"."""
+    topic, *detail = _AFTER_TOPIC.split(fuller_title, maxsplit=1)
+    return bool(detail) and terms_of(topic) == terms_of(_AFTER_TOPIC.split(title or "", maxsplit=1)[0])
