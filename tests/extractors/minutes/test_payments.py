@@ -402,3 +402,42 @@ def test_a_payment_has_the_title_of_its_own_part_of_a_table():
     rows = ("Payments In|", "Grant|£90.00", "Payments Out|", "Oak Ltd, six posts in total|£12.50")
     cells = rows_of(parsed(table(*rows)))["table_cells"]
     assert [cell["table_title"] for cell in cells if cell["is_payment"]] == ["Payments Out"]
+
+
+@pytest.mark.parametrize(
+    ("lead_in", "paid"),
+    [
+        ("Fuel bills were higher. The year closed with reserves of £950, consisting of:", []),
+        ("All invoices were paid. Reserves total £950 and are split as follows:", []),
+        ("Fuel bills were higher. The funds held are:", []),
+        ("After these payments, the reserves consist of:", []),
+        ("The following payments were made from reserves held for the hall:", [125, 825]),
+        ("Reserves stood at £4,000. The following payments were approved:", [125, 825]),
+        ("The bills were approved. They were as follows:", [125, 825]),
+    ],
+)
+def test_reserves_are_not_payments(lead_in, paid):
+    assert payments(parsed(f"{lead_in}\nHall roof £125.00\nPlay area £825.00")) == paid
+    assert payments(parsed(f"{lead_in}\n" + table("Item|Amount", "Hall roof|£125.00", "Play area|£825.00"))) == paid
+
+
+@pytest.mark.parametrize(
+    ("above", "header", "paid"),
+    [
+        ("The following payments were approved:", "Item|Code|Actual", [120, 45.5]),
+        ("Cheques signed:", "Item|Code|Actual (£)", [120, 45.5]),
+        ("Payments", "Item|Budget|Actual", []),
+        ("Expenditure", "Item|Code|Actual", []),
+        ("None.\n## 3. Budget\n**Payments**", "Payee|Code|Amount", [120, 45.5]),
+        ("None.\n## 3. Budget Monitoring\nExpenditure", "Item|Cheque|Amount", [120, 45.5]),
+        ("None.\n## 3. Budget\n**Payments**", "Item|Code|Amount", []),
+    ],
+)
+def test_a_word_about_budgets_does_not_outrank_the_signs_of_payment(above, header, paid):
+    assert payments(parsed(f"{above}\n" + table(header, "Mowing|410|£120.00", "Hall|425|£45.50"))) == paid
+
+
+def test_the_view_has_the_payee_last():
+    pack = parsed("Payments\n" + table("Amount|Purpose|Payee", "£840.00|Gate|Ash Fencing", "£6.00|Bank charge|"))
+    frame = pack.to_frame("payments", tidy=True)
+    assert (frame.columns[-1], list(frame.payee.fillna(""))) == ("payee", ["Ash Fencing", ""])

@@ -10,6 +10,7 @@ from agendaparse.archive.definitions.columns import (
     INTEGER,
     ITEM_ID,
     MATTER_ID,
+    MORE_EVIDENCE,
     PAPER_NEEDS_REVIEW,
     PERSON_ID,
     TEXT,
@@ -110,7 +111,12 @@ PAYMENTS: Final = define_record_table(
         ITEM_ID,
     ],
     label="row_text",
-    added=[*_SOURCE, PAPER_NEEDS_REVIEW],
+    added=[
+        *_SOURCE,
+        PAPER_NEEDS_REVIEW,
+        *MORE_EVIDENCE,
+        ("payee", TEXT, "Who was paid, as printed; null if the row does not set the name apart."),
+    ],
 )
 
 ANSWER_TABLES: Final = (MEMBER_VOTES, ATTENDANCE_RATES, RECOMMENDATION_OUTCOMES, PLAN_OUTCOMES, PAYMENTS)

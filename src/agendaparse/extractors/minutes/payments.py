@@ -441,8 +441,8 @@ class _Reader:
     @property
     def _yields_to_payees(self) -> bool:
         """Whether a header with a column of payees changes the subject to payments."""
-        is_open = subject_of(self._heading) not in (None, "payments") and may_head_payees(self._heading)
-        return self._subject in (None, "balances") or is_open
+        is_open = self._subject != "payments" and subject_of(self._heading) and may_head_payees(self._heading)
+        return self._subject in (None, "balances") or bool(is_open)
 
     def _read_header(self, line: _Line) -> None:
         if self._yields_to_payees:

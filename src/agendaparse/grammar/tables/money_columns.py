@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.payments import (
     has_money,
     introduces_list,
     is_balance_label,
+    is_expenditure_heading,
     is_receipt_label,
     is_total_label,
     is_unpaid_label,
@@ -94,6 +95,7 @@ _BUDGET_HEADER = regex.compile(
                  | revised | out-?turn | projected | variance | actual (?!\ cost) | to\ date | ytd | q1
                  | (?: last | previous | this | next ) \ year )s?\b"""
 )
+_ACTUAL_HEADER = regex.compile(r"(?i)actuals?(?: (?:amount|paid|spend))?[ £()]*")
 _TRANSACTION_HEADER = regex.compile(rf"(?i)(?:date|amount(?! spent)|paid|payment|vat|to$)\b|{_FIRM_HEADER.pattern}")
 _FINANCIAL_YEAR = regex.compile(r"(?<![\d/-])(?:20)?\d\d[/–-](?:20)?\d\d(?![\d/-])")
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
@@ -296,7 +298,8 @@ def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Se
         return "payments"
     if _compares_amounts(headers, (*captions, *context[:1])):
         return "other"
-    if own := next(filter(None, (subject_under(one, *context) for one in captions)), None):
+    above = () if names_payees(headers) else context  # a budget has no payees
+    if own := next(filter(None, (subject_under(one, *above) for one in captions)), None):
         return own
     around = next(filter(subject_of, context), None)
     return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
@@ -383,6 +386,8 @@ class _MoneyColumns:
         if any(_TRANSACTION_HEADER.match(header) and not self._heads_budget(header) for header in headers):
             return False
         headers = [header for header, numbers in zip(headers, self._numbers, strict=False) if numbers]
+        if self.subject == "payments" and not any(map(is_expenditure_heading, self._captions)):
+            headers = [header for header in headers if not _ACTUAL_HEADER.fullmatch(header)]  # alone, it is no plan
         return _compares_amounts(headers) or any(map(self._heads_budget, headers))
 
     def _heads_budget(self, header: str) -> bool:

@@ -47,6 +47,9 @@ _SUBJECT = regex.compile(
                | (?: (?: payments | invoices ) \s+ (?: were \s+ )? (?: deferred | refused | rejected | held )
                    | ^(?: deferred | refused | rejected ) \s+ (?: payments | invoices ) ) {_STILL}
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
+    | (?P<holdings> (?<! \b(?: from | out\ of | against | to | and ) \  (?: \w+\  ){{0,2}} | &\  )
+                    (?: reserves? | funds | balances? ) (?: \ of\ £[\d,.]++ )? ,? (?: \ (?: now | is | are | were ) )*
+                    \  (?: consist\w* | compris\w+ | made\ up | stands? | stood | held | as\ follows ) )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
                   | (?: schedule | list | items | following ) \s+ (?: of\s+ )?
@@ -62,7 +65,8 @@ _SUBJECT = regex.compile(
 )
 _SUBJECT_STEMS = (  # each match has one, and most paragraphs none
     "pay paid cheque money monies recei incom deposit credit derbyn budget quot tender estimate unpres unclear hold "
-    "withheld approved invoice balance reconcil reserves bills debit disburse spend expen accounts outgoing tali talu"
+    "withheld approved invoice balance reconcil reserve bills debit disburse spend expen accounts outgoing tali talu "
+    "funds"
 ).split()
 _OTHER_PAYER = regex.compile(
     r"""(?ix) \b(?: in\ lieu\b (?! .{0,30} \b(?: meeting | holiday | leave | notice ) )
@@ -251,18 +255,27 @@ def subject_of(text: str | None) -> Subject | None:
         return "other"
     if "other" in found or {"payments", "receipts"} <= set(found):
         return "other"
-    return cast("Subject", next((one for one in found if one != "received"), "receipts" if found else None))
+    subject = next((one for one in found if one != "received"), "receipts" if found else None)
+    ends_with_holdings = found[-1:] == ["holdings"]  # "After these payments, the reserves consist of:"
+    if subject == "holdings" or (ends_with_holdings and not following):
+        return "balances"
+    return cast("Subject | None", subject)
 
 
 def subject_under(heading: str | None, *above: str | None) -> Subject | None:
     """The subject of a heading under some others. In a budget, "Expenditure" is planned and not paid."""
-    is_expenditure = _EXPENDITURE.fullmatch(heading or "")
+    is_expenditure = is_expenditure_heading(heading)
     if is_expenditure and any(_BUDGET.search(text) for text in above if text):
         return "other"
     is_spending = is_expenditure or _PAYMENTS.fullmatch(heading or "")
     if is_spending and any(_BUDGET_ALONE.fullmatch(text) for text in above if text):
         return "other"
     return subject_of(heading)
+
+
+def is_expenditure_heading(text: str | None) -> bool:
+    """Whether a text is only a word such as "Expenditure", which also heads a part of a budget or of accounts."""
+    return _EXPENDITURE.fullmatch(text or "") is not None
 
 
 def sentence_on_money(text: str) -> str:
@@ -297,6 +310,11 @@ def reference_to_list_above(text: str) -> str:
 def says_how_paid(row: str) -> bool:
     """Whether a row has the number of a cheque, or a mark such as "BACS" or "DD"."""
     return _METHOD.search(row) is not None
+
+
+def names_purpose(text: str) -> bool:
+    """Whether a text says what a payment is for: "Hall hire", "Donation"."""
+    return any(pattern.search(text) for pattern in (_PURPOSE, _MAY_BE_INCOME, _PAYMENT_OR_INVOICE))
 
 
 def is_about_finance(heading: str) -> bool:
@@ -486,6 +504,8 @@ def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
     for pattern in (_HEADING_END,) if in_list else (_HEADING_END, _BREAK):
         if end := pattern.search(line, 0, first.start()):
             heading, rest = line[: end.start()], line[end.end() :].strip()
+            if pattern is _BREAK and introduces_list(rest) and subject_of(rest) and has_finite_verb(heading):
+                break  # a remark, followed by a lead-in that has an amount of its own
             if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):
                 return line[: end.end()].strip(), rest
     receipts = _STARTS_RECEIPTS.match(line)

@@ -1,0 +1,103 @@
+"""Who was paid, according to the cells of a list of payments."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.names.titles import COMMON_HONORIFIC
+from agendaparse.grammar.tables.payments import names_purpose
+
+MIN_CERTAIN_NAMES = 2  # that show a column without a header to be that of the payees
+MAX_NAME_CHARS = 80
+
+_PAYEE_HEADERS = (  # best first
+    regex.compile(
+        r"""(?ix) (?: name\ of\  )?
+        (?: \W{0,3} (?: payee | supplier | creditor | recipient | beneficiary | vendor | talai ) s? ){1,2}
+            (?: \ name )? \W*
+        | (?: paid | pay | payable | payments? | cheque | made\ payable ) \ to \W*
+        | to\ whom (?: \ paid | \ payable )? \W*"""
+    ),
+    regex.compile(r"(?i)(?:(?:company|contractor|firm|organisation)(?: name)?|name|to|who|invoice from)\W*"),
+)
+_DETAILS_HEADER = regex.compile(
+    r"(?i)(?:(?:payee|supplier)(?! ref| no| code)|details?|description|item|particulars|payments?)\b"
+)
+_DITTO = regex.compile(r"(?i)\W*(?:ditto|as above|n/a)?\W*")
+_REFERENCE = regex.compile(  # before the words of a row, in their cell or in its own
+    rf"""(?x) ^(?: (?: \(? \w{{1,4}} \) | \w (?:-\w)? $                         # "ii)", "C"
+                    | \d\d? (?:\w\w)? \W (?i: {regex.any_of(MONTHS)} ) (?: -\d+ )? | [\d./-]{{3,}}
+                    | (?i: chq | cheque | no | bacs | d/?d | s/?o | online | direct\ debit | standing\ order ) \.? )
+                 (?: [\ :–-]+ | $ ) )+"""
+)
+_ROW_LETTER = regex.compile(r"\p{Lu}(?:-\p{Lu}| |$)")
+_END_OF_NAME = regex.compile(r"[,:;(]| [-–—]|[-–—] | (?:for|re) ")
+_WORD = r"\p{Lu} [\p{L}'’.&-]*+"
+_CAPITALISED = regex.compile(rf"(?x) {_WORD} (?: \  (?: (?: and | of | & ) \  )? {_WORD} )*")
+_SURNAME = r"\p{Lu} ['’]? \p{L} [\p{L}-]+"
+_PERSON = regex.compile(
+    rf"""(?x) (?: (?: {COMMON_HONORIFIC} | Cllr ) \.?\  )? (?: \p{{Lu}} (?: \.\ ? | \  ) ){{1,3}} {_SURNAME}  # "J. Ash"
+    | (?: {COMMON_HONORIFIC} | Cllr ) \.? (?: \ {_SURNAME} ){{1,2}}                                # "Mrs Jo Ash"
+    """
+)
+_COMPANY = regex.compile(r"(?i)\b(?:ltd|limited|plc|llp|cyf|(?:&|and) (?:sons?|co))\.?$")
+_ORGANISATION = regex.compile(r"^(?:HMRC|Inland Revenue)$| (?:Association|Club|Council|Legion|PCC|Society|Trust)$")
+
+
+class PaymentCell(NamedTuple):
+    """A cell that is not a number, with the index and the header of its column."""
+
+    column: int
+    header: str
+    text: str
+
+
+def find_payees(rows: Sequence[Sequence[PaymentCell]]) -> list[str | None]:
+    """Return the payee of each row of one list, or None where that is uncertain.
+
+    A column with a header such as "Payee" has them. Without one, a row must start with a name.
+    """
+    for pattern in _PAYEE_HEADERS:
+        if columns := {cell.column for row in rows for cell in row if pattern.fullmatch(cell.header)}:
+            column = min(columns)
+            return [_text_in(row, column) for row in rows]
+    return _names_at_start(rows)
+
+
+def _names_at_start(rows: Sequence[Sequence[PaymentCell]]) -> list[str | None]:
+    """The certain names that rows start with and, if these fill cells of their own, the rest of that column."""
+    details = [_details(row) for row in rows]
+    if any(_ROW_LETTER.fullmatch(row[0].text) for row in rows if row):  # an initial may be the letter of its row
+        details = [[] if texts and _ROW_LETTER.match(texts[0]) else texts for texts in details]
+    names = [_leading_name(texts[0]) if texts else None for texts in details]
+    first_cells = [texts[0] if len(texts) > 1 else None for texts in details]  # of rows with a cell for the purpose
+    if len(set(filter(None, names)).intersection(first_cells)) < MIN_CERTAIN_NAMES:
+        return names
+    return [cell if cell and _may_be_name(cell) else name for cell, name in zip(first_cells, names, strict=True)]
+
+
+def _text_in(row: Sequence[PaymentCell], column: int) -> str | None:
+    return next((cell.text for cell in row if cell.column == column and not _DITTO.fullmatch(cell.text)), None)
+
+
+def _details(row: Sequence[PaymentCell]) -> list[str]:
+    """The texts that may name the payee, without labels, dates and the numbers of cheques."""
+    texts = (cell.text for cell in row if not cell.header or _DETAILS_HEADER.match(cell.header))
+    return [words for text in texts if (words := _REFERENCE.sub("", text)) and not words.startswith("(")]
+
+
+def _may_be_name(text: str) -> bool:
+    if text == "HMRC":  # it also counts as a purpose
+        return True
+    return len(text) <= MAX_NAME_CHARS and _CAPITALISED.fullmatch(text) is not None and not names_purpose(text)
+
+
+def _leading_name(text: str) -> str | None:
+    """The words before the purpose, if only a name has their form. "Bus Shelter" and "Ash Fencing" look alike."""
+    name = _END_OF_NAME.split(text, maxsplit=1)[0].strip()
+    if not _may_be_name(name):
+        return None
+    return name if _PERSON.fullmatch(name) or _COMPANY.search(name) or _ORGANISATION.search(name) else None
