@@ -166,6 +166,8 @@ def measure_commands(trees: Sequence[Tree], short: Workload, long_pack: Path, fo
     for run in range(runs):
         for index, tree in enumerate(trees):
             tree.runs["first"].append(tree.measure(short=str(SHORT_PAPER), long=str(long_pack)))
+            if costs := tree.measure(short=str(SHORT_PAPER), explored=str(long_pack)):
+                tree.runs["explore"].append(costs)
             _, cost = tree.run(
                 "-m", "agendaparse", "parse", *sorted(papers.iterdir()), "-o", f"{folder}/{run}-{index}/"
             )
@@ -269,6 +271,13 @@ def command_table(trees: Sequence[Tree], short: Workload) -> str:
         (f"{long} as the first long pack of a process ÷ PDFium", "first", lambda c: c["parse"] / c["pdfium"]),
         (f"peak memory for each page of the {long} (MB)", "first", lambda c: c["mb"] / LONG_PACK_PAGES),
         (f'`parts=["agenda"]` on the {long} ÷ its full parse', ASSEMBLED, lambda c: c["agenda"] / c["parse"]),
+        (f"displaying the {long} ÷ its parse (should be under 0.25)", "explore", lambda c: c["display"] / c["parse"]),
+        (
+            "the same for its first search, with imports and display",
+            "explore",
+            lambda c: c["first search"] / c["parse"],
+        ),
+        ("the same for a later search", "explore", lambda c: c["next search"] / c["parse"]),
         (f"{len(measure.FRAMES)} data frames of a pack ({unit})", "frames", lambda c: c["cost"]),
         (f"`batch` with nothing new among {len(short.files)} papers ({unit})", "idle batch", lambda c: c["cost"]),
     ]

@@ -20,6 +20,7 @@ from itertools import product
 from pathlib import Path
 from statistics import mean
 from types import ModuleType
+from typing import Any
 
 STAGES = {
     "read": ("read",),
@@ -217,6 +218,28 @@ def measure_frames(clock: Clock, frames_of: list[str]) -> dict[str, object]:
     return {"cost": mean(costs[1:])}
 
 
+def measure_exploring(clock: Clock, short: str, explored: str) -> dict[str, object]:
+    """The cost of a pack's parse, display and searches. Only the parser's code is loaded beforehand."""
+    import agendaparse
+
+    if not hasattr(agendaparse.AgendaPack, "search"):  # older versions lack it
+        return {}
+    costs: dict[str, object] = {}
+
+    def timed(name: str, call: Callable[[], Any]) -> Any:
+        start = clock()
+        result = call()
+        costs[name] = clock() - start
+        return result
+
+    parse(short)
+    pack = timed("parse", lambda: agendaparse.parse(explored, ocr=False))
+    timed("display", pack._repr_html_)
+    timed("first search", lambda: pack.search("budget")._repr_html_())
+    timed("next search", lambda: pack.search("planning application")._repr_html_())
+    return costs
+
+
 def peak_mb() -> float:
     """The peak resident memory of this process. On Linux, `ru_maxrss` would include that of its parent."""
     status = Path("/proc/self/status")
@@ -228,6 +251,11 @@ def peak_mb() -> float:
 if __name__ == "__main__":
     job = json.load(sys.stdin)
     dumps = job.pop("dumps")
-    by_argument = {"groups": measure_groups, "long": measure_first_parse, "frames_of": measure_frames}
+    by_argument = {
+        "groups": measure_groups,
+        "long": measure_first_parse,
+        "frames_of": measure_frames,
+        "explored": measure_exploring,
+    }
     measure = next(function for argument, function in by_argument.items() if argument in job)
     print(json.dumps(measure(InstructionClock(dumps) if dumps else time.process_time, **job)))
