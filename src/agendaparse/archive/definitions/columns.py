@@ -103,7 +103,7 @@ def define_table(name: str, meaning: str, columns: Iterable[ColumnSpec], label: 
 _ID = ("id", TEXT, "Primary key: the prefix of the pack's hash and the record's path in its JSON.")
 _PACK = ("pack", TEXT, "SHA-256 of the document it was read from, in hexadecimal; see `files.pack`.")
 _MEETING = (
-    ("council", TEXT, "Council of the meeting, under one name however it is printed."),
+    ("council", TEXT, "Council of the meeting, under one name whatever its capitals and punctuation."),
     ("committee", TEXT, "Committee, under one name. A meeting of the full council has the council's name."),
     ("meeting_date", DATE, "Date of the meeting."),
     ("meeting_key", TEXT, "Normalised council, committee and date (and time, for a second meeting), or null."),
@@ -134,7 +134,7 @@ PAPER_NEEDS_REVIEW: Final = (
 BASIS: Final = ("basis", TEXT, "How it is minuted: after a `cue` such as RESOLVED, as `narrative`, or as a `motion`.")
 INTEREST_KIND: Final = ("kind", TEXT, "The printed class of interest, such as `pecuniary` or `personal`.")
 DUE_DATE: Final = ("due_date", DATE, "Last day of the day, month or quarter that `due` names; null if ambiguous.")
-WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if that is not minuted.")
+WITHDREW: Final = ("withdrew", BOOLEAN, "True if the member left, false if they stayed, null if neither was read.")
 
 
 def define_record_table(

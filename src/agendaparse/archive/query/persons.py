@@ -77,7 +77,7 @@ class DeclaredInterest(Result):
         declaration: `id` of the declaration, which several rows may share.
         kind: The printed class of interest.
         interest: The interest, verbatim.
-        withdrew: True if the member left, False if they stayed, None if that is not minuted.
+        withdrew: True if the member left, False if they stayed, None if neither was read.
         number: Number of the minute that it concerns; None if that is uncertain.
         title: Title of that minute.
         item_id: Its item, for `Archive.timeline`.
