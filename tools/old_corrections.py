@@ -21,10 +21,10 @@ from agendaparse.corrections import Change, correct
 from agendaparse.corrections.find import is_empty, is_nearby, path_of, records_like, steps_of, words_of
 from tests.conftest import ROOT
 from tests.gate.papers import fixture_papers, papers
+from tests.versions.releases import releases_from
 from tools.benchmark.bench import source_of
 
-# The releases that could save corrections.
-RELEASES = ("a1d3603f", "e9fddbec", "f527a7e5", "f4686c3a", "ff13bfae", "89fe0001", "54b998b6", "fdd18554")
+RELEASES = releases_from("a1d3603f")  # the first that could save corrections
 ITEM = "minutes[0].items[0]"
 MAIN_FIELDS = {
     "agenda[0]": "title", "membership[0]": "person", "minutes[0].attendance[0]": "person", ITEM: "title",

@@ -142,6 +142,8 @@ def main():
     from tests.display.browser import chromium
     from tools.benchmark.bench import source_of
 
+    if len(sys.argv) < 2 or sys.argv[1].startswith("-"):
+        sys.exit(__doc__)
     with tempfile.TemporaryDirectory() as temporary, chromium(Path(temporary)) as browser:
         root = Path(temporary, "saved")
         (root / "packs").mkdir(parents=True)

@@ -10,9 +10,10 @@ import pytest
 
 import agendaparse
 from agendaparse.corrections import with_corrections
+from tests.versions.releases import releases_from
 from tests.versions.saved_work import NOTE_ADVICE, NOTE_TITLE, RECOMMENDATIONS, STORED, STYLES, read_by_model, unpack
 
-RELEASES = ("89fe0001", "54b998b6", "fdd18554")
+RELEASES = releases_from("89fe0001")
 PACKS = [f"{style}-{form}" for style in STYLES for form in ("pdf", "flowed", "word", "markdown", "text")]
 # Another report has the same words, and nothing that was saved shows whether this one has kept its index.
 UNPLACED = {
@@ -40,7 +41,7 @@ def test_each_report_is_listed_once_with_its_own_correction(saved, name):
         assert [report for report in found if report[0] != NOTE_TITLE] == list(expected.items())
 
 
-@pytest.mark.sweep(every=7)
+@pytest.mark.sweep(every=9)
 @pytest.mark.parametrize("name", PACKS)
 @pytest.mark.parametrize("release", RELEASES)
 def test_each_answer_is_used_for_its_own_report(saved, release, name):

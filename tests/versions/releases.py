@@ -1,0 +1,19 @@
+"""The released commits, oldest first."""
+
+RELEASES = (
+    "2d67e37e",  # archive format 1, JSON 1.0
+    "a1d3603f",  # archive format 2, JSON 1.1
+    "e9fddbec",  # 0.2.0
+    "f527a7e5",  # 0.3.0
+    "f4686c3a",  # 0.4.0
+    "ff13bfae",  # 0.5.0
+    "89fe0001",  # 0.6.0
+    "54b998b6",  # 0.7.0
+    "fdd18554",  # 0.8.0
+    "b8275e6f",  # 0.9.0
+)
+
+
+def releases_from(commit):
+    """A release and all later ones."""
+    return RELEASES[RELEASES.index(commit) :]

@@ -1,0 +1,50 @@
+"""The archive of every release opens with all that it stored, and its columns keep their places."""
+
+import json
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.storage.folder import open_store
+from tests.archive import small
+from tests.versions.archives import STORED, contents
+from tests.versions.releases import RELEASES, releases_from
+from tests.versions.saved_work import unpack
+
+WITH_FIXED_ORDER = releases_from("f527a7e5")  # the first to promise that new columns come last
+# These are worked out from the stored rows, so a better rule may change their length.
+INFERRED = ("decisions", "interests", "items", "persons", "links", "copies")
+
+
+def stored_by(release, folder):
+    """Return a copy of a release's archive, and what the release itself read from it."""
+    unpack(STORED / f"{release}.tar.xz", folder)
+    return folder / "archive", json.loads((folder / "contents.json").read_text("utf8"))
+
+
+@pytest.mark.sweep(every=len(RELEASES))
+@pytest.mark.parametrize("release", RELEASES[::-1])
+def test_a_released_archive_keeps_its_rows_and_the_order_of_its_columns(release, tmp_path):
+    folder, before = stored_by(release, tmp_path)
+    with agendaparse.open_archive(folder) as archive:
+        now = contents(archive)
+        assert {pack.source.name for pack in archive.packs()} == {"pack.pdf", "minutes.pdf", "paper.txt"}
+    assert now["answers"] == before["answers"]
+    for table, columns in before["columns"].items():
+        assert set(now["columns"][table]) >= set(columns), table
+        if release in WITH_FIXED_ORDER:
+            assert now["columns"][table][: len(columns)] == columns, f"new columns of {table} must come last"
+        if table not in INFERRED:
+            assert now["rows"][table] >= before["rows"][table], table
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize("release", RELEASES)
+def test_a_released_archive_takes_new_papers(release, tmp_path):
+    folder, before = stored_by(release, tmp_path)
+    added = small.packs()[0]
+    small.add(open_store(folder), "new", [added])
+    with agendaparse.open_archive(folder) as archive:
+        assert archive.pack(added.source.sha256) == added
+        titles = archive.sql("select title from agenda_items").fetchall()
+    assert len(titles) == before["rows"]["agenda_items"] + len(added.agenda)
