@@ -86,9 +86,10 @@ wheel:
 	build/clean/bin/python -c "import agendaparse; print('wheel', agendaparse.__version__, 'works')"
 
 # Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
+# `ARGS="WORD --show"` lists only the errors of some papers.
 accuracy: $(VENV)/installed-test
-	$(BIN)/python -m tools.scoring.plain fixtures/plain
-	$(BIN)/python -m tests.gate.accuracy
+	$(if $(ARGS),,$(BIN)/python -m tools.scoring.plain fixtures/plain)
+	$(BIN)/python -m tests.gate.accuracy $(ARGS)
 
 # What the working tree changes in any papers, against BASE or the last release. `ARGS=--help` lists the options.
 compare: $(VENV)/installed-test
@@ -104,9 +105,9 @@ lowest:
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
 
-# Whole runs of real minutes, checked against themselves and their printed text. It takes a few minutes.
+# Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
 archives: $(VENV)/installed-test
-	$(BIN)/python -m tools.scoring.archives "$(AGENDAPARSE_PAPERS)/archives" --cache build/archives $(ARGS)
+	$(BIN)/python -m tools.scoring.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
 floors: $(VENV)/installed-test

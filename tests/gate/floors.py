@@ -113,6 +113,8 @@ def main() -> None:
         for kind, floor in kinds.items():
             if floor != (before := old.get("kinds", {}).get(kind)):
                 print(f"{suite}, {kind}: {before} -> {floor}")
+        for fall in shortfalls(new[suite]["papers"], old.get("papers", {}), NO_ALLOWANCE):
+            print(f"{suite}, LOWERED for {fall}")
     FLOORS.write_text(json.dumps(new, indent=1, sort_keys=True) + "\n", "utf8")
 
 

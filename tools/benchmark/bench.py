@@ -32,6 +32,8 @@ from statistics import median
 from typing import Any
 
 from tests.conftest import ROOT
+from tests.folders import REAL_PAPERS
+from tests.gate.papers import missing_papers_notice, missing_suites
 from tools.benchmark import measure
 from tools.benchmark.workloads import (
     ASSEMBLED,
@@ -101,7 +103,12 @@ def source_of(version: str) -> Path:
     for folder in (Path(version) / "src", Path(version)):
         if (folder / "agendaparse").is_dir():
             return folder.resolve()
-    commit = subprocess.check_output(["git", "rev-parse", "--verify", f"{version}^{{commit}}"], cwd=ROOT, text=True)
+    try:
+        commit = subprocess.check_output(
+            ["git", "rev-parse", "--quiet", "--verify", f"{version}^{{commit}}"], cwd=ROOT, text=True
+        )
+    except subprocess.CalledProcessError:
+        sys.exit(f"{version!r} is neither a source tree nor a commit. In a shallow clone, run `git fetch --unshallow`.")
     target = BUILD / commit.strip()
     if not target.is_dir():
         with tempfile.TemporaryDirectory() as folder:
@@ -307,6 +314,15 @@ def arguments() -> argparse.Namespace:
     options = parser.parse_args()
     if options.together and not (options.against and hasattr(os, "sched_setaffinity")):
         parser.error("--together needs --against, and Linux")
+    if options.write and missing_suites():
+        parser.error(
+            f"--write needs all the real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS), because the published "
+            "figures come from them. Leave it out to measure the papers that are present."
+        )
+    if options.write and options.words:
+        parser.error("--write replaces the figures of all workloads, so do not choose some")
+    if options.instructions and not shutil.which("valgrind"):
+        parser.error("--instructions needs valgrind")
     return options
 
 
@@ -322,13 +338,13 @@ def compare_with_peers(tree: Tree, workloads: Sequence[Workload]) -> str:
     installed = [peer for peer in measure.PEERS if importlib.util.find_spec(peer)]
     if not installed:
         sys.exit('No peer is installed. Run: pip install "markitdown[pdf]" pymupdf4llm pdf_oxide')
-    if not workloads:
-        sys.exit("No workload has one of these words in its name.")
     return peer_table({peer: measure_peer(tree, workloads, peer) for peer in installed}, workloads)
 
 
 def main() -> None:
     options = arguments()
+    if notice := missing_papers_notice():
+        print(notice, file=sys.stderr)
     runs = 1 if options.instructions else options.runs
     sources = {"this version": ROOT / "src"} | {version: source_of(version) for version in options.against}
     trees = [Tree(name, source, options.instructions) for name, source in sources.items()]
@@ -341,6 +357,9 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as folder, warnings.catch_warnings(action="ignore"):
         everything, short = find_workloads(Path(folder))
         workloads = [one for one in everything if not options.words or any(word in one.name for word in options.words)]
+        needs_workloads = options.peers or options.together or {COMMAND, ARCHIVE}.isdisjoint(options.words)
+        if needs_workloads and not workloads:
+            sys.exit(f"No workload has one of these words. There are: {'; '.join(one.name for one in everything)}.")
         if options.peers:
             report(compare_with_peers(trees[0], workloads), PEERS_START, PEERS_END, write=options.write)
             return

@@ -10,7 +10,6 @@ from __future__ import annotations
 
 import argparse
 import hashlib
-import json
 import re
 import shutil
 import statistics
@@ -29,7 +28,9 @@ from agendaparse.batch.run import FILES_PER_CHUNK
 from agendaparse.models import AgendaPack
 from tests.archive.small import store_pack
 from tests.folders import REAL_PAPERS
+from tools.scoring.common import read_labels
 
+QUERIES = REAL_PAPERS / "search/queries.jsonl"
 YEAR = re.compile(r'(?<=")\d{4}(?=-\d\d-\d\d")')
 
 
@@ -70,7 +71,9 @@ def main() -> None:
     parser.add_argument("pages", type=int, nargs="*", default=[5_000, 50_000])
     parser.add_argument("--keep", type=Path, default=Path("build/bench/search"), help="the folder of the archives")
     args = parser.parse_args()
-    cases = [json.loads(line) for line in (REAL_PAPERS / "search/queries.jsonl").read_text("utf8").splitlines()]
+    if not QUERIES.exists():
+        parser.error(f"this needs the real papers and their queries, but {QUERIES} is absent (set AGENDAPARSE_PAPERS)")
+    cases = read_labels(QUERIES)
     for pages in args.pages:
         folder = args.keep / str(pages)
         if not folder.exists():

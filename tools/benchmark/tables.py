@@ -1,7 +1,7 @@
 """Compare our table finder with pdfplumber's and camelot's on model-labelled pages.
 
     python -m tools.benchmark.tables            every page at hand, against tests/layout/tables/judged.json
-    python -m tools.benchmark.tables --record   the same, and rewrite tests/layout/tables/record.json
+    python -m tools.benchmark.tables --record   the same, and update tests/layout/tables/record.json
     python -m tools.benchmark.tables --cost     the extra time for a page with tables
     python -m tools.benchmark.tables --icdar FOLDER [--with pdfplumber,lattice,stream,network,tagged]
 
@@ -88,7 +88,7 @@ def load_judged() -> dict[str, dict[str, dict[str, Any]]]:
 
 
 def located(name: str) -> Path | None:
-    """The path of "pack/file.pdf"; None if the shared packs are absent."""
+    """The path of "pack/file.pdf"; None if the real papers are absent."""
     return next((folder / name for folder in FOLDERS if (folder / name).is_file()), None)
 
 
@@ -176,9 +176,10 @@ def table(result: Comparison) -> str:
 
 
 def write_record(result: Comparison) -> None:
-    """Store which finders are right on each page, for the regression test."""
+    """Store which finders are right on each page, for the regression test. Absent documents keep their record."""
+    record = json.loads(RECORD.read_text("utf-8")) | result.right
     lines = []
-    for name, pages in sorted(result.right.items()):
+    for name, pages in sorted(record.items()):
         entries = ",\n".join(f'    "{number}": {json.dumps(right)}' for number, right in pages.items())
         lines.append(f'  "{name}": {{\n{entries}\n  }}')
     RECORD.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
@@ -225,7 +226,7 @@ def _timed(parse: Any, path: Path) -> float:
 def main() -> None:
     """Run the comparison."""
     parser = argparse.ArgumentParser(description=(__doc__ or "").splitlines()[0])
-    parser.add_argument("--record", action="store_true", help="rewrite the record that the tests compare with")
+    parser.add_argument("--record", action="store_true", help="update the tests' record of the documents at hand")
     parser.add_argument("--cost", action="store_true", help="measure what pages with tables cost in a whole parse")
     parser.add_argument(
         "--icdar", type=Path, metavar="FOLDER", help="score against ground truth in the format of ICDAR 2013"
@@ -245,6 +246,8 @@ def main() -> None:
         if options.record:
             write_record(result)
         print(table(result))
+        if absent := [name for name in load_judged() if located(name) is None]:
+            print(f"\nThis leaves out {len(absent)} documents that are not in {REAL_PAPERS} (set AGENDAPARSE_PAPERS).")
 
 
 if __name__ == "__main__":

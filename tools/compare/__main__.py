@@ -10,7 +10,6 @@ Results are kept, so the base parses each paper only once. Positions and the blo
 import argparse
 import importlib.util
 import shutil
-import subprocess
 import sys
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
@@ -22,12 +21,12 @@ from rich.progress import track
 
 from agendaparse.batch.jobs import FileLimits
 from tests.conftest import ROOT
+from tests.versions.releases import RELEASES
 from tools.benchmark.bench import source_of
 from tools.compare.differences import Difference, Record, differences
 from tools.compare.report import report
 from tools.compare.results import CONVERTERS, Parser, convert
 
-LAST_RELEASE = "b8275e6f"
 PAPER_SUFFIXES = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".mht", ".mhtml", ".eml", ".md", ".txt")
 
 
@@ -74,7 +73,7 @@ def _differences_or_failure(before: Record | str, after: Record | str) -> list[D
 def read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("papers", nargs="+", type=Path, help="files, or folders that are searched at any depth")
-    parser.add_argument("--base", default=LAST_RELEASE, help="a commit or source tree (default: %(default)s)")
+    parser.add_argument("--base", default=RELEASES[-1], help="a commit or source tree (default: %(default)s)")
     parser.add_argument("--as", dest="forms", nargs="+", choices=CONVERTERS, default=[], help="also convert each PDF")
     parser.add_argument("--ocr", action="store_true", help="read scanned pages, which is slow")
     parser.add_argument("--limit", type=int, default=5, help="lines for each kind of record in a paper; 0 for all")
@@ -91,10 +90,7 @@ def read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
 def main(arguments: Sequence[str] | None = None) -> None:
     options = read_options(arguments)
     papers = find_papers(options.papers)
-    try:
-        sources = source_of(options.base), ROOT / "src"
-    except subprocess.CalledProcessError:
-        sys.exit(f"{options.base} could not be installed. Name a commit of this clone, or run `git fetch --unshallow`.")
+    sources = source_of(options.base), ROOT / "src"
     limits = FileLimits(seconds=options.timeout)
 
     pdfs = {name: path for name, path in papers.items() if path.suffix.lower() == ".pdf"}

@@ -52,3 +52,11 @@ def test_a_peer_is_given_as_a_multiple_of_our_cost():
     costs = {"one": {"markdown": 4, "pdfplumber": 1}, "all": {"markdown": 4, "pdfplumber": 2}}
     rows = bench.peer_table({"pdfplumber": costs}, [Workload("one", [SHORT_PAPER])]).splitlines()
     assert [row.split(" | ")[-1] for row in rows[2:]] == ["0.25 × |", "0.50 × |"]
+
+
+def test_figures_from_fixtures_are_not_published(tmp_path, monkeypatch, capsys):
+    monkeypatch.setattr("tests.gate.papers.REAL_PAPERS", tmp_path)
+    monkeypatch.setattr(sys, "argv", ["bench", "--write"])
+    with pytest.raises(SystemExit):
+        bench.arguments()
+    assert "--write needs all the real papers" in capsys.readouterr().err

@@ -125,7 +125,10 @@ def main(arguments=None):
     options = parser.parse_args(arguments)
     folders = sorted({path.parent for path in options.folder.resolve().glob(f"{options.body or '*'}/{FILE_NAMES}")})
     if not folders:
-        parser.error(f"no papers named {options.body or 'BODY'}/YYYY-MM-DD.EXT in {options.folder}")
+        parser.error(
+            f"no papers named {options.body or 'BODY'}/YYYY-MM-DD.EXT in {options.folder}. "
+            "To check your own minutes, name them so and run `make archives PAPERS=folder`."
+        )
     with tempfile.TemporaryDirectory() as scratch:
         papers = read_papers(folders, (options.cache or Path(scratch)).resolve())
     results = {body: score_body(papers[body], options.show) for body in papers}
