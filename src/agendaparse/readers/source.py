@@ -67,7 +67,7 @@ _MARKDOWN = (
     regex.compile(r"^(?:\|? ?:?-{3,}|\| ?:?-+):? ?\|[ :|-]*$", regex.MULTILINE),
     regex.compile(r"(?<!\*)\*\*[^*\s][^*\n]*\*\*"),
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),
-    regex.compile(r"^[^\t\n]*\t.*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
+    regex.compile(r"^(?:[^\t\n]*+\t|(?=[^<\s][^<\n]*+<)(?>.*?(?: \| |   ))).*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
     regex.compile(r"\n\n<table\b"),
     # A rule between two rows counts again, so one table is enough.
     regex.compile(r"\|\r?\n\|(?: ?:?-++:? ?\|)++\r?\n\|"),

@@ -75,6 +75,11 @@ def find_bar_tables(lines: Sequence[str]) -> Iterator[TabTable]:
             yield TabTable(range(group[0], group[-1] + 1), rows)
 
 
+def is_header_line(line: str) -> bool:
+    """Whether a line has the usual names of columns between its tabs."""
+    return _is_header(_cells(line))
+
+
 def _rows(lines: Sequence[str]) -> list[list[str]]:
     """The cells of each row. A cell that is broken over two lines is joined."""
     rows = [line.rstrip(" ").split("\t") for line in lines if line]

@@ -21,6 +21,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_wrapped_number
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.limits import check_table_size
+from agendaparse.readers.cell_separators import with_tabs_restored
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.markdown.emphasis import tag_emphasis, with_explicit_emphasis
@@ -83,6 +84,7 @@ def read_markdown(text: str) -> Document:
         tables: then it has `pages`, like plain text.
     """
     text = _MARKER.sub(r"\1 ", text.replace("\r\n", "\n").replace("\r", "\n"))
+    text = with_tabs_restored(text)
     document = read_text(text) if is_pseudo_markdown(text) else read_html(to_html(text))
     document.media_type = "text/markdown"
     return document

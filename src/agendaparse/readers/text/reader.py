@@ -15,6 +15,7 @@ from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import printed_length
+from agendaparse.readers.cell_separators import with_tabs_restored, without_stray_bars
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.covers import with_whole_heading
@@ -65,6 +66,7 @@ def read_text(text: str) -> Document:
         A pasted meeting page has `items` instead.
     """
     text = with_plain_spaces(text).replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE)
+    text = with_tabs_restored(without_stray_bars(text))
     if items := read_pasted_page(text):
         return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
     text, tables = _take_tables(text)
