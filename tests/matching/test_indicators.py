@@ -19,6 +19,12 @@ def numbers(*reports):
         ("|No. of ferry trips in 2030/31", "|Number of ferry trips in 2031/32"),
         ("|Dredge the inner harbour", "H2|Dredge the inner harbour basin"),
         ("H1|Number of visits to the pier", "H1|Number of visitors to the pier"),
+        ("H1|Dues collected (Q1)", "H1|Dues collected (Q2)"),
+        ("|Dues collected - June", "|Dues collected - September"),
+        ("H1|Dues owed at 30 June 2030", "H1|Dues owed at 31 December 2030"),
+        ("H1|Dues collected (Apr-Jun)", "H1|Dues collected (Jul-Sep)"),
+        ("H1|Berths re-let", "H1|Berths relet"),
+        ("H1|Life boat launches", "H1|Lifeboat launches"),
         ("H1|Buoys inspected", "H1|Buoy inspections"),
         ("H1|Harbour lamps repaired on time", "h 1.|Harbour lamps fixed on time"),
         ("H1|Mooring applications decided on time", "H1|Mooring applications determined within target"),
@@ -49,6 +55,7 @@ def test_a_renumbered_or_reworded_row_continues_its_history(before, after):
         ("H1|Planned pier closures", "H1|Unplanned pier closures"),
         ("H1|Cars on the ferry", "H1|Carers on the ferry"),
         ("H1|Mooring applications decided in time", "H9|Houseboat mooring applications decided in time"),
+        ("H1|Dues owed (£)", "H1|Dues owed (%)"),
         ("|", "|"),
     ],
 )
@@ -86,3 +93,19 @@ def test_a_row_of_a_renumbered_table_may_also_gain_a_word():
 def test_titles_that_a_later_table_lists_together_are_no_rewording(ref):
     whole, part = f"{ref}|Mooring applications decided", f"{ref}|Houseboat mooring applications decided"
     assert numbers([whole], [part], [whole, part]) == [[0], [1], [0, 1]]
+
+
+@pytest.mark.parametrize(
+    ("report", "rows", "is_same"),
+    [
+        ("Parks Performance Q2", ["P4|Sickness", "P5|Trees planted"], False),
+        ("Parks Performance Q2", ["|Sickness", "|Trees planted"], False),
+        ("Harbour Scorecard Q2", ["P4|Sickness", "P5|Buoys painted"], True),
+        ("Port Performance Q2", ["P4|Sickness", "P5|Berths let"], True),
+        ("Port Performance Q2", ["H1|Sickness", "H3|Buoys painted"], True),
+    ],
+)
+def test_another_service_has_its_own_history_but_a_renamed_one_does_not(report, rows, is_same):
+    reports = {"Harbour Performance Q1": ["H1|Sickness", "H2|Berths let"], report: rows}
+    before, after = identify([ReportedRow(*row.split("|"), report=name) for row in reports[name]] for name in reports)
+    assert (before[0] == after[0]) == is_same

@@ -17,7 +17,7 @@ Row = Mapping[str, Any]
 
 INDICATOR_COLUMNS: Final = (
     "id", "pack", "council", "committee", "meeting_date", "as_at", "rag_table", "table_title", "group_heading",
-    "position", "ref", "title", "status", "actual", "indicator_id",
+    "position", "ref", "title", "status", "actual", "indicator_id", "report_title",
 )  # fmt: skip
 """The columns of `rag_rows` that this module reads."""
 
@@ -66,4 +66,6 @@ def _body(row: Row) -> tuple[str, ...]:
 
 def _reported(row: Row) -> ReportedRow:
     result = row["status"], row["actual"]
-    return ReportedRow(row["ref"], row["title"], row["table_title"], row["group_heading"], row["as_at"], result)
+    return ReportedRow(
+        row["ref"], row["title"], row["table_title"], row["group_heading"], row["as_at"], result, row["report_title"]
+    )

@@ -16,8 +16,11 @@ from difflib import SequenceMatcher
 from functools import cached_property, lru_cache, partial
 from itertools import count
 
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.period_pieces import DAY_AND_MONTH, PART_OF_YEAR
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import ONES
+from agendaparse.utils.grouping import group_by
 
 MIN_SHARED = 3 / 4  # of the longer title's words
 MIN_SPELLING_SIMILARITY = 0.9
@@ -26,8 +29,14 @@ MIN_ROOT_CHARS = 4  # of a word that another is derived from; "carers" is not fr
 
 Words = frozenset[str]
 
-_TOKEN = re.compile(r"[^\W\d_]+|\d+|%")
+_TOKEN = re.compile(r"[^\W\d_]+|\d+|[%£]")
 _YEAR = re.compile(r"\b20\d\d(?:[/-](?:20)?\d\d)?\b")
+_PERIOD = regex.compile(  # "may" and "mar" are also words, so a month needs a year, brackets or a dash
+    rf"""\b(?:{PART_OF_YEAR})(?:\ \d\d/\d\d\b)?
+       | (?<=\(|-\ |\b(?:at|to|in|for|of)\ ) {DAY_AND_MONTH} (?:\ ?(?:-|to)\ ?{DAY_AND_MONTH})? (?=\)|$|\ \d)
+       | \b{DAY_AND_MONTH}(?=\ 20\d\d)""",
+    regex.VERBOSE,
+)
 _NUMBER_OF = re.compile(r"\bno\.? of\b")
 _SUFFIX = re.compile(rf"(?<=[a-z]{{{MIN_STEM_CHARS}}})(?:ie[sd]|ings?|e[sd]|(?<!s)s|e|ys?)$")
 _SMALL_WORDS = frozenset(
@@ -35,7 +44,7 @@ _SMALL_WORDS = frozenset(
     who with within""".split()
 )
 _SYNONYMS = {word: str(number) for number, word in enumerate(ONES)} | {
-    "percentage": "%", "percent": "%", "proportion": "%", "avg": "average",
+    "percentage": "%", "percent": "%", "proportion": "%", "avg": "average", "£": "value",
 }  # fmt: skip
 
 
@@ -44,16 +53,33 @@ def ref_key(ref: str | None) -> str:
     return " ".join(_TOKEN.findall(fold(ref or "")))
 
 
+def _tokens(title: str) -> list[str]:
+    """The words of a title without its period and year, which change with each report."""
+    undated = _YEAR.sub(" ", _PERIOD.sub(" ", fold(title)))
+    return _TOKEN.findall(_NUMBER_OF.sub("number", undated))
+
+
 @lru_cache(maxsize=4096)  # each report repeats the titles of the last
+def _letters(title: str) -> str:
+    """A title without spaces and hyphens, so that "anti-social" is "antisocial"."""
+    return "".join(_tokens(title))
+
+
+@lru_cache(maxsize=4096)
 def _words(title: str) -> Words:
-    """The stems of the words that say what is measured. Years are left out, because they change with each plan."""
-    tokens = _TOKEN.findall(_NUMBER_OF.sub("number", _YEAR.sub(" ", fold(title))))
+    """The stems of the words that say what is measured."""
+    tokens = _tokens(title)
     return frozenset(_SUFFIX.sub("", _SYNONYMS.get(token, token)) for token in tokens if token not in _SMALL_WORDS)
 
 
 _MEASURES = _words("% number average value cost")
 _TIME_UNITS = _words("minutes hours days weeks months years")
 _TIME_WORDS = _TIME_UNITS | _words("time timescale target working per")
+_REPORT_WORDS = _words(
+    """appendix table annex report update monitoring review summary performance progress key indicators kpis measures
+    scorecard dashboard quarterly annual outturn exceptions corporate council red amber green"""
+)
+"""Words in the title of a report or table that do not say whose it is."""
 _CONTRASTS = _words(
     """major minor other not non without excluding adult children young older male female men women boys girls primary
     secondary urgent emergency routine internal external short long high low north south east west urban rural revenue
@@ -90,6 +116,7 @@ class ReportedRow:
         group: The heading of its group.
         date: The date that it reports on.
         result: Its status and its printed result.
+        report: The title of its report.
     """
 
     ref: str | None
@@ -98,6 +125,7 @@ class ReportedRow:
     group: str | None = None
     date: dt.date | None = None
     result: tuple[str | None, str | None] = (None, None)
+    report: str | None = None
 
     @cached_property
     def key(self) -> str:
@@ -126,12 +154,16 @@ class _Indicators:
 
     def __init__(self, reports: Sequence[Sequence[ReportedRow]]) -> None:
         self._tables_of_title: dict[Words, set[tuple[int, str | None]]] = defaultdict(set)
+        self._neighbours: dict[ReportedRow, frozenset[Words]] = {}  # the titles in each row's report
         for index, rows in enumerate(reports):
+            for together in group_by(rows, lambda row: row.report).values():
+                self._neighbours |= dict.fromkeys(together, frozenset(row.words for row in together))
             for row in rows:
                 self._tables_of_title[row.words].add((index, row.table))
         self._latest: dict[int, ReportedRow] = {}
         self._numbers = count()
         self._by_title: dict[Words, set[int]] = defaultdict(set)
+        self._by_letters: dict[str, set[int]] = defaultdict(set)
         self._by_ref: dict[str, set[int]] = defaultdict(set)
         self._by_word: dict[str, set[int]] = defaultdict(set)
 
@@ -147,6 +179,7 @@ class _Indicators:
         for row, number in zip(rows, numbers, strict=True):
             self._latest[number] = row
             self._by_title[row.words].add(number)
+            self._by_letters[_letters(row.title or "")].add(number)
             self._by_ref[row.key].add(number)
             for word in row.words:
                 self._by_word[word].add(number)
@@ -167,7 +200,7 @@ class _Indicators:
             for row in rows
             if row not in matched
             for number in sorted(candidates(row))
-            if number not in taken and not _are_namesakes(row, self._latest[number])
+            if number not in taken and not self._are_namesakes(row, self._latest[number])
         ]
         if only_unique:
             uses = Counter(member for pair in pairs for member in pair)
@@ -180,7 +213,7 @@ class _Indicators:
 
     def _with_same_title(self, row: ReportedRow) -> set[int]:
         if row.words:
-            return self._by_title[row.words]
+            return self._by_title[row.words] | self._by_letters[_letters(row.title or "")]
         return self._by_title[row.words] & self._by_ref[row.key] if row.key else set()
 
     def _with_same_ref(self, row: ReportedRow) -> list[int]:
@@ -199,6 +232,18 @@ class _Indicators:
         similar = (number for number in candidates if _is_nearly_same(row.words, self._latest[number].words))
         return [number for number in similar if not self._are_listed_together(row, self._latest[number])]
 
+    def _are_namesakes(self, row: ReportedRow, other: ReportedRow) -> bool:
+        """Whether two rows with like titles are about different things, such as the sickness of two services."""
+        has_other_owner = _name_others(row.report, other.report) or _name_others(row.table, other.table)
+        if (has_other_owner or row.table != other.table) and _have_other_results(row, other):
+            return True
+        if not has_other_owner or (row.key == other.key and any(map(str.isalpha, row.key))):
+            return False
+        # A report that was only renamed keeps most of its other rows.
+        fewer, more = sorted((self._neighbours[row], self._neighbours[other]), key=len)
+        others = fewer - {row.words, other.words}
+        return 2 * len(others & more) < len(others)
+
     def _are_listed_together(self, row: ReportedRow, other: ReportedRow) -> bool:
         """Whether a table of any report, earlier or later, has both titles."""
         return not self._tables_of_title[row.words].isdisjoint(self._tables_of_title[other.words])
@@ -206,13 +251,19 @@ class _Indicators:
 
 def _agreement(row: ReportedRow, earlier: ReportedRow) -> tuple[bool, bool, int, bool]:
     """Sort key for the choice between rows with one title, such as the sickness absence of each service."""
-    different_words = _words(row.table or "") ^ _words(earlier.table or "")
+    different_words = _words(f"{row.report} {row.table}") ^ _words(f"{earlier.report} {earlier.table}")
     return row.title == earlier.title, row.group == earlier.group, -len(different_words), row.key == earlier.key
 
 
-def _are_namesakes(row: ReportedRow, other: ReportedRow) -> bool:
-    """Whether two tables give different results for one date, and so are about different things."""
-    if row.date is None or row.date != other.date or row.table == other.table:
+def _name_others(first: str | None, second: str | None) -> bool:
+    """Whether each of two headings names something that the other does not: "Housing KPIs" and "Leisure KPIs"."""
+    one, other = (_subject(_words(heading or "")) - _REPORT_WORDS for heading in (first, second))
+    return bool(one - other and other - one)
+
+
+def _have_other_results(row: ReportedRow, other: ReportedRow) -> bool:
+    """Whether two rows give different results for one date."""
+    if row.date is None or row.date != other.date:
         return False
     return any(first and second and first != second for first, second in zip(row.result, other.result, strict=True))
 
