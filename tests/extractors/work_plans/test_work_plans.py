@@ -42,6 +42,12 @@ def test_dates_over_columns() -> None:
     assert plan.register == ()
 
 
+def test_columns_whose_dates_are_not_fixed_keep_their_items() -> None:
+    dates = ["To be confirmed", "12 June 2025", "Date TBC", "10 July 2025"]
+    plan = read_plan(heading("Work plan"), table(dates, ["Fees", "Grants", "Budget", "Risk"]))
+    assert entries(plan) == [(None, ("Fees",)), (JUNE, ("Grants",)), (None, ("Budget",)), (JULY, ("Risk",))]
+
+
 def test_dates_over_columns_with_labelled_rows() -> None:
     plan = read_plan(
         heading("Work plan"),

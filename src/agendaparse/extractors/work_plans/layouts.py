@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import is_tick
 from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, names_arrangement, plan_role
 from agendaparse.grammar.tables.plan_dates import (
+    has_no_date,
     is_only_date,
     is_only_time,
     is_planned_date,
@@ -66,7 +67,11 @@ def _date_headers(row: Sequence[Cell], width: int) -> list[Cell]:
 
 
 def _heads_unscheduled(cell: Cell, row: Sequence[Cell]) -> bool:
-    return cell is row[-1] and len(row) > 2 and is_unscheduled(cell.text)
+    """Whether a cell heads the items that have no meeting, or a meeting that has no date yet: "Date TBC"."""
+    if len(row) <= 2 or not is_unscheduled(cell.text):
+        return False
+    is_among_dates = has_no_date(cell.text) and any(is_planned_time(other.text) for other in row)
+    return cell is row[-1] or is_among_dates
 
 
 def ticked_rows(table: Table) -> list[PlanRow]:
