@@ -3,12 +3,13 @@
 import pytest
 
 from agendaparse.checks.statuses import check_statuses
+from agendaparse.document import Block, Box, Line, Segment, Shape
 from agendaparse.models import RagRow, RagTable
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.stages import context_of, run_stages
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
-from tests.extractors.rag_tables.builders import heading, paragraph, status_findings, table
+from tests.extractors.rag_tables.builders import COLOURS, heading, paragraph, status_findings, table
 
 RATED = {"Dredge the channel": "Red", "Mend the pier": "Amber", "Paint the light": "Green", "Let the kiosk": "Green"}
 
@@ -21,6 +22,7 @@ FORMS = {
     "a table for each row": ("", "{title};June;{status}\n"),
     "a card with a label beside": ("", "Project;{title}\nOwner;Clerk\nStatus;#{letter}\nNet score;#G 4\n"),
     "a card with a label above": ("", "*{title}\nOverall status;Cost\n{status};Amber\n"),
+    "a card with a fill alone": ("", "{title};#{letter}\nOwner;Clerk\n"),
     "a labelled line": ("", "*{title}\nDelivery confidence: {status}"),
     "the end of a heading": ("", "*{title} - {status}\nThe work goes on."),
     "a row that lost its cells": ("", "{title} 40% {status}"),
@@ -102,6 +104,15 @@ def test_a_column_of_statuses_without_grades_is_reported(text):
 def test_keys_totals_and_names_are_not_reported(text, has_rows):
     scorecard = in_form("a column of words") if has_rows else ""
     assert warnings(f"{text}\n*Progress\n{scorecard}", RATED if has_rows else {}) == []
+
+
+@pytest.mark.parametrize(("colours", "count"), [("RAGG", 1), ("GGGG", 0), ("RAG", 0)])
+def test_icons_beside_paragraphs_are_reported_unless_they_are_bullets_or_a_legend(colours, count):
+    blocks, icons = [], []
+    for top, title, colour in zip(range(100, 500, 40), RATED, colours, strict=False):
+        blocks.append(Block(text=title, lines=[Line(1, [Segment(title, Box(80, top, 300, top + 12), [])])]))
+        icons.append(Shape("drawing", Box(60, top, 72, top + 12), COLOURS[colour], None))
+    assert len(status_findings(*blocks, found=[], icons=icons)) == count
 
 
 def test_minutes_may_log_actions_and_discuss_ratings():

@@ -139,13 +139,15 @@ def read_tables(
 
 
 def status_findings(
-    *items: Item, kind: SectionKind = "appendix", found: Sequence[RagTable] | None = None
+    *items: Item, kind: SectionKind = "appendix", found: Sequence[RagTable] | None = None, icons: Sequence[Shape] = ()
 ) -> list[Diagnostic]:
     """What the check of statuses says about a paper, given the tables `found` or else those that are read from it."""
     found = read_tables(*items, kind=kind)[0] if found is None else found
     pack = AgendaPack.model_construct(source=Source.model_construct(media_type="text/html"), rag_tables=found)
     ctx = Context({}, {})
-    check_statuses(pack, [paper(*items, kind=kind)], ctx)
+    printed = paper(*items, kind=kind)
+    printed.pages[0].marks += icons
+    check_statuses(pack, [printed], ctx)
     return ctx.diagnostics
 
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.statuses.claims import RowIndex, claims, is_left_out
+from agendaparse.checks.statuses.in_margins import icon_beside, icons_by_page
 from agendaparse.checks.statuses.in_tables import lines_of_table
 from agendaparse.checks.statuses.in_text import group_status, statuses_in_text
 from agendaparse.checks.statuses.lost import evident_ratings, is_key, like_rows
@@ -59,12 +60,13 @@ def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pac
 def _lines(paper: Paper) -> Iterator[PrintedLine]:
     """The paragraphs and table rows of a paper, with their statuses."""
     heading: Block | None = None  # since the last table
+    icons = icons_by_page(paper.pages)
     for item in paper.items:
         if isinstance(item, Table):
             yield from lines_of_table(item, group_status(heading) if heading else None)
             heading = None
         else:
-            marks = statuses_in_text(item)
+            marks = statuses_in_text(item) or icon_beside(item, icons)
             yield PrintedLine((item,), marks, is_field=bool(marks and marks[0].label))
             if item.emphasised or item.text.endswith(":") or item.text.startswith("Table"):
                 heading = item
@@ -99,7 +101,7 @@ def _unclaimed(
             if left and not is_key(left):
                 yield from (line for line in left if not rows.named_in(line))
         elif _outweigh(left, reason):
-            yield from (line for line in left if line.marks[0].label and not rows.named_in(line))
+            yield from (line for line in left if (line.marks[0].label or len(left) == 1) and not rows.named_in(line))
 
 
 def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:

@@ -12,7 +12,6 @@ from agendaparse.extractors.common.cell_colours import mark_colour
 from agendaparse.extractors.rag_tables.cells import light_in, symbol_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
-from agendaparse.grammar.tables.colours import is_pale
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, column_role, names_rag
 from agendaparse.grammar.tables.status import STATUS_SYMBOLS, has_words, rag_grade, read_status
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
@@ -131,8 +130,8 @@ def _mark_in_cell(cell: Cell, label: str, *, is_shaded: bool) -> StatusMark | No
 
 
 def _has_icon(cell: Cell) -> bool:
-    """Whether a cell has a coloured symbol or drawing. A bullet before a comment, or a patch of shading, is neither."""
-    is_shading = any(shape.kind == "area" and is_pale(shape.fill or 0) for shape in cell.drawings)
+    """Whether a cell has a coloured symbol or drawing. A bullet before a comment, or a part of a stripe, is neither."""
+    is_shading = any(shape.kind == "area" for shape in cell.drawings)
     return len(cell.text) <= MAX_LABEL_CHARS and not is_shading and mark_colour(cell) is not None
 
 

@@ -6,12 +6,13 @@ from collections.abc import Hashable, Iterator, Mapping, Sequence
 
 from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine, StatusMark
 from agendaparse.document import Cell
-from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.models import RagRow
 from agendaparse.utils.grouping import group_by
 
 MIN_UNLABELLED = 3  # statuses of one form, where no row shows that the form is a rating
+MAX_BADGE_CHARS = 20
 _OF_PROGRESS = GRADES | {"complete", "not_started", "in progress", UNKNOWN, BLANK}
 
 
@@ -45,8 +46,20 @@ def _styles(mark: StatusMark, line: PrintedLine) -> Iterator[Hashable]:
 
 def evident_ratings(lines: Sequence[PrintedLine]) -> list[PrintedLine]:
     """The lines whose statuses are ratings by their own evidence: a label, or several grades in one form."""
-    by_form = group_by(lines, lambda line: (line.marks[0].form, line.table is None))
+    coloured = group_by(filter(_is_coloured_badge, lines), lambda line: line.table)
+    badges = [badge for badge, *others in coloured.values() if not others]  # one in each card
+    worded = [line for line in lines if line.marks[0].form is not Form.COLOUR]
+    by_form = group_by([*worded, *badges], lambda line: (line.marks[0].form, line.table is None))
     return [line for (form, _), alike in by_form.items() if _are_ratings(alike, form) for line in alike]
+
+
+def _is_coloured_badge(line: PrintedLine) -> bool:
+    """Whether only one short cell of a row is coloured, as strongly as a traffic light."""
+    mark = line.marks[0]
+    fill = mark.source.fill if isinstance(mark.source, Cell) else None
+    if len(line.marks) > 1 or mark.form is not Form.COLOUR or fill is None:
+        return False
+    return is_signal(fill) and not is_pale(fill) and len(mark.source.text) <= MAX_BADGE_CHARS
 
 
 def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
@@ -55,8 +68,10 @@ def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
     if form is Form.LABELLED:
         telling = [one for one in marks if one.status in _OF_PROGRESS]
         return len(telling) > 1 or any(one.status in GRADES and names_rag(one.label) for one in marks)
-    if form is Form.COLOUR or len(marks) < MIN_UNLABELLED or len(statuses) < 2 or GRADES.isdisjoint(statuses):
+    if len(marks) < MIN_UNLABELLED or len(statuses) < 2 or GRADES.isdisjoint(statuses):
         return False
+    if form in (Form.ICON, Form.COLOUR):  # a legend has each colour once
+        return "amber" in statuses and len(marks) > len(statuses)
     if form is Form.TERM and lines[0].table is None:
         return "amber" in statuses  # Red and Green are also names
     return True

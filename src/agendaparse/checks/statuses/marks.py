@@ -23,6 +23,7 @@ class Form(Enum):
     GROUP = auto()  # in the heading of several rows: "Overdue actions"
     SENTENCE = auto()  # "The project is rated amber."
     WORD = auto()  # a word that other tables use too: "Complete"
+    ICON = auto()  # a coloured shape beside a paragraph
     COLOUR = auto()  # only a fill, or the colour of some text
 
 

@@ -1,0 +1,38 @@
+"""Find the coloured icons that rate a paragraph outside any table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping, Sequence
+
+from agendaparse.checks.statuses.marks import Form, StatusMark
+from agendaparse.document import Block, PageLayout, Shape
+from agendaparse.grammar.tables.colours import is_pale, is_signal, name_colour
+from agendaparse.grammar.tables.status_keys import defined_status
+
+MIN_ICON_PT, MAX_ICON_PT = 7.0, 72.0  # a smaller shape is a bullet, or a sample in the legend of a chart
+MAX_ICON_RATIO = 1.3  # of its longer side to its shorter; the bar of a chart has any
+
+
+def icons_by_page(pages: Iterable[PageLayout]) -> dict[int, list[Shape]]:
+    """The traffic lights outside the tables of each page that has any."""
+    found = {page.number: list(filter(_is_light, page.marks)) for page in pages}
+    return {number: icons for number, icons in found.items() if icons}
+
+
+def _is_light(shape: Shape) -> bool:
+    if shape.fill is None or not is_signal(shape.fill) or is_pale(shape.fill):
+        return False
+    shorter, longer = sorted((shape.box.width, shape.box.height))
+    return shorter >= MIN_ICON_PT and longer <= min(MAX_ICON_PT, MAX_ICON_RATIO * shorter)
+
+
+def icon_beside(block: Block, icons: Mapping[int, Sequence[Shape]]) -> list[StatusMark]:
+    """The status of the only icon that is level with the first line of a paragraph."""
+    if not block.lines or block.lines[0].page not in icons or block.word_count < 2:
+        return []
+    line = block.lines[0]
+    middle = line.box.mid_y
+    level = [icon for icon in icons[line.page] if icon.box.top <= middle <= icon.box.bottom]
+    if len(level) != 1 or defined_status(block.text):  # a key
+        return []
+    return [StatusMark(str(name_colour(level[0].fill)), Form.ICON, block)]
