@@ -9,13 +9,14 @@ from agendaparse.extractors.rag_tables.columns import RagColumn, latest
 from agendaparse.extractors.rag_tables.names import Choices, naming_columns
 from agendaparse.extractors.rag_tables.ratings import UNCONTROLLED
 from agendaparse.extractors.rag_tables.roles import COLOURED_FIELDS, correct_roles, unnamed_figures
+from agendaparse.extractors.rag_tables.spans import is_for_year, is_to_date, result_for_target
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.status import has_words, read_arrow
 
 _COMPARISON = regex.compile(r"\b(?:vs?\.?|against|of) target", regex.I)  # "% of target"
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
-_WHOLE_YEAR = regex.compile(r"\b(?:annual|year[ -]end|full[ -]year|end of year|next|stretch)\b", regex.I)
+_AMBITION = regex.compile(r"\b(?:next|stretch)\b", regex.I)
 
 WITH_DATA = 0.25  # cells with a result, as a share of the fullest period's, in a period that has been reported
 
@@ -95,7 +96,13 @@ def _value_fields(columns: Sequence[RagColumn], status: RagColumn) -> Fields:
             candidates = [c for c in candidates if years.get(c, period.year) == period.year]
         elif len(years) > 2 and actual and not period:
             candidates = [c for c in candidates if c not in years]
+        if actual:  # of two that rank alike, the first is chosen
+            candidates.sort(key=lambda c: is_to_date(c) != is_to_date(actual))
         chosen[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key), default=None)
+    if actual and actual is not status and (target := chosen["target"]):
+        total = result_for_target(target, actual, _reported_results(columns, status))
+        if total is not actual:  # the quarter before cannot be compared with a total
+            chosen |= {"actual": total, "previous": None}
     return _indexes(chosen)
 
 
@@ -142,8 +149,8 @@ def _target_rank(target: RagColumn, period: tuple[int, int, bool] | None) -> tup
     """Sort key of target columns, best first: that of the same period, an undated one, then that of the year."""
     if target.is_earlier or _COMPARISON.search(target.header):
         return 4, 0
-    if target.period is None:
-        return (2 if _WHOLE_YEAR.search(target.header) else 1), 0
+    if target.period is None or (period is None and is_for_year(target) and not target.period.year):
+        return (2 if is_for_year(target) or _AMBITION.search(target.header) else 1), 0
     year, month, whole_year = target.period.key
     if period is not None and (month, whole_year) == period[1:] and (year == period[0] or not (year and period[0])):
         return 0, 0

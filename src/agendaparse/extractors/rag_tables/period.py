@@ -9,7 +9,15 @@ from itertools import islice
 
 from agendaparse.extractors.rag_tables.tables import FoundRagTable
 from agendaparse.grammar.tables.columns import ColumnRole
-from agendaparse.grammar.tables.periods import dated_period_in, find_period, month_or_year_in, periods_in
+from agendaparse.grammar.tables.periods import (
+    MARCH,
+    dated_period_in,
+    financial_years_in,
+    find_period,
+    month_or_year_in,
+    periods_in,
+    year_of,
+)
 from agendaparse.grammar.text import contains_any, fold
 from agendaparse.split import Paper
 
@@ -34,7 +42,7 @@ class PeriodFinder:
         texts = [text for text in titles if text]
         named = [period for text in (*(c.header for c in columns), *texts) for period in periods_in(text)]
         if named:
-            return self._fullest(named)
+            return _with_year(self._fullest(named), texts)
         dated = (c.period.label for c in columns if c.period and c.period.year and not c.period.whole_year)
         if period := next(filter(None, (*map(dated_period_in, texts), *dated)), None) or self._stated_period:
             return period
@@ -70,12 +78,26 @@ class PeriodFinder:
         for paper in self._papers:
             opening = [block.text for block in islice(paper.blocks, OPENING_BLOCKS)]
             if named := [one for text in opening if len(text) < MAX_TITLE for one in periods_in(text)]:
-                return self._fullest(named)
+                return _with_year(self._fullest(named), opening)
         keys = [period.key for one in self._mentions if (period := find_period(one))]
         for key, count in Counter(keys).most_common(1):
             if 2 * count > len(keys):
                 return self._mentions[keys.index(key)]
         return None
+
+
+def _with_year(label: str, titles: Sequence[str]) -> str:
+    """A period with the year that a title prints apart from it: "Quarter 2 Scorecard 2031/32"."""
+    period = find_period(label)
+    if period is None or period.year or year_of(label):
+        return label
+    for title in titles:
+        if period.month == MARCH and " and " in title.lower():  # the last quarter comes with the next year's plans
+            continue
+        months = {other.month for named in periods_in(title) if (other := find_period(named))}
+        if months == {period.month} and len(title) < MAX_TITLE and len(years := financial_years_in(title)) == 1:
+            return f"{label} {years[0]}"
+    return label
 
 
 def _vagueness(label: str) -> tuple[bool, bool]:

@@ -15,14 +15,14 @@ from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.evidence import category_column
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
-from agendaparse.extractors.rag_tables.leads import LeadSeparator
+from agendaparse.extractors.rag_tables.leads import LeadSeparator, names_lead_and_date, split_lead_and_date
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
 from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
+from agendaparse.grammar.tables.indicator_values import is_axis, split_status, split_tolerance
 from agendaparse.grammar.tables.status import Direction, Status, has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
@@ -124,6 +124,7 @@ def _row_values(structure: RagStructure) -> list[Values]:
     worded = {role: column for role in _WORDED_FIELDS if (column := structure.column(role))}
     themed = {role for role, column in worded.items() if start_with_themes(column.cells)}
     leads = LeadSeparator([column.cells for role, column in worded.items() if role in _NAME_FIELDS])
+    shared = next((c.index for c in structure.columns if names_lead_and_date(c.header)), None)
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
         for role, column in worded.items():
@@ -132,6 +133,8 @@ def _row_values(structure: RagStructure) -> list[Values]:
                 text = separated_text(cell, has_themes=role in themed)
                 values[role] = leads.separate(text, cell) if role in _NAME_FIELDS else text
         values["due"] = _due(row, structure)
+        if shared is not None and row.text(shared):
+            values |= _lead_and_due(row.text(shared), values)
         values["title"] = _full_title(values["title"], row, structure)
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
@@ -140,6 +143,12 @@ def _row_values(structure: RagStructure) -> list[Values]:
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
+
+
+def _lead_and_due(text: str, values: Values) -> Values:
+    """The values in a cell that has both. A revised date in another column stands."""
+    lead, due = split_lead_and_date(text)
+    return {"lead": lead, "due": due if values["due"] in (None, text) else values["due"]}
 
 
 def _due(row: BodyRow, structure: RagStructure) -> str | None:
@@ -383,8 +392,8 @@ def _column_names(structure: RagStructure) -> dict[int, str]:
 
 
 def _result_text(text: str | None) -> str | None:
-    """A result without the status or arrow printed beside it."""
-    return split_status(text)[0] if text else None
+    """A result without the status or arrow printed beside it; None for a chart."""
+    return split_status(text)[0] if text and not is_axis(text) else None
 
 
 def _unknown_status(text: str | None, fields: dict[ColumnRole, int]) -> str | None:

@@ -97,6 +97,12 @@ HEADERS: dict[ColumnRole, tuple[str, ...]] = {
 }  # fmt: skip
 """Exact headers in lower case, by role; those that `_PATTERNS` match are left out."""
 
+POLARITY_HEADER = (
+    r"\bpolarity\b|^(?:preferred|desired|good|target|required|intended|ideal) (?:direction|trend|dot)\b"
+    r"|^direction (?:of|for) (?:improvement|good|success)|^improvement direction"
+)
+"""A pattern for the headers that resemble a trend or a target, but say which way is good."""
+
 # If no header matches exactly, the first role that has a matching pattern decides.
 _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     ("previous_status", (
@@ -104,7 +110,7 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
         r"\b(?:b?rag|status|rating)\b.*\b(?:previous|prior|last (?:quarter|period|month|year|report|q))\b",  # RAG prior
     )),
     ("other", (
-        r"^(?:preferred|desired|good) direction|\bpolarity\b",  # Preferred direction
+        POLARITY_HEADER,
         r"\b(?:bigger|higher|high|smaller|lower) is\b",  # Bigger is better
         r"^target (?:risk )?(?:[li]|likelihood|impact)$",  # Target likelihood
     )),
@@ -115,6 +121,9 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     ("due", (
         r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b",  # Target date
         r"\bby when\b|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",  # Timescale
+        r"\bdue (?:by|on|for)\b|\b(?:completion|delivery|implementation|action|when) (?:due|expected)$",  # Action due
+        r"^(?:completion|to be (?:achieved|finished)|required) by$",
+        r"^(?:planned|expected|estimated|anticipated|forecast|revised|target) (?:completion|finish|end)$",
     )),
     ("status", (
         r"\b(?:b?rag|rating|score|level)\b.*\b(?:before|after|pre|post|with|without)[ -](?:mitigation|control)",

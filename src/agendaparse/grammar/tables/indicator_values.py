@@ -2,10 +2,14 @@
 
 from __future__ import annotations
 
+from itertools import groupby, pairwise
+
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.status import ARROWS, STATUS_SYMBOLS, StatusText, read_status
 from agendaparse.grammar.values import parse_float
 from agendaparse.grammar.vocabulary import cached
+
+MIN_TICKS = 4  # on the axis of a chart
 
 _NUMBER = r"[-+−<>≤≥]?\s?£?\d(?:[\d,.:]{0,16}\d)?(?:\s?%|[kmb]n?\b)?"
 _UNIT = r"(?:\ (?:working\ )?(?:days?|weeks?|hours?|min(?:ute)?s?|sec(?:ond)?s?|kg|tonnes))?"
@@ -69,3 +73,13 @@ def split_tolerance(target: str, *, headed: bool = False) -> tuple[str, str | No
         return target, None
     match = _TOLERANCE.fullmatch(target) or (_TWO_NUMBERS.fullmatch(target) if headed else None)
     return (match["target"], match["tolerance"].strip()) if match else (target, None)
+
+
+def is_axis(text: str) -> bool:
+    """Whether a text has the evenly spaced numbers of a chart's axis: "100 75 50 25 0"."""
+    if text.count(" ") < MIN_TICKS - 1:
+        return False
+    matches = filter(None, map(_QUANTITY.fullmatch, text.split()))
+    numbers = [parse_float(match["number"].replace(",", "")) or 0.0 for match in matches]
+    steps = (round(second - first, 6) for first, second in pairwise(numbers))
+    return any(step and len(list(equal)) >= MIN_TICKS - 1 for step, equal in groupby(steps))

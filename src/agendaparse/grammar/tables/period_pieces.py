@@ -16,7 +16,9 @@ TWO_YEARS = rf"(?:fy\ ?)?(?:{LONG_OR_SHORT_YEAR}\s?[/–-]\s?{LONG_OR_SHORT_YEAR
 """Such as "2031/32", "FY 31-32" and "2031 to 2032". They need not be consecutive."""
 
 PART_OF_YEAR = r"""(?:
-      (?:q(?:uarter|tr\.?)?|chwarter)\s*(?P<quarter>[1-4])\b                        # Q2, Qtr. 2
+      q(?:uarters?|trs?)?\ ?[1-3](?:,\ q?[23]){0,2}\ ?(?:&|and|to|[/–-])\ ?
+      (?:q(?:uarter|tr)?\ ?)?(?P<quarter>[2-4])\b(?![/.]\d|\ \p{L}+\ \d{4}(?![/–-]))  # Quarters 1 and 2
+    | (?:q(?:uarter|tr\.?)?|chwarter)\s*(?P<quarter>[1-4])\b                        # Q2, Qtr. 2
     | quarter\ (?P<quarter>one|two|three|four)\b                                    # Quarter Two
     | (?P<quarter>[1-4])(?:st|nd|rd|th)?\s*q(?:uarter|tr)\b                         # 2nd Quarter
     | (?P<quarter>first|second|third|fourth|final)\ quarter\b                       # second quarter

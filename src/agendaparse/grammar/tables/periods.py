@@ -46,7 +46,7 @@ _ONLY_PERIOD = regex.compile(
 )
 _NAMED_PERIOD = regex.compile(
     rf"""\m(?P<name>
-        (?:{TWO_YEARS}[\s,:(–-]*)?                    # 2031/32 Quarter 2
+        (?:(?P<years>{TWO_YEARS})[\s,:(–-]*)?         # 2031/32 Quarter 2
         {PART_OF_YEAR}
         (?:[\s,:(–-]*(?:of\ |for\ )?{TWO_YEARS}\)?)?  # Quarter 2 (2031/32)
     )(?:\s*[,:(–-]*\s*(?P<days>                       # July to Sept
@@ -193,10 +193,19 @@ def periods_in(text: str) -> list[str]:
     """The parts of a year that a text names, with their dates after a comma: "Quarter 2, July - Sept 2031"."""
     if _PART_OF_YEAR_CUE.search(text.lower()) is None:
         return []
-    return [
-        ", ".join(_balanced(part.strip(" ,(")) for part in match.group("name", "days") if part)
-        for match in _NAMED_PERIOD.finditer(text)
-    ]
+    return list(map(_named_period, _NAMED_PERIOD.finditer(text)))
+
+
+def _named_period(match: regex.Match[str]) -> str:
+    name = match["name"]
+    if match["years"] and not financial_years_in(match["years"]):  # the years of a plan: "2028-2032: Quarter 2"
+        name = name.removeprefix(match["years"])
+    return ", ".join(_balanced(part.strip(" ,(:–-")) for part in (name, match["days"]) if part)
+
+
+def financial_years_in(text: str) -> list[str]:
+    """The financial years that a text names, as printed."""
+    return [token.group() for token in _TOKEN.finditer(text) if _first_year(token)]
 
 
 def _balanced(text: str) -> str:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.figures import names_unit_of_figures, read_quantity
 from agendaparse.grammar.numbers.quantity import Quantity
-from agendaparse.grammar.tables.columns import ColumnRole, column_role, header_words
+from agendaparse.grammar.tables.columns import POLARITY_HEADER, ColumnRole, column_role, header_words
 from agendaparse.grammar.tables.indicator_values import split_status, split_tolerance
 from agendaparse.grammar.text import fold
 
@@ -15,11 +15,12 @@ MAX_THRESHOLD_RATIO = 2  # of a target to a threshold below it. A smaller figure
 
 _UNIT_HEADER = regex.compile(r"units?(?: of measure(?:ment)?)?")
 _POLARITY_HEADER = regex.compile(
-    r"""\bpolarity\b | ^(?:preferred|desired|good)\ direction | ^good\ (?:performance|is|to\ be) | ^what\ is\ good
-    | ^aim(?:\ to)?$ | ^(?:high|low|bigg|small)\w*\ ?(?:or|/)\ ?(?:high|low|bigg|small)""",
-    regex.VERBOSE,
+    rf"{POLARITY_HEADER}|^good (?:performance|is|to be)|^what is good|^aim(?: to)?$"
+    r"|^(?:high|low|bigg|small)\w* ?(?:or|/) ?(?:high|low|bigg|small)"
 )
-_SIDE = r"(?:(?P<lower>low(?:er)?|smaller|less|minimise|down|decrease)|high(?:er)?|bigger|more|maximise|up|increase)"
+_LOWER = r"low(?:er)?|smaller|less|minimise|down(?:wards?)?|(?:decreas|reduc)(?:e|ing)"
+_HIGHER = r"high(?:er)?|bigger|more|maximise|up(?:wards?)?|increas(?:e|ing)"
+_SIDE = rf"(?:(?P<lower>{_LOWER})|{_HIGHER})"
 _POLARITY_VALUE = regex.compile(rf"{_SIDE}|(?P<lower>[l↓▼⬇])|[h↑▲⬆]")
 _STATED_POLARITY = regex.compile(rf"\b{_SIDE} is (?:better|good|best)\b|(?:^|\()(?:aim to|good to be) {_SIDE}(?:$|\))")
 _THRESHOLD_HEADER = regex.compile(r"floor|threshold|intervention", regex.IGNORECASE)

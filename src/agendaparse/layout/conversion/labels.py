@@ -11,6 +11,7 @@ from agendaparse.grammar.numbers.labels import DASH_BULLETS
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.labels import is_label, split_label
 
+_PLAIN_BULLETS = tuple("•●◦▪■‣·➢➤")
 _PLAIN_NUMBER = regex.compile(r"\d{1,3}")
 
 
@@ -42,6 +43,8 @@ def _with_label(block: Block, last: int | None) -> Block:
     A plain number after a bullet ("- 3 A presentation ...") is a label only if it is 1 or follows `last`.
     """
     label, text = split_label(block.text)
+    if label is None and block.bullet and block.text.startswith(_PLAIN_BULLETS):  # typed without a space
+        label, text = block.text[0], block.text[1:]
     if label is None and last and block.kind == "heading" and block.text.startswith(f"{last + 1} "):
         label, _, text = block.text.partition(" ")  # only the series shows it in "20 2031/32 Budget"
     if label is None or not (text or block.struck) or block.tag in ("Artifact", "Figure"):
