@@ -83,6 +83,13 @@ ENTRIES = (
         "Open the file in a web browser. If it is not the document, download it again.",
     ),
     CatalogueEntry(
+        "line-breaks-missing",
+        "error",
+        "A text is on one line, or has one line for each page. Headings, lists and tables cannot be found in it.",
+        "Parse the original file, or extract its text again without joining the lines. If the text came from JSON, "
+        "decode it first.",
+    ),
+    CatalogueEntry(
         "language-unsupported",
         "warning",
         "The text is not in English. Numbers, dates and tables are read, but most other records are not.",

@@ -10,6 +10,7 @@ from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.html.error_pages import error_title
+from agendaparse.readers.lost_breaks import has_lost_line_breaks
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
 
 LINE_FORMATS = ("text/plain", "text/markdown")
@@ -51,6 +52,9 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     document.media_type = kind
     if text and kind in LINE_FORMATS:
         set_source_lines(document, text)
+        if has_lost_line_breaks(text):
+            message = "The text has lost its line breaks. Parse the original file, or text that keeps them."
+            document.notes.append(Notice("line-breaks-missing", message))
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:

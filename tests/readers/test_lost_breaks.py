@@ -1,0 +1,32 @@
+"""Text that has lost its line breaks is reported, and a paragraph or a list on one line is not."""
+
+import pytest
+
+import agendaparse
+from agendaparse.readers.lost_breaks import has_lost_line_breaks
+from tests.extractors.short_papers import minutes, report, sheet
+
+PAPERS = [minutes(), report(), sheet("Venue: Mill Hall")]
+PROSE = "The pier is old and needs repair. "
+
+
+@pytest.mark.parametrize("joint", [" ", "\\n"])
+def test_joined_lines(joint):
+    for paper in (*PAPERS, *(paper.replace("#", "") for paper in PAPERS)):
+        assert has_lost_line_breaks(paper.replace("\n", joint))
+        assert not has_lost_line_breaks(paper)
+
+
+def test_a_line_for_each_page():
+    assert has_lost_line_breaks("\n".join([minutes(PROSE * 40).replace("\n", " "), PROSE * 50, PROSE * 50]))
+
+
+def test_long_lines_that_are_whole():
+    assert not has_lost_line_breaks(PROSE * 40)
+    assert not has_lost_line_breaks("Members: " + "Cllr Ann Ash, " * 20 + "Substitutes: Cllr Bo Elm")
+    assert not has_lost_line_breaks(f"# Plan\n\n<table><tr><td>{PROSE * 200}</td></tr></table>")
+    assert not has_lost_line_breaks(f"| {PROSE * 200} | Red |\n" * 3)
+
+
+def test_it_is_the_first_reason_for_review():
+    assert agendaparse.parse_text(minutes().replace("\n", " ")).quality.reasons[0] == "line-breaks-missing"
