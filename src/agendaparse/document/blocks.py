@@ -92,6 +92,7 @@ class Block:
         tag: Its type in the structure tree, or None if it was found from geometry alone.
         links: The targets of its hyperlinks.
         source_lines: The lines of a text file that it was read from, if it has no `lines`; see `source_lines_of`.
+        wrapped_lines: The text of each line, if it has several but no `lines`; see `wrapped_lines_of`.
         role: Its function in its paper; None on layout's own blocks.
         sources: The blocks of the page that it was copied from.
         number: Its parsed label; None for a bullet.
@@ -122,6 +123,7 @@ class Block:
     tag: str | None = None
     links: tuple[str, ...] = ()
     source_lines: tuple[SourceLine, ...] = field(default=(), compare=False, repr=False)
+    wrapped_lines: tuple[str, ...] = field(default=(), compare=False, repr=False)
     role: Role | None = None
     sources: tuple[Block, ...] = field(default=(), compare=False, repr=False)
     number: Label | None = field(default=None, compare=False)

@@ -291,4 +291,5 @@ def _without_position(item: Item) -> Item:
 
 
 def _block_without_position(block: Block) -> Block:
-    return replace(block, lines=[], pages=(None,), source_lines=source_lines_of([block]))
+    wrapped = tuple(line.text for line in block.lines) if len(block.lines) > 1 else ()
+    return replace(block, lines=[], pages=(None,), source_lines=source_lines_of([block]), wrapped_lines=wrapped)

@@ -9,7 +9,7 @@ from agendaparse.document.blocks import lines_with
 from agendaparse.document.rows import follows_below
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, is_date_split
-from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.line_breaks import Break, ends_mid_phrase, judge_break
 from agendaparse.grammar.meetings.agenda_words import ends_agenda, is_standing_title
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.exempt import group_heading
@@ -42,6 +42,7 @@ _PURPOSE = regex.compile(
     """,
     regex.VERBOSE,
 )
+_TITLE_AND_SENTENCE = regex.compile(r"(?!To\s)(?P<title>[^.:]{2,100}?[\w)])\s(?=(?:To|Any|The|Members)\s\p{Ll})")
 _TITLE_END = regex.compile(
     r"""(?! (?i: .* \b(?: verbal | oral | attached | enclosed | appendix | items? | part | to | for )\b ) )
         \p{Lu}\p{L}+ (?: \ (?: \p{Lu}\p{L}+ | and | of | \d{4} (?:[/-]\d+)? ) ){0,4}      # Action Plan 2031/32
@@ -147,6 +148,8 @@ def split_by_style(block: Block) -> list[Block]:
         bold, underlined = printed is None or printed.style.bold, printed is not None and printed.underlined
     elif index := next((index for index, line in enumerate(block.lines) if index and _starts_text(line, block)), 0):
         end = len(make_block(block.lines[:index]).text)
+    elif block.numeral is not None and not block.lines and not block.emphasised:
+        end = _description_start(block.text)
     end = len(block.text[:end].removesuffix("("))
     title, rest = block.text[:end].rstrip(" -–:"), block.text[end:].lstrip(" -–:")
     if not title.strip(" .") or not any(map(str.isalnum, rest)):
@@ -161,6 +164,15 @@ def split_by_style(block: Block) -> list[Block]:
     first = replace(block.excerpt(title, lines), kind=block.kind, label=block.label, bold=bold, underlined=underlined)
     second = replace(block.excerpt(words), label=label, bold=False, underlined=False)
     return [replace(one, capitals=in_capitals(one.text)) for one in (first, second)]
+
+
+def _description_start(text: str) -> int:
+    """Where a sentence starts directly after a plain title, as in "Minutes To agree the minutes."; otherwise 0."""
+    match = _TITLE_AND_SENTENCE.match(text)
+    if match is None or ends_mid_phrase(match["title"]):
+        return 0
+    is_known = is_standing_title(match["title"]) and text.endswith(".")
+    return match.end() if is_known or _PURPOSE.match(text, match.end()) else 0
 
 
 def _ends_title(text: str) -> bool:

@@ -93,7 +93,8 @@ def make_block(
         page: The page it is on, or None.
         after_line_break: Whether only a manual line break separates it from the block before.
     """
-    text = join_lines(text_of(line) for line in lines)
+    line_texts = tuple(map(text_of, lines))
+    text = join_lines(line_texts)
     spans = [span for line in lines for span in line]
     links = tuple(dict.fromkeys(span.style.link for span in spans if span.style.link))
     if "@" in text:
@@ -108,6 +109,7 @@ def make_block(
         level=level,
         capitals=in_capitals(text),
         after_line_break=after_line_break,
+        wrapped_lines=line_texts if len(line_texts) > 1 else (),
         struck=struck,
         pages=(page,),
         tag=tag,

@@ -36,6 +36,7 @@ from agendaparse.extractors.minutes.flatten.layout_tables import (
     split_at_numbers,
     tables_in_sequence,
 )
+from agendaparse.extractors.minutes.flatten.merged_lines import split_merged_paragraphs
 from agendaparse.extractors.minutes.flatten.split_blocks import join_split_blocks
 from agendaparse.extractors.minutes.headings.business import return_serial_numbers
 from agendaparse.extractors.minutes.headings.meeting_pages import mark_listed_items
@@ -63,7 +64,7 @@ def flatten_minutes(items: Sequence[Item]) -> list[Block]:
     Layout tables are read cell by cell; a table of data stays one block.
     """
     body = body_style(blocks_in(items))
-    blocks = list(_flattened(items, body))
+    blocks = [part for block in _flattened(items, body) for part in split_merged_paragraphs(block)]
     clear_body_emphasis(blocks)
     blocks = split_at_missing_numbers(join_wrapped_numbers(blocks))
     number_by_series(blocks)

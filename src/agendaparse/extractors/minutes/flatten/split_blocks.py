@@ -11,10 +11,15 @@ from agendaparse.extractors.minutes.blocks import is_standalone_cue
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.line_breaks import Break, judge_break, starts_with_year
-from agendaparse.grammar.names.titles import ANY_CLLR, NOBLE_HONORIFIC, SHORT_TITLE
+from agendaparse.grammar.names.person import name_shaped
+from agendaparse.grammar.names.titles import ANY_CLLR, ANY_TITLE, NOBLE_HONORIFIC, SHORT_TITLE
 from agendaparse.utils.grouping import join_consecutive
 
 _ENDS_IN_TITLE = regex.compile(rf"(?r)(?:(?:,|\band|&)\s(?:{NOBLE_HONORIFIC}|{ANY_CLLR})|\s(?:{SHORT_TITLE}|Miss)\.?)$")
+_ENDS_IN_GIVEN_NAME = regex.compile(
+    rf"(?r)\b{ANY_TITLE}\b(?:\.?|[^:;]{{0,200}}(?:,|\sand))\s(?P<name>\p{{Lu}}\p{{Ll}}+)$"
+)
+_STARTS_WITH_SURNAME = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’-]+(?=\.|,\s\p{Lu}|\sand\s\p{Lu}|\s\()")
 _BEFORE_NUMBER = (" agenda item", " for item", " paragraph", " minute number", " item no.", "Agenda Item")
 
 
@@ -51,6 +56,17 @@ def _lacks_verb(before: Block, block: Block) -> bool:
     return is_page_break or before.text.endswith((" be", " be duly", " hereby"))
 
 
+def _wraps_surname(before: Block, block: Block) -> bool:
+    """Whether an indented line starts with the rest of a name: "from Councillor Ann / Ash."."""
+    surname = _STARTS_WITH_SURNAME.match(block.text) if before.lines and block.lines else None
+    given = _ENDS_IN_GIVEN_NAME.match(before.text) if surname else None
+    if given is None or surname is None or block.emphasised or is_outcome_line(surname.group()):
+        return False
+    above, below = before.lines[-1].box, block.lines[0].box
+    hangs = below.x0 > above.x0 + below.height and abs(below.top - above.bottom) < below.height
+    return hangs and name_shaped(f"{given['name']} {surname.group()}")
+
+
 def _was_split(before: Block, block: Block) -> bool:
     """Whether a sentence was split before its verb or a year, or after a title: "Mrs J Ash, Mr / Elm, Mr Oak"."""
     if block.table is not None or before.table is not None or not block.text:
@@ -64,5 +80,7 @@ def _was_split(before: Block, block: Block) -> bool:
     counted = before.number is not None and before.number.count is not None
     if counted and block.label is None and block.text[:1].islower():  # hangs beside its number
         return judge_break(before.text, block.text) is not Break.END and not is_standalone_cue(before)
+    if block.label is None and _wraps_surname(before, block):
+        return True
     initial = block.label is None or (block.number is not None and block.number.kind == "letter")
     return initial and block.full_text[:1].isupper() and _ENDS_IN_TITLE.match(before.text) is not None

@@ -55,6 +55,9 @@ _PUNCTUATED_TITLE = regex.compile(
 _STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
     r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
 )
+_TAKES_VALUE = regex.compile(  # names or a date follow these titles: "Apologies: Ann Ash"
+    r"\b(?:apolog|absen|present\b|attend|substitut|interest|election|appointment|next\s+meeting)", regex.IGNORECASE
+)
 _TIME_NOTE = regex.compile(r"\(\d{1,2}[.:]\d\d ?[ap]\.?m\.?\)")  # "Adjournment (9:40 p.m.)" has no text after its title
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
 _UPPER_CASE_TITLE = regex.compile(
@@ -245,21 +248,31 @@ def _is_inside_sentence(words: str) -> bool:
 
 def _continues_after_dash(title: regex.Match[str], text: str) -> bool:
     """Whether the words after a dash are the second half of a title, as in "Trees – Future Options"."""
-    if title.group().rstrip()[-1:] not in "-–—" or not (text[-1].isalnum() or text[-1] in "):"):
+    if title.group().rstrip()[-1:] not in "-–—":
         return False
     rest = text[title.end() :]
-    words = [word for word in rest.split() if len(word) > MAX_MINOR_WORD_CHARS]
-    if not words or any(word[0].islower() for word in words) or ". " in rest or SENTENCE_WORD.search(rest):
+    words = _title_case_words(rest)
+    if not words:
         return False
     if _STANDING_SUBJECT.search(title["title"]):
         return len(words) > 1 and rest[0].isupper() and not starts_with_person(rest)
     return not has_standing_words(title["title"])
 
 
+def _title_case_words(text: str) -> list[str]:
+    """The main words of a text in title case; none if it is in lower case or is a sentence."""
+    words = [word for word in text.split() if len(word) > MAX_MINOR_WORD_CHARS]
+    if not words or any(word[0].islower() for word in words) or ". " in text or SENTENCE_WORD.search(text):
+        return []
+    return words if text[-1].isalnum() or text[-1] in "):" else []
+
+
 def is_subtitle(title: str, rest: str) -> bool:
     """Whether the words after a colon or dash may be the rest of a title, as in "Call-in: sale of the pier"."""
-    if not title or title in HEADINGS or has_standing_words(title):
+    if not title or title in HEADINGS:
         return False
-    if len(rest) > SHORT_TITLE_CHARS or not rest[-1].isalnum() or ". " in rest:
+    if SENTENCE_WORD.search(rest.lower()) or names_nobody(rest) or starts_with_person(rest):
         return False
-    return not (SENTENCE_WORD.search(rest.lower()) or names_nobody(rest) or starts_with_person(rest))
+    if len(_title_case_words(rest)) > 1 and len(rest) <= MAX_PLAIN_TITLE_CHARS and not _TAKES_VALUE.search(title):
+        return True
+    return not has_standing_words(title) and len(rest) <= SHORT_TITLE_CHARS and rest[-1].isalnum() and ". " not in rest
