@@ -457,9 +457,14 @@ def _people_in(section: _MembershipSection) -> list[tuple[PersonText, MemberCell
     found = ((person, cell) for cell in cells for person in section.people(cell))
     people = without_descriptions(found, (cell.text for cell in cells))
     people = with_whole_names(people, [cell.text for cell in cells])
-    *others, last = [person.position or "" for person, _ in people] or [""]
-    is_signed = section.role == "member" and others and not any(others) and is_proper_officer(last)
-    return people[:-1] if is_signed else people
+    with_posts = [(person, cell) for person, cell in people if person.position]
+    if section.role not in ("member", "substitute") or len(with_posts) != 1 or len(people) == 1:
+        return people
+    signatory, cell = with_posts[0]
+    is_below_columns = [last.block for last in section.rows[-1]] == [cell.block] and len(section.people(cell)) == 1
+    if (signatory is people[-1][0] or is_below_columns) and is_proper_officer(signatory.position or ""):
+        people.remove(with_posts[0])
+    return people
 
 
 def _name_cells(section: _MembershipSection) -> Iterator[MemberCell]:

@@ -13,6 +13,7 @@ from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_
 from agendaparse.document.source_lines import source_lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import fields_as_entries, read_list_label
+from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
@@ -130,7 +131,7 @@ def _continues(above: TextCell, segment: TextCell, later: Sequence[TextCell]) ->
     if _wraps_label(above, segment):
         return True
     is_unfinished = ends_mid_phrase(above.text, Ending.NAME) or _breaks_name(above, segment)
-    if not is_unfinished or surname_first(above.text):
+    if not is_unfinished or surname_first(above.text) or starts_with_date(text):
         return False
     label = read_list_label(text)
     return label is None or (label.role in CHAIR_ROLES and ":" not in text)  # "Ann Ash - Vice-" / "Chair"

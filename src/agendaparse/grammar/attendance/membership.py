@@ -6,8 +6,8 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import DECIDING_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role, singular_office
+from agendaparse.grammar.meetings.nouns import COMMITTEE, DECIDING_NOUN, MEETING_NOUN
+from agendaparse.grammar.names.person import CHAIR_ROLES, EX_OFFICIO, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
 from agendaparse.grammar.names.words import PARTIES, PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import without_brackets
@@ -33,7 +33,7 @@ _SECTION = regex.compile(
     | (?P<advising> (?:(?:technical|professional|independent|legal|investment)\s+)* advis[eo]rs?
                   | observers? | officers? | (?:also\s+)? in\s+attendance | also\s+invited
                   | (?:visiting|guest) \s+ (?:members?|{ANY_CLLR}) )
-    | (?P<ex_officio> ex[\s\-]officio (?:\s+members?)? )
+    | (?P<ex_officio> {EX_OFFICIO} (?:\s+(?:non[\s-]?)?voting)? (?:\s+members?)? )
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
     """
 )
@@ -100,6 +100,7 @@ _GROUP_SUBSTITUTES = regex.compile(
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{CHAIR}|{VICE}(?:{CHAIR}s?|chairmen)", regex.IGNORECASE)
 _CHAIR_FIRST = regex.compile(rf"(?:\p{{Lu}}\S*\s+){{0,4}}(?:\(|[-–]\s)?(?i:{CHAIR})\b")  # "Ann Ash (Chair), Bo Elm"
+_OWN_BODY = regex.compile(rf"^{COMMITTEE}\s", regex.IGNORECASE)  # "Committee Vice-Chair:"
 _WORDS = regex.compile(r"\p{L}[\p{L}-]*")
 _VERB = regex.compile(r"\b(?:is|are|will|may|must|should|can|who)\b", regex.IGNORECASE)
 _NAME_AND_ROLE = regex.compile(r"(?i)^name:\s([^:,;]{3,60})[,;]?\srole:\s([^:,;]{3,40})$")
@@ -230,7 +231,7 @@ def is_party(text: str) -> bool:
 def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     """Read the section label at the start of a line: its role, its words, and the text after it."""
     label, colon, rest = text.partition(":")
-    if colon and (chair := parse_role(label)) in CHAIR_ROLES:
+    if colon and (chair := parse_role(_OWN_BODY.sub("", label))) in CHAIR_ROLES:
         return chair, label, rest.strip()
     for version in (text, second_language(text)):
         section = _SECTION.match(version)

@@ -9,13 +9,15 @@ from typing import TYPE_CHECKING, cast
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
+from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.attendees import is_mostly_names
 from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.person import POSTS, is_clerk, is_staff, post_kind
+from agendaparse.grammar.names.person import EX_OFFICIO, POSTS, is_clerk, is_staff, post_kind
+from agendaparse.grammar.names.shared_roles import SHARED_ROLE, UNNAMED_HOLDERS, with_shared_role
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CHAIR_OF, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
@@ -34,7 +36,8 @@ _CHAIR_MARK = regex.compile(rf"\({VICE}?{CHAIR}\)", regex.IGNORECASE)
 _STARTS_WITH_CHAIR = regex.compile(rf"{VICE}?{CHAIR}\W+", regex.IGNORECASE)
 _SENTENCE = regex.compile(r"\b(?:is|are|was|were|will|has|have|may|must|should|please|can)\b")
 _DESCRIPTION = regex.compile(r"\s*[,(\t]|\s+[-–—]\s")
-_SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}")  # "Dear" is also a surname
+# "Dear" is also a surname.
+_SALUTATION = regex.compile(r"(?:Dear|Annwyl)\s+(?!and\b)\p{L}|(?i:yours\s(?:sincerely|faithfully))")
 _SEVERAL = regex.compile(rf"{CLLRS}\b")
 _TELEPHONE = regex.compile(r"\d{5}")
 LONE_INITIAL = regex.compile(r"\b\p{Lu}\b")
@@ -64,10 +67,13 @@ _CO_OPTED = regex.compile(
     )""",
     regex.IGNORECASE,
 )
+_EX_OFFICIO = regex.compile(EX_OFFICIO, regex.IGNORECASE)
+_OWN_SUBSTITUTE = regex.compile(r"(?i)\((?:named\s)?(?:substitute|sub|reserve)(?::|\s[-–])\s(?P<name>[^()]{3,60})\)")
 # On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
 _HAS_SEAT = regex.compile(rf"\b{SENIOR_POST}", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
-    rf"(?i)(?:(?:{RANK}|town|parish)\s+)*(?:{PROPER_OFFICER}|(?:borough|city|county)\s+solicitor)\b"
+    rf"(?i)(?:(?:{RANK}|town|parish)\s+)*(?:{PROPER_OFFICER}|(?:borough|city|county)\s+solicitor"
+    r"|(?:committee|democratic)\s+(?:services\s+)?(?:officer|manager))\b"
 )
 _AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?P<heading>wards|divisions|portfolios)\W*$", regex.IGNORECASE)
 _AFTER_THE_LIST = regex.compile(
@@ -83,9 +89,17 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
         office: The office that a label gives to everyone ("Councillor"). With it a surname alone is a name.
         trusted: Whether the line is in a list, where a name needs no title.
     """
-    if _SALUTATION.match(text):
+    if _SALUTATION.match(text) or (has_digits(text) and starts_with_date(text)):
         return []
+    if "officio" in text.lower():
+        text = UNNAMED_HOLDERS.sub("", text)
     text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
+    if shared := SHARED_ROLE.match(text):
+        return with_shared_role(_people_in(text[: shared.start()], office, trusted=trusted), shared)
+    return _people_in(text, office, trusted=trusted)
+
+
+def _people_in(text: str, office: str | None, *, trusted: bool) -> list[PersonText]:
     if trusted and ":" in text and (group := _GROUP_LABEL.match(text)):
         label = attendance_label(group.group())
         if label is None or label[0] == "present":  # not "Visiting members:"
@@ -98,11 +112,22 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
         people = people[:1]
     elif office is not None and not starts_with_person(text):
         people = max(people, _if_line_is_list(text, read_as_members(text, office)), key=len)
+    people = [member for person in people for member in _with_own_substitute(person)]
     return [
         one if one.office or one.honorific else replace(one, office=office)
         for one in people
         if not is_vacancy(one.name)
     ]
+
+
+def _with_own_substitute(person: PersonText) -> list[PersonText]:
+    """A member, and the substitute who is named beside them: "Cllr Ash (Substitute: Cllr Elm)"."""
+    bracket = _OWN_SUBSTITUTE.search(person.raw) if person.role == "substitute" else None
+    if bracket is None or not starts_with_person(bracket["name"]):
+        return [person]
+    own_role = next(filter(None, map(parse_role, _BRACKETS.findall(person.raw))), None)
+    substitutes = (replace(substitute, role="substitute") for substitute in parse_people(bracket["name"]))
+    return [replace(person, role=own_role), *substitutes]
 
 
 def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -126,13 +151,15 @@ def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
 
 
 def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
-    """The role of a person in a section of the list; None for an adviser or a stand-in, who is no member."""
+    """The role of a person in a section of the list; None for an adviser, who is no member."""
     described = (*person.notes, person.position or "")
     co_opted = any(map(_CO_OPTED.search, described))
-    if section == "advising" or (person.substituting_for is not None and section == "member"):
+    if section == "advising":
         return None
     if person.role in ("chair", "vice_chair", "substitute", "co_opted", "ex_officio"):
         return cast("MemberRole", person.role)
+    if section == "member" and any(map(_EX_OFFICIO.search, described)) and not is_clerk(person.position or ""):
+        return "ex_officio"
     if person.office is None and section != "co_opted" and not co_opted and _only_attends(person.position or ""):
         return None
     return "co_opted" if section == "member" and co_opted else section

@@ -46,6 +46,7 @@ from agendaparse.grammar.vocabulary import WordList, cached
 _MISSPELT_CHAIR = r"(?=\S{8})(?:chairman|chairwoman|chairperson){e<=2}|(?:chairman){d<=1}"  # not "Chapman", "Harman"
 _CHAIR = rf"{_MISSPELT_CHAIR}|{CHAIR}"
 _ONE_OF_SEVERAL = r"(?:(?:1st|2nd|first|second|senior|junior|joint|co)[\s\-])"
+EX_OFFICIO = r"ex[\s\-]officio"
 ROLES: tuple[tuple[str, str], ...] = (
     ("chair", rf"{VICE}?(?:{PRESIDER}|lord\s+{CIVIC_HEAD}|leader\s+of\s+the\s+council)\s+in\s+the\s+chair"),
     ("vice_chair", rf"{_ONE_OF_SEVERAL}?(?:{VICE}|(?:v[./]?|is)[\s\-]*)(?:{_CHAIR}|{CHAIR}s|gadeirydd)"),
@@ -55,7 +56,7 @@ ROLES: tuple[tuple[str, str], ...] = (
     ("vice_chair", r"(?-i:V[./ -]?Ch)"),
     ("substitute", r"(?:as\s+)?(?:a\s+)?(?:named\s+)?(?:substitute|sub\.?|reserve|eilydd)(?:\s+member)?"),
     ("co_opted", r"(?:co-?\s?opted|co-?\s?optee)(?:\s+(?:non-voting\s+)?member)?"),
-    ("ex_officio", r"ex[\s\-]officio(?:\s+member)?"),
+    ("ex_officio", rf"{EX_OFFICIO}(?:\s+member)?"),
     ("member", r"(?:committee\s+)?member|non[\s-]?voting(?:\s+member)?"),
 )
 """Roles of the data model and how they are printed; chair marks may be misspelt by two letters."""

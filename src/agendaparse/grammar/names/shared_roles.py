@@ -1,0 +1,46 @@
+"""A role at the end of a line of members that describes several of them, or somebody who is not named."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.entries import plural_office
+from agendaparse.grammar.names.parse import PersonText, parse_role
+from agendaparse.grammar.names.person import EX_OFFICIO
+from agendaparse.grammar.names.titles import PRESIDER
+
+_ROLE = rf"(?P<role> {EX_OFFICIO} | co-?\s?opte[de] | substitute | reserve ) (?:\smember)?"
+SHARED_ROLE = regex.compile(
+    rf"""(?r)
+    (?: \s (?:\(|[-–]\s) (?: (?:(?P<both>both)|all|each)\s {_ROLE} s? | {_ROLE} s ) \)?  # (both ex officio)
+      | ,? \s (?:is|are) \s (?:(?:an?|also|both|all)\s){{0,2}} {_ROLE} s?                # are co-opted members
+        (?:\sof\s[\w\s]{{3,40}})? ) \.? $""",
+    regex.IX,
+)
+"""The words that give the role. It is matched from the end of the line."""
+
+UNNAMED_HOLDERS = regex.compile(  # ", plus the Mayor and Deputy Mayor (ex officio)"
+    rf"""(?x) [,;]? \s (?: (?:plus|\+) (?:\sthe)? | (?:and|&|(?:together\s)?with) \sthe )
+    (?: [\s-] (?: {PRESIDER} | Town | Lord | Deputy | Vice | Council | of | the | and | & ) ){{1,12}}
+    \W{{1,3}} (?:(?:both|as)\s)? (?i:{EX_OFFICIO}) (?:\smembers?)? [).]* $"""
+)
+"""The holders of offices who are added to a list without their names."""
+
+
+def with_shared_role(people: Sequence[PersonText], words: regex.Match[str]) -> list[PersonText]:
+    """Give the role in a match of `SHARED_ROLE` to the people before it whom it describes."""
+    first = len(people) - 2 if words["both"] else _start_of_last_group(people)
+    role = parse_role(words["role"])
+    return [replace(person, role=person.role or role) if at >= first else person for at, person in enumerate(people)]
+
+
+def _start_of_last_group(people: Sequence[PersonText]) -> int:
+    """The index of the first of the last people who share a title: Yew in "Cllrs Ash and Elm, Mrs Yew and Mr Fir"."""
+    last = len(people) - 1
+    first = last
+    while first > 0 and not plural_office(people[first].raw) and people[first - 1].office == people[last].office:
+        first -= 1
+    is_whole_committee = any(person.role for person in people[first:])
+    return last if is_whole_committee else first
