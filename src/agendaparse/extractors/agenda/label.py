@@ -29,6 +29,7 @@ from agendaparse.grammar.meetings.agenda_words import (
     is_standing_title,
     is_supplement_heading,
 )
+from agendaparse.grammar.meetings.exclusions import excludes_named_items
 from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
 from agendaparse.utils.readings import Choice
@@ -115,6 +116,9 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
         EntryClassifier(entries, series, heading).mark()
         mark_sub_items(entries, partial=supplement)
     outline = list_items(with_listed_headings(entries, heading))
+    if series:  # a note at the foot may close items above it
+        notes = (entry for entry in entries[series[-1].index :] if entry.role is None)
+        outline.extend(note for note in notes if excludes_named_items(note.text))
     return Agenda(entries, series, supplement, items, outline, choice, None if heading is None else entries[heading])
 
 

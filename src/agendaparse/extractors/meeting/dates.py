@@ -16,7 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
-from agendaparse.grammar.meetings.times import find_meeting_times
+from agendaparse.grammar.meetings.times import find_meeting_times, is_preliminary
 from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.reports.meeting_lines import is_date_line
@@ -89,6 +89,7 @@ _TIME_LABEL = regex.compile(
 _ONLY_TIME = regex.compile(
     r"(?:(?:commencing|starting|beginning|to\s+commence)\s+)?(?:at|am|@|from)?\s*", regex.IGNORECASE
 )
+_ONLY_MEETING = regex.compile(r"(?i)\W*(?:(?:the|main|formal|council|committee)\s){0,2}meeting(?:\sat)?\W*")
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
 _PUNCTUATION = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
 _HELD = regex.compile(r"(?:\w+\s){0,5}meeting\sof\s[^.]{3,120}\sheld\b", regex.IGNORECASE)
@@ -272,7 +273,12 @@ def time_of(
 ) -> tuple[TimeText, Block] | None:
     """The start time of the meeting, and its line."""
     same_date = [one for one in mentions if chosen is not None and one.date.date == chosen.date.date]
-    return next(chain(_times_with_date(same_date), _labelled_times(front), _other_times(front, same_date)), None)
+    preliminary = None  # if no other time is printed, the briefing or visit is the meeting
+    for time, line in chain(_times_with_date(same_date), _labelled_times(front), _other_times(front, same_date)):
+        if not is_preliminary(time, line.text):
+            return time, line
+        preliminary = preliminary or (time, line)
+    return preliminary
 
 
 def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Block]]:
@@ -292,12 +298,12 @@ def _other_times(front: FrontMatter, mentions: list[MeetingDate]) -> Iterator[tu
     """Times under the date ("Village Hall at 7.30 pm"), alone on a line, or with a word such as "commencing"."""
     under_date = [below for mention in mentions if (below := front.below(mention.line)) is not None]
     for index, line in enumerate((*under_date, *front.before_items)):
-        times = find_meeting_times(line.text)
+        times = sorted(find_meeting_times(line.text), key=lambda time: is_preliminary(time, line.text))
         if not times or _END_TIME.search(line.text[: times[0].start]):
             continue
         rest = line.text.replace(times[0].raw, "").strip(" .,")
         is_start = _ONLY_TIME.fullmatch(rest) or (len(rest) < MAX_SENTENCE_CHARS and _LEAD_TIME.search(rest))
-        if is_start or (index < len(under_date) and len(rest) < TIME_AFTER_CHARS):
+        if is_start or _ONLY_MEETING.fullmatch(rest) or (index < len(under_date) and len(rest) < TIME_AFTER_CHARS):
             yield times[0], line
     for one in statements_of(front):  # a sentence that wraps, under the date
         if one.before_items and _HELD.match(one.text) and not find_dates(one.text):

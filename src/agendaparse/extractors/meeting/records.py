@@ -46,12 +46,14 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
     )
 
 
-def note_year(mention: MeetingDate, ctx: Context) -> None:
-    """Report a date that is printed without its year."""
+def note_date(mention: MeetingDate, ctx: Context) -> None:
+    """Report a date that is printed without its year, or with the wrong weekday."""
     date = mention.date
     if date.year_from == "default":
         message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper."
         ctx.add_diagnostic("date-year-inferred", message, mention.line)
+    if date.weekday_mismatch:
+        ctx.add_diagnostic("date-weekday-mismatch", f"{date.raw} is not a {date.weekday}.", mention.line)
 
 
 def _date(found: Announcement, ctx: Context) -> dt.date | None:
@@ -62,9 +64,7 @@ def _date(found: Announcement, ctx: Context) -> dt.date | None:
             _note_property("date", title.date.isoformat(), ctx)
         return title.date if title else None
     printed = mention.date
-    note_year(mention, ctx)
-    if printed.weekday_mismatch:
-        ctx.add_diagnostic("date-weekday-mismatch", f"{printed.raw} is not a {printed.weekday}.", mention.line)
+    note_date(mention, ctx)
     if title is not None and title.date != printed.date:
         message = f"The front sheet says {printed.date}, the document's title says {title.date}."
         ctx.add_diagnostic("meeting-conflict", message, mention.line)

@@ -44,6 +44,11 @@ _BUSINESS_HEADING = regex.compile(
 )
 _AN_INTEREST = regex.compile(r"(?i)(?:an?|another)\s(?:[\w-]+\s){0,4}interest\b")
 _SAME_BUSINESS = regex.compile(r"(?i)\b(?:same|this|that)\s(?:agenda\s)?(?:item|minute|application)\b")
+_SEVERAL_ITEMS = regex.compile(  # "for both", "during each of these items"
+    r"""(?ix) \b (?:for|during|of|on|in|while|whilst|when) \s
+    (?: (?P<both>both|the\stwo) | (?P<all>all) | each | these | those )
+    (?: \W*$ | (?:\s\w+){0,3} \s (?: (?:item|matter|application|occasion|case)s | (?<=each\s)item ) \b )"""
+)
 
 Sources = Sequence[Block | Cell]
 
@@ -137,6 +142,7 @@ class _Reader:
                 self._follow_up(subject, InterestDetails(withdrew=statement.details.withdrew), block.sources)
             else:
                 self._latest = []
+            self._share_withdrawal(statement, block.sources)
         if len(self.declared) == count:
             self._latest = []
 
@@ -155,6 +161,19 @@ class _Reader:
                     self._read_without_declarer(statement, block.sources, starts_block=at == 0)
                 else:
                     self._read_statement(statement, subject, block.sources)
+                    self._share_withdrawal(statement, block.sources)
+
+    def _share_withdrawal(self, statement: Statement, sources: Sources) -> None:
+        """Apply "left the room for both items" to the earlier declarations of the same member too."""
+        withdrew = statement.details.withdrew
+        if withdrew is None or (several := _SEVERAL_ITEMS.search(statement.text)) is None:
+            return
+        for latest in self._latest:
+            if len(latest.details.items) > 1 and not several["all"]:
+                continue  # the words mean its own items
+            own = self._declared_by(latest.person, latest.who)
+            for declared in own[-2:] if several["both"] else own:
+                declared.add(None, declared.details.completed_by(InterestDetails(withdrew=withdrew)), sources)
 
     def _read_without_declarer(self, statement: Statement, sources: Sources, *, starts_block: bool) -> None:
         """Read words without a declarer: "None", a lead-in, an entry below a name, or a heading."""

@@ -16,7 +16,7 @@ from agendaparse.grammar.attendance.declarers import ADVERBS, Subject, does_like
 from agendaparse.grammar.attendance.interests import InterestDetails, find_item_mentions, names_business, read_interest
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.names.parse import PersonText, parse_role
-from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
 from agendaparse.grammar.sentences import sentences
 
 _WELSH_INTEREST = "[bf]uddian|d?diddordeb|[cg]ysylltiad|[cg]yswllt"
@@ -52,6 +52,9 @@ _ADVICE = regex.compile(
       | whether | queried | should | must | (?:are|were)\s(?:required|advised)
       | ^to\s\w+                                                                # "To receive declarations"
       | (?:that|if|where|dispensations?\sto) \s (?:any|all|those|members|an?\smember|(?-i:{CLLRS}(?!\s\p{{Lu}})))
+      | (?:that|if|when|where|how) \s (?: any(?:one|body) | an?\s{CLLR}
+          | an? \s (?:[\w-]+\s){{0,3}} interest \s (?:\w+\s){{0,5}}              # "that an interest should be declared"
+            (?:should|must|could|to) \s (?:\w+\s)? be )
       | any \s (?:\w+\s){{0,3}} (?:interest|declaration)s? ) \b"""
 )
 _RULE = regex.compile(r"\b(?:must|should|may|required)\b")  # "Members who have declared an interest must leave"

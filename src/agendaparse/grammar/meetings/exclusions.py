@@ -70,6 +70,10 @@ _NAMED_ITEMS = regex.compile(  # "items 7, 9a and 11 to 13"
     """,
     regex.IX,
 )
+_PARTLY_OR_PERHAPS = regex.compile(
+    r"\b(?:appendi\w+|annex\w*|part\sof|may\s(?:be\sexcluded|need|wish)|not\sbe\sexcluded|wish\w*\sto)\b|" + _IF_ANY,
+    regex.IX,
+)
 _RANGE = regex.compile(r"(\d+)\D+(?<!\.)(\d+)")
 _THIS_ITEM = regex.compile(r"\bthis\s(?:agenda\s)?(?:item|matter|report)\b", regex.IX)
 _NEXT_ITEMS = regex.compile(rf"\b(?:following|next)\s(?:agenda\s)?({'|'.join(_COUNTS)})\b(?!\s?[(/]s)", regex.IX)
@@ -199,7 +203,8 @@ def _excluded_items(business: Sequence[Business], index: int, minuted: bool) -> 
         return []
     following = [at for at in _until_reopened(business, index) if business[at].level is not None]
     if named := set(_named_numbers(exclusion)):
-        return _items_numbered(named, business, index, following)
+        looks_back = not minuted and (not following or " above" in exclusion) and excludes_named_items(exclusion)
+        return _items_numbered(named, business, 0 if looks_back else index, following)
     if _NO_CERTAIN_ITEM.search(exclusion):
         return []
     if counted := _NEXT_ITEMS.search(exclusion):
@@ -277,6 +282,11 @@ def is_closed_title(title: str) -> bool:
 def is_exclusion_motion(text: str) -> bool:
     """Whether a paragraph of an agenda excludes the public from the items below it, and so is not about that above."""
     return mentions_exclusion(text) and _is_onward(text) and not _NO_CERTAIN_ITEM.search(text)
+
+
+def excludes_named_items(text: str) -> bool:
+    """Whether a text excludes the public from the whole of some items, whose numbers it gives."""
+    return mentions_exclusion(text) and _NAMED_ITEMS.search(text) is not None and not _PARTLY_OR_PERHAPS.search(text)
 
 
 def is_always_open(title: str) -> bool:

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.meetings.nouns import COMMITTEE, MEETING_NOUN
+from agendaparse.grammar.meetings.venues import POSTCODE, is_place
 
 MAX_HEADING_CHARS = 400
 
@@ -55,6 +56,7 @@ _GOVERNING_BOARD = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_NAME_AND_ADDRESS = regex.compile(r"(?P<name>[^,:]{3,80}?\s(?i:council)),?\s(?P<address>[\p{Lu}\d].{5,150})")
 _PARTS = regex.compile(r"\s+[-–—|]\s+")
 
 
@@ -82,13 +84,22 @@ def organisation_in_heading(text: str) -> str | None:
 
 
 def council_in_letterhead(text: str) -> str | None:
-    """The council that a line is the name of, alone or beside a dash: "Ambry Council - Record of Decision"."""
-    for part in _PARTS.split(text.strip(" .,:")):
+    """The council that a line is the name of, alone, before its address or beside a dash: "Ambry Council - Notice"."""
+    for part in map(_without_address, _PARTS.split(text.strip(" .,:"))):
         if is_council_name(part):
             return find_council_name(part) or part
         if (name := corporation_in_heading(part)) is not None and part.endswith(name):
             return name
     return None
+
+
+def _without_address(text: str) -> str:
+    """The name in "Ambry Council Town Hall, Mill Lane"; any other text unchanged."""
+    match = _NAME_AND_ADDRESS.fullmatch(text)
+    if match is None or not is_place(match["address"]):
+        return text
+    is_address = "," in match["address"] or POSTCODE.search(match["address"])
+    return match["name"] if is_address else text
 
 
 def names_governing_board(text: str) -> bool:

@@ -44,6 +44,24 @@ _IN_WORDS = regex.compile(
 _PARTS = {"half": 30, "quarter": 15, None: 0}
 _IN_ANY_TIME = (*"0123456789", "clock", "half", "quarter", "noon", "mid", "hanner")
 _AMBIGUOUS = regex.compile(r"(?!0\d:)[\d.:,]+(?:\s*o\b.*)?$")  # without "am" or "pm", and without a leading zero
+_PRELIMINARY = r"""(?: briefing | pre-?\s?meet(?:ing)? | group\smeeting | site\s(?:visit|inspection) | training | door
+    | refreshment | public\s(?:forum|session|participation|question(?:\stime)?) ) s?"""
+_PRELIMINARY_BEFORE = regex.compile(  # "Site visits: ", but not "after the site visits at"
+    rf"""(?r) (?<!\b(?:after|following|of)\s(?:\S+\s){{0,2}}) \b {_PRELIMINARY} \b
+    (?: (?!meeting|committee|panel) [^\d.,;()] ){{0,40}}""",
+    regex.IX,
+)
+_PRELIMINARY_AFTER = regex.compile(
+    rf"""\s for \s (?:an?\s)? \d\d? (?:[.:]\d\d|\s?[ap]\.?m)        # 6.45 pm for 7 pm
+    | [\s:–-]+ (?:members['’]?\s)? {_PRELIMINARY} (?=$|[.,;)])  # 6.30 pm Briefing""",
+    regex.IX,
+)
+
+
+def is_preliminary(time: TimeText, line: str) -> bool:
+    """Whether a time in a line is that of something before the meeting, such as a briefing."""
+    before, printed, after = line.partition(time.raw)
+    return bool(printed and (_PRELIMINARY_BEFORE.match(before) or _PRELIMINARY_AFTER.match(after)))
 
 
 def may_have_time(text: str) -> bool:

@@ -40,7 +40,7 @@ from agendaparse.grammar.debates.dissent import find_dissent
 from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.questions import QuestionReference
+from agendaparse.grammar.debates.questions import QuestionReference, aim_of
 from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.voters import is_name_list
@@ -297,12 +297,21 @@ class EventReader:
         is_voted_below = any(find_results(block.text) for block in self._body[index + 1 : index + 2])
         if self._decision_above(index) is not None or (states_resolution(lead_in) and not is_voted_below):
             return "carried"
+        if not is_voted_below and (outcome := self._outcome_below(move, text, index)):
+            return outcome
         if text[: move.start].strip("(") or text[move.end :].strip(" .)") or index == 0:
             return None
         above = self._body[index - 1]  # the movers have a line of their own
         about_another = self._last_move is not None and self._last_event == index - 1
         approved = above.table is None and approved_before(above.text)
         return "carried" if approved and not about_another else None
+
+    def _outcome_below(self, move: Move, text: str, index: int) -> Outcome | None:
+        """Return the outcome in a line such as "REJECTED". Below a motion to refuse, it may be the application's."""
+        below = self._body[index + 1].text if index + 1 < len(self._body) else ""
+        if not is_outcome_line(below) or aim_of(move.text or "") == "refuse":
+            return None
+        return outcome_of(below) if len(find_moves(text, self._attending)) == 1 and not find_results(text) else None
 
     def _add_results(self, results: Sequence[VoteResult], text: str, block: Block, move: Move | None = None) -> None:
         sources = list(block.sources)

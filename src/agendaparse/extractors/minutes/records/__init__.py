@@ -5,7 +5,7 @@ from __future__ import annotations
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.applications.records import extract_applications
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting.records import note_sources, note_year
+from agendaparse.extractors.meeting.records import note_date, note_sources
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 from agendaparse.extractors.minutes.records.attendance import extract_attendance, extract_declarations
 from agendaparse.extractors.minutes.records.citations import cite
@@ -35,7 +35,7 @@ def extract_minutes(outline: Outline, paper: Paper, ctx: Context) -> Minutes:
     note_sources(meeting.council, meeting.committee, ctx)
     ctx.note_rejected(meeting.chooser.rejected, sources_of(outline.preamble[:1]))
     if meeting.moment is not None:
-        note_year(meeting.moment, ctx)
+        note_date(meeting.moment, ctx)
     _note_struck(outline, ctx)
     return Minutes(
         council=meeting.council.name if meeting.council else None,
