@@ -68,6 +68,7 @@ _MARKDOWN = (
     regex.compile(r"(?<!\*)\*\*[^*\s][^*\n]*\*\*"),
     regex.compile(r"!?\[[^\]\n]*\]\([^)\s]+\)"),
     regex.compile(r"^(?:[^\t\n]*+\t|(?=[^<\s][^<\n]*+<)(?>.*?(?: \| |   ))).*</?(?:b|i|p|sup|br)>", regex.MULTILINE),
+    regex.compile(r"^\d{1,3}\.? <b>", regex.MULTILINE),  # the title of an item
     regex.compile(r"\n\n<table\b"),
     # A rule between two rows counts again, so one table is enough.
     regex.compile(r"\|\r?\n\|(?: ?:?-++:? ?\|)++\r?\n\|"),
