@@ -13,6 +13,7 @@ import agendaparse
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import new_chunk
 from agendaparse.archive.writing.writer import write_chunk
+from tests.archive.papers import report
 from tests.archive.small import store_pack
 
 TEXT = """# Pier Committee
@@ -49,6 +50,13 @@ def test_a_hit_cites_its_lines(pack):
     (hit,) = pack.search("inspect roof")
     assert (hit.title, str(hit.date), str(hit.citation)) == ("Kiosks", "2031-05-07", "pier.md, line 16")
     assert agendaparse.show_evidence(TEXT.encode(), hit).width > 0
+
+
+def test_a_hit_in_a_merged_pack_cites_its_own_file():
+    files = [TEXT.encode(), report("Kiosks", "The awning is torn.", date="4 June 2031", to="Pier Committee").encode()]
+    (hit,) = agendaparse.parse(files, name=["pier.md", "kiosks.md"]).search("awning")
+    assert str(hit.citation).startswith("kiosks.md, line")
+    assert agendaparse.show_evidence(files, hit).width > 0
 
 
 def test_hits_are_those_of_an_archive(pack, tmp_path):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Sequence
 from functools import cache
+from itertools import chain
 
 from agendaparse.display.evidence.lines import text_lines
 from agendaparse.display.evidence.places import CitedPlace, cited_places
@@ -28,7 +29,8 @@ def choose_file(
     """Return the file that some places are in, or None if it was not given. They all cite the same file."""
     cited = places[0].file
     if cited.sha256:
-        return next((file for file in given if file.sha256 == cited.sha256), None)
+        attachments = (paper for file in given for paper in papers_in(file))
+        return next((file for file in chain(given, attachments) if file.sha256 == cited.sha256), None)
     papers = [paper for file in given for paper in papers_in(file)]
     if pack is not None:
         parsed = parsed_file(pack, cited.name)

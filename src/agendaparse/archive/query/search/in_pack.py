@@ -20,6 +20,7 @@ from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.writing.rows import rows_of
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack
+from agendaparse.models.navigation import parsed_file
 from agendaparse.runtime.locks import ProcessLock
 
 _LOCK = ProcessLock()  # threads share the connection to a pack's index
@@ -45,10 +46,7 @@ class _PackScope:
     """The `Scope` of all the text of a pack."""
 
     def __init__(self, pack: AgendaPack) -> None:
-        self._rows = [
-            row | {"item_id": None, "iso_date": str(row["meeting_date"] or "")}
-            for row in rows_of(pack, tables=["paragraphs"])["paragraphs"]
-        ]
+        self._rows = _paragraphs(pack)
         self.db = sqlite3.connect(":memory:", check_same_thread=False)
         weakref.finalize(self, self.db.close)
         with self.db:
@@ -57,11 +55,22 @@ class _PackScope:
         self.size = len(self._rows)
         self.parts = {number: [Part(*values)] for number, *values, _ in self.db.execute("select * from parts")}
         self.copies: frozenset[str] = frozenset()
-        self.files = {pack.source.sha256: PackFile(pack.source.name, pack.source.url)}
+        self.files = {file.sha256: PackFile(file.name, file.url) for file in (pack.source, *pack.source.files)}
         self.summary = _summary(pack, self._rows)
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
         return {row_id: self._rows[row_id] for row_id in row_ids}
+
+
+def _paragraphs(pack: AgendaPack) -> list[Row]:
+    """The rows to index. In a pack of several files, each cites the file that has its text."""
+    rows = rows_of(pack, tables=["paragraphs"])["paragraphs"]
+    files = {name: parsed_file(pack, name) for name in {row["page_file"] for row in rows}}
+    for row in rows:
+        row.update(item_id=None, iso_date=str(row["meeting_date"] or ""))
+        if (file := files[row["page_file"]]) is not pack.source:
+            row.update(pack=file.sha256, page_file=None)
+    return rows
 
 
 def _summary(pack: AgendaPack, rows: list[Row]) -> Searched:
