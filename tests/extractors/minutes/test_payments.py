@@ -410,6 +410,8 @@ def test_a_payment_has_the_title_of_its_own_part_of_a_table():
         ("Fuel bills were higher. The year closed with reserves of £950, consisting of:", []),
         ("All invoices were paid. Reserves total £950 and are split as follows:", []),
         ("Fuel bills were higher. The funds held are:", []),
+        ("Fuel bills were higher. The savings of £950 are made up of:", []),
+        ("Fuel bills were higher. Reserves were £950.", []),
         ("After these payments, the reserves consist of:", []),
         ("The following payments were made from reserves held for the hall:", [125, 825]),
         ("Reserves stood at £4,000. The following payments were approved:", [125, 825]),
@@ -435,6 +437,18 @@ def test_reserves_are_not_payments(lead_in, paid):
 )
 def test_a_word_about_budgets_does_not_outrank_the_signs_of_payment(above, header, paid):
     assert payments(parsed(f"{above}\n" + table(header, "Mowing|410|£120.00", "Hall|425|£45.50"))) == paid
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Payments\nChq 000412 Ash Ltd £120.00\nChq 000413 J Elm £45.50",
+        "Payments\n" + table("Supplier|Amount", "Ash|£120.00", "Elm|£45.50"),
+        table("Payee|Amount", "Payments|", "Ash|£120.00", "Elm|£45.50"),
+    ],
+)
+def test_cheques_and_payees_under_a_budget_are_payments(text):
+    assert payments(parsed(f"None.\n## 3. Budget\n{text}")) == [120, 45.5]
 
 
 def test_the_view_has_the_payee_last():

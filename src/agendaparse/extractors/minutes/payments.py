@@ -392,6 +392,8 @@ class _Reader:
             self._subject = "payments"
             self._heading = ""
             self._is_announced = False
+        elif self._subject == "other" and subject_of(self._heading) == "payments" and says_how_paid(text):
+            self._subject = "payments"  # although its heading is under "Budget"
         entries = read_entries(text) if self._subject == "payments" else []
         entries = with_purposes_last(entries) if self._purpose_last else entries
         if entries and self._follows_total(entries[0]):

@@ -22,6 +22,7 @@ from agendaparse.grammar.tables.payments import (
     is_unpaid_label,
     may_head_payees,
     may_mention_payments,
+    says_how_paid,
     subject_of,
     subject_under,
 )
@@ -183,7 +184,7 @@ def read_money(
     for index, (row, amounts) in enumerate(zip(rows, all_amounts, strict=True)):
         is_last = index == len(rows) - 1
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
-        subject = heading_subject(row, *captions, *context) or subject
+        subject = heading_subject(row, *grid.headings) or subject
         summed = amounts[summed_column] if summed_column is not None and summed_column < len(row) else None
         pounds = summed.pounds if summed else None
         total = _is_labelled_total(labels, row[:summed_column]) or (
@@ -291,14 +292,25 @@ def are_payment_headers(cells: Sequence[str]) -> bool:
     return bool(amounts) and names_payees([one for one in cells if one not in amounts])
 
 
-def _subject(headers: Sequence[str], captions: Sequence[str | None], context: Sequence[str | None]) -> Subject | None:
+def _headings_that_count(
+    headers: Sequence[str], rows: Sequence[Sequence[str]], headings: Sequence[str | None]
+) -> Sequence[str | None]:
+    """The headings that may make "Payments" a part of a budget. None can if the table has payees or cheques."""
+    if names_payees(headers) or any(map(_FIRM_HEADER.match, headers)):
+        return ()
+    return () if rows and says_how_paid("\t".join(rows[0])) else headings
+
+
+def _subject(
+    headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None], context: Sequence[str | None]
+) -> Subject | None:
     """What a table lists, according to its headers and the nearest text that says so."""
     is_cash_book = all(any(map(pattern.fullmatch, headers)) for pattern in _CASH_BOOK_HEADERS)
     if is_cash_book or any(header.casefold().rstrip("s £()") == "payment" for header in headers):
         return "payments"
     if _compares_amounts(headers, (*captions, *context[:1])):
         return "other"
-    above = () if names_payees(headers) else context  # a budget has no payees
+    above = _headings_that_count(headers, rows, context)
     if own := next(filter(None, (subject_under(one, *above) for one in captions)), None):
         return own
     around = next(filter(subject_of, context), None)
@@ -316,7 +328,9 @@ def may_list_payments(
     headers: Sequence[str], rows: Sequence[Sequence[str]], captions: Sequence[str | None], context: Sequence[str | None]
 ) -> bool:
     """A quick test, which each table passes in which `read_money` finds a payment."""
-    return _subject(headers, captions, context) == "payments" or _has_payments_heading(rows, *captions, *context)
+    if _subject(headers, rows, captions, context) == "payments":
+        return True
+    return _has_payments_heading(rows, *_headings_that_count(headers, rows, (*captions, *context)))
 
 
 def is_budget_with_expenditure(headers: Sequence[str], rows: Sequence[Sequence[str]], title: str | None) -> bool:
@@ -363,8 +377,9 @@ class _MoneyColumns:
         self._table_texts = [*corner, *filter(_WHOLE_TABLE.match, headers), *nearest_first]
         self.unclear: dict[int, str] = {}
         self.has_labels = any(text and not read_amount(text) for row in rows[:1] for text in row)
-        self.subject = _subject(headers, captions, context)
-        is_headed_payments = self.subject == "payments" or _has_payments_heading(rows, *captions, *context)
+        self.subject = _subject(headers, rows, captions, context)
+        self.headings = _headings_that_count(headers, rows, (*captions, *context))
+        is_headed_payments = self.subject == "payments" or _has_payments_heading(rows, *self.headings)
         self._payments = is_headed_payments and not self.is_budget()
         self.units = [self._unit(column) for column in range(width)]
         if self._payments and self.last_money_column() is None and not any(map(self._is_foreign, range(width))):

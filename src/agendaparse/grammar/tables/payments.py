@@ -48,7 +48,8 @@ _SUBJECT = regex.compile(
                    | ^(?: deferred | refused | rejected ) \s+ (?: payments | invoices ) ) {_STILL}
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<holdings> (?<! \b(?: from | out\ of | against | to | and ) \  (?: \w+\  ){{0,2}} | &\  )
-                    (?: reserves? | funds | balances? ) (?: \ of\ £[\d,.]++ )? ,? (?: \ (?: now | is | are | were ) )*
+                    (?: reserves? | funds | savings | balances? ) (?: \ of\ £[\d,.]++ )? ,?
+                    (?: \ (?: now | is | are | were ) )*
                     \  (?: consist\w* | compris\w+ | made\ up | stands? | stood | held | as\ follows ) )
     | (?P<balances> balances? | reconciliations? | reserves )
     | (?P<payments> payments? | to\s+pay | paid | payable | cheques | invoices | bills | direct\s+debits | disbursements
@@ -66,7 +67,7 @@ _SUBJECT = regex.compile(
 _SUBJECT_STEMS = (  # each match has one, and most paragraphs none
     "pay paid cheque money monies recei incom deposit credit derbyn budget quot tender estimate unpres unclear hold "
     "withheld approved invoice balance reconcil reserve bills debit disburse spend expen accounts outgoing tali talu "
-    "funds"
+    "funds savings"
 ).split()
 _OTHER_PAYER = regex.compile(
     r"""(?ix) \b(?: in\ lieu\b (?! .{0,30} \b(?: meeting | holiday | leave | notice ) )
@@ -504,12 +505,18 @@ def split_heading(line: str, *, in_list: bool) -> tuple[str, str]:
     for pattern in (_HEADING_END,) if in_list else (_HEADING_END, _BREAK):
         if end := pattern.search(line, 0, first.start()):
             heading, rest = line[: end.start()], line[end.end() :].strip()
-            if pattern is _BREAK and introduces_list(rest) and subject_of(rest) and has_finite_verb(heading):
-                break  # a remark, followed by a lead-in that has an amount of its own
+            if pattern is _BREAK and _changes_subject(heading, rest):
+                break
             if subject_of(heading) and _WORD.search(rest) and not is_total_label(heading):
                 return line[: end.end()].strip(), rest
     receipts = _STARTS_RECEIPTS.match(line)
     return (receipts[0], line[receipts.end() :].strip()) if receipts else ("", line)
+
+
+def _changes_subject(before: str, after: str) -> bool:
+    """Whether a remark is followed by a sentence on other money: "Bills were higher." and "Reserves were £900"."""
+    is_remark = has_finite_verb(before) and not introduces_list(before)
+    return is_remark and subject_of(after) is not None and (introduces_list(after) or not read_entries(after))
 
 
 @lru_cache(maxsize=256)
