@@ -56,6 +56,11 @@ def test_a_plain_title_before_its_description(title, description):
     assert (item.title, item.description or "") == (title, description)
 
 
+def test_a_wrapped_name_of_a_committee_stays_whole():
+    paper = sheet("").replace("## Planning Committee", "{}")
+    assert parse_with(paper, "Harbours and Coastal\nPolicy Committee").meeting.committee.startswith("Harbours and")
+
+
 def test_bold_tags_without_other_markup():
     agenda = agendaparse.extract_agenda(text="Agenda\n\n1. <b>Apologies</b>\n\n2. <b>Minutes</b>")
     assert [item.title for item in agenda] == ["Apologies", "Minutes"]

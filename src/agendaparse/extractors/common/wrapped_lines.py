@@ -9,7 +9,16 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.grammar.meetings.agenda_words import ends_agenda
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.text import join_lines
+from agendaparse.utils.grouping import group_consecutive
+
+_FIELD = regex.compile(r"\p{Lu}\p{L}+(?: \p{L}+){0,2}:\s")  # "Date of issue: "
 
 
 def wrapped_lines_of(block: Block) -> Sequence[str]:
@@ -19,3 +28,19 @@ def wrapped_lines_of(block: Block) -> Sequence[str]:
     first, *others = block.wrapped_lines
     lines = [line for line in (first.removeprefix(block.label or "").strip(), *others) if line]
     return lines if lines and join_lines(lines) == block.text else [block.text]
+
+
+def separate_lines_of(block: Block) -> Sequence[str]:
+    """The lines of front matter that are fields, dates or people. A wrapped heading or sentence stays whole."""
+    lines = wrapped_lines_of(block)
+    if len(lines) == 1 or any(map(starts_with_person, lines)):  # the reader of members joins wrapped names itself
+        return lines
+    return [join_lines(group) for group in group_consecutive(lines, _continues)]
+
+
+def _continues(above: Sequence[str], line: str) -> bool:
+    if judge_break(above[-1], line) >= Break.LOWER_CASE:
+        return True
+    if above[-1].endswith(":") or is_date_line(above[-1]) or is_date_line(line):
+        return False
+    return not (_FIELD.match(line) or read_list_label(line) or ends_agenda(line))

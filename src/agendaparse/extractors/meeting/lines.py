@@ -23,7 +23,7 @@ from agendaparse.document.rows import follows_below, in_one_column, with_positio
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.front_lines import AFTER_ITEMS, BEFORE_ITEMS, is_before_items
-from agendaparse.extractors.common.wrapped_lines import wrapped_lines_of
+from agendaparse.extractors.common.wrapped_lines import separate_lines_of
 from agendaparse.grammar.meetings.agenda_words import encloses_late_papers, is_supplement_heading
 from agendaparse.grammar.reports.contact_labels import LABEL, is_contact_line, is_field_label
 from agendaparse.grammar.text import join_lines
@@ -267,7 +267,7 @@ def lines_of_items(items: Iterable[Item]) -> list[Block]:
 
 def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     """Each printed line of a block, split at wide gaps, as a block of its own."""
-    text = "\n".join(wrapped_lines_of(block))
+    text = "\n".join(separate_lines_of(block))
     if block.label:
         text = f"{block.label} {text}"
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]

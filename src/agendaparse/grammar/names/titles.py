@@ -42,6 +42,9 @@ CLLRS = _any_of(*MEMBER_TITLES.values())
 ANY_CLLR = _any_of(*MEMBER_TITLES.values(), *MEMBER_TITLES, "Cyng")
 """The title of one member or several."""
 
+PAYEE_CLLR = f"(?:(?!Cr){CLLR})"
+"""The title of one member in accounts, where "Cr" is a credit."""
+
 SHORT_CLLR = _any_of(*map(str.title, SHORT_MEMBER_TITLES))
 """An abbreviated title. Unlike "Councillor", it is seldom an ordinary noun in a heading, or a surname."""
 

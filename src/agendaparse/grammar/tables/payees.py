@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
-from agendaparse.grammar.names.titles import COMMON_HONORIFIC
+from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.tables.payments import names_purpose
 
 MIN_CERTAIN_NAMES = 2  # that show a column without a header to be that of the payees
@@ -39,8 +39,9 @@ _WORD = r"\p{Lu} [\p{L}'’.&-]*+"
 _CAPITALISED = regex.compile(rf"(?x) {_WORD} (?: \  (?: (?: and | of | & ) \  )? {_WORD} )*")
 _SURNAME = r"\p{Lu} ['’]? \p{L} [\p{L}-]+"
 _PERSON = regex.compile(
-    rf"""(?x) (?: (?: {COMMON_HONORIFIC} | Cllr ) \.?\  )? (?: \p{{Lu}} (?: \.\ ? | \  ) ){{1,3}} {_SURNAME}  # "J. Ash"
-    | (?: {COMMON_HONORIFIC} | Cllr ) \.? (?: \ {_SURNAME} ){{1,2}}                                # "Mrs Jo Ash"
+    rf"""(?x)
+      (?: (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.?\  )? (?: \p{{Lu}} (?: \.\ ? | \  ) ){{1,3}} {_SURNAME}  # "J. Ash"
+    | (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.? (?: \ {_SURNAME} ){{1,2}}                           # "Mrs Jo Ash"
     """
 )
 _COMPANY = regex.compile(r"(?i)\b(?:ltd|limited|plc|llp|cyf|(?:&|and) (?:sons?|co))\.?$")

@@ -10,7 +10,7 @@ from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
-from agendaparse.grammar.names.titles import CLLR, COMMON_HONORIFIC
+from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
 from agendaparse.grammar.text import contains_any
@@ -112,9 +112,8 @@ _INCOME = regex.compile(
     r"(?i)\b(?:precept|interest|vat\s(?:refund|reclaim)|wayleave|burial|interment|allotment\srents?|raised)\b"
 )
 _MAY_BE_INCOME = regex.compile(r"(?i)\b(?:refund|grant|donation|contribution|share|plot|sale|from)s?\b")
-_CLLR = f"(?!Cr){CLLR}"  # in accounts, "Cr" is a credit
 _PAYEE = regex.compile(
-    rf"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: {COMMON_HONORIFIC} | {_CLLR} ) \.?\ \p{{Lu}} )
+    rf"""(?x) \b(?: Ltd | Limited | (?i:plc) | LLP | HMRC | (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.?\ \p{{Lu}} )
     | (?: ^ | \t ) (?: \p{{Lu}} \.?\ ){{1,3}} \p{{Lu}}\p{{Ll}}                      # "J Ash"
     | \p{{L}} (?: \t | \ [-–]\  | ,\  | \ \( ) \p{{L}}{{3}}                         # a name, then a purpose
     """
@@ -210,7 +209,7 @@ _HEADING_END = regex.compile(r"(?r):[-–]?|(?<=^(?i:payments|receipts|income|ex
 _STARTS_RECEIPTS = regex.compile(r"(?i)(?:receipts|income(?!\ tax))\b")
 _BREAK = regex.compile(r"(?r)\t|\ [-–]\ |(?<=\p{Ll}{4})[.;]\ ")
 _END_OF_CLAUSE = regex.compile(r"[\t.,;:–-]|$|\G [Pp]roposed")
-_NEXT_SENTENCE = regex.compile(rf"(?<=^|[\d)]|\p{{Ll}}{{4}})\. \p{{Lu}}| (?=(?:The|It|These|Members|{_CLLR}) )")
+_NEXT_SENTENCE = regex.compile(rf"(?<=^|[\d)]|\p{{Ll}}{{4}})\. \p{{Lu}}| (?=(?:The|It|These|Members|{PAYEE_CLLR}) )")
 _LEADER = regex.compile(r"[.…_]{3,}")
 _WORD = regex.compile(r"\p{L}")
 _PUNCTUATION = " -–—:;,=…"
