@@ -1,7 +1,8 @@
 """Find the page numbers and running heads of a text that lost its layout.
 
 They are lines like any other there, so they would become the number of a title or a part of a sentence. Without form
-feeds, each is made a paragraph of its own, which `layout.conversion` then takes as furniture.
+feeds, each is made a paragraph of its own, which `layout.conversion` then takes as furniture. With form feeds, they are
+set aside while the rest of the text is repaired.
 """
 
 from __future__ import annotations
@@ -10,10 +11,12 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import pairwise, takewhile
 from statistics import median
+from typing import NamedTuple
 
 from agendaparse.grammar.numbers.pages import bare_page_number, page_stamp
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.values import parse_int
+from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS
 from agendaparse.utils.grouping import group_pairs
 
 MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
@@ -35,19 +38,49 @@ def with_furniture_apart(text: str) -> str:
     return "\n".join(lines)
 
 
-def with_page_numbers_at_edges(text: str) -> str:
-    """A text with form feeds, with each page number moved past its running head or foot to the edge of the page."""
+class PageParts(NamedTuple):
+    """The text of a page, and any running head and foot that have its number inside them."""
+
+    head: str
+    body: str
+    foot: str
+
+    def with_body(self, body: str) -> str:
+        """The whole page, with other text between its head and foot."""
+        return "\n".join(filter(None, (self.head, body.strip("\n"), self.foot)))
+
+
+def page_parts(text: str) -> list[PageParts]:
+    """The parts of each page of a text."""
     pages = [page.split("\n") for page in text.split("\f")]
-    for _ in ("top", "bottom"):
-        series = group_pairs(
-            ((head, int(lines[row]) - page), (lines, row))
-            for page, lines in enumerate(pages)
-            for row, head in _numbers_under_head(lines)
-        )
-        for lines, row in (place for places in series.values() if len(places) > 1 for place in places):
-            lines.insert(0, lines.pop(row))
-        pages = [lines[::-1] for lines in pages]
-    return "\f".join(map("\n".join, pages))
+    heads = _take_heads(pages)
+    upside_down = [lines[::-1] for lines in pages]
+    feet = _take_heads(upside_down)
+    return [
+        PageParts("\n".join(head), "\n".join(reversed(body)), "\n".join(reversed(foot)))
+        for head, body, foot in zip(heads, upside_down, feet, strict=True)
+    ]
+
+
+def _take_heads(pages: Sequence[list[str]]) -> list[list[str]]:
+    """Remove and return the lines of each page that recur above a number which counts the pages.
+
+    The number is put beside the first line and the head is closed up, because layout looks only near the edge.
+    """
+    series = group_pairs(
+        ((head, int(lines[row]) - page), (page, row))
+        for page, lines in enumerate(pages)
+        for row, head in _numbers_under_head(lines)
+    )
+    heads: list[list[str]] = [[] for _ in pages]
+    for ((first, *rest), offset), places in series.items():
+        for page, row in places:
+            if len(places) > 1 and not heads[page]:
+                heads[page] = [f"{first}{' ' * COLUMN_GAP_CHARS}{page + offset}", *rest]
+                del pages[page][: row + 1]
+                if pages[page] and not pages[page][0].strip():
+                    heads[page].append("")
+    return heads
 
 
 def _numbers_under_head(lines: Sequence[str]) -> Iterator[tuple[int, tuple[str, ...]]]:
@@ -58,7 +91,7 @@ def _numbers_under_head(lines: Sequence[str]) -> Iterator[tuple[int, tuple[str, 
             yield row, tuple(head)
         if text:
             head.append(text)
-        if len(head) > MAX_RUNNING_LINES:
+        if len(head) > MAX_RUNNING_LINES or "\0" in text:  # which stands in for a table
             return
 
 

@@ -24,7 +24,7 @@ from agendaparse.readers.text.items import BOLD, PLAIN, text_table
 from agendaparse.readers.text.lone_labels import with_labels_joined
 from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.narrow_columns import with_whole_titles
-from agendaparse.readers.text.page_edges import with_furniture_apart, with_page_numbers_at_edges
+from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
 from agendaparse.readers.text.pasted_pages import read_pasted_page
 from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
@@ -72,12 +72,10 @@ def read_text(text: str) -> Document:
     text, tables = _take_tables(text)
     text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
     text = with_whole_heading(text) if "\f" in text else with_furniture_apart(text)
-    prose = text.replace(_TABLE, "\f")  # no line is joined across a page break
-    if lacks_layout(prose):
-        prose = _with_layout_restored(with_page_numbers_at_edges(text).replace(_TABLE, "\f"))
-    parts = prose.split("\f")
-    breaks = iter(_BREAK.findall(text))
-    text = "".join(part.strip("\n") + "\n" + next(breaks, "") for part in parts).replace(_TABLE, f"\n{_TABLE}\n\n")
+    if lacks_layout(text.replace(_TABLE, "\f")):
+        text = _with_bodies_restored(text)
+    else:
+        text = _with_breaks_of(text, text.replace(_TABLE, "\f"))
     page_texts = with_rows_of_amounts(text).split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
         page_texts.pop()
@@ -108,6 +106,22 @@ def _take_tables(text: str) -> tuple[str, Iterator[Table]]:
     for span in reversed(spans):
         lines[span.start : span.stop] = [_TABLE]
     return "\n".join(lines).replace("\n\f\n", "\f"), (tables[span] for span in spans)
+
+
+def _with_bodies_restored(text: str) -> str:
+    """A text that lost its layout, repaired between the running head and foot of each page."""
+    pages = page_parts(text)
+    text = "\f".join(page.body for page in pages)
+    prose = _with_layout_restored(text.replace(_TABLE, "\f"))  # no line is joined across a page break
+    bodies = _with_breaks_of(text, prose).split("\f")
+    return "\f".join(page.with_body(body) + "\n" for page, body in zip(pages, bodies, strict=True))
+
+
+def _with_breaks_of(text: str, prose: str) -> str:
+    """Prose that has a form feed for each page break and table of a text, with those put back."""
+    breaks = iter(_BREAK.findall(text))
+    whole = "".join(part.strip("\n") + "\n" + next(breaks, "") for part in prose.split("\f"))
+    return whole.replace(_TABLE, f"\n{_TABLE}\n\n")
 
 
 def _with_layout_restored(text: str) -> str:
