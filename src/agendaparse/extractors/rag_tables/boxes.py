@@ -16,6 +16,7 @@ from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import MAX_LABEL
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import read_status
@@ -23,7 +24,6 @@ from agendaparse.layout.tables.stitch import moved
 
 MAX_ROWS = 8  # of a scorecard box
 MAX_FORM_ROWS = 20  # of a form
-MAX_LABEL = 40  # characters
 CARD = "card"
 """The `method` of a form that was made from paragraphs."""
 UNNAMED: tuple[ColumnRole, ...] = ("title", "status", "direction")
@@ -49,7 +49,7 @@ def unfold(table: Table) -> Unfolded | None:
     """The boxes of a table as rows, with their labels as the column headers; None if it is not made of boxes."""
     if table.method == CARD:
         (title,), *fields = table.rows
-        return _as_row([row[-1:] for row in table.rows], {"title": title}, {name.text: value for name, value in fields})
+        return as_row([row[-1:] for row in table.rows], {"title": title}, {name.text: value for name, value in fields})
     if len(table.rows) < 2:
         return None
     return _unfold_scorecard(table) or _unfold_forms(table)
@@ -74,7 +74,8 @@ def join_boxes(parts: Sequence[Unfolded]) -> Unfolded:
     return TableHeader((), ("",) * first + tuple(names), 0), rows
 
 
-def _as_row(box: BoxRows, unnamed: dict[ColumnRole, Cell], labelled: dict[str, Cell]) -> Unfolded:
+def as_row(box: BoxRows, unnamed: dict[ColumnRole, Cell], labelled: dict[str, Cell]) -> Unfolded:
+    """A box as one row, given its values without labels and those with labels."""
     cells = {UNNAMED.index(role): cell for role, cell in unnamed.items()}
     row = BodyRow(cells | dict(enumerate(labelled.values(), len(UNNAMED))), [c for one in box for c in one], None)
     return TableHeader((), ("",) * len(UNNAMED) + tuple(labelled), 0), [row]
@@ -95,9 +96,7 @@ def _unfold_scorecard(table: Table) -> Unfolded | None:
         labelled.append(values)
     if not any(column_role(name) in ("actual", "period", "status") for one in labelled for name in one):
         return None
-    return join_boxes(
-        [_as_row(box, dict(_unlabelled(box, one)), one) for box, one in zip(boxes, labelled, strict=True)]
-    )
+    return join_boxes([as_row(box, dict(_unlabelled(box, one)), one) for box, one in zip(boxes, labelled, strict=True)])
 
 
 def _starts_box(table: Table, number: int) -> bool:
@@ -196,7 +195,7 @@ def _unfold_forms(table: Table) -> Unfolded | None:
         rated = sum(light_in(value) is not None for label, value in labelled.items() if not is_known_header(label))
         if len(box) > MAX_FORM_ROWS or 2 * known <= max(len(pairs) - min(rated, known), 3):
             return None
-        forms.append(_as_row(box, {"title": box[0][0]} if len(box[0]) == 1 else {}, labelled))
+        forms.append(as_row(box, {"title": box[0][0]} if len(box[0]) == 1 else {}, labelled))
     return join_boxes(forms)
 
 

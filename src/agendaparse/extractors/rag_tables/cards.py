@@ -19,6 +19,7 @@ from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.stacks import Marks, stacks_of
 from agendaparse.extractors.rag_tables.status import read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import labels_rating
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.periods import is_time
@@ -85,7 +86,7 @@ def _are_ratings(cells: Sequence[Cell]) -> bool:
 def _fields(stack: Sequence[Cell]) -> list[_Field]:
     """The fields of a stack. A label alone takes the next paragraph, and a figure alone is the result."""
     fields: list[_Field] = []
-    for label, cell in _without_headings([list(_split(paragraph)) for paragraph in stack]):
+    for label, cell in _without_headings([list(split_paragraph(paragraph)) for paragraph in stack]):
         last = fields[-1] if fields else None
         if not label and last and last.label and not (last.cell.text or last.cell.drawings) and _can_be_value(cell):
             fields[-1] = _Field(last.label, cell)
@@ -132,7 +133,7 @@ def _starts_tile(fields: Sequence[_Field], n: int, *, is_figure_first: bool) -> 
     return figure.blocks[0].size > below.blocks[0].size and (n == 0 or above.page != figure.page or is_nearer)
 
 
-def _split(paragraph: Cell) -> Iterator[_Field]:
+def split_paragraph(paragraph: Cell) -> Iterator[_Field]:
     """The labelled values of a paragraph, and any text before them."""
     title = paragraph.blocks[0]
     if _is_subheading(paragraph.text):
@@ -145,7 +146,8 @@ def _split(paragraph: Cell) -> Iterator[_Field]:
     for block in split_at_labels(paragraph.blocks[0], _is_label):
         labels: list[regex.Match[str]] = []
         for match in _LABEL.finditer(block.text, overlapped=True):
-            is_clear = is_known_header(match["name"]) or not (match.start() or block.emphasised)
+            is_usual = is_known_header(match["name"]) or labels_rating(match["name"])
+            is_clear = is_usual or not (match.start() or block.emphasised)
             if is_clear and _is_label(match["name"]) and match.start() > (labels[-1].end() + 1 if labels else -1):
                 labels.append(match)
         starts = [*(match.start() for match in labels), len(block.text)]
@@ -165,7 +167,9 @@ def _is_subheading(text: str) -> bool:
 def _is_label(text: str) -> bool:
     """Whether the words before a colon name a field. "Action 3" is the start of a title."""
     role = column_role(text)
-    return role is not None and (role not in ("title", "group") or (is_known_header(text) and not has_digits(text)))
+    if role is None:
+        return labels_rating(text)
+    return role not in ("title", "group") or (is_known_header(text) and not has_digits(text))
 
 
 def _part(paragraph: Cell, block: Block, start: int, end: int) -> Cell:

@@ -12,12 +12,14 @@ from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role, names_rag
 from agendaparse.grammar.tables.indicator_values import are_comparable, split_status
-from agendaparse.grammar.tables.periods import Period, counts_down, is_time
+from agendaparse.grammar.tables.periods import Period, counts_down, is_time, year_of
 from agendaparse.grammar.tables.status import LETTERS, has_words
+from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
@@ -28,6 +30,8 @@ _SCORE_OR_ANSWER = regex.compile(r"\d\d|\d ?[x×] ?\d(?: ?= ?\d\d?)?|yes|no|\S",
 _EARLIER = regex.compile(r"\b(?:prev(?:ious)?|prior|last(?! value| update)|earlier|past|baseline)\b", regex.I)
 _YEAR_AGO = regex.compile(r"\b(?:(?:last|previous|prior) year|baseline)\b", regex.I)
 _CUMULATIVE = regex.compile(r"\b(?:ytd|year to date|cumulative|forecast|projected|annual)\b", regex.I)
+_SEASONS = ("spring", "summer", "autumn", "winter")
+_STEP = regex.compile(rf"\b(?:(?:review|update|year|week|p) ?(?P<number>[0-9]{{1,2}})|{'|'.join(_SEASONS)})\b")
 _NUMBERED_TEXT = regex.compile(
     r"\(?[\d.]+(?:[.):] \p{L}| [-–] \p{Lu}\p{Ll}|\p{Ll}? (?:[-–] )?\p{Lu}\p{Ll}+ \p{L})"
 )  # "1.2 Let shops"
@@ -224,9 +228,28 @@ def latest(columns: Sequence[RagColumn]) -> tuple[RagColumn, RagColumn | None]:
         return earlier[0], None
     if any(c.period for c in current):  # a year-to-date number is not a later period
         current = [c for c in current if c.period or not c.is_cumulative]
-    *before, last = _in_time_order(current)
+    *before, last = in_sequence(current) or _in_time_order(current)
     recent = [c for c in earlier if not c.is_year_ago]
+    recent.sort(key=lambda c: -len({*folded_words(c.header)} & {*folded_words(last.header)}))  # of the same aspect
     return last, next(iter([*recent, *reversed(before), *earlier]), None)
+
+
+def in_sequence(columns: Sequence[RagColumn]) -> list[RagColumn]:
+    """Columns that are told apart only by days, seasons or numbered reviews, oldest first; else empty."""
+    if len({c.period and c.period.key for c in columns}) == len(columns):
+        return []
+    places = {place: c for c in columns if (place := _place_in_sequence(c))}
+    return [places[place] for place in sorted(places)] if len(places) == len(columns) else []
+
+
+def _place_in_sequence(column: RagColumn) -> tuple[int, ...]:
+    if dates := find_dates(column.header):
+        return dates[0].date.timetuple()[:3]
+    step = _STEP.search(column.header.lower())
+    if step is None:
+        return ()
+    year = year_of(column.header) or 0
+    return year, int(step["number"]) if step["number"] else _SEASONS.index(step.group())
 
 
 def _in_time_order(columns: Sequence[RagColumn]) -> list[RagColumn]:

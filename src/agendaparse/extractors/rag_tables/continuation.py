@@ -29,6 +29,7 @@ class TableParts:
         self._key = key
         self.parts = [first]
         self._header = header
+        self._captions = header.captions  # of the last part that has any
         self._cells = list(first.cells)
         self._height = len(first.rows)
         self._words: Counter[tuple[int, str]] = Counter()  # by column, in the first `_counted` cells
@@ -50,12 +51,14 @@ class TableParts:
             table: The next table.
             group: A heading printed between the two. Only a part without a header continues after one.
         """
-        if group is None and len(table.rows) == 1 and table.text in self._header.captions:
+        if group is None and len(table.rows) == 1 and table.text in self._captions:
             return True  # the caption again, tagged as a table of its own
         header = find_header(table)
         if _names(header) and _names(header) == _names(self._header):
             if group is None:
                 titles = [text for text in header.captions if CONTINUED.sub("", text) not in self._header.captions[:1]]
+                titles = [text for text in titles if CONTINUED.sub("", text) not in self._captions]
+                self._captions = header.captions or self._captions
                 self._add_part(table, self._columns_by_header(header), titles, skipped=header.rows)
             return group is None
         if any(map(names_columns, table.rows[: header.rows])):

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Item, PageLayout, Role, RoleName, Table
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
-from agendaparse.extractors.rag_tables.card_cues import may_have_cards
+from agendaparse.extractors.rag_tables.card_cues import may_have_cards, may_state_ratings
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, names_rag
 from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.split import Paper
@@ -79,16 +79,17 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
 
 
 def _may_have_ratings(items: Sequence[Item]) -> bool:
-    return any(isinstance(item, Table) for item in items) or may_have_cards(items)
+    return any(isinstance(item, Table) for item in items) or may_have_cards(items) or may_state_ratings(items)
 
 
 def _found_tables(items: Sequence[Item], pages: Sequence[PageLayout] = ()) -> list[FoundRagTable]:
     if not _may_have_ratings(items):
         return []
     from agendaparse.extractors.rag_tables.legend import read_key
-    from agendaparse.extractors.rag_tables.tables import FoundRagTable, find_tables
+    from agendaparse.extractors.rag_tables.readings import read_paper
+    from agendaparse.extractors.rag_tables.tables import FoundRagTable
 
-    return [found for found in find_tables(items, read_key(items), pages) if isinstance(found, FoundRagTable)]
+    return [found for found in read_paper(items, read_key(items), pages) if isinstance(found, FoundRagTable)]
 
 
 def label_rag_tables(papers: Sequence[Paper]) -> list[LabelledRagTable]:
@@ -120,21 +121,22 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
         return
     from agendaparse.extractors.rag_tables.legend import read_key
     from agendaparse.extractors.rag_tables.period import PeriodFinder
-    from agendaparse.extractors.rag_tables.tables import find_tables
+    from agendaparse.extractors.rag_tables.readings import read_paper, without_repeats
     from agendaparse.extractors.rag_tables.totals import Totals
 
     key = read_key([item for paper in papers for item in paper.items])
     periods = PeriodFinder(papers)
     totals: list[Totals] = []
-    for paper in papers:
+    by_paper = without_repeats([read_paper(paper.items, key, paper.pages) for paper in papers])
+    for paper, tables in zip(papers, by_paper, strict=True):
         if paper.parent is None:
             totals = []
         report = paper if paper.kind == "report" else paper.parent
-        for found in find_tables(paper.items, key, paper.pages):
+        for found in tables:
             if isinstance(found, Totals):
                 totals.append(found)
                 continue
-            if paper.kind in _PROCEEDINGS and not _is_graded(found.structure):
+            if paper.kind in _PROCEEDINGS and (found.is_prose or not _is_graded(found.structure)):
                 continue
             title, title_block = found.title(paper)
             yield LabelledRagTable(

@@ -35,7 +35,7 @@ _NO_RESPONSE = regex.compile(
     r"(?i)^(?:no (?:further )?action|none\b|carry on|do nothing)|\bas (?:usual|normal|planned)"
 )
 _MEMBER = regex.compile(rf"(?:{CLLR}|member|candidate)s?\b\.?(?:$| (?-i:\p{{Lu}}))", regex.I)
-_STAGE_OF_RISK = regex.compile(
+STAGE_OF_RISK = regex.compile(
     r"(?:inherent|gross|initial|current|residual|net|target)(?: risk| score| rating)*", regex.I
 )
 _BOUND = regex.compile(r"(?:[<>≤≥]|under|over|above|below|within|between|up to|(?:less|more) than) ?£?\d", regex.I)
@@ -92,7 +92,7 @@ def objection_to(
         return Objection.KEY
     if _lists_criteria(status, others, rows):
         return Objection.CRITERIA
-    if any(c.texts and all(map(_STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
+    if any(c.texts and all(map(STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
         return Objection.NO_TITLE
     grades = (grade for c in chosen for grade in c.grades)
     if status.role == "status" or any(grade.is_graded_in_words and grade.raw != "Green" for grade in grades):

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterable, Sequence
 from itertools import combinations, pairwise
 
 from agendaparse.extractors.common.printed_tables import BodyRow
-from agendaparse.extractors.rag_tables.columns import RANK, RagColumn
+from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, in_sequence
 from agendaparse.extractors.rag_tables.evidence import is_headed_rating, rated_columns
 from agendaparse.extractors.rag_tables.objections import Objection, has_band_columns, is_heat_map, objection_to
 from agendaparse.grammar import lazy_regex as regex
@@ -209,6 +209,8 @@ def _is_other_period(column: RagColumn, chosen: Sequence[RagColumn]) -> bool:
 def _one_rating(columns: list[RagColumn]) -> list[RagColumn]:
     """The columns if they are one rating, perhaps for several periods; empty if they rate different things."""
     current = [c for c in columns if not c.is_earlier]
+    if in_sequence(current):
+        return columns
     if len(current) < 2 or all(c.is_result for c in current):
         subjects = {c.header for c in current if not (c.period or c.is_cumulative)}  # "East result", "West result"
         return columns if len(subjects) < MIN_ASPECTS else []

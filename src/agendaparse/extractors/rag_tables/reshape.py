@@ -11,6 +11,7 @@ from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, v
 from agendaparse.extractors.rag_tables.boxes import Unfolded
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns
+from agendaparse.extractors.rag_tables.row_sets import pivot_stages, titles_from_groups
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
@@ -63,7 +64,8 @@ def _has_result_row(rows: Sequence[Sequence[Cell]]) -> bool:
 def reshaped(header: TableHeader, rows: list[BodyRow]) -> Unfolded:
     """The header and rows with one column each for the status, the result and the target."""
     _join_swatches(header, rows)
-    body = _pivot_value_rows(header, rows) or (header, rows)
+    body = _pivot_value_rows(header, rows) or pivot_stages(header, rows) or (header, rows)
+    body = titles_from_groups(*body) or body
     body = split_compound_columns(*body)
     if any(column_role(name) == "status" and not _graded(_last_level(name)) for name in header.columns):
         return body

@@ -22,7 +22,7 @@ _NOT_A_RESULT = regex.compile(
     r"""(?ix)
       forecast | project | estimat | expect | anticip         # "Projected outturn"
     | varian | shortfall | gap | remain | outstanding         # "Variance"
-    | budget | cost | weight | risk | like                    # "Likelihood"
+    | budget | cost | weight | risk | like | impact           # "Likelihood"
     | average | national | england | scotland | wales         # a comparator
     | \b(?:red|amber|green)\b                                 # the part of an amount that has one status
     | start | \bbase | \bnote | \bpage | \bref                # "Starting point", "Page no" """

@@ -43,7 +43,8 @@ MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
 MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
-MIN_COMMENT_WORDS = 12  # of an unlabelled sentence under a row; a shorter one may be a group heading
+MIN_COMMENT_WORDS = 12  # of unlabelled text under a row; less may be a group heading
+MIN_SENTENCE_WORDS = 5  # the same for plain text that ends in a full stop
 
 
 def names_columns(row: Sequence[Cell]) -> bool:
@@ -247,19 +248,25 @@ def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
 
 
 def _comment(row: Sequence[Cell], width: int) -> Cell | None:
-    """The cell of a row that is commentary on the row above: a wide cell with a label or with sentences."""
+    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences."""
     filled = [cell for cell in row if cell.text]
-    if not filled or len(filled) > 2 or 2 * filled[-1].colspan <= width or width < 3:
+    if not filled or len(filled) > 2 or width < 3:
+        return None
+    is_between_spans = len(row) == len(filled) and sum(cell.colspan for cell in row) < width
+    is_wide = 2 * filled[-1].colspan > width or (is_between_spans and filled[-1].colspan > 1)
+    if not is_wide and not (len(row) == width and " " in filled[-1].text and not any(map(light_in, row))):
         return None
     label, colon, _ = filled[0].text.partition(":")
     is_label = bool(colon or filled[1:]) and len(label) <= MAX_HEADER and is_known_header(label)
     if _COMMENT_LABEL.match(filled[0].text) or (is_label and column_role(label) == "commentary"):
         return filled[-1]
-    text = filled[0].text
-    is_prose = (
-        len(text.split()) >= MIN_COMMENT_WORDS and not filled[0].bold and (text[-1] == "." or not is_heading_row(row))
-    )
-    return filled[0] if len(filled) == 1 and is_prose and (filled[0].fill is None or not is_heading_row(row)) else None
+    cell = filled[0]
+    if len(filled) > 1 or cell.bold or not is_wide:
+        return None
+    words = len(cell.text.split())
+    if cell.fill is None and cell.text.endswith("."):
+        return cell if words >= MIN_SENTENCE_WORDS else None
+    return cell if words >= MIN_COMMENT_WORDS and not is_heading_row(row) else None
 
 
 def _is_group_heading(row: Sequence[Cell]) -> bool:
@@ -271,7 +278,8 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
     if any(cell.drawings or (fill_status(cell) and cell.fill != filled[0].fill) for cell in others):
         return False  # a bold title beside a blank coloured cell is a row with a status
     banded = len(row) > 2 and filled[0].fill is not None and all(cell.fill == filled[0].fill for cell in row)
-    return is_heading_row(row) or banded
+    is_banner = len(row) == 1 and row[0].bold and row[0].colspan > 2  # however long
+    return is_heading_row(row) or banded or is_banner
 
 
 def _is_labelled_group(row: Sequence[Cell], below: Sequence[Cell]) -> bool:

@@ -6,9 +6,8 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 
-from agendaparse.document import Block, Item, PageLayout, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.boxes import MAX_FORM_ROWS, Unfolded, join_boxes, unfold, with_title
-from agendaparse.extractors.rag_tables.cards import with_cards
 from agendaparse.extractors.rag_tables.continuation import TableParts
 from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
@@ -21,7 +20,6 @@ from agendaparse.extractors.rag_tables.structure import (
     structure_with_status,
 )
 from agendaparse.extractors.rag_tables.totals import Totals, read_totals
-from agendaparse.extractors.rag_tables.wide_sheets import with_sheets_joined
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
@@ -54,12 +52,14 @@ class FoundRagTable:
     Attributes:
         structure: Its columns and rows.
         headings: The headings above it, nearest first.
-        parts: The tables that it was joined from.
+        parts: The tables and paragraphs that it was joined from.
+        is_prose: Whether its statuses are stated in headings or sentences.
     """
 
     structure: RagStructure
     headings: list[Block]
-    parts: list[Table]
+    parts: Sequence[Item]
+    is_prose: bool = False
 
     def title(self, paper: Paper) -> tuple[str | None, Block | None]:
         """Its title, and the heading that it comes from if that is outside the table.
@@ -92,14 +92,17 @@ class _TableGroup:
     boxes: list[tuple[Table, Unfolded]] = field(default_factory=list)
 
 
-def find_tables(items: Sequence[Item], key: Key, pages: Sequence[PageLayout] = ()) -> list[FoundRagTable | Totals]:
+def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]:
     """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
     found: list[FoundRagTable | Totals] = []
-    candidates = _candidates(with_cards(with_sheets_joined(items), {page.number: page.marks for page in pages}), key)
+    candidates = _candidates(items, key)
     _rate_by_headings(candidates, key)
     readings = [_read_whole(candidate, key) for candidate in candidates]
-    structures = [*(one.structure for one in candidates), *(structure for structure, _ in readings)]
-    by_header = {one.header.columns: one for one in structures if one is not None}
+    by_header = {
+        find_header(candidate.table).columns: structure
+        for candidate, (whole, _) in zip(candidates, readings, strict=True)
+        if (structure := whole or candidate.structure) and not structure.boxed
+    }
     for candidate, (whole, all_parts) in zip(candidates, readings, strict=True):
         structure, parts = whole, all_parts
         if structure is None and by_header:
@@ -184,10 +187,10 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
         if isinstance(item, Block):
             if not _is_stray(item, headings):
                 between.append(item)
-                if _is_heading(item):
+                if is_heading(item):
                     outer, headings = headings, [item, *headings[:NEAREST_HEADINGS]]
             continue
-        above = next(filter(_is_heading, reversed(between)), None)
+        above = next(filter(is_heading, reversed(between)), None)
         structure = read_structure(item, key, above)
         if (box := _as_box(item, structure, above)) is not None:
             headings = outer if any(b is above for cell in box[1][0].cells.values() for b in cell.blocks) else headings
@@ -252,11 +255,11 @@ def _resume(candidates: Sequence[_TableGroup], table: Table, headings: list[Bloc
 
 def _could_be_furniture(block: Block) -> bool:
     """Whether a block may be a header or footer that a converter left in the text: a short, plain phrase."""
-    return block.word_count <= MAX_FURNITURE_WORDS and not block.text.endswith((".", ":")) and not _is_heading(block)
+    return block.word_count <= MAX_FURNITURE_WORDS and not block.text.endswith((".", ":")) and not is_heading(block)
 
 
 def _is_group_heading(block: Block) -> bool:
-    return _is_heading(block) and not KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
+    return is_heading(block) and not KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
 
 
 def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
@@ -268,7 +271,7 @@ def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
     return bool(headings) and block.text == headings[0].text and block.first_page != headings[0].first_page
 
 
-def _is_heading(block: Block) -> bool:
+def is_heading(block: Block) -> bool:
     """Whether a block is a heading, by its tag, its style or the word "Table"."""
     if not block.text:
         return False

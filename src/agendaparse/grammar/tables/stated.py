@@ -59,19 +59,22 @@ _IN_SENTENCE = regex.compile(
         | (?:has|given|retains|is)\ (?:an?\ )?(?P<status>{_GRADE})[\ -](?P<verb>rag|status|rating|rated)\b
     )"""
 )
-_CLAUSE_START = regex.compile(r"(?r)[.;!?] |\b(?:but|and|so) (?=(?:it |the \w+ )?(?:is|has|now|remains)\b)")
+_SENTENCE_END = regex.compile(r"[.;!?] ")
+_CLAUSE_START = regex.compile(  # searched from the end: "Costs were high, but it is"
+    r"(?r)(?:,|\b(?:but|and|so)) (?=(?:it |(?:the|this|its) (?:\w+ ){1,3})?(?:is|has|now|remains)\b)"
+)
+_CONDITION = regex.compile(r"(?i)\b(?:if|unless)\b|^(?:when|where)\b")
 _NOT_ONE_NOW = regex.compile(
-    r"""(?ix) \b(?: are | were | have | those | any | each | none | no | not | never        # several, or none
-                  | if | unless | when | where | until | will | would | could | (?-i:may) | should | expected
-                  | was | had | previous(?:ly)? )\b | ^(?:an?|one)\b"""
+    r"""(?ix) \b(?: are | were | have | those | any | each | none | no | not | never | which    # several, or none
+                  | until | will | would | could | (?-i:may) | should | expected                # the future
+                  | was | had | previous(?:ly)? )\b                                             # the past
+            | ^(?:an?|one)\b"""
 )
 _RATED_SUBJECT = regex.compile(  # unlike "The door is green"
-    r"""(?ix) ^(?:it\ |this\ )?$
+    r"""(?ix) ^(?:it|this)?$
       | \b(?:action|delivery|indicator|measure|overall|programme|progress|project|rating|risk|scheme|status)\b"""
 )
-_AUXILIARIES = regex.compile(
-    r"(?i)(?: (?:is|has|been|remains|now|still|currently|therefore|rag|continues to be)){0,4}[ -]?$"
-)
+_VERB = regex.compile(r"\b(?:is|was|has|remains|continues)\b")
 
 
 class RatedText(NamedTuple):
@@ -113,20 +116,29 @@ def rated_title(text: str) -> RatedText | None:
 
 
 def stated_status(text: str) -> RatedText | None:
-    """The one colour that sentences give to something now, with the words of its clause before the verb.
+    """The one colour that sentences give to something now, with its subject.
 
     Counts ("Two are rated red"), the past and forecasts give None, and so do several colours, unless one is overall.
     """
     if " " not in text or not contains_any(text.lower(), _GRADES):
         return None
-    found: list[RatedText] = []
-    for match in _IN_SENTENCE.finditer(text):
-        before = text[max(match.start() - MAX_CLAUSE_CHARS, 0) : match.start()]
-        start = _CLAUSE_START.search(before + match.group())
-        clause = before[start.end() :] if start else before
-        is_past = text.startswith((" last", " previously"), match.end())
-        is_rating = match["verb"] or match["status"] not in ("red", "green") or _RATED_SUBJECT.search(clause)
-        if is_rating and not is_past and not _NOT_ONE_NOW.search(clause):
-            found.append(RatedText(_AUXILIARIES.sub("", " " + clause).strip(), match["status"]))
+    found = [one for match in _IN_SENTENCE.finditer(text) if (one := _present_rating(match))]
     found = [one for one in found if "overall" in one.subject.lower()] or found
     return found[0] if len({one.status.lower() for one in found}) == 1 else None
+
+
+def _present_rating(match: regex.Match[str]) -> RatedText | None:
+    """The subject and colour of a statement. A clause without a subject has that of its sentence."""
+    text = match.string
+    before = _SENTENCE_END.split(text[max(match.start() - MAX_CLAUSE_CHARS, 0) : match.start()])[-1]
+    start = _CLAUSE_START.search(before + match.group())
+    clause = before[start.end() :] if start else before
+    if (
+        _CONDITION.search(before)
+        or _NOT_ONE_NOW.search(clause)
+        or text.startswith((" last", " previously"), match.end())
+    ):
+        return None
+    subject = (_VERB.split(clause)[0] or _VERB.split(before)[0]).strip(" -")
+    is_rating = match["verb"] or match["status"] not in ("red", "green") or _RATED_SUBJECT.search(subject)
+    return RatedText(subject, match["status"]) if is_rating else None

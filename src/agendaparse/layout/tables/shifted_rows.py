@@ -74,12 +74,13 @@ def _places(row: Sequence[TaggedCell], extents: Sequence[Interval]) -> list[rang
     return places
 
 
-def place_second_halves(cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[RuledGrid]]) -> None:
+def place_second_halves(cells: Sequence[TaggedCell], grids: Mapping[int, Sequence[RuledGrid]]) -> bool:
     """Move the text that continues a row of the page before to the columns where it is printed.
 
     Word tags the empty cells of such a row first. The page may have no whole row to compare it with, so the rules
-    give the columns.
+    give the columns. The result is true if they did, which shows that every tagged column is drawn.
     """
+    is_placed = False
     top = takewhile(lambda cell: cell.row <= MAX_HEADER_ROWS, cells)
     for row in by_row(top).values():
         filled = [cell for cell in row if cell.runs]
@@ -91,6 +92,8 @@ def place_second_halves(cells: Sequence[TaggedCell], grids: Mapping[int, Sequenc
             free = [column for column in range(len(row)) if column not in columns]
             for cell, column in zip(filled + empty, columns + free, strict=True):
                 cell.column = column
+            is_placed = True
+    return is_placed
 
 
 def _ruled_column(cell: TaggedCell, grids: Mapping[int, Sequence[RuledGrid]], width: int) -> int | None:

@@ -70,14 +70,14 @@ class TaggedTables:
             return None
         tagged = realigned(tagged)
         grids = {page: self._grids(page) for page in pages}
-        place_second_halves(tagged, grids)
+        is_all_drawn = place_second_halves(tagged, grids)
         match = GridMatch(tagged, grids)
         if match.restore_columns(tagged):
             match = GridMatch(tagged, grids)
         match.correct_columns(tagged)
         cells = [self._cell(cell, match, repeated=cell.row in repeated) for cell in tagged]
         ruled = match.ruled
-        cells = _without_undrawn_last_column(cells) if ruled else cells
+        cells = _without_undrawn_last_column(cells) if ruled and not is_all_drawn else cells
         if header := self._untagged_header(match, pages[0], [cell.text for cell in cells if cell.row == 0]):
             height = max(cell.row + cell.rowspan for cell in header)
             for cell in cells:

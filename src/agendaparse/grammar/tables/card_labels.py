@@ -1,0 +1,43 @@
+"""The labels of the ratings on a risk's card or in a project's highlight report."""
+
+from __future__ import annotations
+
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, header_words, without_brackets
+from agendaparse.grammar.text import words_in
+from agendaparse.grammar.vocabulary import cached
+
+MAX_LABEL = 40  # characters
+
+RATING_WORDS = frozenset(
+    "status statws rag brag rating score confidence overall current residual net mitigated".split()
+)
+"""A label of the present rating has one of these."""
+
+_QUALIFIERS = frozenset(
+    """action assessment delivery for health latest level month now performance period programme progress project q1 q2
+    q3 q4 quarter report reporting risk scheme this total""".split()
+)
+_ASPECTS = frozenset(
+    """benefit benefits budget cost costs finance financial issue issues milestones quality resource resources risks
+    schedule scope spend stakeholders time timeline timescale timescales
+    gross impact inherent initial last likelihood original previous target unmitigated""".split()
+)
+
+
+def _words(label: str) -> set[str]:
+    return {*words_in(without_brackets(header_words(label)))} if len(label) <= MAX_LABEL else set()
+
+
+@cached(maxsize=2048)
+def labels_status(label: str) -> bool:
+    """Whether a label names the present rating of a whole record: "Overall RAG", "Residual risk score"."""
+    words = _words(label)
+    is_usual = bool(words & RATING_WORDS) and words <= RATING_WORDS | _QUALIFIERS
+    return is_usual or ADDED_HEADERS.get(label.strip(" :.?")) == "status"
+
+
+@cached(maxsize=2048)
+def labels_rating(label: str) -> bool:
+    """Whether a label may name any rating of a record, also one such as "Cost" or "Inherent risk"."""
+    words = _words(label) - {"and"}
+    return bool(words) and words <= RATING_WORDS | _QUALIFIERS | _ASPECTS
