@@ -12,16 +12,15 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.rag_tables.boxes import CARD, Unfolded, as_row
 from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS, may_state_ratings
-from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.status import directions, read_cell
-from agendaparse.extractors.rag_tables.table_fields import BANNER, STATUS, Field, FormReader, is_graded
+from agendaparse.extractors.rag_tables.table_fields import BANNER, STATUS, Field, FormReader, is_graded, shows_grade
 from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.tables.card_labels import labels_rating, labels_status
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
+from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
 
@@ -30,6 +29,7 @@ _NAME = regex.compile(  # unlike "Description" or "Further actions"
               (?:project|programme|scheme|risk|action|indicator|measure|kpi|workstream|recommendation|saving)
             | (?!.*(?:officer|owner|manager|job)).*\b(?:name|title)"""
 )
+ALIKE_SHARE = 0.65  # of the usual labels are on a card that has no grade
 NAMED_SHARE = 0.6  # of the ratings must have a name of one kind
 
 
@@ -61,6 +61,11 @@ class Card(NamedTuple):
     fields: list[Field]
     items: list[int]
     group: str | None = None
+
+    @property
+    def labels(self) -> set[str]:
+        """The labels of its fields."""
+        return {field.label for field in self.fields}
 
 
 def find_card_series(items: Sequence[Item]) -> Iterator[list[Card]]:
@@ -94,8 +99,8 @@ def _fields(items: Sequence[Item]) -> list[Placed]:
 
 
 def _may_be_rated(cell: Cell) -> bool:
-    """A cheap test, which spares most papers the search for labels."""
-    return bool(light_in(cell) or rag_grade(cell.text)) or cell.text[-6:].lower().endswith(("amber", "amber)"))
+    """Whether a cell has a grade, or ends in one. Most papers have none, and need no search for labels."""
+    return shows_grade(cell) or cell.text[-6:].lower().endswith(("amber", "amber)"))
 
 
 def _table_fields(table: Table, forms: FormReader) -> Iterator[Field]:
@@ -109,7 +114,7 @@ def _table_fields(table: Table, forms: FormReader) -> Iterator[Field]:
 
 def _is_rating(field: Field) -> bool:
     is_labelled = field.label == STATED or labels_status(field.label)
-    return is_labelled and bool(light_in(field.value) or rag_grade(field.value.text))
+    return is_labelled and shows_grade(field.value)
 
 
 def _cards(fields: Sequence[Placed], label: str) -> list[Card]:
@@ -124,7 +129,7 @@ def _cards(fields: Sequence[Placed], label: str) -> list[Card]:
             starts = [bisect_left(fields, start, key=lambda one: one.position) for start in _starts(names)]
             spans = pairwise([*starts, len(fields)])
             cards = [_card(name, fields[start:end], label) for name, (start, end) in zip(names, spans, strict=True)]
-            return _without_strays(cards)
+            return _alike(_without_strays(cards))
     return []
 
 
@@ -193,7 +198,7 @@ def _card(name: Placed, span: Sequence[Placed], label: str) -> Card:
 def _without_strays(cards: Sequence[Card]) -> list[Card]:
     """The cards without what follows them: a heading that is printed once, and tables that few cards have."""
     headings = Counter(field.value.text for card in cards for field in card.fields if field.label == HEADING)
-    labels = Counter(label for card in cards for label in {field.label for field in card.fields} - {BANNER})
+    labels = Counter(label for card in cards for label in card.labels - {BANNER})
     trimmed = []
     group = None
     for card in cards:
@@ -209,6 +214,17 @@ def _without_strays(cards: Sequence[Card]) -> list[Card]:
         if ends and ends[-1] == len(card.fields) - 1:
             group = card.fields[-1].value.text
     return trimmed
+
+
+def _alike(cards: Sequence[Card]) -> list[Card]:
+    """The cards that have a grade, or most of the usual labels. A title block with "Status: Open" has neither."""
+    counts = Counter(label for card in cards for label in card.labels)
+    usual = {label for label, count in counts.items() if 2 * count > len(cards)}
+    return [
+        card
+        for card in cards
+        if (card.rating and _is_rating(card.rating)) or len(usual & card.labels) >= ALIKE_SHARE * len(usual)
+    ]
 
 
 def unfold_card(card: Card) -> Unfolded:

@@ -210,11 +210,12 @@ def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColum
         names = {name for name, _ in pairs}
         recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)
         is_followed = column.is_text and recur and len(names) == len({*pairs}) >= status.variety
-        if is_followed and not any(_is_verdict(name) or fold(name) in status.key.labels for name in names):
+        if is_followed and not any(is_verdict(name) or fold(name) in status.key.labels for name in names):
             return column
     return None
 
 
-def _is_verdict(text: str) -> bool:
+def is_verdict(text: str) -> bool:
+    """Whether words judge something, as "Limited assurance" does and "Statutory" does not."""
     word = read_status(text)
     return bool((word and word.status) or defined_status(text) or read_direction(text) or _VERDICT.search(text))

@@ -8,7 +8,7 @@ from enum import Enum
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.cells import fill_name
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn
-from agendaparse.extractors.rag_tables.evidence import category_column
+from agendaparse.extractors.rag_tables.evidence import category_column, is_verdict
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import PARTIES
@@ -288,7 +288,7 @@ def _is_timetable(chosen: Sequence[RagColumn], columns: Sequence[RagColumn], row
         len(chosen) > 1 and len(fills) == len(dict(fills)) and not (chosen[0].texts or chosen[0].variety == len(GRADES))
     )
     has_gaps = any(0 < len(c.cells) < (rows if len(periods) > MAX_BLANK_PERIODS else rows - 1) for c in periods)
-    return is_uniform or has_gaps or not all(c.holds_ratings or c.is_prose for c in chosen)
+    return is_uniform or has_gaps or not all(c.holds_ratings or c.is_prose or c.mostly(is_verdict) for c in chosen)
 
 
 def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:

@@ -18,6 +18,7 @@ from agendaparse.extractors.rag_tables.totals import Totals
 from agendaparse.extractors.rag_tables.wide_sheets import with_sheets_joined
 from agendaparse.grammar.tables.card_labels import labels_rating
 from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.text import folded_words
 
 Found = FoundRagTable | Totals
@@ -51,7 +52,7 @@ def _cells_in(rows: Iterable[BodyRow]) -> set[int]:
 
 def _are_misread(cards: Sequence[Card], tables: Sequence[FoundRagTable], items: Sequence[Item]) -> bool:
     """Whether tables take the cards' labels for names, or lack some of their values and have no other records."""
-    labels = {field.label for card in cards for field in card.fields}
+    labels = {label for card in cards for label in card.labels}
     titles = [title for table in tables for title in _titles(table)]
     labelled = sum(title.rstrip(": ") in labels or labels_rating(title) or is_known_header(title) for title in titles)
     if labelled > MISREAD_SHARE * len(titles):
@@ -101,13 +102,14 @@ def without_repeats(by_paper: Sequence[list[Found]]) -> Sequence[list[Found]]:
     """The tables in the papers of one agenda item, without prose that only discusses the rows of the others."""
     tables = [one for found in by_paper for one in found if isinstance(one, FoundRagTable)]
     prose = [table for table in tables if table.is_prose]
-    if not prose:
+    if len(prose) in (0, len(tables)):
         return by_paper
     words = {word for table in tables if not table.is_prose for text in _texts(table) for word in folded_words(text)}
     repeats = set()
     for table in prose:
         named = [word for title in _titles(table) for word in folded_words(title)]
-        if sum(word in words for word in named) >= REPEATED_SHARE * len(named):
+        is_commentary = all(any(stated_status(cell.text) for cell in row.own) for row in table.structure.rows)
+        if is_commentary or sum(word in words for word in named) >= REPEATED_SHARE * len(named):
             repeats.add(id(table))
     return [[one for one in found if id(one) not in repeats] for found in by_paper]
 

@@ -139,8 +139,8 @@ def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tu
 
 def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
     """The rows under a header, and the header with a column added if commentary is printed under the rows."""
-    reader = _BodyReader(header, table.width)
     body = table.rows[header.rows :]
+    reader = _BodyReader(header, table.width, alternates=_has_alternate_comments(body))
     for own, cells, below in zip(body, cells_by_column(table)[header.rows :], [*body[1:], []], strict=False):
         reader.read(own, cells, below)
     rows = reader.rows
@@ -156,6 +156,7 @@ class _BodyReader:
 
     header: TableHeader
     width: int
+    alternates: bool  # every second row is commentary
     rows: list[BodyRow] = field(default_factory=list)
     _group: str | None = None
     _rows_since_header: int = 0
@@ -174,7 +175,7 @@ class _BodyReader:
             return
         is_labelled, self._after_comment_label = self._after_comment_label, _labels_comment(own, below, self.width)
         self._in_details = self._in_details or self._starts_details(own)
-        if self.rows and (comment := own[0] if is_labelled else _comment(own, self.width)) is not None:
+        if self.rows and (comment := own[0] if is_labelled else self._comment_in(own)) is not None:
             self._add_comment(comment, own)
         elif self.rows and (self._in_details or self._after_comment_label):
             self.rows[-1].own = [*self.rows[-1].own, *own]
@@ -185,6 +186,18 @@ class _BodyReader:
         else:
             self.rows.append(BodyRow(dict(cells), own, self._group))
             self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
+
+    def _comment_in(self, row: Sequence[Cell]) -> Cell | None:
+        """The commentary in a row. It may be the rest of one that a page break cut."""
+        filled = [cell for cell in row if cell.text]
+        if len(filled) == 1 and not filled[0].bold:
+            cell, above = filled[0], self.rows[-1].cells.get(self.width)
+            is_rest = (
+                above is not None and above.page != cell.page and (above.column, above.fill) == (cell.column, cell.fill)
+            )
+            if (is_rest or self.alternates) and not any(map(light_in, row)):
+                return cell
+        return _comment(row, self.width)
 
     def _columns_around(self, own: Sequence[Cell]) -> range | None:
         """The columns of one cell of the last row, if these cells are a row of a small table inside it.
@@ -222,6 +235,11 @@ class _BodyReader:
         above = row.cells.get(self.width)
         row.cells[self.width] = join_cells(above, comment) if above else comment
         row.own = [*row.own, *own]
+
+
+def _has_alternate_comments(body: Sequence[Sequence[Cell]]) -> bool:
+    """Whether every second row has only sentences in one cell, which in Markdown cannot span the table."""
+    return len(body[1::2]) > 1 and all([c.text[-1] for c in row if c.text] == ["."] for row in body[1::2])
 
 
 def _labels_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) -> bool:
@@ -342,7 +360,7 @@ def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[Co
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
         is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
         is_unnamed = bool(resolved) and not row.text(fields.get("ref")) and _is_remainder(row.text(title))
-        if is_unnamed and (is_partial or _overflows(row, resolved[-1], fields)):
+        if (is_unnamed and is_partial) or (resolved and _overflows(row, resolved[-1], fields)):
             _extend(resolved[-1], replace(row, cells=filled))
         elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
             group = next(iter(filled.values())).text
@@ -352,10 +370,15 @@ def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[Co
 
 
 def _overflows(row: BodyRow, above: BodyRow, fields: Mapping[ColumnRole, int]) -> bool:
-    """Whether a row starts a page, and has no result or status that the row before has too. A fill runs on."""
+    """Whether a row starts a page, and has no name, result or status of its own. The fill of a cut cell runs on."""
     if row.own[0].page == above.own[-1].page:
         return False
-    if any(row.text(column) and above.text(column) for column in (fields["status"], fields.get("actual"))):
+    columns = [fields.get(role) for role in ("status", "actual")]
+    if any(row.text(column) and above.text(column) for column in columns) or row.text(fields.get("ref")):
+        return False
+    filled_above = [n for role in ("ref", "status", "lead", "due", "target") if above.text(n := fields.get(role))]
+    has_only_text = len(filled_above) > 1 and not any(map(row.text, filled_above))
+    if row.group != above.group or not (has_only_text or _is_remainder(row.text(fields["title"]))):
         return False
     upper, lower = above.cells.get(fields["status"]), row.cells.get(fields["status"])
     if upper is None or lower is None:

@@ -182,10 +182,13 @@ def _cells(rows: Sequence[BodyRow], column: int) -> list[Cell]:
 
 
 def _column_periods(headers: Sequence[str], roles: Sequence[ColumnRole | None]) -> list[Period | None]:
-    """The period of each column. A repeated header without one ("Q1, RAG, Q2, RAG") takes its left neighbour's."""
+    """The period of each column. A repeated header without one ("Q1, RAG, Q2, RAG") takes its neighbour's."""
     periods = [None if roles[n] in ("title", "ref") else find_period(name) for n, name in enumerate(headers)]
     counts = Counter(headers)
-    for n in range(1, len(headers)):
-        if periods[n] is None and counts[headers[n]] > 1 and roles[n] in _PER_PERIOD:
-            periods[n] = periods[n - 1]
+    repeated = [
+        n for n, role in enumerate(roles) if periods[n] is None and counts[headers[n]] > 1 and role in _PER_PERIOD
+    ]
+    come_first = all(any(periods[n + 1 : n + 2]) for n in repeated) and not any(periods[: min(repeated, default=0)])
+    for n in repeated:
+        periods[n] = periods[n + 1] if come_first else periods[max(n - 1, 0)]
     return periods

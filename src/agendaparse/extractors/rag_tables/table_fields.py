@@ -9,11 +9,13 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
+from agendaparse.extractors.common.printed_tables import has_content
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.columns import RANK, is_value
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
@@ -37,6 +39,14 @@ class Field(NamedTuple):
     source: Cell
 
 
+def shows_grade(cell: Cell) -> bool:
+    """Whether a cell has one of the colours or terms of RAG, perhaps after a score: "12 (Amber)"."""
+    if light_in(cell) or rag_grade(cell.text):
+        return True
+    is_scored = cell.text[:1].isdecimal() and len(cell.text) <= MAX_LABEL and has_words(cell.text)
+    return is_scored and split_status(cell.text)[1] is not None
+
+
 def is_graded(cell: Cell) -> bool:
     """Whether a cell has only a rating in the colours or terms of RAG."""
     if len(cell.text) > MAX_LABEL:
@@ -44,7 +54,7 @@ def is_graded(cell: Cell) -> bool:
     if rag_grade(cell.text):
         return True
     is_name = has_words(cell.text) and not (read_status(cell.text) or RANK.fullmatch(cell.text) or is_value(cell.text))
-    return not is_name and light_in(cell) is not None
+    return not is_name and shows_grade(cell)
 
 
 def part_of(cell: Cell, text: str) -> Cell:
@@ -131,7 +141,7 @@ class FormReader:
             elif cell is row[0] and (cell.row == 0 or _is_emphasised(cell)) and self._heads_card(row, below):
                 rest.insert(0, cell)
                 yield from _banner(rest)
-            elif len(row) == 1 and cell.text.endswith("."):
+            elif cell is row[0] and cell.text.endswith(".") and not any(map(has_content, rest)):
                 yield Field(COMMENTARY, cell, cell)
 
     def _recurs(self, cell: Cell) -> bool:
@@ -225,6 +235,8 @@ def _banner(rest: list[Cell]) -> Iterator[Field]:
     if len(rest) > 1 and REFERENCE.fullmatch(rest[0].text):
         yield Field("Ref", rest[0], rest.pop(0))
     name = rest.pop(0)
+    while rest and not has_content(rest[0]):  # Markdown cannot merge cells
+        rest.pop(0)
     if is_graded(name) and (name.text or rest):
         yield Field(STATUS, name, name)
         yield from (Field(BANNER, cell, cell) for cell in rest[:1])

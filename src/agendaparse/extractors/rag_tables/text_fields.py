@@ -19,8 +19,8 @@ HEADING, STATED = "<heading>", "<stated>"
 MAX_NAME_WORDS = 14  # of the subject of a sentence, or of a title that is not emphasised
 
 _REFERS_BACK = frozenset(
-    """a action as current currently now still delivery indicator it its measure objective overall performance priority programme progress
-    project rag rating result risk scheme so status the therefore this work workstream""".split()
+    """a action as current currently delivery indicator it its measure now objective overall performance priority
+    programme progress project rag rating result risk scheme so status still the therefore this work""".split()
 )
 """The words of a subject that stands for the heading above: "This project", "Its overall status"."""
 

@@ -45,6 +45,9 @@ _ENDS_TITLE = regex.compile(
 )
 _STARTS_TITLE = regex.compile(rf"(?i)[(\[]?(?P<status>{_GRADE})(?:[)\]:]| [-–—]) |(?P<status>[🟢🟠🟡🔴]) ")
 
+_AFTER_RATING = r"""(?: after | again | although | and | as | at | because | but | by | due | following | for | given
+                      | in | last | on | overall | owing | pending | previously | rated | reflecting | since | status
+                      | this | to | until | while | with )"""  # unlike "green space"
 _IN_SENTENCE = regex.compile(
     rf"""(?ix) \b(?:
           (?: (?P<verb>rated|assessed|graded|reported|flagged|rating\ of|status\ of)          # is rated amber
@@ -53,10 +56,9 @@ _IN_SENTENCE = regex.compile(
             | (?P<verb>moved?|changed|improved|worsened|slipped|returned|(?:up|down)graded)
               \ (?:from\ {_GRADE}\ )?to )                                                     # moved from red to amber
           (?:\ (?:as|at|now|still|currently|therefore|overall))* \ ['‘“"]? (?P<status>{_GRADE})
-          (?= ['’”"]? (?: $ | [.,;:)] | \ [-–(] | \ (?: and|as|at|because|but|due|following|for|in|on|overall|owing
-                                                    | pending|since|this|until|while|with|after|although|by|given
-                                                    | again|to|rated|last|previously )\b ) )
+          (?: (?<=(?-i:RED|AMBER|GREEN))\b | (?=['’”"]?(?:$|[.,;:)]|\ [-–(]|\ {_AFTER_RATING}\b)) )
         | (?:has|given|retains|is)\ (?:an?\ )?(?P<status>{_GRADE})[\ -](?P<verb>rag|status|rating|rated)\b
+        | (?<=\.\ \(?)(?P<status>{_GRADE})(?=\)?\.?$)                                         # It is late. (Red)
     )"""
 )
 _SENTENCE_END = regex.compile(r"[.;!?] ")
