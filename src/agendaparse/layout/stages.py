@@ -203,7 +203,7 @@ def _items_by_geometry(
     if rest != unruled:
         lines = lines_of(rest, page.number)
     partly_ruled = any(table.is_partly_ruled for table in ruled)
-    if not partly_ruled and (typed := typed_tables.find(lines)):
+    if not partly_ruled and (typed := [one for one in typed_tables.find(lines) if not _surrounds(one, ruled)]):
         ruled = [*ruled, *typed]
         rest = without(rest, typed)
         lines = lines_of(rest, page.number)
@@ -293,3 +293,12 @@ def _without_position(item: Item) -> Item:
 def _block_without_position(block: Block) -> Block:
     wrapped = tuple(line.text for line in block.lines) if len(block.lines) > 1 else ()
     return replace(block, lines=[], pages=(None,), source_lines=source_lines_of([block]), wrapped_lines=wrapped)
+
+
+def _surrounds(found: FoundTable, others: Sequence[FoundTable]) -> bool:
+    """Whether other tables are between the lines of one, which are then their headings."""
+    box = found.table.box
+    inner = (other.table.box for other in others if other.table.box)
+    return box is not None and any(
+        box.top < one.top and one.bottom < box.bottom and box.overlap_x(one) > 0 for one in inner
+    )

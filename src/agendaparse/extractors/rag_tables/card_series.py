@@ -12,9 +12,10 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.rag_tables.boxes import CARD, Unfolded, as_row
 from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS, may_state_ratings
+from agendaparse.extractors.rag_tables.cards import STATUS
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.status import directions, read_cell
-from agendaparse.extractors.rag_tables.table_fields import BANNER, STATUS, Field, FormReader, is_graded, shows_grade
+from agendaparse.extractors.rag_tables.table_fields import BADGE, BANNER, Field, FormReader, is_graded, shows_grade
 from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
@@ -72,7 +73,7 @@ def find_card_series(items: Sequence[Item]) -> Iterator[list[Card]]:
     """Each series of cards in a paper. The cards of one series have the same label for their rating."""
     fields = _fields(items)
     labels = Counter(one.field.label.lower() for one in fields if _is_rating(one.field))
-    for label in sorted(labels, key=lambda one: (one == STATED, -labels[one])):
+    for label in sorted(labels, key=lambda one: (one in (BADGE, STATED), -labels[one])):
         checkpoint()
         if cards := _cards(fields, label):
             yield cards
@@ -113,7 +114,7 @@ def _table_fields(table: Table, forms: FormReader) -> Iterator[Field]:
 
 
 def _is_rating(field: Field) -> bool:
-    is_labelled = field.label == STATED or labels_status(field.label)
+    is_labelled = field.label in (BADGE, STATED) or labels_status(field.label)
     return is_labelled and shows_grade(field.value)
 
 
@@ -134,9 +135,9 @@ def _cards(fields: Sequence[Placed], label: str) -> list[Card]:
 
 
 def _are_ratings(fields: Sequence[Field]) -> bool:
-    """Whether most values are statuses. Without a label they must differ, since "Green" is also a party."""
+    """Whether most values are statuses. Without a label one must be red or amber, as "Green" is also a party."""
     readings = [one for field in fields if (one := read_cell(field.value))]
-    if fields and fields[0].label == STATED:
+    if fields and fields[0].label in (BADGE, STATED):
         return len(readings) >= MIN_CARDS and any(one.status in ("red", "amber") for one in readings)
     return 2 * len(readings) > len(fields)
 
@@ -146,7 +147,7 @@ def _kinds_of_name(labels: Sequence[str], rating: str, count: int) -> list[str]:
     titles = [label for label in labels if column_role(label) == "title"]
     clear = list(filter(_NAME.fullmatch, titles))
     if count < MIN_CARDS:
-        return [label for label in clear if label not in ("title", "report title")]
+        return [label for label in clear if label not in ("title", "report title", "recommendation")]
     return [*clear, BANNER, HEADING] if rating == STATED else [*clear, BANNER, HEADING, *titles]
 
 
@@ -170,7 +171,7 @@ def _names(candidates: Sequence[Placed], ratings: Sequence[Placed]) -> list[Plac
 
 def _can_be_name(field: Field) -> bool:
     text = field.value.text
-    if not has_words(text) or read_status(text, leading=False):
+    if not has_words(text) or read_status(text, leading=False) or labels_status(text):
         return False
     return field.label != HEADING or heading_kind(text) is None
 
@@ -232,8 +233,8 @@ def unfold_card(card: Card) -> Unfolded:
     values: dict[str, Cell] = {}
     comment = COMMENTARY  # the label that text without one continues
     for field in card.fields:
-        label = STATUS if field.label == STATED and field is card.rating else field.label
-        if field is card.name or label in (BANNER, HEADING, STATED):
+        label = STATUS if field.label in (BADGE, STATED) and field is card.rating else field.label
+        if field is card.name or label in (BANNER, HEADING, BADGE, STATED):
             continue
         if column_role(label) == "commentary":
             label = comment = comment if label == COMMENTARY else label

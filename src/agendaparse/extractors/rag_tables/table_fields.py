@@ -24,8 +24,9 @@ from agendaparse.runtime.deadline import checkpoint
 
 BANNER = "<banner>"
 """Stands for the label of a name at the top of a card."""
-STATUS = "Status"
-"""The label given to a rating that is printed without one."""
+BADGE = "<badge>"
+"""Stands for the label of a rating beside that name."""
+MAX_CAPTION_ROWS = 2  # above the header of an ordinary table
 MAX_MATRIX_ROWS = 12  # of aspects or stages
 
 Row = Sequence[Cell]
@@ -119,8 +120,12 @@ class FormReader:
         height = end - start
         if _is_matrix(header, body):
             return list(_matrix_fields(names, body)), height + len(body)
+        if not body and len(header) > 2 and all(map(self._is_label, header)):  # its rows are grouped or merged
+            return [], height
         if not body or (len(header) > 1 and self._starts_pair(body[0])):
             return [], 0
+        if _lists_records(names, body[0]) and start <= MAX_CAPTION_ROWS:
+            return [], len(rows) - start
         if len(body) == 1 or len(header) == 1 or self._starts_pair(body[1]):
             return [Field(name, cell, cell) for name, cell in zip(names, body[0], strict=True) if name], height + 1
         return [], height + len(body)
@@ -187,6 +192,12 @@ def _joined_levels(upper: Row, lower: Row) -> tuple[list[str], Row]:
     return names, cells
 
 
+def _lists_records(names: Sequence[str], row: Row) -> bool:
+    """Whether the row under some headers has both a name and a status, as in an ordinary RAG table."""
+    texts = (name for name, cell in zip(names, row, strict=True) if has_words(cell.text) and not shows_grade(cell))
+    return any(map(labels_status, names)) and any(column_role(name) == "title" for name in texts)
+
+
 def _is_matrix(header: Row, body: Sequence[Row]) -> bool:
     """Whether rows are the aspects or stages of one record: "Overall" and "Cost", or "Gross" and "Net"."""
     if (
@@ -227,7 +238,7 @@ def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
         value = rest.pop(0)
     yield Field(label, value, value)
     if len(rest) == 1 and column_role(label) == "title" and is_graded(rest[0]) and not is_graded(value):
-        yield Field(STATUS, rest[0], rest.pop())
+        yield Field(BADGE, rest[0], rest.pop())
 
 
 def _banner(rest: list[Cell]) -> Iterator[Field]:
@@ -238,15 +249,15 @@ def _banner(rest: list[Cell]) -> Iterator[Field]:
     while rest and not has_content(rest[0]):  # Markdown cannot merge cells
         rest.pop(0)
     if is_graded(name) and (name.text or rest):
-        yield Field(STATUS, name, name)
+        yield Field(BADGE, name, name)
         yield from (Field(BANNER, cell, cell) for cell in rest[:1])
     elif rated := rated_title(name.text):
         yield Field(BANNER, part_of(name, rated.subject), name)
-        yield Field(STATUS, part_of(name, rated.status), name)
+        yield Field(BADGE, part_of(name, rated.status), name)
     else:
         yield Field(BANNER, name, name)
         if rest and _rates(rest[0], name) and not any(map(is_graded, rest[1:2])):
-            yield Field(STATUS, rest[0], rest.pop(0))
+            yield Field(BADGE, rest[0], rest.pop(0))
 
 
 def _rates(cell: Cell, beside: Cell) -> bool:

@@ -112,6 +112,9 @@ def _rated_heading(cell: Cell, following: Block | None) -> list[Field]:
     rated = rated_title(text)
     if rated is None or _is_label(rated.subject) or labels_rating(rated.subject):
         return []
+    is_plain = is_title and not block.emphasised
+    if rated.subject[:1].islower() or (is_plain and not text.startswith(rated.subject)):  # "Red - work has stopped"
+        return []
     if following is None and heading_status(text):  # it rates the rows of a table
         return []
     parts = {HEADING: rated.subject, STATED: rated.status, COMMENTARY: block.text[len(text) :].lstrip(" :.–-")}
