@@ -138,6 +138,16 @@ def test_a_warning_cites_the_line_of_the_lost_row():
     assert [where.lines for where in found.where] == [(3, 3)]
 
 
+def test_a_work_plan_accounts_for_its_own_statuses_only():
+    plan = "Date\tItem\tStatus\n4 June 2030\tFees\tComplete\n2 July 2030\tBudget\tIn progress"
+    scorecard = in_form("a column of words").replace(";", "\t")
+    text = f"# Appendix A\n\n{scorecard}\n\n## Work programme\n\n{plan}\n"
+    stages = run_stages(lay_out_pack(read(text.encode())))
+    assert stages.pack.work_plans
+    (found,) = warnings_of(stages.pack.model_copy(update={"rag_tables": ()}), stages)
+    assert found.counts["statuses"] == len(RATED)
+
+
 @pytest.mark.extended
 def test_nine_in_ten_removed_rows_are_noticed():
     noticed = []

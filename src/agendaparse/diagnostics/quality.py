@@ -99,8 +99,8 @@ ENTRIES = (
     CatalogueEntry(
         "status-missing",
         "warning",
-        "More than 15 % of the rows of a RAG table have no status.",
-        "Check the page for symbols that were not recognised.",
+        "More than 15 % of the rows of a RAG table have no status, or a printed status is not understood.",
+        "Check the page for symbols that were not recognised. Add the council's own words to a profile's `[statuses]`.",
     ),
     CatalogueEntry(
         "heading-unclaimed",
@@ -132,8 +132,8 @@ ENTRIES = (
     CatalogueEntry(
         "table-unclaimed",
         "warning",
-        "A table looks like a RAG table or a work plan, but gave no rows. Its cells are in `Section.blocks`.",
-        "If it uses other words for its statuses, add them to a profile.",
+        "Printed statuses are in no RAG row, or a work plan gave no entries. The text is in `Section.blocks`.",
+        "Compare the rows with the cited place. If the paper has its own words for statuses, add them to a profile.",
     ),
     CatalogueEntry(
         "value-rejected",

@@ -12,7 +12,7 @@ from agendaparse.checks.statuses.in_margins import icon_beside, icons_by_page
 from agendaparse.checks.statuses.in_tables import lines_of_table
 from agendaparse.checks.statuses.in_text import group_status, statuses_in_text
 from agendaparse.checks.statuses.lost import evident_ratings, is_key, like_rows
-from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine
+from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine, StatusMark
 from agendaparse.document import Block, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
@@ -47,7 +47,7 @@ def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pac
     unclaimed = list(_unclaimed(lines, claimed, reasons, rows))
     lost = {
         *like_rows(unclaimed, claimed),
-        *evident_ratings([line for line in unclaimed if not _is_expected(line, paper, pack, ctx)]),
+        *evident_ratings(_unexpected(unclaimed, paper, pack)),
         *(line for line, row in claimed.items() if is_left_out(line, row)),
     }
     _report_lost([line for line in lines if line in lost], pack, ctx)
@@ -101,7 +101,7 @@ def _unclaimed(
             if left and not is_key(left):
                 yield from (line for line in left if not rows.named_in(line))
         elif _outweigh(left, reason):
-            yield from (line for line in left if (line.marks[0].label or len(left) == 1) and not rows.named_in(line))
+            yield from (line for line in left if line.marks[0].label and not rows.named_in(line))
 
 
 def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:
@@ -113,17 +113,22 @@ def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:
     return all(line.is_field for line in lines)  # all cards share one warning
 
 
-def _is_expected(line: PrintedLine, paper: Paper, pack: AgendaPack, ctx: Context) -> bool:
-    """Whether a status is one that gives no row by design: in a discussion, a log of actions or a work plan."""
-    mark = line.marks[0]
-    is_proceedings = paper.kind in ("minutes", "front_sheet")
-    if line.table is None and mark.form is not Form.LABELLED:
-        has_rows = any(table.agenda_item == paper.agenda_item for table in pack.rag_tables)
-        return mark.form is Form.SENTENCE and (is_proceedings or has_rows)
-    if is_proceedings:
-        return mark.form in (Form.SENTENCE, Form.GROUP) or not (mark.status in GRADES or names_rag(mark.label))
-    planned = {where.page for plan in pack.work_plans for where in plan.where}
-    return paper.kind == "work_plan" or (bool(planned) and any(one.page in planned for one in ctx.where(line.parts)))
+def _unexpected(lines: Sequence[PrintedLine], paper: Paper, pack: AgendaPack) -> list[PrintedLine]:
+    """The lines without those that give no row by design: a log of actions, a work plan, or a discussion of ratings."""
+    if paper.kind == "work_plan":
+        return []
+    if paper.kind in ("minutes", "front_sheet"):
+        return [line for line in lines if _is_stated_grade(line.marks[0])]
+    if any(table.agenda_item == paper.agenda_item for table in pack.rag_tables):
+        lines = [line for line in lines if line.marks[0].form is not Form.SENTENCE]
+    planned = {title for plan in pack.work_plans for entry in plan.entries for title in entry.items}
+    planned |= {entry.title for plan in pack.work_plans for entry in plan.register if entry.title}
+    plans = {line.table for line in lines if line.table and any(part.text in planned for part in line.parts)}
+    return [line for line in lines if line.table not in plans]
+
+
+def _is_stated_grade(mark: StatusMark) -> bool:
+    return mark.form in (Form.LABELLED, Form.TERM) and (mark.status in GRADES or names_rag(mark.label))
 
 
 def _report_lost(lost: Sequence[PrintedLine], pack: AgendaPack, ctx: Context) -> None:
