@@ -212,6 +212,7 @@ def test_a_fault_in_a_report_is_reported(path, value, code, words):
         (RAG, "rag_tables.0.rows.0.actual", "44 Green", "value-implausible", "another cell"),
         (RAG, "rag_tables.0.rows.0.title", "1) Trees planted", "value-implausible", "reference"),
         (PLAN, "work_plans.0.entries.0.items", ["Trees", "To agree a plan", "6.30pm"], "value-implausible", "one of 2"),
+        (RAG, "rag_tables.0.rows", [{"title": "Before"}, {"title": "After"}] * 3, "value-implausible", "3 times"),
         (PLAN, "work_plans", [], "table-unclaimed", "No work plan"),
         (PLAN, "work_plans.0.entries.0", {"items": ["Trees"]}, "field-missing", "dates of meetings"),
     ],

@@ -26,6 +26,11 @@ FORMS = {
     "a labelled line": ("", "*{title}\nDelivery confidence: {status}"),
     "the end of a heading": ("", "*{title} - {status}\nThe work goes on."),
     "a row that lost its cells": ("", "{title} 40% {status}"),
+    "a letter after a title": ("", "{title} ({letter})"),
+    "the start of a long paragraph": ("", "{title} ({status}): " + "The work goes on. " * 20),
+    "a rating as a noun": ("", "{title} has a {status} rating this quarter."),
+    "a card with two fills": ("", "*{title}\nThen;Now\n#A;#{letter}\n"),
+    "a word under a heading": ("", "*{title}\n{status}\nThe work goes on."),
     "a sentence": ("", "{title} is now rated {status}, as in May."),
     "a heading above each table": ("", "*{status} actions\nAction;Lead\n{title};Clerk\n"),
 }
@@ -113,6 +118,11 @@ def test_icons_beside_paragraphs_are_reported_unless_they_are_bullets_or_a_legen
         blocks.append(Block(text=title, lines=[Line(1, [Segment(title, Box(80, top, 300, top + 12), [])])]))
         icons.append(Shape("drawing", Box(60, top, 72, top + 12), COLOURS[colour], None))
     assert len(status_findings(*blocks, found=[], icons=icons)) == count
+
+
+def test_a_heading_may_repeat_the_status_of_its_rows():
+    tables = (f"*{status} Actions\nAction;RAG\n{title};{status}" for title, status in RATED.items())
+    assert warnings("\n".join(tables), RATED) == []
 
 
 def test_minutes_may_log_actions_and_discuss_ratings():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from agendaparse.checks.completeness.findings import about, implausible, missing_fields, quoted
@@ -14,6 +15,8 @@ from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
 MAX_MEASUREMENT_WORDS = 8
 MIN_LABELS_AS_TITLES = 2
+MIN_CARDS = 3
+MAX_CARD_FIELDS = 8
 
 _TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))", regex.IGNORECASE)
 _ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
@@ -29,6 +32,7 @@ def check_tables(pack: AgendaPack) -> Iterator[Diagnostic]:
     """Report incomplete RAG tables and work plans, and papers that should have given a work plan."""
     for table in pack.rag_tables:
         yield from about("rag_tables", _check_rag_table(table))
+    yield from about("rag_tables", _check_repeated_titles(pack.rag_tables))
     for plan in pack.work_plans:
         yield from about("work_plans", _check_plan(plan))
     if pack.parts is None and not pack.work_plans:
@@ -82,6 +86,17 @@ def _check_rag_titles(rows: Sequence[RagRow]) -> Iterator[Diagnostic]:
     odd = [row for row in rows if row.title and _is_status_or_label(row.title)]
     if len(odd) >= min(MIN_LABELS_AS_TITLES, len(rows)) > 0:
         yield implausible("row title", odd[0].title or "", "names a rating, and not what is rated", odd[0].where)
+
+
+def _check_repeated_titles(tables: Sequence[RagTable]) -> Iterator[Diagnostic]:
+    """Report rows that only repeat a few titles, such as "Before" and "After". They are the fields of cards."""
+    bare = [row for table in tables for row in table.rows if row.title and not (row.ref or row.target or row.due)]
+    counts = Counter(row.title for row in bare)
+    repeated = [row for row in bare if counts[row.title] >= MIN_CARDS]
+    if 2 * len(repeated) > len(bare) and len({row.title for row in repeated}) <= MAX_CARD_FIELDS:
+        first = repeated[0]
+        why = f"occurs {counts[first.title]} times, so it may be the label of a field"
+        yield implausible("row title", first.title or "", why, first.where)
 
 
 def _is_status_or_label(title: str) -> bool:

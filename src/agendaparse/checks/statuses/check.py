@@ -7,11 +7,11 @@ from itertools import groupby
 from typing import TYPE_CHECKING
 
 from agendaparse.checks.completeness.findings import quoted
-from agendaparse.checks.statuses.claims import RowIndex, claims, is_left_out
+from agendaparse.checks.statuses.claims import RowIndex, claims, headings_of_rows, is_left_out
 from agendaparse.checks.statuses.in_margins import icon_beside, icons_by_page
 from agendaparse.checks.statuses.in_tables import lines_of_table
-from agendaparse.checks.statuses.in_text import group_status, statuses_in_text
-from agendaparse.checks.statuses.lost import evident_ratings, is_key, like_rows
+from agendaparse.checks.statuses.in_text import group_status, status_at_end, statuses_in_text
+from agendaparse.checks.statuses.lost import coloured_cards, evident_ratings, is_key, like_rows
 from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine, StatusMark
 from agendaparse.document import Block, Table
 from agendaparse.extractors.common.context import Context
@@ -44,12 +44,17 @@ def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> N
 def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pack: AgendaPack, ctx: Context) -> None:
     claimed = claims(lines, rows)
     reasons = _reasons(paper, claimed)
-    unclaimed = list(_unclaimed(lines, claimed, reasons, rows))
+    headings = headings_of_rows(lines, claimed)
+    unclaimed = [line for line in _unclaimed(lines, claimed, reasons, rows) if line not in headings]
     lost = {
         *like_rows(unclaimed, claimed),
         *evident_ratings(_unexpected(unclaimed, paper, pack)),
         *(line for line, row in claimed.items() if is_left_out(line, row)),
     }
+    if not claimed:
+        keys = {table for table, reason in reasons.items() if reason.is_about_ratings}
+        in_tables = [line for line in lines if line.marks and line.table and line.table not in keys]
+        lost.update(line for line in coloured_cards(_unexpected(in_tables, paper, pack)) if not rows.named_in(line))
     _report_lost([line for line in lines if line in lost], pack, ctx)
     reported = {line.table for line in lost}
     for table, reason in reasons.items():
@@ -66,7 +71,7 @@ def _lines(paper: Paper) -> Iterator[PrintedLine]:
             yield from lines_of_table(item, group_status(heading) if heading else None)
             heading = None
         else:
-            marks = statuses_in_text(item) or icon_beside(item, icons)
+            marks = statuses_in_text(item) or status_at_end(item) or icon_beside(item, icons)
             yield PrintedLine((item,), marks, is_field=bool(marks and marks[0].label))
             if item.emphasised or item.text.endswith(":") or item.text.startswith("Table"):
                 heading = item
@@ -101,11 +106,11 @@ def _unclaimed(
             if left and not is_key(left):
                 yield from (line for line in left if not rows.named_in(line))
         elif _outweigh(left, reason):
-            yield from (line for line in left if line.marks[0].label and not rows.named_in(line))
+            yield from (line for line in left if (line.marks[0].label or len(left) == 1) and not rows.named_in(line))
 
 
 def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:
-    """Whether a table's labelled statuses are reported in place of the reason why it was rejected."""
+    """Whether a table's statuses are reported in place of the reason why it was rejected."""
     if len(lines) == 1:  # no key or matrix has only one
         return True
     if reason.is_certain:  # a label such as "RAG" says more than a guess at what the colours are for

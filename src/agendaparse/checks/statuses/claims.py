@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from collections import defaultdict, deque
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.statuses.marks import Form, PrintedLine
 from agendaparse.document import Block, Cell
@@ -93,10 +94,22 @@ def claims(lines: Sequence[PrintedLine], rows: RowIndex) -> dict[PrintedLine, Ra
         if current is None:
             continue
         field = _field_name(line, current)
-        if row or (field is not None and field not in fields):
+        is_own_status = not fields and line.marks[0].status == current.status  # the first below its title
+        if row or is_own_status or (field is not None and field not in fields):
             found[line] = current
         fields.add(field)
     return found
+
+
+def headings_of_rows(lines: Sequence[PrintedLine], claimed: Mapping[PrintedLine, RagRow]) -> set[PrintedLine]:
+    """The headings whose status is that of the table rows below them: "Amber Indicators"."""
+    return {
+        line
+        for line, below in pairwise(line for line in lines if line.marks)
+        if len(line.parts) == 1 < len(below.parts)
+        and below in claimed
+        and claimed[below].status == line.marks[0].status
+    }
 
 
 def _field_name(line: PrintedLine, row: RagRow) -> Hashable | None:

@@ -13,6 +13,7 @@ from agendaparse.grammar.text import contains_any
 
 MAX_LINE_CHARS = 300  # of a heading, or of a row that has lost its cells
 MAX_HEADING_CHARS = 100
+MAX_STATUS_WORDS = 3
 
 _DISCS = "🟢🟩🟠🟧🟡🟨🔴🟥"
 _HINTS = ("amber", "green", "n track", "f track", "n target", "f target", "at risk", "status")
@@ -25,10 +26,14 @@ _LABELLED = regex.compile(
          (?: (?P<grade>{_COLOUR}|{_PROGRESS})\b | (?P<other>[^.;,:(|]{{1,40}}) )"""
 )
 _STATED = regex.compile(
-    rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | remains | (?:rating|status)\ of
+    rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | be | remains | (?:rating|status)\ of
                    | (?:moved|changed)\ (?:from\ \w+\ )?to )
-         \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]? (?P<status>{_COLOUR})\b"""
+         \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
+         (?P<status> {_COLOUR}\b | {_PROGRESS}(?=[.;]) )                # is now amber; but not "is at risk of flooding"
+       | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
+_BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")
+_SEPARATOR = re.compile(r"[–—:=-] |[(\[]|^Status ")
 _COUNTED = regex.compile(  # "Four indicators are rated red" and "If it is red" rate nothing
     r"(?i)\b(?:are|were|have|those|any|if|where|when|none|each)\b"
 )
@@ -80,19 +85,34 @@ def _stated(source: Block | Cell) -> list[StatusMark]:
     for match in _STATED.finditer(source.text):
         clause = source.text[max(match.start() - MAX_HEADING_CHARS, 0) : match.start()].rpartition(". ")[2]
         if not _COUNTED.search(clause):
-            return [StatusMark(match["status"].lower(), Form.SENTENCE, source)]
+            return [StatusMark(str(rag_grade(match["status"])), Form.SENTENCE, source)]
     return []
 
 
 def _alone(source: Block | Cell) -> list[StatusMark]:
     """The colours outside sentences, as in a heading or in a table that was not detected."""
     text = source.text
-    matches = list(_ALONE.finditer(text)) if len(text) <= MAX_LINE_CHARS else []
+    pattern = _ALONE if len(text) <= MAX_LINE_CHARS else _BRACKETED
+    matches = list(pattern.finditer(text[:MAX_LINE_CHARS]))
     if isinstance(source, Cell):  # "Green Corridors" is a name
         matches = [match for match in matches if not text[match.end() :].lstrip()[:1].isalpha() or match[0] in _DISCS]
     if matches and matches[0].start() == 0 and defined_status(text[matches[0].end() :]):
         return []  # "Amber: within 5% of target"
     return [StatusMark(status, Form.TERM, source) for match in matches if (status := rag_grade(match["status"]))]
+
+
+def status_at_end(block: Block) -> list[StatusMark]:
+    """Any status that is a whole line, or ends one after a separator: "Pier works (partly achieved)", "RAG = G"."""
+    text = block.text
+    if len(text) > MAX_LINE_CHARS or text.endswith("."):
+        return []
+    end = _SEPARATOR.split(text)[-1].rstrip(")]")
+    word = read_status(end, leading=False) if end.count(" ") < MAX_STATUS_WORDS and end[-1:].isalpha() else None
+    if word is None or word.status in (None, "blue") or word.strength == "colour":
+        return []
+    if word.strength == "letter" and not (end.isupper() and text.endswith((f" ({end})", f"= {end}", f": {end}"))):
+        return []
+    return [StatusMark(str(word.status), Form.WORD, block)]
 
 
 def group_status(source: Block | Cell) -> StatusMark | None:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 
 from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine, StatusMark
 from agendaparse.document import Cell
@@ -12,7 +13,7 @@ from agendaparse.models import RagRow
 from agendaparse.utils.grouping import group_by
 
 MIN_UNLABELLED = 3  # statuses of one form, where no row shows that the form is a rating
-MAX_BADGE_CHARS = 20
+MAX_CARD_RATINGS = 3  # coloured rows: a risk before its controls, after them, and its target
 _OF_PROGRESS = GRADES | {"complete", "not_started", "in progress", UNKNOWN, BLANK}
 
 
@@ -36,7 +37,8 @@ def _styles(mark: StatusMark, line: PrintedLine) -> Iterator[Hashable]:
     """What a status has in common with those of other records: its label, its column, or its kind of paragraph."""
     source = mark.source
     if isinstance(source, Cell):
-        is_band = mark.form is Form.COLOUR and all(isinstance(c, Cell) and c.fill == source.fill for c in line.parts)
+        is_one_fill = all(isinstance(cell, Cell) and cell.fill == source.fill for cell in line.parts)
+        is_band = is_one_fill and mark.form is Form.COLOUR and bool(line.text)  # a header or a group's heading
         yield line.table and line.table.width, source.column, source.colspan, is_band, is_band and source.bold
     else:
         yield mark.form, source.emphasised
@@ -46,20 +48,8 @@ def _styles(mark: StatusMark, line: PrintedLine) -> Iterator[Hashable]:
 
 def evident_ratings(lines: Sequence[PrintedLine]) -> list[PrintedLine]:
     """The lines whose statuses are ratings by their own evidence: a label, or several grades in one form."""
-    coloured = group_by(filter(_is_coloured_badge, lines), lambda line: line.table)
-    badges = [badge for badge, *others in coloured.values() if not others]  # one in each card
-    worded = [line for line in lines if line.marks[0].form is not Form.COLOUR]
-    by_form = group_by([*worded, *badges], lambda line: (line.marks[0].form, line.table is None))
+    by_form = group_by(lines, lambda line: (line.marks[0].form, line.table is None))
     return [line for (form, _), alike in by_form.items() if _are_ratings(alike, form) for line in alike]
-
-
-def _is_coloured_badge(line: PrintedLine) -> bool:
-    """Whether only one short cell of a row is coloured, as strongly as a traffic light."""
-    mark = line.marks[0]
-    fill = mark.source.fill if isinstance(mark.source, Cell) else None
-    if len(line.marks) > 1 or mark.form is not Form.COLOUR or fill is None:
-        return False
-    return is_signal(fill) and not is_pale(fill) and len(mark.source.text) <= MAX_BADGE_CHARS
 
 
 def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
@@ -68,13 +58,33 @@ def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
     if form is Form.LABELLED:
         telling = [one for one in marks if one.status in _OF_PROGRESS]
         return len(telling) > 1 or any(one.status in GRADES and names_rag(one.label) for one in marks)
-    if len(marks) < MIN_UNLABELLED or len(statuses) < 2 or GRADES.isdisjoint(statuses):
+    if form is Form.COLOUR or len(marks) < MIN_UNLABELLED or len(statuses) < 2 or GRADES.isdisjoint(statuses):
         return False
-    if form in (Form.ICON, Form.COLOUR):  # a legend has each colour once
-        return "amber" in statuses and len(marks) > len(statuses)
+    if form is Form.ICON:
+        return _are_traffic_lights(marks)
     if form is Form.TERM and lines[0].table is None:
         return "amber" in statuses  # Red and Green are also names
-    return True
+    return form is not Form.WORD or len(marks) > len(statuses)  # a key has each word once
+
+
+def coloured_cards(lines: Sequence[PrintedLine]) -> Iterator[PrintedLine]:
+    """The lines of a series of small tables in which the same cell is filled now red, now amber and now green."""
+    by_position: dict[Hashable, dict[PrintedLine, StatusMark]] = defaultdict(dict)
+    for rated in group_by(lines, lambda line: line.table).values():
+        for line in rated if len(rated) <= MAX_CARD_RATINGS else ():
+            for mark in line.marks:
+                cell = mark.source
+                if isinstance(cell, Cell) and cell.fill and is_signal(cell.fill) and not is_pale(cell.fill):
+                    by_position[len(line.parts), cell.row, cell.column][line] = mark
+    for marks in by_position.values():
+        if _are_traffic_lights(marks.values()):
+            yield from marks
+
+
+def _are_traffic_lights(marks: Collection[StatusMark]) -> bool:
+    """Whether colours without words are ratings. Decoration has one colour, and a legend has each once."""
+    colours = {mark.status for mark in marks}
+    return "amber" in colours and 1 < len(colours) < len(marks)
 
 
 def is_key(lines: Sequence[PrintedLine]) -> bool:
