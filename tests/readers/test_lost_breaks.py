@@ -17,12 +17,17 @@ def test_joined_lines(joint):
         assert not has_lost_line_breaks(paper)
 
 
+def test_numbered_items_without_labels():
+    assert has_lost_line_breaks(f"{PROSE * 3} 1. Welcome 2. Pier 3. Market 4. Moorings")
+
+
 def test_a_line_for_each_page():
     assert has_lost_line_breaks("\n".join([minutes(PROSE * 40).replace("\n", " "), PROSE * 50, PROSE * 50]))
 
 
 def test_long_lines_that_are_whole():
     assert not has_lost_line_breaks(PROSE * 40)
+    assert not has_lost_line_breaks(minutes(PROSE * 200))
     assert not has_lost_line_breaks("Members: " + "Cllr Ann Ash, " * 20 + "Substitutes: Cllr Bo Elm")
     assert not has_lost_line_breaks(f"# Plan\n\n<table><tr><td>{PROSE * 200}</td></tr></table>")
     assert not has_lost_line_breaks(f"| {PROSE * 200} | Red |\n" * 3)

@@ -7,8 +7,9 @@ from agendaparse.grammar import lazy_regex as regex
 MIN_PAPER_CHARS = 120  # a shorter line may be one heading or list
 MIN_PAGE_CHARS = 1000
 MAX_PARAGRAPH_CHARS = 5000
-MIN_SHARE = 0.8  # of the text that is in lines which were run together
+MIN_PAGE_SHARE = 0.5  # of the lines, that are as long as a page
 MIN_LINE_STARTS = 2  # different ones, inside one line
+MIN_NUMBERS = 4  # the same for numbers before a capital, which may also be dates
 
 _LINE_START = regex.compile(
     r"""\\n\w | (?<=\s)
@@ -19,19 +20,26 @@ _LINE_START = regex.compile(
       | \|\s?\|\s?[-\w] )                                                        # the next row of a table""",
     regex.VERBOSE,
 )
-_HAS_STRUCTURE = regex.compile(r"\s*<(?:table|tr|td|div|p|ul|ol|img)\b|.*(?:<br|;base64,)")
+_NUMBERED = regex.compile(r"(?<=\s)\d{1,3}[.)]?\s(?=\p{Lu})")
+_HTML_OR_PICTURE = regex.compile(r"<(?:table|tr|td|div|p|ul|ol|img)\b|.{0,200}(?:<br|;base64,)")
 
 
 def has_lost_line_breaks(text: str) -> bool:
-    """Whether most of a text is on one line, or on a line for each page, and is more than a paragraph."""
-    lines = [line.strip() for line in text.splitlines()]
-    most = MIN_SHARE * sum(map(len, lines))
-    min_chars = max(MIN_PAPER_CHARS, min(MIN_PAGE_CHARS, most))
-    long_lines = [line for line in lines if len(line) >= min_chars and not _HAS_STRUCTURE.match(line)]
-    if len(long_lines) > 1:
-        long_lines = [line for line in long_lines if not line.startswith("|")]  # the rows of a table
-    return sum(map(len, long_lines)) >= most and any(map(_is_several_lines, long_lines))
+    """Whether a text is on one line, or on a line for each page, and is more than a paragraph."""
+    lines = [line for line in map(str.strip, text.splitlines()) if line]
+    if len(lines) == 1:
+        return len(text) >= MIN_PAPER_CHARS and _is_several_lines(lines[0])
+    pages = [line for line in lines if len(line) >= MIN_PAGE_CHARS and not _is_table_row(line)]
+    return len(pages) >= MIN_PAGE_SHARE * len(lines) and any(map(_is_several_lines, pages))
+
+
+def _is_table_row(line: str) -> bool:
+    return line.startswith("|") or "\t" in line
 
 
 def _is_several_lines(line: str) -> bool:
-    return len(line) > MAX_PARAGRAPH_CHARS or len(set(_LINE_START.findall(line))) >= MIN_LINE_STARTS
+    if _HTML_OR_PICTURE.match(line):
+        return False
+    if len(line) > MAX_PARAGRAPH_CHARS or len(set(_LINE_START.findall(line))) >= MIN_LINE_STARTS:
+        return True
+    return len(set(_NUMBERED.findall(line))) >= MIN_NUMBERS
