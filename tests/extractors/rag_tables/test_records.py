@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.extractors.rag_tables.builders import read_one, read_tables
+from tests.extractors.rag_tables.builders import read_one, read_tables, stacked, table
 from tests.extractors.rag_tables.printed_records import RECORDS, items_of, lines_of, printed
 
 FORM = "\n*Project name ; {title}\n*Project manager ; {lead}\n\n"
@@ -36,6 +36,13 @@ CARDS = {
     "nested actions": "\n*Risk ; {title} ; <\n*Owner ; {lead} ; <\n*Current rating ; {rag} ; <\n"
     "*Action ; *Due ; *Status\n"
     "Inspect wall {n} ; May 2031 ; {other}\nInsure wall {n} ; June 2031 ; #G Green",
+    "dated ratings": "={title}\n*Sponsor ; {lead}\n\n*RAG June 2031 ; *RAG September 2031\n{other} ; {rag}",
+    "labels on their colours": FORM + "{fill} Overall ; #R Time ; #G Cost",
+    "trends under the strip": FORM + STRIP + "↑ ; ↓ ; →",
+    "unusual words": FORM + "*Overall ; *Procurement ; *Legal\n{fill} Needs work ; {other} ; #G Green",
+    "a line under the form": FORM + ">Overall status: {WORD}\n>{note}",
+    "a sentence under the form": FORM + ">The project is rated {word}. {note}",
+    "a subtitle": "={title}\n=Portfolio holder: Councillor Oak {n}\n" + STRIP,
     "a slide": "={title}\n={WORD}\n>Lead: {lead}\n>{note}",
     "aspects in lines": "={title}\n>Lead: {lead}\n>Time: {wrong}\n>Overall: {WORD}\n>{note}",
 }
@@ -62,13 +69,17 @@ ROWS = {
     "a row for each stage": "!*Risk ; *Owner ; *Stage ; *Score\n{title} ; {lead} ; Inherent ; #R 25\n"
     "^ ; ^ ; Residual ; {score}",
     "merged ends": "!*Ref ; *Action ; *Lead ; *RAG\nA{n} ; {title} ; {lead} ; {rag}\n^ ; {note} ; < ; ^",
+    "a dated comment": "!*Action ; *Lead ; *RAG\n{title} ; {lead} ; {rag}\n*Q2 progress ; {note} ; <",
+    "labelled details": "!*Ref ; *Action ; *RAG\nA{n} ; {title} ; {rag}\nDue: May 2031 ; Comment: {note} ; ",
+    "a rating before each update": "!*Action ; *RAG ; *March update ; *RAG ; *June update\n"
+    "{title} ; {other} ; {note} ; {rag} ; {note}",
     "a rated theme": "!*Priority 1: A safe coast ; < ; #A Amber\n!*Action ; *Lead ; *RAG\n{title} ; {lead} ; {rag}",
 }
 TEMPLATES = CARDS | PROSE | ROWS
 
 
 def read(items, names=("title", "status")):
-    return [tuple(getattr(row, name) for name in names) for table in read_tables(*items)[0] for row in table.rows]
+    return [tuple(getattr(row, name) for name in names) for found in read_tables(*items)[0] for row in found.rows]
 
 
 @pytest.mark.sweep(every=4)
@@ -180,3 +191,23 @@ def test_a_tracker_with_a_table_for_each_status():
         item for text, one in zip(headings, RECORDS, strict=True) for item in printed(template.format(text), [one])
     ]
     assert read(items, ["status"]) == [("complete",), ("red",), ("amber",), (None,)]
+
+
+def test_a_project_may_be_named_like_a_part_of_a_report():
+    records = [*RECORDS, ("Climate change", "red", ""), ("Procurement", "amber", "")]
+    assert read(printed(PROSE["a dash"], records)) == [record[:2] for record in records]
+
+
+@pytest.mark.parametrize(
+    ("rest", "title", "count"),
+    [
+        (["", "", "#R", "Work starts in May."], "Relight the pier", 2),
+        (["", "Then paint it.", "#R", "Work starts in May."], "Relight the pier Then paint it.", 2),
+        (["A3", "Paint the pier", "#R", "Work starts in May."], "Paint the pier", 3),
+    ],
+)
+def test_the_last_row_of_a_page_may_run_on(rest, title, count):
+    rows = [["A1", "Dredge the basin", "#G Green", "Done."], ["A2", "Relight the pier", "#R Red", "Bids are in."]]
+    first = table(["Ref", "Action", "Status", "Progress"], *rows, page=1)
+    found = read_one(stacked(first, table(rest, header=False, page=2))).rows
+    assert (found[-1].title, len(found)) == (title, count)

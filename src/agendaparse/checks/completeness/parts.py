@@ -139,6 +139,8 @@ def _lost_rag_tables(pack: AgendaPack, section: Section, lines: Sequence[str]) -
         return
     titles = {row.title for table in pack.rag_tables for row in table.rows}
     unread = [line if "\t" not in line or titles.isdisjoint(line.split("\t")) else "" for line in lines]
+    if any(row.ratings for table in pack.rag_tables for row in table.rows):  # their lines need not have the title
+        unread = ["" if "\t" in line else line for line in unread]
     for mark in find_marks("rag_tables", unread):
         if not (_is_claimed(mark, titles) or _rates_items(pack, mark)):
             yield mark

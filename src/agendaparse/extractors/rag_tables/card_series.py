@@ -19,6 +19,7 @@ from agendaparse.extractors.rag_tables.table_fields import BADGE, BANNER, Field,
 from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.card_labels import labels_rating, labels_status
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.status import has_words, read_status
@@ -161,7 +162,8 @@ def _names(candidates: Sequence[Placed], ratings: Sequence[Placed]) -> list[Plac
     if ends[0] == 0 and ends[-1] < len(names) == len(ratings):
         return []  # each name may belong to the rating before it
     chosen = [names[end - 1] for start, end in pairwise([0, *ends]) if end > start]
-    if len(chosen) < NAMED_SHARE * len(ratings):
+    are_parts_of_report = all(one.field.label == HEADING and heading_kind(one.field.value.text) for one in chosen)
+    if are_parts_of_report or len(chosen) < NAMED_SHARE * len(ratings):
         return []
     is_labelled = chosen[0].field.label not in (BANNER, HEADING) and len(chosen) >= MIN_CARDS
     if is_labelled and len(chosen) >= NAMED_SHARE * len(names):  # a card may lack its rating
@@ -173,7 +175,10 @@ def _can_be_name(field: Field) -> bool:
     text = field.value.text
     if not has_words(text) or read_status(text, leading=False) or labels_status(text):
         return False
-    return field.label != HEADING or heading_kind(text) is None
+    label, colon, _ = text.partition(": ")
+    if colon and (column_role(label) in ("lead", "due") or label_field(label) not in (None, "other", "title")):
+        return False  # "Portfolio holder: Councillor Ash"
+    return field.label != HEADING or heading_kind(text) in (None, "topic", "implication")
 
 
 def _starts(names: Sequence[Placed]) -> Iterator[tuple[int, int]]:

@@ -57,10 +57,16 @@ def with_cards(items: Sequence[Item], marks: Marks) -> Sequence[Item]:
     cards = [card for stack in stacks for card in _cards(_fields(stack))]
     cards = [(title, _with_status(title, fields)) for title, fields in cards]
     cards = [card for card in cards if any(one.role in ("status", "target") for one in card[1])]
+    cards = [(title, fields) for title, fields in cards if not _follows_form(title, fields[0].cell, items)]
     are_distinct = 2 * len({title.text for title, _ in cards}) > len(cards)
     if not (are_distinct and _are_ratings([one.cell for card in cards for one in card[1] if one.role == "status"])):
         return items
     return _replaced(items, cards)
+
+
+def _follows_form(title: Cell, first: Cell, items: Sequence[Item]) -> bool:
+    """Whether a table is between a plain paragraph and a card's first field. The card's name is then in that table."""
+    return not title.blocks[0].emphasised and any(isinstance(item, Table) for item in items[title.row + 1 : first.row])
 
 
 def _replaced(items: Sequence[Item], cards: Sequence[tuple[Cell, list[_Field]]]) -> list[Item]:

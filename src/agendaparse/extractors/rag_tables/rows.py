@@ -22,6 +22,13 @@ from agendaparse.extractors.common.printed_tables import (
     read_header,
 )
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
+from agendaparse.extractors.rag_tables.comment_rows import (
+    MIN_COMMENT_WORDS,
+    announces_comment,
+    comment_cell,
+    has_alternate_comments,
+    is_detail,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, name_colour
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole, column_role, is_known_header
@@ -35,16 +42,10 @@ COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""
 
 CONTINUED = regex.compile(r"(?<![\s(–-])\s*[-–(]*\s*\b(?:continued|cont'?d?|parhad)\b\.?\s*\)?$", regex.IGNORECASE)
-_COMMENT_LABEL = regex.compile(
-    r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
-    regex.IGNORECASE,
-)
 MIN_YEAR_CHARS = 4
 MAX_HEADER = 60  # characters
 MAX_TITLE_ROWS = 8  # above the header of a spreadsheet export: titles, a key, blank rows
 MIN_GROUPED_COLUMNS = 4  # in a narrower table, a title alone may be a row that has no rating yet
-MIN_COMMENT_WORDS = 12  # of unlabelled text under a row; less may be a group heading
-MIN_SENTENCE_WORDS = 5  # the same for plain text that ends in a full stop
 
 
 def names_columns(row: Sequence[Cell]) -> bool:
@@ -140,7 +141,7 @@ def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tu
 def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
     """The rows under a header, and the header with a column added if commentary is printed under the rows."""
     body = table.rows[header.rows :]
-    reader = _BodyReader(header, table.width, alternates=_has_alternate_comments(body))
+    reader = _BodyReader(header, table.width, alternates=has_alternate_comments(body))
     for own, cells, below in zip(body, cells_by_column(table)[header.rows :], [*body[1:], []], strict=False):
         reader.read(own, cells, below)
     rows = reader.rows
@@ -173,7 +174,7 @@ class _BodyReader:
             self._rows_since_header, self._in_details = 0, False
         if is_header:
             return
-        is_labelled, self._after_comment_label = self._after_comment_label, _labels_comment(own, below, self.width)
+        is_labelled, self._after_comment_label = self._after_comment_label, announces_comment(own, below, self.width)
         self._in_details = self._in_details or self._starts_details(own)
         if self.rows and (comment := own[0] if is_labelled else self._comment_in(own)) is not None:
             self._add_comment(comment, own)
@@ -195,9 +196,11 @@ class _BodyReader:
             is_rest = (
                 above is not None and above.page != cell.page and (above.column, above.fill) == (cell.column, cell.fill)
             )
-            if (is_rest or self.alternates) and not any(map(light_in, row)):
+            if (is_rest or self.alternates) and (cell.colspan > 1 or not any(map(light_in, row))):
                 return cell
-        return _comment(row, self.width)
+        if len(filled) > 1 and all(map(is_detail, filled)):
+            return reduce(join_cells, filled)
+        return comment_cell(row, self.width)
 
     def _columns_around(self, own: Sequence[Cell]) -> range | None:
         """The columns of one cell of the last row, if these cells are a row of a small table inside it.
@@ -237,18 +240,6 @@ class _BodyReader:
         row.own = [*row.own, *own]
 
 
-def _has_alternate_comments(body: Sequence[Sequence[Cell]]) -> bool:
-    """Whether every second row has only sentences in one cell, which in Markdown cannot span the table."""
-    return len(body[1::2]) > 1 and all([c.text[-1] for c in row if c.text] == ["."] for row in body[1::2])
-
-
-def _labels_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) -> bool:
-    """Whether a row across the table only announces the commentary in the next: "Existing controls"."""
-    if len(row) != 1 or len(below) != 1 or min(row[0].colspan, below[0].colspan) < width:
-        return False
-    return column_role(row[0].text) == "commentary" and is_known_header(row[0].text)
-
-
 def _take_first_group(header: TableHeader, rows: Sequence[BodyRow]) -> TableHeader:
     """If only the first rows have no group, theirs is printed above the header. Return the header without it."""
     if not header.captions or not any(row.group for row in rows) or rows[0].group is not None:
@@ -263,28 +254,6 @@ def repeats_header(cells: dict[int, Cell], header: TableHeader) -> bool:
     texts = {column: cell.text for column, cell in cells.items() if cell.text}
     repeated = sum(f" {text} " in f" {header.columns[column]} " for column, text in texts.items())
     return 2 * repeated > max(2, len(texts))
-
-
-def _comment(row: Sequence[Cell], width: int) -> Cell | None:
-    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences."""
-    filled = [cell for cell in row if cell.text]
-    if not filled or len(filled) > 2 or width < 3:
-        return None
-    is_between_spans = len(row) == len(filled) and sum(cell.colspan for cell in row) < width
-    is_wide = 2 * filled[-1].colspan > width or (is_between_spans and filled[-1].colspan > 1)
-    if not is_wide and not (len(row) == width and " " in filled[-1].text and not any(map(light_in, row))):
-        return None
-    label, colon, _ = filled[0].text.partition(":")
-    is_label = bool(colon or filled[1:]) and len(label) <= MAX_HEADER and is_known_header(label)
-    if _COMMENT_LABEL.match(filled[0].text) or (is_label and column_role(label) == "commentary"):
-        return filled[-1]
-    cell = filled[0]
-    if len(filled) > 1 or cell.bold or not is_wide:
-        return None
-    words = len(cell.text.split())
-    if cell.fill is None and cell.text.endswith("."):
-        return cell if words >= MIN_SENTENCE_WORDS else None
-    return cell if words >= MIN_COMMENT_WORDS and not is_heading_row(row) else None
 
 
 def _is_group_heading(row: Sequence[Cell]) -> bool:

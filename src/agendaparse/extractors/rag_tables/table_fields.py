@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import has_content
-from agendaparse.extractors.rag_tables.cells import light_in
+from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import RANK, is_value
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_rating, labels_status
@@ -89,7 +89,7 @@ class FormReader:
             return False
         if text.endswith(":") or labels_rating(text) or is_known_header(text):
             return True
-        return self._counts[text] > 1 and _is_emphasised(cell)
+        return self._counts[text] > 1 and _is_emphasised(cell) and not light_in(cell)
 
     def _is_header(self, row: Row) -> bool:
         """Whether a row labels what is below it: its texts have one style, and most are labels."""
@@ -126,7 +126,7 @@ class FormReader:
             return [], 0
         if _lists_records(names, body[0]) and start <= MAX_CAPTION_ROWS:
             return [], len(rows) - start
-        if len(body) == 1 or len(header) == 1 or self._starts_pair(body[1]):
+        if len(body) == 1 or len(header) == 1 or self._starts_pair(body[1]) or arrow_in(body[1][0]):
             return [Field(name, cell, cell) for name, cell in zip(names, body[0], strict=True) if name], height + 1
         return [], height + len(body)
 
@@ -136,6 +136,9 @@ class FormReader:
 
     def _beside_labels(self, row: Row, below: Sequence[Row]) -> Iterator[Field]:
         """The fields of one row, given the next row if there is one."""
+        if len(row) > 2 and all(light_in(cell) and labels_rating(cell.text) for cell in row):  # each on its colour
+            yield from (Field(_name(cell), replace(cell, blocks=[]), cell) for cell in row)
+            return
         rest = list(row)
         while rest:
             cell = rest.pop(0)
@@ -179,7 +182,9 @@ def _are_aligned(above: Row, below: Row) -> bool:
 
 
 def _has_lower_level(header: Row, below: Row) -> bool:
-    return (len(header) > 1 or labels_rating(header[0].text)) and len(below) > sum(cell.rowspan == 1 for cell in header)
+    return (len(header) > 1 or labels_rating(header[0].text)) and len(below) > sum(
+        cell.rowspan == 1 for cell in header if cell.text
+    )
 
 
 def _joined_levels(upper: Row, lower: Row) -> tuple[list[str], Row]:
@@ -187,7 +192,9 @@ def _joined_levels(upper: Row, lower: Row) -> tuple[list[str], Row]:
     cells = sorted([*lower, *(cell for cell in upper if cell.rowspan > 1)], key=lambda cell: cell.column)
     names = []
     for cell in cells:
-        above = [one for one in upper if one is not cell and one.column <= cell.column < one.column + one.colspan]
+        above = [one for one in upper if one.text and one.rowspan == 1 == cell.rowspan and one.column <= cell.column][
+            -1:
+        ]
         names.append(" ".join(map(_name, [*above, cell])).strip())
     return names, cells
 
@@ -256,7 +263,8 @@ def _banner(rest: list[Cell]) -> Iterator[Field]:
         yield Field(BADGE, part_of(name, rated.status), name)
     else:
         yield Field(BANNER, name, name)
-        if rest and _rates(rest[0], name) and not any(map(is_graded, rest[1:2])):
+        is_rated = bool(rest) and (_rates(rest[0], name) or read_status(rest[0].text, leading=False))
+        if is_rated and not any(map(is_graded, rest[1:2])):
             yield Field(BADGE, rest[0], rest.pop(0))
 
 

@@ -19,8 +19,8 @@ HEADING, STATED = "<heading>", "<stated>"
 MAX_NAME_WORDS = 14  # of the subject of a sentence, or of a title that is not emphasised
 
 _REFERS_BACK = frozenset(
-    """a action as current currently delivery indicator it its measure now objective overall performance priority
-    programme progress project rag rating result risk scheme so status still the therefore this work""".split()
+    """a action as current currently delivery indicator it its measure now objective officers overall performance
+    priority programme progress project rag rating result risk scheme so status still the therefore this we""".split()
 )
 """The words of a subject that stands for the heading above: "This project", "Its overall status"."""
 
@@ -41,6 +41,7 @@ class TextReader:
             if field.label == HEADING:
                 self._heading, self._is_rated = field.value.text, False
             self._is_rated = self._is_rated or field.label == STATED
+        self._is_rated = self._is_rated and following is not None  # a table may name the next record
         return fields
 
     def _read(self, cell: Cell, following: Block | None) -> Iterator[Field]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, header_words, without_brackets
+from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.text import words_in
 from agendaparse.grammar.vocabulary import cached
 
@@ -25,14 +26,20 @@ _ASPECTS = frozenset(
 
 
 def _words(label: str) -> set[str]:
-    return {*words_in(without_brackets(header_words(label)))} if len(label) <= MAX_LABEL else set()
+    """The words of a label, without its date: "Status at 30 June" has only "status"."""
+    if len(label) > MAX_LABEL:
+        return set()
+    words = {*words_in(without_brackets(header_words(label)))}
+    if words & RATING_WORDS and (period := find_period(label)):
+        words -= {"as", "at", *words_in(period.label.lower())}
+    return words
 
 
 @cached(maxsize=2048)
 def labels_status(label: str) -> bool:
     """Whether a label names the present rating of a whole record: "Overall RAG", "Residual risk score"."""
     words = _words(label)
-    is_usual = bool(words & RATING_WORDS) and words <= RATING_WORDS | _QUALIFIERS
+    is_usual = bool(words & RATING_WORDS or words == {"risk", "level"}) and words <= RATING_WORDS | _QUALIFIERS
     return is_usual or ADDED_HEADERS.get(label.strip(" :.?")) == "status"
 
 

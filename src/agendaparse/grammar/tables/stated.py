@@ -41,7 +41,7 @@ _ENDS_TITLE = regex.compile(
     rf"""(?ix) (?: (?:\ [-–—|]\ |:\ |\ ?[(\[]) {_LABEL} (?P<status>{_GRADE}|{_STATUS})      # Pier (RAG: Amber)
                  | (?-i:(?<=\p{{Ll}})\ (?P<status>RED|AMBER|GREEN))                         # Pier AMBER
                  | \ (?P<status>[🟢🟠🟡🔴]) )
-               (?:\ \([\w\ ]{{1,30}})? [)\]]? [.:]? $"""
+               (?:\ \([\w\ ]{{1,30}})? (?:\ ?[↑↓→↔▲▼])? [)\]]? [.:]? $"""
 )
 _STARTS_TITLE = regex.compile(rf"(?i)[(\[]?(?P<status>{_GRADE})(?:[)\]:]| [-–—]) |(?P<status>[🟢🟠🟡🔴]) ")
 
@@ -52,11 +52,12 @@ _IN_SENTENCE = regex.compile(
     rf"""(?ix) \b(?:
           (?: (?P<verb>rated|assessed|graded|reported|flagged|rating\ of|status\ of)          # is rated amber
             | (?P<verb>status|rating|rag)(?::|\ [-–]|\ is|\ remains)?                         # The status is red
+            | (?P<verb>rates?|assess(?:es)?)\ (?:it|th(?:e|is)\ \w+)                          # We rate it as red
             | is | remains | stays | now | turned
             | (?P<verb>moved?|changed|improved|worsened|slipped|returned|(?:up|down)graded)
               \ (?:from\ {_GRADE}\ )?to )                                                     # moved from red to amber
           (?:\ (?:as|at|now|still|currently|therefore|overall))* \ ['‘“"]? (?P<status>{_GRADE})
-          (?: (?<=(?-i:RED|AMBER|GREEN))\b | (?=['’”"]?(?:$|[.,;:)]|\ [-–(]|\ {_AFTER_RATING}\b)) )
+          (?: (?-i:(?<=RED|AMBER|GREEN)\b(?!\ \p{{Lu}}{{2}})) | (?=['’”"]?(?:$|[.,;:)]|\ [-–(]|\ {_AFTER_RATING}\b)) )
         | (?:has|given|retains|is)\ (?:an?\ )?(?P<status>{_GRADE})[\ -](?P<verb>rag|status|rating|rated)\b
         | (?<=\.\ \(?)(?P<status>{_GRADE})(?=\)?\.?$)                                         # It is late. (Red)
     )"""

@@ -1,0 +1,70 @@
+"""Recognise a row of a RAG table that is only commentary on the row above."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from agendaparse.document import Cell
+from agendaparse.extractors.common.printed_tables import (
+    is_heading_row,
+)
+from agendaparse.extractors.rag_tables.cells import light_in
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import MAX_LABEL
+from agendaparse.grammar.tables.columns import column_role, is_known_header
+from agendaparse.grammar.tables.periods import find_period
+from agendaparse.grammar.text import fold
+
+_COMMENT_LABEL = regex.compile(
+    r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
+    regex.IGNORECASE,
+)
+MIN_COMMENT_WORDS = 12  # of unlabelled text under a row; less may be a group heading
+MIN_SENTENCE_WORDS = 5  # the same for plain text that ends in a full stop
+
+
+def has_alternate_comments(body: Sequence[Sequence[Cell]]) -> bool:
+    """Whether every second row has only sentences in one cell, which in Markdown cannot span the table."""
+    return len(body[1::2]) > 1 and all([c.text[-1] for c in row if c.text] == ["."] for row in body[1::2])
+
+
+def announces_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) -> bool:
+    """Whether a row across the table only announces the commentary in the next: "Existing controls"."""
+    if len(row) != 1 or len(below) != 1 or min(row[0].colspan, below[0].colspan) < width:
+        return False
+    return column_role(row[0].text) == "commentary" and is_known_header(row[0].text)
+
+
+def comment_cell(row: Sequence[Cell], width: int) -> Cell | None:
+    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences."""
+    filled = [cell for cell in row if cell.text]
+    if not filled or len(filled) > 2 or width < 3:
+        return None
+    is_between_spans = len(row) == len(filled) and sum(cell.colspan for cell in row) < width
+    is_wide = 2 * filled[-1].colspan > width or (is_between_spans and filled[-1].colspan > 1)
+    if not is_wide and not (len(row) == width and " " in filled[-1].text and not any(map(light_in, row))):
+        return None
+    label, colon, _ = filled[0].text.partition(":")
+    is_label = bool(colon or filled[1:]) and len(label) <= MAX_LABEL and _labels_commentary(label)
+    if _COMMENT_LABEL.match(filled[0].text) or is_label:
+        return filled[-1]
+    cell = filled[0]
+    if len(filled) > 1 or cell.bold or not is_wide:
+        return None
+    words = len(cell.text.split())
+    if cell.fill is None and cell.text.endswith("."):
+        return cell if words >= MIN_SENTENCE_WORDS else None
+    return cell if words >= MIN_COMMENT_WORDS and not is_heading_row(row) else None
+
+
+def _labels_commentary(label: str) -> bool:
+    """Whether a label is a usual one for commentary, perhaps with a period: "Q2 progress", "What we did"."""
+    period = find_period(label)
+    words = label.replace(period.label, "") if period else label
+    return is_known_header(words) and (column_role(words) == "commentary" or fold(words).startswith("what "))
+
+
+def is_detail(cell: Cell) -> bool:
+    """Whether a cell labels its own value, as in the second row of a record: "Lead: Ann Ash"."""
+    label, colon, _ = cell.text[:MAX_LABEL].partition(": ")
+    return bool(colon) and is_known_header(label) and column_role(label) in ("lead", "due", "partners", "commentary")
