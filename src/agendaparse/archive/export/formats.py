@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from typing import Final
 
@@ -62,4 +61,4 @@ def exporter_for(path: str | os.PathLike[str], to: str | None, *, bom: bool) -> 
     if bom and form != "csv":
         raise UsageError("`bom` applies only to CSV files.", remedy="Leave it out, or give a folder.")
     options = {"bom": bom} if bom else {}
-    return partial(export, form=form, target=target, **options)
+    return lambda rowset: export(rowset, form, target, **options)
