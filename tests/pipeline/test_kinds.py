@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
+from agendaparse.document import Box, Furniture
 from agendaparse.pipeline.kinds import resolve_kinds
 from tests.extractors.front_sheets import context, paper_of
 
@@ -108,3 +109,17 @@ def test_the_paper_of_an_item_is_a_report_if_it_says_so(title: str) -> None:
     front = f"Ambry Town Council\nMeeting on 4 June 2030 at 7 pm\n\nAGENDA\n\n1. Apologies\n2. Minutes\n3. {title}\n"
     paper = f"Agenda Item 3\n\n{title}\n\nWe asked you about our pier.\n\nWe thank you for your 90 responses.\n"
     assert [one.kind for one in agendaparse.parse_text(f"{front}\f{paper}").sections] == ["front_sheet", "report"]
+
+
+@pytest.mark.parametrize("heading", ["# Pier Survey Report", "Committee: Cabinet\nDate: 4 June 2030\n# Pier Survey"])
+@pytest.mark.parametrize(("probability", "kind"), [(0, "other"), (0.4, "report"), (0.6, "report")])
+def test_a_heading_settles_only_a_close_choice(heading: str, probability: float, kind: str) -> None:
+    prose = " ".join(["Most of those who answered wanted the lamps to be lit."] * 3)
+    assert resolved_kind(f"{heading}\n{prose}", probability, is_alone=True) == kind
+
+
+@pytest.mark.parametrize(("head", "kind"), [("Report to Cabinet on the Pier", "report"), ("Pier Guide", "other")])
+def test_a_running_head_may_say_that_a_paper_is_a_report(head: str, kind: str) -> None:
+    paper = paper_of("# Visitors in 2030\nThere were 9,000.", "other")
+    paper.pages[0].furniture.append(Furniture("running_head", head, 1, Box(50, 20, 300, 30)))
+    assert resolve_kinds([paper], context())[0][0].kind == kind

@@ -27,12 +27,15 @@ from agendaparse.models.section import SectionKind
 from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import (
+    has_prose,
     has_report_title_block,
     is_appendix,
     is_briefing,
     is_enclosed_letter,
+    is_report_title,
     is_slide_deck,
     is_standing_notice,
+    running_heads,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 from agendaparse.split.pages.other_papers import has_other_title, is_correspondence
@@ -113,11 +116,24 @@ class KindEvidence:
 
     @property
     def _is_evident_report(self) -> bool:
-        """Whether the paper has the structure of a report, and does not say that it is something else."""
+        """Whether the paper has the structure or the running head of a report, and is not something else."""
         paper = self.paper
         if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
             return False
-        return self._has_report_structure
+        is_addressed = any(head.lower().startswith("report to ") for head in running_heads(paper.pages))
+        if is_addressed or self._has_report_structure:
+            return True
+        return "report" in paper.kind_probabilities and self._is_headed_as_report
+
+    @property
+    def _is_headed_as_report(self) -> bool:
+        """Whether prose is titled as a report, or is addressed to a committee. This only settles a close choice."""
+        if self._report is None or not any(map(has_prose, self.paper.pages)):
+            return False
+        if any(map(is_report_title, opening_texts(self.paper.pages[0])[:TITLE_BLOCKS])):
+            return True
+        block = self._report.title_block
+        return bool(block.title and block.committee and (block.author or block.date))
 
     @property
     def _has_report_structure(self) -> bool:
