@@ -15,6 +15,8 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.numbers.pages import item_stamp
+from agendaparse.grammar.reports.field_lines import starts_field
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text_widths import printed_length
 
@@ -36,6 +38,7 @@ _LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]
 _BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
 _STARTS_PARAGRAPH = regex.compile(r"\*\*\p{Lu}|\p{Lu}\p{L}+:|---$")
 _NESTED_BLOCK = regex.compile(r" *+(?:>|<(?:div|table|ul|ol|pre)\b)|.*-\|")  # an empty line would end it
+_BULLET_SENTENCE = regex.compile(r"[-*+] .*\w{3}\.")
 _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
 
@@ -66,30 +69,49 @@ def has_printed_lines(text: str) -> bool:
 
 
 def with_empty_lines(lines: Sequence[str]) -> Iterator[str]:
-    """Lines of Markdown, with an empty line before "**Label:**" and between the paragraphs of a long passage."""
+    """Lines of Markdown, with an empty line before a labelled field and between the paragraphs of a long passage."""
     for _, group in groupby(lines, lambda line: bool(line.strip())):
         passage = list(group)
         if len(passage) == 1 or any(map(_NESTED_BLOCK.match, passage)):
             yield from passage
-            continue
-        is_long = len(passage) >= MIN_UNSPACED_LINES
-        width = _wrap_width(passage) if is_long else 0
-        yield passage[0]
-        is_in_list = False  # labels after a lead-in such as "to approve:" are parts of its sentence
-        for above, below in pairwise(passage):
-            if above.endswith(":") and not above.endswith("**:"):
-                is_in_list = True
-            starts_field = not is_in_list and _BOLD_LEAD.match(below)
-            if (is_long or starts_field) and _ends_paragraph(above, below, width):
-                yield ""
-            yield below
+        else:
+            yield from _spaced_passage(passage)
+
+
+def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
+    """Consecutive lines, with an empty one wherever a paragraph ends."""
+    is_long = len(lines) >= MIN_UNSPACED_LINES
+    width = _wrap_width(lines)
+    is_in_list = False  # labels after a lead-in such as "to approve:" are parts of its sentence
+    is_in_bold = False
+    yield lines[0]
+    for above, below in pairwise(lines):
+        if above.endswith((":", ".")):
+            is_in_list = above.endswith(":") and not above.endswith("**:")
+        if above.count("**") % 2:
+            is_in_bold = not (is_in_bold or above.rstrip().endswith("**"))
+        is_field = not is_in_list and (_BOLD_LEAD.match(below) or starts_field(_MARKUP.sub("", below).rstrip()))
+        is_after_list = width == inf and _BULLET_SENTENCE.fullmatch(above) and not below.startswith(above[:2])
+        is_at_stamp = is_long and (_is_stamp(above) or _is_stamp(below))
+        may_end = (is_long or is_field or is_after_list) and not is_in_bold
+        if is_at_stamp or (may_end and _ends_paragraph(above, below, inf if is_field else width)):
+            yield ""
+        yield below
+
+
+def _is_stamp(line: str) -> bool:
+    return line.lstrip("*").startswith("Agenda") and item_stamp(line.strip("* ")) is not None
 
 
 def _wrap_width(lines: Sequence[str]) -> float:
     """The length in characters at which lines were wrapped; infinite if they are whole paragraphs."""
     long = [(above, below) for above, below in pairwise(lines) if _is_long_prose(above)]
     wrapped = [len(above) for above, below in long if _is_mid_sentence(above, below)]
-    return median(wrapped) if len(wrapped) > MIN_WRAPPED_SHARE * len(long) else inf
+    if len(wrapped) <= MIN_WRAPPED_SHARE * len(long):
+        return inf
+    width = median(wrapped)
+    overlong = [above for above, _ in long if FULL_SHARE * len(_MARKUP.sub("", above)) > width]
+    return inf if len(overlong) >= len(wrapped) else width  # a page end may cut a few whole paragraphs
 
 
 def _ends_paragraph(above: str, below: str, width: float) -> bool:
@@ -97,7 +119,7 @@ def _ends_paragraph(above: str, below: str, width: float) -> bool:
         return False  # the syntax says what follows
     word_fitted = len(above) + len(below.partition(" ")[0]) < FULL_SHARE * width
     starts_block = _STARTS_PARAGRAPH.match(below) is not None or (ends_clause(above) and parse_label(below) is not None)
-    return (word_fitted or starts_block) and above.count("**") % 2 == 0 and not _is_mid_sentence(above, below)
+    return (word_fitted or starts_block) and not _is_mid_sentence(above, below)
 
 
 def _is_long_prose(text: str) -> bool:

@@ -105,6 +105,8 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
     between, cells = lines[rows[-1] + 1 : at], _cells(lines[at])
     width = max(lines[row].count("\t") for row in (*rows[:2], rows[-1])) + 1
     if not between:
+        if width > MIN_COLUMNS and _is_cut_reference(_cells(lines[rows[-1]]), cells):
+            return False
         return len(rows) <= 2 or not _starts_header(lines, at, width)
     if not any(between):  # double-spaced text
         around = (*lines[rows[-1] - 1 : rows[-1]], *lines[at + 1 : at + 2])
@@ -117,6 +119,13 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
     are_short = all(len(text.split()) <= MAX_GROUP_WORDS and not text.endswith(".") for text in headings)
     has_columns = MIN_COLUMNS < width >= len(cells) or _may_be_header(_cells(lines[rows[0]]))
     return len(headings) <= MAX_GROUP_ROWS and are_short and has_columns
+
+
+def _is_cut_reference(above: Sequence[str], row: Sequence[str]) -> bool:
+    """Whether a page ended inside a row, between the letters and the number of its reference: "KPI" and "3.8"."""
+    if not (above[0].isalpha() and above[0].isupper() and row[0][:1].isdecimal()) or _is_header(above):
+        return False
+    return sum(map(bool, row)) < sum(map(bool, above)) - 1
 
 
 def _starts_header(lines: Sequence[str], at: int, width: int) -> bool:

@@ -428,8 +428,10 @@ def _follows_table(lines: Lines, at: int) -> bool:
 def _heads_enclosure(lines: Lines, at: int) -> bool:
     """Whether a line is the heading of an appendix or a work plan, and not an entry in a list of them."""
     item = lines.items[at]
-    if isinstance(item, Table) or item.label is not None or not item.emphasised or Feature.PROSE in lines.features(at):
+    if isinstance(item, Table) or item.label is not None or Feature.PROSE in lines.features(at):
         return False
+    if not item.emphasised:
+        return _is_plain_plan_title(lines, at)
     above = lines.items[max(0, at - NEARBY_LINES) : at]
     below = lines.items[at + 1 : at + 1 + NUMBER_LINES]
     if not heads_appendix(item.text):
@@ -440,3 +442,11 @@ def _heads_enclosure(lines: Lines, at: int) -> bool:
     is_listed = any(lists_appendices(other.text) for other in (item, *above[-1:]))
     has_neighbour = any(heads_appendix(other.text.lstrip("• ")) for other in (*above, *below[:NEARBY_LINES]))
     return not is_listed and not has_neighbour and any(" " in other.text for other in below)
+
+
+def _is_plain_plan_title(lines: Lines, at: int) -> bool:
+    """Whether a line is "Harbour Work Plan 2031/32", directly above a table. It is no lead-in or caption."""
+    text = lines.items[at].text
+    if not any(isinstance(item, Table) for item in lines.items[at + 1 : at + 2]) or not names_plan(text):
+        return False
+    return text[:1].isupper() and not text.endswith((".", ":")) and not text.startswith("Table")

@@ -10,11 +10,9 @@ from agendaparse.extractors.reports.flow_blocks import run_in_heading
 from agendaparse.extractors.reports.grids import MAX_LABEL_WORDS, MIN_PROSE_WORDS
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
-from agendaparse.grammar.names.parse import is_job_title, starts_with_person
-from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
-from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.field_lines import has_typical_value
 from agendaparse.grammar.reports.headings import is_opening_heading, read_heading
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS, Field
 from agendaparse.grammar.reports.labels import (
@@ -30,7 +28,7 @@ from agendaparse.grammar.reports.labels import (
 )
 from agendaparse.grammar.reports.meeting_lines import title_case
 from agendaparse.grammar.reports.recommendations import read_lead_in, reads_as_recommendation
-from agendaparse.grammar.reports.title_lines import line_kind, subject_after_form_name
+from agendaparse.grammar.reports.title_lines import subject_after_form_name
 from agendaparse.grammar.text import fold
 
 _FIELD_OF_SECTION: dict[str, Field] = {
@@ -227,7 +225,7 @@ class _LabelGrid:
             return None if known.field == "purpose" and not is_status(known.value) else known
         if unknown is not None and (inner := _label_after_council(text)) is not None:
             return inner
-        if known is not None and (_has_typical_value(known) or self._has_lost_emphasis(block, known)):
+        if known is not None and (has_typical_value(known) or self._has_lost_emphasis(block, known)):
             return known
         if text.endswith("?") and block.word_count <= _MAX_QUESTION_WORDS:
             return LabelText(text, "other", "", known=False)
@@ -307,25 +305,6 @@ def _lacks_colon(label: LabelText) -> bool:
     if label.marked or not label.value or label.field in ("author", "agenda_item", "appendices"):
         return False
     return not (fold(label.label).endswith((" by", " to")) or is_generic_title(f"{label.label} {label.value}"))
-
-
-def _has_typical_value(label: LabelText) -> bool:
-    """Whether the value shows that the words before it are a label, without a colon: "Portfolio Holder Cllr Ash"."""
-    value = label.value
-    if label.field == "status":
-        return line_kind(value) in ("status", "release")
-    if label.field == "title":
-        return fold(label.label).endswith("of report") and value[:1].isupper()
-    if label.field == "portfolio_holder":
-        return starts_with_person(value)
-    if label.field in ("contact", "author", "report_author"):
-        is_whole = fold(label.label).endswith((" officer", "author", "by"))  # unlike "Contact Centre Review"
-        return is_whole and _names_officer(value)
-    return False
-
-
-def _names_officer(text: str) -> bool:
-    return text[:1].isupper() and (starts_contact(text) or is_job_title(text) or bool(find_details(text)))
 
 
 def _label_by_position(text: str) -> LabelText | None:

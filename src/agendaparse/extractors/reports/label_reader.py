@@ -22,6 +22,7 @@ from agendaparse.grammar.names.posts import has_job_word, is_name
 from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_names import name_with_role
+from agendaparse.grammar.reports.field_lines import starts_field
 from agendaparse.grammar.reports.headings import may_head_recommendations
 from agendaparse.grammar.reports.label_words import END_FIELDS, Field
 from agendaparse.grammar.reports.labels import (
@@ -117,6 +118,7 @@ class LabelReader:
             return is_late_heading and self._read_value_below(index, block, label)
         is_set_off = label.marked or (block.lead and label_field(block.lead)) or not label.value
         is_set_off = is_set_off or (label.field == "report_author" and name_with_role(label.value)[0] is not None)
+        is_set_off = is_set_off or (self.in_title_block and starts_field(block.text))
         return bool(is_set_off) and not is_numbered(block) and self._read_labelled_value(block, label, beside)
 
     def _read_labelled_value(self, block: Block, label: LabelText, beside: Sequence[Block]) -> bool:
@@ -236,4 +238,5 @@ def _lacks_job_word(value: str) -> bool:
 
 
 def _is_beside(block: Block, label: Block) -> bool:
-    return block.position.row_index > label.position.row_index or block.after_line_break
+    is_next_line = block.after_line_break and not starts_field(block.text)
+    return is_next_line or block.position.row_index > label.position.row_index

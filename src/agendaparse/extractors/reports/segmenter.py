@@ -41,6 +41,8 @@ from agendaparse.extractors.reports.sections import (
 from agendaparse.extractors.reports.title_block.extent import is_status_banner
 from agendaparse.extractors.reports.title_block.unlabelled import is_likely_title, may_be_title, reads_as_subject
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.field_types import names_member
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label, parse_label
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
@@ -224,6 +226,15 @@ class _Segmenter(LabelReader):
             return False
         is_next = any(one is self.flow[index - 1] for one in entry.blocks)
         if is_next and starts_contact(TRAILING_LABEL.sub("", block.text[: details[0].start]).strip(PUNCTUATION)):
+            block.value_of = entry.label_block
+        return self.read_marked_label(index, block)
+
+    def read_further_holder(self, index: int, block: Block) -> bool:
+        """Add a councillor to the portfolio holder on the line above, in the title block."""
+        entry = self.found.labels[-1] if self.found.labels and self.section is None else None
+        if entry is None or entry.kind != "portfolio_holder" or _is_prose(block) or not names_member(block.text):
+            return False
+        if any(one is self.flow[index - 1] for one in entry.blocks) and starts_with_person(block.text):
             block.value_of = entry.label_block
         return self.read_marked_label(index, block)
 
@@ -532,6 +543,7 @@ _STEPS: tuple[tuple[Callable[[_Segmenter, int, Block], bool], str], ...] = (
     (_Segmenter.read_release_status, "says who may read the report"),
     (_Segmenter.read_unmarked_label, "starts with a label"),
     (_Segmenter.read_further_contact, "is a name with its details, under a contact"),
+    (_Segmenter.read_further_holder, "names a councillor, under a portfolio holder"),
     (_Segmenter.read_supported_aim, "says which aim the report supports"),
     (_Segmenter.resume_recommendations, "is the next clause after the reason for the previous one"),
     (_Segmenter.skip_caption, "is the title of a table between two recommendations"),

@@ -12,6 +12,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.field_lines import has_typical_value
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
@@ -87,11 +88,19 @@ def _signatures_before(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSign
             break
         found, start = _closing_signatures(rows[:end])
         above = rows[start - 1][-1] if found and start else None
-        if above is not None and heading_kind(above.text) != "contacts" and not label_field(above.text):
+        if above is not None and not _introduces_names(above):
             around = [block for row in rows[end:] for block in row]
             is_prompt = _SIGNED.fullmatch(above.text) and above.word_count < _MAX_ADDRESS_LINE_WORDS
             return found, [*around, above] if is_prompt else around
     return None
+
+
+def _introduces_names(block: Block) -> bool:
+    """Whether the names below a line are its value: it heads contacts, is a bare label, or names a portfolio holder."""
+    label = read_label(block.text)
+    if label is not None and label.field == "portfolio_holder" and has_typical_value(label):
+        return True
+    return heading_kind(block.text) == "contacts" or label_field(block.text) is not None
 
 
 def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSignature], int]:

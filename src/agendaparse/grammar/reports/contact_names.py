@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.names.parse import parse_people, parse_standalone_name
@@ -17,14 +18,15 @@ _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
     r"\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$) | (?<=\p{L}{2})\.\s", regex.I | regex.VERBOSE
 )
 _FIELD_BREAK = regex.compile(r"\s*[,:()]\s*|\s+[-–—/]\s+|/\s+")
+_SERVICE = regex.compile(r"(?:\w{4}ing|tion|ment|it(?:y|ies)|\b(?:Change|Space))s?\b")  # nouns that pass for names
 _OF = regex.compile(r"\s+of\s+(?:the\s+)?")
 _BETWEEN_NAMES = regex.compile(r" (?:or|and|&) | ?/ ?|, (?=[^,]{3,40} or )")
 
 
 def split_people(text: str, telephones: int = 0) -> Iterator[str]:
-    """Split "Ann Ash or Bob Elm, Clerk" between the people. A comma separates them if each has a telephone."""
+    """Split "Ann Ash or Bob Elm, Clerk" between the people. A comma may also come before a service."""
     names = text.split(", ")
-    if len(names) == telephones and all(map(is_name, names)):  # otherwise the second may be a service: "Street Scene"
+    if len(names) > 1 and all(map(is_name, names)) and (len(names) == telephones or _are_all_people(names)):
         yield from names
         return
     start = 0
@@ -36,6 +38,11 @@ def split_people(text: str, telephones: int = 0) -> Iterator[str]:
             yield first.rstrip(",")
             start = link.end()
     yield text[start:]
+
+
+def _are_all_people(names: Sequence[str]) -> bool:
+    """Whether none of the later names may be where the first person works: "Street Scene", "Green Spaces"."""
+    return not any(" " not in name or is_place(name) or _SERVICE.search(name) for name in names[1:])
 
 
 def _are_two_people(first: str, second: str) -> bool:

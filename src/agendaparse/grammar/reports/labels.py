@@ -108,6 +108,9 @@ _REPORT_OF = regex.compile(REPORT_OF, regex.IGNORECASE)
 _RESPONSIBLE_OFFICER = regex.compile(RESPONSIBLE_OFFICER, regex.IX)
 _PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
 _MEMBER_NAME = regex.compile(rf"{CLLR}|member", regex.IGNORECASE)
+_PORTFOLIO_OF = regex.compile(  # "Portfolio of the Leader", unlike the title "Portfolio of Investments"
+    rf"(?P<label>portfolios? of) (?=(?:the )?(?:deputy |executive )?(?:{CABINET_MEMBER}|leader|mayor)s?\b)", regex.I
+)
 _MAX_LABEL_CHARS = 70
 _BARE_LABEL_CHARS = range(5, 41)  # of a label without punctuation. "To", "From" and "Item" may head columns
 _RANK = regex.compile(rf"\b{RANK}$", regex.I)
@@ -289,6 +292,8 @@ def _read_question(text: str) -> LabelText | None:
 
 def _read_unpunctuated(text: str) -> LabelText | None:
     """Read the longest known label that no colon follows. Capitals before ordinary text mark it as a colon would."""
+    if portfolio := _PORTFOLIO_OF.match(text):
+        return LabelText(portfolio["label"], "portfolio_holder", text[portfolio.end() :])
     for end in reversed([end.start() for end in _WORD_END.finditer(text[: _MAX_LABEL_CHARS + 1])]):
         label, value = text[:end], text[end:].lstrip(" .")
         continues = value[:1].islower() or (label.endswith(("MEMBER", "OFFICER")) and value.startswith("FOR "))

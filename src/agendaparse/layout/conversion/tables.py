@@ -24,7 +24,7 @@ def repair_table(table: Table) -> Table:
     """
     rows = _merge_repeats([row for row in table.rows if any(map(_has_content, row))], table.width)
     firsts = [row[0].text for row in rows[1:] if any(cell.text for cell in row[1:])]
-    has_codes = table.width > 3 and 2 * sum(_CODE.match(text) is not None for text in firsts) > len(firsts)
+    has_codes = table.width > 3 and _are_codes(firsts)
     cells: list[Cell] = []
     for index, row in enumerate(rows):
         if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else [], has_codes):
@@ -35,6 +35,12 @@ def repair_table(table: Table) -> Table:
                 is_in_place = cell.row == index and cell.rowspan == rowspan
                 cells.append(cell if is_in_place else replace(cell, row=index, rowspan=rowspan))
     return replace(table, cells=with_header_spans(cells, table.width))
+
+
+def _are_codes(texts: Sequence[str]) -> bool:
+    """Whether most of some first cells are references. A stamp or a page end may leave only the letters of one."""
+    prefixes = {text.partition(" ")[0] for text in texts if _CODE.match(text)}
+    return 2 * sum(text.partition(" ")[0] in prefixes for text in texts) > len(texts)
 
 
 def _has_content(cell: Cell) -> bool:

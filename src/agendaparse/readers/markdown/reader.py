@@ -39,6 +39,7 @@ from agendaparse.readers.markdown.tables import (
 )
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
+from agendaparse.readers.part_headings import with_parts_apart
 from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs, with_empty_lines
 from agendaparse.readers.tab_tables import TabTable, find_tab_tables
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
@@ -129,7 +130,7 @@ def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
     """Render one chunk as HTML. A cell of a table that is drawn with dashes may have several blocks."""
     checkpoint()
     if kind == "":
-        return str(_parser().render("\n".join(with_empty_lines(lines))))
+        return str(_parser().render(with_parts_apart("\n".join(with_empty_lines(lines)))))
     rows, headed = _TABLE_ROWS[kind](lines)
     if kind == "pipes" and by_line:
         rows = mark_wrapped_lines(rows, _WRAP)

@@ -62,8 +62,18 @@ def pipes_end(lines: Sequence[str], at: int) -> int:
     while end < len(lines) and (line := lines[end].strip()):
         if not line.startswith("|") and (end == at or not line.endswith("|") or lines[end - 1].rstrip().endswith("|")):
             break
+        if end > at and _starts_other_table(lines, end):
+            break
         end += 1
     return end if end > at + 1 or (end > at and len(_PIPE.findall(lines[at])) > 1) else at
+
+
+def _starts_other_table(lines: Sequence[str], at: int) -> bool:
+    """Whether a row is a header with its rule, and has other columns than the row above."""
+    if at + 1 == len(lines) or not _BORDERLESS_RULE.fullmatch(lines[at + 1].strip("| ")):
+        return False
+    above, header, rule = (len(_PIPE.findall(line)) for line in lines[at - 1 : at + 2])
+    return above != header == rule
 
 
 def drawn_end(lines: Sequence[str], at: int) -> int:

@@ -25,6 +25,7 @@ _MARKDOWN_SYNTAX = regex.compile(
 )
 # One "#" may also mark a footnote, so it counts only on the first line.
 _HEADING = regex.compile(r"(?m)(?:\A\s*#|^ *#{2,6}) (?P<words>[\p{Lu}\d](?: ?[^\s|])*+) *$")
+_BOLD_LEAD = regex.compile(r"(?m)^\*\*(\p{Lu}[^*\n]{1,60}+)\*\*(?=:? \S)")
 _ROW = regex.compile(r"\|.*\|")
 _RULE = regex.compile(r"\|(?: ?:?-+:? ?\|)+")
 _BAR = regex.compile(r"(?<!\\)\|")
@@ -46,6 +47,11 @@ def with_underlined_headings(text: str) -> str:
     if "# " not in text:
         return text
     return _HEADING.sub(lambda found: f"\n{found['words']}\n{'=' * len(found['words'])}==", text)
+
+
+def without_bold_leads(text: str) -> str:
+    """Remove the stars from "**Report of** the Clerk". One such line does not make a text Markdown."""
+    return _BOLD_LEAD.sub(r"\1", text) if "**" in text else text
 
 
 def as_columns(text: str) -> str:

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import printed_length
 from agendaparse.readers.cell_separators import with_tabs_restored, without_stray_bars
+from agendaparse.readers.part_headings import with_parts_apart
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
 from agendaparse.readers.text.covers import with_whole_heading
@@ -26,7 +27,7 @@ from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.narrow_columns import with_whole_titles
 from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
 from agendaparse.readers.text.pasted_pages import read_pasted_page
-from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings
+from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings, without_bold_leads
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 from agendaparse.readers.text.spaces import (
@@ -69,7 +70,7 @@ def read_text(text: str) -> Document:
     text = with_tabs_restored(without_stray_bars(text))
     if items := read_pasted_page(text):
         return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
-    text, tables = _take_tables(text)
+    text, tables = _take_tables(with_parts_apart(without_bold_leads(text)))
     text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
     text = with_whole_heading(text) if "\f" in text else with_furniture_apart(text)
     if lacks_layout(text.replace(_TABLE, "\f")):

@@ -13,8 +13,10 @@ from typing import NamedTuple
 from agendaparse.document import Block
 from agendaparse.document.rows import follows_below
 from agendaparse.extractors.reports.flow_blocks import is_heading
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import is_plausible_title
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.phrases import words_of
@@ -44,6 +46,7 @@ _TITLE_SCORES: dict[LineKind, float] = {
     "address": 1.6,
 }
 """How likely each kind of line is to be the title. Many short titles have the shape of a name."""
+_FINAL_YEAR = regex.compile(r"(?:^| )20\d\d(?:[-–/]\d{2,4})?$")
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
@@ -224,13 +227,24 @@ def _wraps_in_plain_text(above: Block, line: Block) -> bool:
     return not is_other and line_kind(line.text) == "subject" and reads_as_subject(line)
 
 
+def _is_broken_heading(above: Block, line: Block) -> bool:
+    """Whether a title goes on in the same style, after a word such as "and" or a mere line break."""
+    if line.position.row != above.position.row + 1 or line.emphasis != above.emphasis:
+        return False
+    kind = line_kind(line.text)
+    ends_with_year = kind in ("reference", "item") and _FINAL_YEAR.search(line.text)  # "PLAN 2031", "2031-32"
+    if not (ends_with_year or kind in ("subject", "person", "year")) or is_opening_heading(line.text):
+        return False
+    return ends_mid_phrase(above.text) or (line.after_line_break and is_heading(above))
+
+
 def _is_title_case(text: str) -> bool:
     return not any(word.islower() and len(word) > len("with") for word in text.split())
 
 
 def _continues_title(above: Block, line: Block) -> bool:
     if not above.lines:
-        return _wraps_in_plain_text(above, line) and not is_running_head(above)
+        return (_is_broken_heading(above, line) or _wraps_in_plain_text(above, line)) and not is_running_head(above)
     is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
     if not is_next or line.emphasis != above.emphasis:
         return False

@@ -1,0 +1,54 @@
+"""Recognise a field of a title block by its words alone, without bold type, a colon or an empty line above it."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.parse import is_job_title, starts_with_person
+from agendaparse.grammar.names.posts import starts_contact
+from agendaparse.grammar.names.titles import CABINET_MEMBER
+from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.contacts import find_details
+from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
+from agendaparse.grammar.reports.labels import LabelText, read_label
+from agendaparse.grammar.reports.title_lines import line_kind
+from agendaparse.grammar.text import fold
+
+_MEMBER_POST = regex.compile(rf"(?:the )?(?:deputy )?(?:{CABINET_MEMBER}|leader)s?(?: for | of |$)", regex.I)
+_SENTENCE_END = regex.compile(r" \p{Ll}++\.$")
+_PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may continue the contact or the title above
+
+
+def starts_field(line: str) -> bool:
+    """Whether a line is a known label with its value: "Status: Open", "Report of the Clerk", "Key Decision No"."""
+    label = (read_key_decision_line(line) or read_label(line)) if line[:1].isupper() else None
+    if label is None or not label.value or label.field in _PARTS_OF_FIELDS:
+        return False
+    has_colon = line.removeprefix(label.label).lstrip().startswith(":")  # "Director - Place" is a post
+    if fold(label.label) == "by" and not has_colon:  # "DECISION TO BE MADE" may be above it
+        return False
+    runs_on = fold(label.label) in RUN_ON_LABELS and not _SENTENCE_END.search(line)
+    return has_colon or runs_on or has_typical_value(label)
+
+
+def has_typical_value(label: LabelText) -> bool:
+    """Whether the value shows that the words before it are a label, without a colon: "Portfolio Holder Cllr Ash"."""
+    value = label.value
+    if label.field == "status":
+        return line_kind(value) in ("status", "release")
+    if label.field == "key_decision":
+        return is_option(value)
+    if label.field == "title":
+        return fold(label.label).endswith("of report") and value[:1].isupper()
+    if label.field == "portfolio_holder":
+        if _SENTENCE_END.search(value):  # "Portfolio Holder Cllr Ash has seen the plan."
+            return False
+        return starts_with_person(value) or _MEMBER_POST.match(value) is not None
+    if label.field in ("contact", "author", "report_author"):
+        singular = fold(label.label).removesuffix("(s)").removesuffix("s").rstrip()
+        is_whole = singular.endswith((" officer", "author", "by"))  # unlike "Contact Centre Review"
+        return is_whole and _names_officer(value)
+    return False
+
+
+def _names_officer(text: str) -> bool:
+    return text[:1].isupper() and (starts_contact(text) or is_job_title(text) or bool(find_details(text)))

@@ -1,0 +1,74 @@
+"""The fields of a title block are known by their words, however they are set."""
+
+import pytest
+
+from agendaparse import parse_text
+from agendaparse.grammar.reports.contact_names import split_people
+from agendaparse.grammar.reports.field_lines import starts_field
+
+
+def report(title="**MOORING FEES**", fields=""):
+    text = (
+        f"{title}\n\n**Harbour Committee - 4 June 2035**\n\nReport of Harbour Master\n\nKey Decision: No\n\n"
+        f"**Summary:** The fees were last raised in 2031.\n\n{fields}\n\n**Recommendation:** That they rise.\n"
+    )
+    return parse_text(text).reports[0]
+
+
+@pytest.mark.parametrize(
+    "line",
+    ["Status For Decision", "Key Decision No", "Contact Officer(s) Ida Reed", "Report of the Clerk", "Wards: All"],
+)
+def test_a_field(line):
+    assert starts_field(line)
+
+
+@pytest.mark.parametrize(
+    "line", ["Contact Centre Review", "Director - Place", "Tel: 01632 960100", "Portfolio of Investments", "Status"]
+)
+def test_no_field(line):
+    assert not starts_field(line)
+
+
+@pytest.mark.parametrize("line_break", ["\n", "  \n", "\n\n"])
+@pytest.mark.parametrize("bold", ["", "**"])
+def test_labels_and_a_second_holder_on_consecutive_lines(line_break, bold):
+    lines = [
+        f"{bold}Portfolio Holders{bold} Cllr. Ash",
+        "Cllr. Birch",
+        f"{bold}Contact Officer{bold} Ida Reed Ext. 4410",
+    ]
+    found = report(fields=line_break.join(lines))
+    assert [one.name for one in (*found.portfolio_holders, *found.contact_officers)] == ["Ash", "Birch", "Ida Reed"]
+    assert found.executive_summary == "The fees were last raised in 2031."
+
+
+def test_a_sentence_that_starts_like_a_field_stays_in_its_section():
+    found = report(fields="Portfolio Holder Cllr Ash met the boat owners in May and has seen the figures.")
+    assert found.executive_summary.endswith("has seen the figures.")
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "**MOORING FEES AND**  \n**HARBOUR DUES 2035**",
+        "**MOORING FEES AND HARBOUR**  \n**DUES 2035**",
+        "## MOORING FEES AND\n\n## HARBOUR DUES 2035",
+        "MOORING FEES AND\n\nHARBOUR DUES 2035",
+    ],
+)
+def test_a_title_on_two_lines(title):
+    assert report(title).title == "MOORING FEES AND HARBOUR DUES 2035"
+
+
+@pytest.mark.parametrize("holder", ["the Executive Member for Ports", "the Leader", "Cabinet Member for the Coast"])
+def test_a_portfolio_is_not_the_title(holder):
+    assert report(f"Portfolio of {holder}\n\nMooring Fees Review").title == "Mooring Fees Review"
+
+
+@pytest.mark.parametrize(
+    ("second", "count"),
+    [("Tom Marsh", 2), ("Tom Marsh, Una Pike", 3), ("Street Scene", 1), ("Green Spaces", 1), ("Parks Manager", 1)],
+)
+def test_contacts_that_share_a_telephone(second, count):
+    assert len(list(split_people(f"Ida Reed, {second}", telephones=1))) == count
