@@ -14,13 +14,15 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.paper_lines import Feature, line_features
+from agendaparse.grammar.reports.field_lines import starts_field
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
 from agendaparse.grammar.text import folded_words
 from agendaparse.matching import papers as described
 from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
-from agendaparse.matching.items import Item, ItemList
+from agendaparse.matching.items import Item, ItemList, Match
+from agendaparse.matching.titles import similarity, terms_of
 from agendaparse.models import Minutes, Report, Section
 from agendaparse.pipeline.front import PackFront
 from agendaparse.pipeline.label import LabelledReport
@@ -28,6 +30,9 @@ from agendaparse.split import Paper, Place, papers_to_match
 from agendaparse.utils.grouping import group_pairs
 
 TITLE_LINES = 16  # among which a title or an application number may be printed without a label
+MIN_SIMILARITY = 0.8  # to the title of an item that expects no paper. A title that is half of it scores 0.83
+
+_BY_WORDS = frozenset({"title", "description", "text"})
 
 
 def match_papers(
@@ -53,22 +58,45 @@ def match_items(
     unmatched = papers_to_match(papers)
     first_reports = {report.paper.place: report for report in reversed(reports)}  # a schedule has several
     blocks = {paper.place: ctx.guarded(_by_title_block, paper, first_reports.get(paper.place)) for paper in unmatched}
-    found = _assign(blocks, items, name)
+    spoken = _without_papers(items)
+    found = _assign(blocks, items, name, spoken)
     free = _without(items, {*found.values(), *(paper.agenda_item for paper in papers)})
     lines = {paper.place: ctx.guarded(_by_first_lines, paper) for paper in unmatched if paper.place not in found}
-    found |= _assign(lines, free, name)
+    found |= _assign(lines, free, name, spoken)
     return found | _by_only_minutes_item(papers, found, _without(free, set(found.values())))
 
 
 def _assign(
-    descriptions: Mapping[Place, described.Paper | None], items: ItemList, name: described.MeetingName
+    descriptions: Mapping[Place, described.Paper | None],
+    items: ItemList,
+    name: described.MeetingName,
+    spoken: Set[Item],
 ) -> dict[Place, str]:
     """Look up the exact titles first, because each other paper is scored against every item."""
     places = {paper: place for place, paper in descriptions.items() if paper}
     exact = _by_exact_title(places, items)
     matches = assign_papers([paper for paper in places if paper not in exact], items, name, exact, complete=True)
-    found = exact | {paper: match.item for paper, match in matches.items()}
+    found = dict(exact)
+    taken = set(exact.values())
+    for paper, match in matches.items():
+        expects_none = match.item in spoken or (match.item in taken and paper.reports)
+        if not expects_none or _names_item(paper, match):
+            found[paper] = match.item
     return {places[paper]: item.number for paper, item in found.items() if item.number}
+
+
+def _without_papers(items: ItemList) -> set[Item]:
+    """The items that have no pages, on an agenda that gives the pages of others."""
+    unpaged = {item for item in items.items if not any(entry.pages for entry in item.entries)}
+    return unpaged if len(unpaged) < len(items.items) else set()
+
+
+def _names_item(paper: described.Paper, match: Match) -> bool:
+    """Whether a paper has more in common with an item than a few words: its number, or most of its title."""
+    if not _BY_WORDS.issuperset(match.evidence):
+        return True
+    titles = (title for title in paper.titles if not starts_field(title))
+    return any(similarity(terms_of(title), terms_of(match.item.title)) >= MIN_SIMILARITY for title in titles)
 
 
 def _by_only_minutes_item(papers: Sequence[Paper], found: Mapping[Place, str], free: ItemList) -> dict[Place, str]:
