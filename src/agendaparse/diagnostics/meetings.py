@@ -24,6 +24,13 @@ ENTRIES = (
         "Nothing. `where` gives the files.",
     ),
     CatalogueEntry(
+        "second-pack",
+        "warning",
+        "The file goes on with the pack of another meeting. `meeting`, `membership` and `agenda` are those of the "
+        "first. The later papers are read, but take no council, date or agenda item from it.",
+        "Parse each pack separately: choose its `pages` in a PDF, or split the file at the cited place.",
+    ),
+    CatalogueEntry(
         "page-range-mismatch",
         "warning",
         "The agenda's page ranges do not match the page numbers or the papers.",

@@ -9,7 +9,7 @@ import datetime
 import math
 import textwrap
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import groupby
+from itertools import filterfalse, groupby
 from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
@@ -18,6 +18,7 @@ from agendaparse.display.status import COLOURS, DARK, status_word
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ReportedRow, identify
 from agendaparse.models import AgendaPack, Model, RagTable
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import install_command
@@ -221,7 +222,8 @@ def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
             case (datetime.date() as date, RagTable() as table):
                 pairs.append((date, table))
             case AgendaPack() if date_of_pack := _meeting_date(entry):
-                rows = tuple(row for one in entry.rag_tables for row in one.rows)
+                tables = filterfalse(SectionIndex(entry).is_in_later_pack, entry.rag_tables)
+                rows = tuple(row for one in tables for row in one.rows)
                 pairs.append((date_of_pack, RagTable(rows=rows)))
             case _:
                 raise UsageError(

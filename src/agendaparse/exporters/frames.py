@@ -10,6 +10,7 @@ from agendaparse.display.cells import flat
 from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, RagTable, Source
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.rag import MAIN_FIELDS
 from agendaparse.utils.extras import import_pandas
 
@@ -96,8 +97,9 @@ def rag_frame(pack: AgendaPack, *, tidy: bool = False) -> pd.DataFrame:
     if tidy:
         return tidy_frame(rag_frame(pack), first=MAIN_FIELDS, dates=["date"])
     frames = []
-    meeting = pack.meeting
+    sections = SectionIndex(pack)
     for table in pack.rag_tables:
+        meeting = None if sections.is_in_later_pack(table) else pack.meeting
         frame = table.to_frame()
         item = pack.item(table.agenda_item) if table.agenda_item is not None else None
         context = (

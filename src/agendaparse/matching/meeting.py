@@ -105,9 +105,10 @@ def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Pap
             found.records[path] = Match(match.item, ("pack",))
     sections = SectionIndex(pack)
     for index, report in enumerate(pack.reports):
-        yield f"reports/{index}", paper_of_report(report, sections)
+        if not sections.is_in_later_pack(report):
+            yield f"reports/{index}", paper_of_report(report, sections)
     for index, minutes in enumerate(pack.minutes):
-        if index not in file.minutes:
+        if index not in file.minutes and not sections.is_in_later_pack(minutes):
             yield f"minutes/{index}", _paper_of_minutes(minutes, sections.section_of(minutes))
 
 

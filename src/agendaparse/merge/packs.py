@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import datetime as dt
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -16,8 +16,9 @@ from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_me
 from agendaparse.merge.items import assign_items
 from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.merge.sittings import by_meeting, with_other_meeting
-from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Source
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Meeting, Minutes, Source
 from agendaparse.models.agenda import full_numbers
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.pack import minor_version
 
 
@@ -63,7 +64,7 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
         meeting=meeting,
         membership=next((pack.membership for pack in ordered if pack.membership), ()),
         agenda=agenda,
-        minutes=resolve_minutes(_without_copies(files, "minutes", diagnostics), lead.pack.meeting),
+        minutes=_without_copies(files, "minutes", diagnostics),
         reports=tuple(sorted(reports, key=lambda report: _agenda_index(agenda, report.agenda_item))),
         rag_tables=_without_copies(files, "rag_tables", diagnostics),
         work_plans=_without_copies(files, "work_plans", diagnostics),
@@ -71,7 +72,13 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
         parts=lead.pack.parts,
     )
-    return merged, ordered
+    return merged.model_copy(update={"minutes": tuple(_resolved_minutes(merged, lead.pack.meeting))}), ordered
+
+
+def _resolved_minutes(merged: AgendaPack, meeting: Meeting | None) -> Iterator[Minutes]:
+    sections = SectionIndex(merged)
+    for minutes in merged.minutes:
+        yield from resolve_minutes([minutes], None if sections.is_in_later_pack(minutes) else meeting)
 
 
 def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> list[MeetingFile]:

@@ -8,7 +8,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from agendaparse.models.agenda import AgendaItem, full_numbers
-from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, number_key
+from agendaparse.models.common import MarkdownMixin, Record, Where, layout_page, line_span, number_key
 from agendaparse.models.lists import EMPTY, Records, RecordTuple, Result
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.rag import RagTable
@@ -119,6 +119,22 @@ class SectionIndex:
         if page is not None:
             sections = [section for section in sections if section.first_page == page] or sections
         return self._section_in_order(record, sections)
+
+    def is_in_later_pack(self, record: Paper) -> bool:
+        """Whether a record is from the pack of a second meeting in its file, or may be."""
+        start = self._later_packs.get(file_of(record))
+        if start is None or (not isinstance(record, WorkPlan) and record.agenda_item):
+            return False
+        lines, first_lines = line_span(record.where), line_span(start.where)
+        if lines and first_lines:
+            return lines[0] >= first_lines[0]
+        section = self.section_of(record)
+        return section is None or section.in_later_pack
+
+    @cached_property
+    def _later_packs(self) -> Mapping[str | None, Section]:
+        """The first section of the second pack in each file that has one."""
+        return {file_of(section): section for section in reversed(self._pack.sections) if section.in_later_pack}
 
     def appendices_of(self, report: Report) -> tuple[Section, ...]:
         """Find the appendices that follow a report under its agenda item."""

@@ -104,6 +104,13 @@ class Section(MarkdownMixin, Record, WithRecordTuples):
     watermark: str | None = Field(
         default=None, description="The watermark at its start ('DRAFT', 'CANCELLED'), or null."
     )
+    in_later_pack: bool = Field(
+        default=False,
+        description=(
+            "Whether it is in the pack of another meeting, which follows the first in the same file. "
+            "The result's `meeting` and `agenda` then do not apply to it."
+        ),
+    )
     where: Evidence = ()
 
     @property

@@ -28,6 +28,8 @@ def attach_earlier_reports(papers: Sequence[Paper], ctx: Context) -> list[Paper]
     cover: Paper | None = None
     attached: set[int] = set()
     for paper in papers:
+        if cover and cover.in_later_pack != paper.in_later_pack:
+            cover = None
         if paper.kind == "report":
             if cover and cover.agenda_item == paper.agenda_item and ctx.fresh().guarded(_attaches, cover, paper):
                 attached.add(id(paper))

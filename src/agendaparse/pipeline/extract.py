@@ -22,6 +22,7 @@ from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
+from agendaparse.pipeline.later_packs import later_meeting
 from agendaparse.split import Paper, revise_papers
 
 
@@ -32,7 +33,7 @@ def extract_pack(
     needs_agenda = "agenda" in parts or "reports" in parts  # a report has the pages of its item
     agenda = (ctx.guarded(extract_agenda, labelled.agenda, ctx) if needs_agenda else None) or ()
     meeting = resolve_meeting(ctx.guarded(extract_meeting, labelled.front, ctx))
-    minutes = _minutes(labelled, ctx) if labelled.minutes else []
+    minutes = tuple(_minutes(labelled, meeting, ctx)) if labelled.minutes else ()
     papers = _with_report_titles(labelled.papers, labelled.reports, ctx) if labelled.reports else labelled.papers
     members = ctx.guarded(extract_membership, labelled.front.members, ctx) if "membership" in parts else None
     # These are labelled late, because a report's final title is evidence for the tables in it and in its appendices.
@@ -46,7 +47,7 @@ def extract_pack(
         meeting=meeting if "meeting" in parts else None,
         membership=members or (),
         agenda=with_documents(agenda, document.item_links) if "agenda" in parts else (),
-        minutes=resolve_minutes(minutes, meeting),
+        minutes=minutes,
         rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
         work_plans=extract_work_plans(work_plans, ctx),
@@ -62,12 +63,15 @@ def with_front_sheet(pack: models.AgendaPack, labelled: LabelledPack, ctx: Conte
     return pack.model_copy(update={"meeting": meeting, "sections": sections})
 
 
-def _minutes(labelled: LabelledPack, ctx: Context) -> list[models.Minutes]:
+def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Context) -> Iterator[models.Minutes]:
     from agendaparse.extractors.minutes.records import extract_minutes
     from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals
 
-    extracted = (ctx.guarded(extract_minutes, outline, paper, ctx) for paper, outline in labelled.minutes)
-    return [ctx.guarded(with_later_withdrawals, minutes) or minutes for minutes in extracted if minutes is not None]
+    for paper, outline in labelled.minutes:
+        minutes = ctx.guarded(extract_minutes, outline, paper, ctx)
+        if minutes is not None:
+            presented_at = ctx.guarded(later_meeting, paper, labelled.papers, ctx) if paper.in_later_pack else meeting
+            yield from resolve_minutes([ctx.guarded(with_later_withdrawals, minutes) or minutes], presented_at)
 
 
 def _reports(
@@ -133,6 +137,7 @@ def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.S
         first_page=paper.first_page if ctx.paged else None,
         last_page=paper.last_page if ctx.paged else None,
         watermark=max(watermarks, key=len, default=None) or None,
+        in_later_pack=paper.in_later_pack,
         blocks=ctx.guarded(extract_blocks, paper, ctx, joins) or (),
         where=ctx.cite_pages(paper.pages),
     )

@@ -9,7 +9,7 @@ from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import FrontSheet, label_agenda, label_front_sheet, with_supplements
 from agendaparse.models import SectionKind
-from agendaparse.split import Paper, Place
+from agendaparse.split import Paper, Place, first_pack
 
 _SOURCE_KINDS = ("front_sheet", "supplement_letter", "work_plan")  # a work plan may list the members
 
@@ -23,6 +23,7 @@ class PackFront(NamedTuple):
 
 def label_front(papers: Sequence[Paper], agenda: Agenda, ctx: Context) -> PackFront:
     """Label the front of a pack. `agenda` is the one that was labelled before the split."""
+    papers = first_pack(papers)
     agenda = ctx.guarded(with_supplements, agenda, papers) or agenda
     sheet = ctx.guarded(label_front_sheet, papers, ctx.properties, agenda)
     if not agenda.listed:  # the first pages may have become a front sheet only after the split

@@ -23,6 +23,7 @@ from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.front import PackFront, front_sources, label_front
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_pack, label_reports
+from agendaparse.pipeline.later_packs import find_second_pack
 from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.pipeline.profile import with_profile_kind, with_profile_names
 from agendaparse.runtime.deadline import checkpoint
@@ -32,6 +33,7 @@ from agendaparse.split import (
     Start,
     break_pages,
     cut_papers,
+    first_pack,
     infer_printed_pages,
     link_papers,
     papers_to_match,
@@ -112,7 +114,9 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     ctx = context_of(pack.layout)
     listing = index.listing
     cut = cut_papers(pack.layout, pack.unmarked, listing, starts)
-    matches = match_pack(cut.papers, index.agenda, ctx)
+    if second_pack := ctx.guarded(find_second_pack, cut.papers, listing, ctx):
+        cut = cut_papers(pack.layout, pack.unmarked, listing, starts, second_pack)
+    matches = match_pack(first_pack(cut.papers), index.agenda, ctx)
     linked = link_papers(cut, listing, matches.items, paged=pack.layout.paged)
     papers, minutes = resolve_kinds(
         linked.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front, reports=matches.reports

@@ -18,7 +18,7 @@ from agendaparse.split.assignment import Listing, papers_to_match
 from agendaparse.split.bound_minutes import whole_paper
 from agendaparse.split.cases import cases_in
 from agendaparse.split.paging import infer_printed_pages, without_own_numbers
-from agendaparse.split.paper import Paper, revise_papers
+from agendaparse.split.paper import Paper, first_pack, revise_papers
 from agendaparse.split.papers import (
     Split,
     cut_papers,
@@ -34,6 +34,6 @@ from agendaparse.split.unpaged import break_pages
 
 __all__ = [
     "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "cut_papers", "first_listed_page",
-    "front_paper", "infer_printed_pages", "last_list_page", "link_papers", "papers_to_match", "rejected_starts",
-    "revise_papers", "split", "unmarked_starts", "whole_paper", "without_own_numbers",
+    "first_pack", "front_paper", "infer_printed_pages", "last_list_page", "link_papers", "papers_to_match",
+    "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper", "without_own_numbers",
 ]  # fmt: skip

@@ -66,6 +66,8 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing, match
 
 
 def _lacks_item(paper: Paper) -> bool:
+    if paper.in_later_pack:
+        return False
     return paper.agenda_item is None and not is_distribution_list(paper.pages[0], paper.title)
 
 

@@ -32,6 +32,7 @@ class Paper:
         kind_choice: The kinds that were compared by the structure that it has as each, or None.
         index: The number of blocks and tables above it on its first page.
         starts: What shows that a paper starts there.
+        in_later_pack: Whether it is in the pack of another meeting, which follows the first in the file.
     """
 
     kind: SectionKind
@@ -45,6 +46,7 @@ class Paper:
     kind_choice: Choice[SectionKind] | None = None
     index: int = 0
     starts: Sequence[Start] = ()
+    in_later_pack: bool = False
 
     @property
     def may_be_other(self) -> bool:
@@ -94,6 +96,11 @@ class Paper:
     def blocks(self) -> Iterator[Block]:
         """Every block in reading order, those in table cells included."""
         return blocks_in(self.items)
+
+
+def first_pack(papers: Sequence[Paper]) -> list[Paper]:
+    """The papers before the pack of a second meeting. In nearly every file, that is all of them."""
+    return [paper for paper in papers if not paper.in_later_pack]
 
 
 def revise_papers(papers: Sequence[Paper], revise: Callable[[Paper], Paper]) -> list[Paper]:

@@ -36,7 +36,7 @@ from agendaparse.split.pages.kinds import likely_kinds, page_kind
 from agendaparse.split.pages.minutes_pages import is_minutes_title
 from agendaparse.split.pages.titles import main_heading
 from agendaparse.split.paging import Paging, read_paging
-from agendaparse.split.paper import Paper
+from agendaparse.split.paper import Paper, first_pack
 from agendaparse.split.reconcile import reconcile
 from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper
 from agendaparse.split.starts import Place, Start, range_starts
@@ -109,7 +109,11 @@ def split(
 
 
 def cut_papers(
-    layout: DocumentLayout, unmarked: Sequence[Start], agenda: Listing, given: Mapping[Place, SectionKind] | None = None
+    layout: DocumentLayout,
+    unmarked: Sequence[Start],
+    agenda: Listing,
+    given: Mapping[Place, SectionKind] | None = None,
+    second_pack: Place | None = None,
 ) -> Cut:
     """Cut a document into its papers, each with the item that its stamp, bookmark or page range gives it.
 
@@ -118,8 +122,10 @@ def cut_papers(
         unmarked: The result of `unmarked_starts`.
         agenda: What its agenda lists.
         given: The start and the kind of each paper, if a second reader has decided them.
+        second_pack: Where the pack of another meeting starts. Its page numbers and stamps are not of this agenda.
     """
-    paging = read_paging(layout.pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
+    own_pages = [page for page in layout.pages if second_pack is None or (page.number, 0) < second_pack]
+    paging = read_paging(own_pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
     if layout.interleaved:
         return Cut(list(_interleaved_papers(layout.interleaved)), paging, layout.source.is_excerpt)
     starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
@@ -133,6 +139,9 @@ def cut_papers(
     for paper in papers:
         if kind := (given or {}).get(paper.place):
             paper.set_kind(kind)
+        if second_pack is not None and paper.place >= second_pack:
+            paper.in_later_pack = True
+            paper.agenda_item = None
     assign_by_ranges(papers, paging, agenda.ranges)
     return Cut(papers, paging, layout.source.is_excerpt)
 
@@ -140,10 +149,10 @@ def cut_papers(
 def link_papers(cut: Cut, agenda: Listing, matches: Mapping[Place, str], *, paged: bool) -> Split:
     """Tie the papers to their items and the appendices to their reports. `matches` has the items found by title."""
     papers = [replace(paper) for paper in cut.papers]  # the next steps change them
-    assign_items(papers, cut.paging, agenda, matches)
+    assign_items(first_pack(papers), cut.paging, agenda, matches)
     papers = resume_minutes(papers, paged=paged)
     _link_appendices(papers, paged=paged)
-    return Split(papers, list(reconcile(papers, cut.paging, agenda, is_excerpt=cut.is_excerpt)))
+    return Split(papers, list(reconcile(first_pack(papers), cut.paging, agenda, is_excerpt=cut.is_excerpt)))
 
 
 def _papers(layout: DocumentLayout, starts: Sequence[Start], list_end: int) -> Iterator[Paper]:
@@ -180,8 +189,9 @@ def _interleaved_papers(parts: InterleavedPapers) -> Iterator[Paper]:
 
 def last_list_page(layout: DocumentLayout, unmarked: Sequence[Start]) -> int:
     """The last PDF page that is known to list agenda items before the agenda is labelled, or 0."""
-    runs = cut_pages(layout.pages, [start.place for start in unmarked if start.index][:1]) if layout.paged else {}
-    above = takewhile(lambda place: not place[1], runs)  # as far as the first paper that starts in mid-page
+    ends = [start.place for start in unmarked if start.index or start.source == "notice"][:1]
+    runs = cut_pages(layout.pages, ends) if layout.paged else {}
+    above = takewhile(lambda place: place not in ends, runs)  # as far as a paper in mid-page, or another front sheet
     return last_agenda_page([page for place in above for page in runs[place]]) or 0
 
 
@@ -323,6 +333,8 @@ def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
     """
     reports: dict[str | None, Paper | None] = {}
     for paper in (paper for paper in papers if paper.kind != "blank"):
+        if paper.in_later_pack and paper.kind in _FRONT_KINDS:
+            reports.clear()
         item = paper.agenda_item
         if item is not None and item not in reports and _is_report_of_item(paper, paged):
             paper.set_kind("report")

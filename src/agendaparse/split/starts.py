@@ -18,7 +18,7 @@ from agendaparse.split.signals import THRESHOLD, Signal, score
 
 Place = tuple[int, int]
 """A PDF page, and the index of a block or table on it."""
-StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "marks", "context", "model"]
+StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "marks", "notice", "context", "model"]
 
 _ITEM_TITLE = regex.compile(
     r"""
@@ -37,6 +37,7 @@ _REASONS = {
     "outline": "a bookmark",
     "markup": "the markup of the web page",
     "marks": "a heading with marks of its own, such as an author, a recommendation or a list of those present",
+    "notice": "the notice of another meeting, above its agenda",
     "context": "the page is headed with an agenda item, or follows the end of a paper",
     "model": "the language model",
 }

@@ -65,13 +65,15 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
     for index, section in enumerate(pack.sections):
         if not section.blocks:
             continue
-        if id(section) in reports:
+        if section.in_later_pack and section.kind in _AGENDA_KINDS:
+            last_report = None
+        elif id(section) in reports:
             last_report = pack.reports[reports[id(section)][0]]
         base = _whole_section(pack, index, last_report if section.kind in ("report", "appendix") else None)
         if numbers := minutes.get(id(section)) or _resumed_in(section, pack):
             number = numbers[0]
             passages = _minute_passages(base, pack.minutes[number], f"minutes/{number}")
-        elif section.kind in _AGENDA_KINDS:
+        elif section.kind in _AGENDA_KINDS and not section.in_later_pack:
             passages = _agenda_passages(base, pack)
         elif id(section) in reports:
             passages = iter([replace(base, record=f"reports/{reports[id(section)][0]}")])
@@ -115,8 +117,8 @@ def _whole_section(pack: AgendaPack, index: int, report: Report | None) -> Passa
     """A section as one passage. Without a front sheet, its meeting is the one that its report is written for."""
     section = pack.sections[index]
     item = pack.item(section.agenda_item) if section.agenda_item else None
-    meeting = pack.meeting or report
-    named = [pack.meeting, *pack.minutes]
+    meeting = report if section.in_later_pack else pack.meeting or report
+    named = [] if section.in_later_pack else [pack.meeting, *pack.minutes]
     return Passage(
         index,
         section,

@@ -6,6 +6,7 @@ import datetime as dt
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, lru_cache
+from itertools import filterfalse
 from typing import Any, Final
 from urllib.parse import unquote
 
@@ -17,6 +18,7 @@ from agendaparse.grammar.reports.contacts import find_emails
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.matching.titles import same_body
 from agendaparse.models import AgendaPack
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
 
 _INFERRED_CODES: Final = ("council-from-text", "meeting-from-properties")
@@ -82,6 +84,12 @@ class MeetingContext:
         return replace(
             self, council=name, committee=committee_name(committee, name), date=date, document_row=document_row
         )
+
+    def for_later_pack(self) -> MeetingContext:
+        """Return the context for a second pack in the same file. Only a council that the user named applies."""
+        if self.council_from in ("user", "folder"):
+            return MeetingContext(self.council, council_from=self.council_from, overruled=self.overruled)
+        return MeetingContext()
 
     def _means_own_council(self, printed: str | None) -> bool:
         if printed in self.overruled:
@@ -168,7 +176,8 @@ def _council_in_title(pack: AgendaPack) -> str | None:
 
 
 def _council_names(pack: AgendaPack) -> list[str]:
-    return [record.council for record in (pack.meeting, *pack.minutes) if record and record.council]
+    own_minutes = filterfalse(SectionIndex(pack).is_in_later_pack, pack.minutes)
+    return [record.council for record in (pack.meeting, *own_minutes) if record and record.council]
 
 
 def _inferred_names(pack: AgendaPack) -> frozenset[str]:

@@ -13,6 +13,7 @@ from agendaparse.archive.writing.collect import RowNode
 from agendaparse.grammar.dates import parse_date
 from agendaparse.grammar.tables.periods import find_period, last_day
 from agendaparse.grammar.text import fold, words_in
+from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.values import end_date, figure_columns
 
 MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
@@ -37,8 +38,9 @@ class _ComparedRow(NamedTuple):
 def add_rag_rows(parents: Sequence[RowNode], pack: models.AgendaPack) -> None:
     """Add the rows of a pack's RAG tables, and the periods printed beside each; `parents` has an entry per table."""
     report_date = next((report.date for report in pack.reports if report.date), None)
+    sections = SectionIndex(pack)
     dates = [
-        _table_date(table, paper.context.date or report_date)
+        _table_date(table, None if sections.is_in_later_pack(table) else paper.context.date or report_date)
         for paper, table in zip(parents, pack.rag_tables, strict=True)
     ]
     repeats = find_repeats(pack.rag_tables, dates)

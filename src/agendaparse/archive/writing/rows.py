@@ -21,7 +21,7 @@ from agendaparse.matching.editions import notice_in
 from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
-from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.navigation import Paper, SectionIndex
 from agendaparse.utils.grouping import group_pairs
 
 
@@ -42,13 +42,17 @@ def rows_of(
         entry.add_text("agenda_item", item.description)
         entry.add_contacts(item.contacts, "contact", "contacts")
     sections = SectionIndex(pack)
+
+    def pack_of(record: Paper) -> RowNode:
+        return _of_later_pack(paper) if sections.is_in_later_pack(record) else paper
+
     for index, minutes in enumerate(pack.minutes):
-        _add_minutes(paper, minutes, f"minutes/{index}", (sections.section_of(minutes) or pack).quality)
+        _add_minutes(pack_of(minutes), minutes, f"minutes/{index}", (sections.section_of(minutes) or pack).quality)
     for index, report in enumerate(pack.reports):
-        _add_report(_under_item_of(paper, pack, report), report, f"reports/{index}")
-    add_rag_rows([_under_item_of(paper, pack, table) for table in pack.rag_tables], pack)
+        _add_report(_under_item_of(pack_of(report), pack, report), report, f"reports/{index}")
+    add_rag_rows([_under_item_of(pack_of(table), pack, table) for table in pack.rag_tables], pack)
     for index, plan in enumerate(pack.work_plans):
-        _add_work_plan(_under_item_of(paper, pack, sections.section_of(plan)), plan, f"work_plans/{index}")
+        _add_work_plan(_under_item_of(pack_of(plan), pack, sections.section_of(plan)), plan, f"work_plans/{index}")
     _add_sections(paper, pack, sections)
     add_full_text(paper, pack)
     for index, diagnostic in enumerate(pack.diagnostics):
@@ -106,6 +110,11 @@ def _under_item_of(
     return paper.under_item(record.agenda_item, item.title if item else paper.item_title)
 
 
+def _of_later_pack(paper: RowNode) -> RowNode:
+    """Return the paper's node without the meeting of its first front sheet."""
+    return replace(paper, context=paper.context.for_later_pack(), agenda_item=None, item_title=None)
+
+
 def _add_meeting(paper: RowNode, pack: models.AgendaPack) -> RowNode:
     """Add the paper's row in `meetings`, with the notices and contacts of its front sheet."""
     meeting = pack.meeting
@@ -125,7 +134,7 @@ def _add_meeting(paper: RowNode, pack: models.AgendaPack) -> RowNode:
 def _add_sections(paper: RowNode, pack: models.AgendaPack, sections: SectionIndex) -> None:
     records = group_pairs((id(section), f"{paper.id}/{path}") for path, section in _record_sections(pack, sections))
     for index, section in enumerate(pack.sections):
-        under = _under_item_of(paper, pack, section)
+        under = _under_item_of(_of_later_pack(paper) if section.in_later_pack else paper, pack, section)
         entry = under.add(
             "sections", f"sections/{index}", section, agenda_item=under.agenda_item, block_count=len(section.blocks),
             model=section.model and section.model.name, model_parts=section.model and list(section.model.parts),

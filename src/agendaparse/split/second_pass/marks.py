@@ -90,6 +90,7 @@ class Entry(NamedTuple):
     line: int
     number: Label | None
     words: frozenset[str]
+    title: str = ""  # of a numbered item, with any page range
 
 
 class Titles:
@@ -178,7 +179,7 @@ def _numbered_entries(marks: Marks, first: int) -> list[Entry]:
             if step is not None and step <= 0:
                 return entries
             if step == 1:
-                entries.append(Entry(at, number, subject_words(title)))
+                entries.append(Entry(at, number, subject_words(title), title))
     return entries
 
 

@@ -12,9 +12,10 @@ from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import MAX_LINES
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.scan import Opening, Scan, first_from
-from agendaparse.split.second_pass.cuts import Site, may_be_cut, objection_to
+from agendaparse.split.second_pass.cuts import Site, heads_item_without_report, may_be_cut, objection_to
 from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_headings
 from agendaparse.split.second_pass.joins import is_email, reason_to_join
+from agendaparse.split.second_pass.later_agendas import later_notices
 from agendaparse.split.second_pass.marks import Marks, Titles
 from agendaparse.split.starts import Start, Veto
 from agendaparse.utils.grouping import group_by
@@ -56,6 +57,8 @@ class _Revision:
         self._headings: dict[int, Heading] = {}
         for heading in find_headings(self._marks, self._titles):
             self._add(heading)
+        for notice in later_notices(marks, titles):
+            self._add_front_sheet(notice)
         self._drop_repeated_entries()
         headings = self._headings.items()
         self._firm = sorted({*self._starts, *(at for at, found in headings if Mark.PRESENT in found.marks)})
@@ -96,6 +99,20 @@ class _Revision:
             self._starts[heading.first] = replace(self._starts.pop(at), page=page.number, index=index)
             at = heading.first
         self._headings.setdefault(at, replace(heading, first=at))
+
+    def _add_front_sheet(self, notice: range) -> None:
+        """Start one paper at the notice of another meeting, or at its cover or letterhead just above."""
+        lines = self._scan.lines
+        above = range(max(notice.start - MAX_LINES, 0), notice.start)
+        first = next((at for at in above if at in self._starts and not lines.has_text(at, notice.start)), notice.start)
+        for at in range(first, notice.stop):
+            self._starts.pop(at, None)
+            self._headings.pop(at, None)
+        page, index = lines.places[first]
+        is_attached = is_appendix([lines.as_page(first, notice.stop)], None)
+        self._starts[first] = Start(
+            page.number, "notice", index=index, kind="appendix" if is_attached else "front_sheet"
+        )
 
     def _drop_repeated_entries(self) -> None:
         """An agenda title is only a subheading, if a clearer heading elsewhere has that title."""
@@ -163,6 +180,8 @@ class _Revision:
             is_clear = not veto and (heading.kind != "report" or site.below(Mark.RECOMMENDATION))
             return replace(self._starts[at], kind=heading.kind if is_clear else None)
         page, index = self._scan.lines.places[at]
+        if veto is Veto.TOO_FEW_MARKS and heads_item_without_report(site):
+            return Start(page.number, "context", index=index)
         return Start(page.number, "marks", index=index, veto=veto, kind=heading.kind)
 
     def _paper_at(self, at: int, kind: SectionKind | None = None) -> Heading:

@@ -59,7 +59,7 @@ def extract_report(
         council=block.council,
         committee=block.committee,
         date=block.date,
-        agenda_item=paper.agenda_item or block.agenda_item,
+        agenda_item=None if paper.in_later_pack else paper.agenda_item or block.agenda_item,
         author=block.author,
         status=block.status,
         classification=block.classification,
