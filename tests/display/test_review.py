@@ -236,6 +236,21 @@ def test_a_coloured_table_outside_any_report_is_shown_with_its_section(browser: 
     assert ">(red)<" in pack._repr_html_()
 
 
+def test_a_text_keeps_its_headings_and_tables_and_a_vote_only_its_counts(browser: Any, tmp_path: Path) -> None:
+    text = (
+        b"# Minutes of the meeting of the Parks Committee held on 4 March 2031\n\n## 1. Pier\n\n"
+        b"| Work | Firm | Cost |\n|---|---|---|\n| Paint | | 90 |\n\n"
+        b"Cllr Ash moved, seconded by Cllr Elm, that the pier be let. The motion was carried unanimously.\n"
+    )
+    file = agendaparse.review(text, form="markdown").save(tmp_path / "text.html")
+    browser.get(file.as_uri() + "#minutes[0].items[0].motions[0].vote")
+    blocks = {one.text: one for one in browser.find_elements("css selector", "#pages p")}
+    assert blocks["90"].location == {"x": blocks["Cost"].location["x"], "y": blocks["Paint"].location["y"]}
+    assert blocks["1. Pier"].value_of_css_property("font-weight") == "700"
+    vote = fact(browser, "minutes[0].items[0].motions[0].vote").text
+    assert ("unanimous" in vote, "?" in vote) == (True, False)
+
+
 def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
     title = "<img src=x onerror=\"document.title='run'\"></script><b>Bins & Roads</b>"
     head = "Fernleigh Parish Council\n\nMeeting of the Council on 3 March 2031 at 7pm in the Village Hall\n\nAGENDA\n\n"

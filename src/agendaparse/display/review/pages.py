@@ -12,7 +12,7 @@ import pypdfium2
 from agendaparse.checks.coverage import RecordIndex
 from agendaparse.display.fields import Fields
 from agendaparse.display.tracing import has_boxes
-from agendaparse.document import Block, Box, DocumentLayout, Page, SourceLine
+from agendaparse.document import Block, Box, DocumentLayout, Item, Page, SourceLine, Table
 from agendaparse.document.source_lines import line_range, source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar.values import has_digits
@@ -42,7 +42,7 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
     Returns:
         For each page, its PDF page number, printed number, size in points and blocks. A format without pages gives one
             page without a number. A block is its box, its text and its state: "claimed" by a field, "unclaimed" or
-            "furniture". Without boxes, a page has no size, and a block also has its number and its lines.
+            "furniture". Without boxes, a page has no size, and a block also has its number, its lines and its look.
     """
     unclaimed = _unclaimed_blocks(layout, pack)
     return _pages_with_boxes(layout, unclaimed) if has_boxes(layout) else _pages_of_text(layout, unclaimed)
@@ -51,18 +51,33 @@ def page_blocks(layout: DocumentLayout, pack: AgendaPack) -> list[dict[str, Any]
 def _pages_of_text(layout: DocumentLayout, unclaimed: set[int]) -> list[dict[str, Any]]:
     pages = []
     for page in layout.pages:
-        texts = [(furniture.text, "furniture", furniture.source_lines) for furniture in page.furniture]
         first_line = min(source_lines_of(page.items), default=None)
-        feet = [(text, state, lines) for text, state, lines in texts if lines and first_line and lines[0] > first_line]
-        texts = [text for text in texts if text not in feet]
-        for block in blocks_in(page.items):
+        blocks: list[tuple[object, ...]] = []
+        feet: list[tuple[object, ...]] = []
+        for furniture in page.furniture:
+            lines = furniture.source_lines
+            side = feet if lines and first_line and lines[0] > first_line else blocks
+            side.append((None, furniture.text, "furniture", *_number_and_lines(lines, layout), {}))
+        for block, look in _with_looks(page.items, page.number):
             state = "unclaimed" if id(block) in unclaimed else "claimed"
-            texts.append((_with_label(block), state, source_lines_of([block])))
-        blocks = [(None, text, state, *_number_and_lines(lines, layout)) for text, state, lines in texts + feet if text]
+            blocks.append((None, _with_label(block), state, *_number_and_lines(source_lines_of([block]), layout), look))
+        blocks = [block for block in blocks + feet if block[1]]
         pages.append(_page(page.number, page.printed_number, 0, 0) | {"blocks": blocks})
     if layout.paged:
         return pages
     return [_page(None, None, 0, 0) | {"blocks": [block for page in pages for block in page["blocks"]]}]
+
+
+def _with_looks(items: Sequence[Item], page: int) -> Iterator[tuple[Block, dict[str, object]]]:
+    """Each block with its style and, if it is in a table, a key for that table and the CSS grid area of its cell."""
+    for index, item in enumerate(items):
+        if not isinstance(item, Table):
+            yield item, {"heading": item.kind == "heading", "bold": item.bold}
+            continue
+        for cell in (cell for row in item.rows for cell in row):
+            area = f"{cell.row + 1} / {cell.column + 1} / span {cell.rowspan} / span {cell.colspan}"
+            for block in cell.blocks:
+                yield block, {"bold": block.bold or cell.header, "table": f"{page}.{index}", "area": area}
 
 
 def _number_and_lines(lines: Sequence[SourceLine], layout: DocumentLayout) -> tuple[int | None, tuple[int, int] | None]:

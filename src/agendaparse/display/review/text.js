@@ -1,4 +1,4 @@
-// The left pane for a format without boxes: its blocks as paragraphs. `DATA.blocks` has their numbers for each record.
+// The left pane for a format without boxes: its blocks and tables. `DATA.blocks` has their numbers for each record.
 
 const TEXT_BLOCKS = new Map(); // the number of a block → { element, text, state, lines, file }
 
@@ -9,12 +9,21 @@ function showText(pageView) {
   if (name) pageView.append(make("h2", {}, name));
   let lastLine = null;
   for (const block of page.blocks) {
-    const [, text, state, number, lines] = block;
+    const [, text, state, number, lines, look] = block;
     const element = make("p", { className: state, block }, text);
+    for (const style of ["heading", "bold"]) element.classList.toggle(style, Boolean(look[style]));
     if (lines && lines[0] !== lastLine) element.dataset.line = lastLine = lines[0];
     if (number) TEXT_BLOCKS.set(number, { element, text, state, lines, file: page.file });
-    pageView.append(element);
+    (look.table ? cellFor(pageView, look) : pageView).append(element);
   }
+}
+
+// The cell for the next block of a table. Blocks come in order, so it is the last cell or a new one.
+function cellFor(pageView, { table, area }) {
+  if (pageView.lastChild?.table !== table) pageView.append(make("div", { className: "cells", table }));
+  const grid = pageView.lastChild;
+  if (grid.lastChild?.area !== area) grid.append(make("div", { area, style: `grid-area: ${area}` }));
+  return grid.lastChild;
 }
 
 // The numbers of the blocks that a record was read from. One that was added by hand may have only its lines or text.
