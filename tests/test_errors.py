@@ -150,3 +150,15 @@ def test_version_is_that_of_the_distribution() -> None:
     from importlib.metadata import version
 
     assert agendaparse.__version__ == version("agendaparse")
+
+
+def test_a_notebook_shows_the_call_and_the_remedy_without_the_frames_of_the_library():
+    def cell():
+        agendaparse.parse("mistyped.pdf")
+
+    with pytest.raises(agendaparse.SourceError) as caught:
+        cell()
+    call, message, remedy = caught.value._render_traceback_()
+    assert call.endswith('in cell: agendaparse.parse("mistyped.pdf")')
+    assert message == "SourceError: 'mistyped.pdf' does not exist."
+    assert remedy.startswith("What to do: ")

@@ -9,6 +9,7 @@ from __future__ import annotations
 import errno
 import os
 from dataclasses import dataclass
+from itertools import takewhile
 from sys import platform
 from typing import TYPE_CHECKING, ClassVar, Final
 
@@ -110,6 +111,17 @@ class AgendaParseError(Exception):
         super().__init__(message)
         self.remedy = remedy or _BY_NUMBER[self.exit_code].remedy
         self.add_note(f"What to do: {self.remedy}")
+
+    def _render_traceback_(self) -> list[str]:
+        """Give IPython the call and the message, without the library's own frames. `%debug` still has them."""
+        import traceback
+        from pathlib import Path  # like `traceback`, too slow for `import agendaparse`
+
+        package = str(Path(__file__).parent) + os.sep
+        frames = traceback.extract_tb(self.__traceback__)[1:]  # the first is IPython's
+        callers = list(takewhile(lambda frame: not frame.filename.startswith(package), frames))
+        calls = [f"Line {frame.lineno} in {frame.name}: {frame.line}" for frame in callers]
+        return [*calls, f"{type(self).__name__}: {self}", *self.__notes__]
 
 
 class AgendaParseWarning(UserWarning):

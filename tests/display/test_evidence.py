@@ -21,6 +21,7 @@ from fixtures.render.manifest import load
 from fixtures.render.stored import stored
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.models import example
 from tests.split import joining
 from tests.versions.saved_work import MINUTES, report
 
@@ -188,3 +189,10 @@ def test_a_pack_without_sections_identifies_its_file(is_list):
     assert agendaparse.show_evidence([other, own], pack.minutes[0].items[0], pack=pack)
     with pytest.raises(UsageError, match="no position"):
         agendaparse.show_evidence(other, pack.minutes[0].items[0], pack=pack)
+
+
+def test_a_pack_in_place_of_its_file_is_refused_with_the_right_call():
+    pack = example.pack()
+    with pytest.raises(agendaparse.UsageError, match="needs the file") as caught:
+        agendaparse.show_evidence(pack, pack.agenda[0])
+    assert "show_evidence('pack.pdf', record)" in caught.value.remedy

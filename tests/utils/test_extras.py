@@ -8,7 +8,7 @@ import pytest
 from packaging.requirements import Requirement
 
 import agendaparse
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install, install_command
 from tests.conftest import ROOT
 from tests.source_files import source_nodes
 
@@ -25,9 +25,10 @@ def requirements(extra):
 
 @pytest.mark.extended
 def test_each_command_in_a_message_installs_what_pyproject_lists():
-    calls = [node for _, node in source_nodes(ast.Call) if getattr(node.func, "id", "") == "install_command"]
+    functions = ("install_command", "how_to_install")
+    calls = [node for _, node in source_nodes(ast.Call) if getattr(node.func, "id", "") in functions]
     assert calls
-    for extra in {call.args[0].value for call in calls}:
+    for extra in {call.args[0].value for call in calls if isinstance(call.args[0], ast.Constant)}:
         assert sorted(shlex.split(install_command(extra))[2:]) == sorted(requirements(extra))
 
 
@@ -47,6 +48,10 @@ def test_pystemmer_is_required_only_where_it_has_wheels(python, machine, require
 def test_a_clone_that_is_not_installed_names_the_extra(monkeypatch):
     monkeypatch.setattr(metadata.Distribution, "discover", lambda **_: iter(()))
     assert install_command.__wrapped__("ocr") == 'pip install ".[ocr]"'
+
+
+def test_the_advice_names_the_extra_before_its_packages():
+    assert re.search(r'pip install "\.\[pandas\]".*"pandas>=', how_to_install("pandas"))
 
 
 def test_the_command_is_quoted_for_any_shell():

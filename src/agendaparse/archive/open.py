@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from agendaparse.errors import UsageError
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -23,7 +23,7 @@ def archive_needed(features: str = "Archives and exports") -> Iterator[None]:
     except ImportError as error:
         raise UsageError(
             f"{features} need a library that is not installed ({error.name}).",
-            remedy=f"Run: {install_command('archive')}",
+            remedy=how_to_install("archive"),
         ) from error
 
 

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
 from agendaparse.errors import UsageError
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 
 
 class Engine(Protocol):
@@ -64,7 +64,7 @@ class Dask:
         try:
             distributed: Any = import_module("distributed")
         except ImportError as error:
-            raise UsageError("Dask is not installed.", remedy=f"Run: {install_command('dask')}") from error
+            raise UsageError("Dask is not installed.", remedy=how_to_install("dask")) from error
         self._cluster: Any = None
         try:
             if cluster is None:
@@ -109,7 +109,7 @@ class Ray:
         try:
             ray: Any = import_module("ray")
         except ImportError as error:
-            raise UsageError("Ray is not installed.", remedy=f"Run: {install_command('ray')}") from error
+            raise UsageError("Ray is not installed.", remedy=how_to_install("ray")) from error
         self._ray = ray
         os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # no telemetry unless the user opts in
         local_options = {"num_cpus": workers, "include_dashboard": False}

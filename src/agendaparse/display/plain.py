@@ -15,7 +15,8 @@ _GAP = "  "
 
 def to_text(view: DisplayPart) -> str:
     """Render a view as text that is safe for a terminal."""
-    return escape_controls("\n".join(line.rstrip() for line in _part(view)).strip("\n"))
+    text = "\n".join(line.rstrip() for line in _part(view)).strip("\n")
+    return escape_controls(text).replace("\u00a0", " ")
 
 
 def _part(part: DisplayPart) -> Iterator[str]:

@@ -21,7 +21,7 @@ from agendaparse.models import AgendaPack, Model, RagTable
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
@@ -246,7 +246,7 @@ def _axes(ax: Axes | None, height: float, width: float = 8.0) -> Axes:
     try:
         from agendaparse.display.drawing import new_drawing
     except ImportError as error:
-        raise ImportError(f"Plots need matplotlib. Run: {install_command('plots')}") from error
+        raise ImportError(f"Plots need matplotlib. {how_to_install('plots')}") from error
     return new_drawing(width, height)
 
 

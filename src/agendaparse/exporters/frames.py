@@ -52,7 +52,7 @@ def table_frame(pack: AgendaPack, name: str, *, tidy: bool = False) -> pd.DataFr
         )
     reader = _tables_of(pack)[_TABLE_OF_FIELD.get(name, name)]
     if tidy:
-        return reader.to_pandas(tidy=True)
+        return reader.to_frame(tidy=True)
     table = reader.to_arrow()
     columns = [
         pa.array(map(flat, column.to_pylist()), pa.string()) if pa.types.is_nested(column.type) else column

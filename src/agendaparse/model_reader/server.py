@@ -22,7 +22,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader.repetition import is_repeating
 from agendaparse.model_reader.replies import INTERRUPTED, Failure, NotACompletionError, Reply, read_parts
 from agendaparse.model_reader.requests import Request
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 
 KEY_VARIABLE = "AGENDAPARSE_MODEL_KEY"
 TIMEOUT_VARIABLE = "AGENDAPARSE_MODEL_TIMEOUT"
@@ -73,7 +73,7 @@ class Server:
         try:
             import openai
         except ImportError as error:
-            raise UsageError("A model needs the `model` extra.", remedy=f"Run: {install_command('model')}") from error
+            raise UsageError("A model needs the `model` extra.", remedy=how_to_install("model")) from error
         address = urlsplit(url)
         self._model, self._host = model, address.netloc.rpartition("@")[2]
         self._key = os.environ.get(KEY_VARIABLE, "").strip()

@@ -11,7 +11,7 @@ from agendaparse.errors import UsageError
 from agendaparse.readers.source import Source
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 
 logger = logging.getLogger(__name__)
 
@@ -33,7 +33,7 @@ def camelot_reader(
     try:
         from camelot.io import read_pdf
     except ImportError as error:
-        raise UsageError("camelot is not installed.", remedy=f"Run: {install_command('camelot')}") from error
+        raise UsageError("camelot is not installed.", remedy=how_to_install("camelot")) from error
     from agendaparse.readers.pdf.lock import pdfium_lock  # camelot renders pages with PDFium
 
     content = source.content()

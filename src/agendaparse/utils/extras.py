@@ -22,9 +22,15 @@ def install_command(extra: str) -> str:
     return "pip install " + " ".join(f'"{requirement}"' for requirement in requirements or [f".[{extra}]"])
 
 
+def how_to_install(extra: str) -> str:
+    """Name an extra, with the command for a clone and the one for anywhere else."""
+    in_clone = f'pip install ".[{extra}]"'
+    return f"Install the extra `{extra}`: run `{in_clone}` in the clone, or anywhere: {install_command(extra)}"
+
+
 def import_pandas() -> ModuleType:
     """Import pandas for `to_frame`, or raise an `ImportError` that says how to install it."""
     try:
         return import_module("pandas")
     except ImportError as error:
-        raise ImportError(f"to_frame() needs pandas. Run: {install_command('pandas')}") from error
+        raise ImportError(f"to_frame() needs pandas. {how_to_install('pandas')}") from error

@@ -25,7 +25,7 @@ from agendaparse.grammar.numbers.amounts import Amount, decimal_places, has_own_
 from agendaparse.grammar.tables.money_columns import MoneyCell, is_identifier_header, read_money
 from agendaparse.models import Table
 from agendaparse.utils.atomic import atomic_write
-from agendaparse.utils.extras import install_command
+from agendaparse.utils.extras import how_to_install
 
 MAX_ROWS: Final = 1_048_576
 """Excel's limit for a sheet, including the header row."""
@@ -81,7 +81,7 @@ def write_excel(rowset: Rowset, target: Path, *, rows_per_sheet: int = MAX_ROWS)
     try:
         from openpyxl import Workbook
     except ImportError as error:
-        raise UsageError("Excel files need openpyxl.", remedy=f"Run: {install_command('excel')}") from error
+        raise UsageError("Excel files need openpyxl.", remedy=how_to_install("excel")) from error
     book, content = Workbook(write_only=True), BytesIO()
     try:
         _write_sheets(book, rowset, rows_per_sheet)

@@ -64,6 +64,7 @@ def show_evidence(
     """
     from PIL import Image
 
+    _reject_result_as_file(source)
     groups = list(group_by(cited_places(record), lambda place: (place.file, place.lines or place.page)).values())
     shown = groups[:MAX_PAGES]
     files = _files(source, [place for group in shown for place in group], pack, password)
@@ -78,6 +79,15 @@ def show_evidence(
         image.paste(strip, (0, top))
         top += strip.height
     return image
+
+
+def _reject_result_as_file(source: object) -> None:
+    if isinstance(source, AgendaPack):
+        names = [file.name or "pack.pdf" for file in source.source.files or [source.source]]
+        raise UsageError(
+            "show_evidence needs the file that was parsed, because a pack does not keep its pages.",
+            remedy=f"Give its path: show_evidence({names if len(names) > 1 else names[0]!r}, record).",
+        )
 
 
 def _files(
