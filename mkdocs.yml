@@ -16,6 +16,7 @@ nav:
       - rag-tables.md
   - First steps:
       - getting-started.md
+      - notebooks.md
       - platforms.md
       - upgrading.md
   - Parsing:

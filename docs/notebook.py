@@ -17,17 +17,20 @@ from fixtures.archive import make
 
 NOTEBOOK = Path(__file__).with_suffix(".ipynb")
 MONITORING = Path(__file__).parents[1] / "fixtures/monitoring"
+PACK = "fixtures/packs/brackenshire-scrutiny"
 
 
 def run(folder: Path, *papers: Path) -> NotebookNode:
-    """Run the notebook in a folder, on a copy of some folders of papers. A failing cell raises an error."""
+    """Run the notebook below a folder, on a copy of some folders of papers. A failing cell raises an error."""
+    shutil.copytree(NOTEBOOK.parents[1] / PACK, folder / PACK)
+    folder /= "docs"
     for source in papers:
         shutil.copytree(source, folder / "packs", dirs_exist_ok=True)
     notebook = nbformat.read(NOTEBOOK, as_version=4)
     NotebookClient(notebook, timeout=300, record_timing=False, resources={"metadata": {"path": str(folder)}}).execute()
     for cell in notebook.cells:
         if cell.cell_type == "code":
-            cell.outputs = [output for output in cell.outputs if output.output_type != "stream"]  # how long it took
+            cell.outputs = [output for output in cell.outputs if output.output_type == "execute_result"]  # no progress
             for output in cell.outputs:
                 best = next(form for form in ("text/html", "image/png", "text/plain") if form in output.data)
                 shown = output.data[best]

@@ -27,8 +27,8 @@ def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) ->
     now = maker["run"](tmp_path, all_samples() / "larkholme", maker["MONITORING"])
     shown = [[list(output.data) for cell in one.cells for output in cell.get("outputs", ())] for one in (stored, now)]
     assert shown[0] == shown[1], "Run: python -m docs.notebook"
-    assert shown[1].count(["text/html"]) == 10
-    assert shown[1].count(["image/png"]) == 4
+    assert shown[1].count(["text/html"]) == 17
+    assert shown[1].count(["image/png"]) == 5
 
 
 def test_the_notebook_runs_on_a_paper_without_a_meeting(maker, tmp_path: Path) -> None:
