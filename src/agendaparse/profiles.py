@@ -23,6 +23,7 @@ from agendaparse.grammar.numbers.examples import example_title
 from agendaparse.grammar.text import fold, normalise
 from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary
 from agendaparse.models.common import FrozenMap, with_new_fields
+from agendaparse.models.displayed import Displayed
 from agendaparse.readers.source import decode
 from agendaparse.utils.arguments import checks_types
 
@@ -236,7 +237,7 @@ class Entry(NamedTuple):
         return f'{self.key}: "{self.text}"'
 
 
-class Profile(_TomlTable):
+class Profile(Displayed, _TomlTable):
     """The names and wording of one council. Every field is optional, and words are added to the built-in ones."""
 
     council: Name | None = Field(default=None, description="The council, for papers whose heading names none.")

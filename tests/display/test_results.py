@@ -26,7 +26,7 @@ from tests.models import example
 
 WITHOUT_A_VIEW = {
     *("Quantity", "StatusCounts", "FrozenMap", "ArchivedFile"),  # short values, whose `repr` is complete
-    *("Store", "Catalogue", "ArchiveTable", "Query", "Profile"),  # storage and settings
+    *("Store", "Catalogue", "ArchiveTable", "Query"),  # storage and the analysed search
     "ReviewPage",  # it shows itself
 }
 
@@ -85,7 +85,7 @@ def results(archive):
     assert all(isinstance(result, Displayed) for result in returned)
     found = {}
     reachable(returned, found)
-    return list(found.values())
+    return [*found.values(), agendaparse.Profile(council="Elmbury", attendance={"present": ["Aboard"]})]
 
 
 def test_the_walk_reaches_every_exported_class_and_every_return_type(results):
@@ -129,6 +129,12 @@ def test_a_frame_spreads_people_and_votes_and_ends_with_the_page():
     assert len((pack.rag_tables + pack.rag_tables).to_frame()) == 2 * len(pack.rag_tables[0].rows)
     assert list(pack.chunks().to_frame()) == ["text", *pack.chunks()[0].metadata]
     assert "title" in pickle.loads(pickle.dumps(pack.agenda[:0])).to_frame()
+
+
+def test_the_text_of_a_report_keeps_its_bullets():
+    content = agendaparse.Report(content=[{"paragraphs": [{"text": "We need:", "bullets": ["oars"]}]}]).content
+    assert "We need: • oars" in str(content)
+    assert content.to_frame().paragraphs[0] == "We need: • oars"
 
 
 def test_a_list_of_different_types_is_refused():

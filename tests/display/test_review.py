@@ -246,6 +246,7 @@ def test_a_text_keeps_its_headings_and_tables_and_a_vote_only_its_counts(browser
     browser.get(file.as_uri() + "#minutes[0].items[0].motions[0].vote")
     blocks = {one.text: one for one in browser.find_elements("css selector", "#pages p")}
     assert blocks["90"].location == {"x": blocks["Cost"].location["x"], "y": blocks["Paint"].location["y"]}
+    assert list(blocks.values())[-1].location["y"] > blocks["90"].location["y"]
     assert blocks["1. Pier"].value_of_css_property("font-weight") == "700"
     vote = fact(browser, "minutes[0].items[0].motions[0].vote").text
     assert ("unanimous" in vote, "?" in vote) == (True, False)

@@ -32,9 +32,10 @@ from agendaparse.models.rag import RagStatus
 from agendaparse.utils.plurals import plural
 
 PREVIEW_ROWS = 10  # of a table
-PREVIEW_COLUMNS = 6  # of its content; the meeting and the page follow
+PREVIEW_COLUMNS = 5  # besides `_ALWAYS_SHOWN`
 PREVIEW_CHARS = 160  # of a cell
-_CONTEXT = ("meeting_date", "committee", "page", "first_line")
+MAX_EVENT_CHARS = 1000
+_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "page", "first_line")
 
 
 @singledispatch
@@ -82,8 +83,9 @@ def _table(table: TableReader) -> DisplayPart:
     if not total:
         return DisplayPart(title, [all_columns])
     first = first_rows(table, PREVIEW_ROWS)
-    filled = [name for name in first.column_names if first[name].null_count < len(first)]
-    names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _CONTEXT]
+    content = (name for name in first.column_names if not name.endswith("needs_review"))
+    filled = [name for name in content if first[name].null_count < len(first)]
+    names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
     rows = [[shortened(one_line(row[name]), PREVIEW_CHARS) for name in names] for row in first.to_pylist()]
     shown = f"{len(rows)} of {total:,} {plural('row', total)} and {len(names)} of {len(table.columns)} columns"
     note = Line(f"Showing {shown}; to_frame() has them all.", "faint")
@@ -189,7 +191,7 @@ def _events_table(events: Sequence[TimelineEvent], council: str | None, matters:
         if event.kind == "item" and (number := matters.get(event.matter_id or "")):
             notes.append(f"matter {number}")
         remark = f"[{joined(notes)}] " if any(notes) else ""
-        lines = [Line(remark + shortened(event.text))]
+        lines = [Line(remark + shortened(event.text, MAX_EVENT_CHARS))]
         if event.citation != last_cited:
             lines.append(citation_line(event.citation))
         last_cited = event.citation

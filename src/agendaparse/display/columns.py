@@ -9,7 +9,7 @@ from functools import cache
 from types import NoneType, UnionType
 from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 
-from agendaparse.models import Model, Person, Vote, VoteSide
+from agendaparse.models import Model, Person, ReportParagraph, Vote, VoteSide
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import field_types
 
@@ -88,6 +88,10 @@ def one_line(value: object) -> str:
         return ""
     if isinstance(value, bool):
         return "yes" if value else "no"
+    if isinstance(value, dt.time):
+        return f"{value:%H:%M}"
+    if isinstance(value, ReportParagraph):
+        return " • ".join((value.text, *value.bullets))
     if isinstance(value, Mapping):
         return "; ".join(f"{key}: {text}" for key, entry in value.items() if (text := one_line(entry)))
     if isinstance(value, tuple | list):

@@ -34,7 +34,7 @@ div.agendaparse th, div.agendaparse .faint { opacity: .65; font-weight: normal; 
 div.agendaparse .flagged { border-left: 4px solid #f2a900; padding-left: .6em; }
 div.agendaparse .strong, div.agendaparse .group th { font-weight: bold; opacity: 1; }
 div.agendaparse p { margin: .3em 0; white-space: pre-wrap; }
-div.agendaparse .prose { min-width: 12em; overflow-wrap: anywhere; }
+div.agendaparse .prose { min-width: 14em; overflow-wrap: anywhere; }
 div.agendaparse summary { cursor: pointer; font-weight: bold; margin: .3em 0; }
 div.agendaparse details > *:not(summary) { margin-left: 1em; }
 div.agendaparse .status { padding: 0 .5em; margin-right: .3em; border-radius: .3em; white-space: nowrap; }
@@ -130,13 +130,7 @@ def _cell(value: Cell) -> HtmlElement:
 
 
 def _line(tag: str, line: Line) -> HtmlElement:
-    pieces: list[str | HtmlElement] = []
-    done = 0
-    for start, end in line.highlights:
-        if end > done:
-            pieces += [line.text[done:start], E.mark(line.text[max(start, done) : end])]
-            done = end
-    pieces.append(line.text[done:])
+    pieces = [E.mark(text) if is_highlighted else text for text, is_highlighted in line.pieces] or [line.text]
     if line.link and line.link.startswith(("http://", "https://")):
         pieces = [E.a({"href": line.link}, *pieces)]
     return E(tag, {"class": line.style} if line.style else {}, *pieces)

@@ -62,5 +62,5 @@ def _stacked(row: Sequence[str], names: Sequence[str], is_prose: Sequence[bool])
     for text, name, has_own_line in zip(row, names, is_prose, strict=True):
         if text:
             (prose if has_own_line else short).append(f"{name}: {text}" if name else text)
-    entry = "\n".join(filter(None, (" · ".join(short), *prose)))
-    yield "- " + entry.replace("\n", "\n  ")
+    for index, text in enumerate(filter(None, (" · ".join(short), *prose))):
+        yield ("  " if index else "- ") + text.replace("\n", "\n    ")

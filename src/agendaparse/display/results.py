@@ -25,6 +25,7 @@ from agendaparse.display.wording import cited, joined
 from agendaparse.models import Minutes, RagTable, Report, Table, WorkPlan
 from agendaparse.models.lists import RecordTuple
 from agendaparse.models.rag import RagStatus
+from agendaparse.profiles import Profile
 
 MAX_ENTRIES = 20  # of a list or a dictionary in one cell
 MAX_FIELD_CHARS = 5000  # of a text in the view of a single record
@@ -32,6 +33,11 @@ MAX_FIELD_CHARS = 5000  # of a text in the view of a single record
 
 def view_of(result: object) -> DisplayPart:
     """The view of a single result."""
+    if isinstance(result, Profile):
+        entries = result.model_dump(exclude_defaults=True)
+        return DisplayPart(
+            "Profile", [labelled((key, _cell(None, one, MAX_FIELD_CHARS)) for key, one in entries.items())]
+        )
     return part_of(result) or fields_view(result)
 
 
@@ -65,14 +71,15 @@ def fields_view(result: object) -> DisplayPart:
         elif field.name == "cells" and value:  # they repeat the other fields
             lists.append(DisplayPart("cells", [labelled(value.items())]).folded())
         else:
-            rows.append((field.name, _cell(field, value, MAX_FIELD_CHARS)))
+            rows.append((field.name, _cell(field.kind, value, MAX_FIELD_CHARS)))
     return DisplayPart(joined((type(result).__name__, _place(result))), [labelled(rows), *lists])
 
 
 def _fields_table(records: Sequence[object]) -> DisplayTable:
     fields = [field for field in _shown_fields(type(records[0])) if field.name not in ("cells", "raw")]
     rows = [
-        [*(_cell(field, field.value(record), MAX_TEXT_CHARS) for field in fields), _place(record)] for record in records
+        [*(_cell(field.kind, field.value(record), MAX_TEXT_CHARS) for field in fields), _place(record)]
+        for record in records
     ]
     return DisplayTable((*(field.name for field in fields), ""), rows)
 
@@ -81,13 +88,15 @@ def _shown_fields(kind: type) -> list[Column]:
     return [field for field in fields_of(kind) if not is_internal(field.name)]
 
 
-def _cell(field: Column, value: Any, max_chars: int) -> Cell:
-    if value and field.kind == RagStatus:
+def _cell(kind: object, value: Any, max_chars: int) -> Cell:
+    if value and kind == RagStatus:
         return status_cell(value)
     if isinstance(value, Mapping):
         value = [{key: entry} for key, entry in value.items() if not is_internal(key)]
-    if not isinstance(value, tuple | list) or all(isinstance(entry, int | float) for entry in value):
+    if not isinstance(value, tuple | list):
         return shortened(one_line(value), max_chars)
+    if value and isinstance(value[0], int | float):
+        return shortened(str(list(value)), max_chars)
     lines = [shortened(one_line(entry), max_chars) for entry in value[:MAX_ENTRIES]]
     if len(value) > MAX_ENTRIES:
         lines.append(f"… {len(value) - MAX_ENTRIES:,} more")

@@ -30,12 +30,12 @@ class ColouredCell(NamedTuple):
 
 
 class Line(NamedTuple):
-    """A line of text with a style, a link, or the start and end of each word to highlight."""
+    """A line with a style, a link, or `pieces`: the same text in parts, each with whether it is highlighted."""
 
     text: str
     style: Literal["", "strong", "faint", "flagged"] = ""
     link: str | None = None
-    highlights: Sequence[tuple[int, int]] = ()
+    pieces: Sequence[tuple[str, bool]] = ()
 
 
 Cell = str | StatusCell | ColouredCell | Line | list[str] | list[Line] | None
@@ -134,7 +134,7 @@ def not_shown(count: int, noun: str) -> Line | None:
     """The line that ends a result which was cut; None if nothing was left out."""
     if count <= 0:
         return None
-    return Line(f"… {count:,} more {plural(noun, count)} not shown; to_frame() has them all.", "faint")
+    return Line(f"… {count:,} more {plural(noun, count)} not shown. For all of a list, use its to_frame().", "faint")
 
 
 def shortened(text: str | None, limit: int = MAX_TEXT_CHARS) -> str:

@@ -100,6 +100,11 @@ function factsAt(page, x, y, widest) {
     .map(({ path }) => path);
 }
 
+function showFirstPlace() {
+  if (DATA.first) PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
+  if (DATA.lines) markLines(DATA.lines);
+}
+
 function showClickedBlock(block, paths) {
   const here = document.getElementById("here");
   here.hidden = !block && !paths.length;
@@ -195,7 +200,7 @@ for (const group of [...document.querySelectorAll(".group")].slice(0, 2)) {
   group.open = true;
   if (DATA.pack[group.dataset.path]?.length === 1) reveal([group.dataset.path, 0]);
 }
-if (DATA.first) PAGE_VIEWS.get(DATA.first)?.scrollIntoView();
-if (DATA.lines) markLines(DATA.lines);
+if (innerHeight) showFirstPlace();
+else addEventListener("resize", showFirstPlace, { once: true }); // a notebook's frame may have no size yet
 const linkedPath = parsePath(decodeURIComponent(location.hash));
 if (linkedPath.length && valueAt(linkedPath) !== undefined) goTo(linkedPath);

@@ -1,5 +1,6 @@
 // The left pane for a format without boxes: its blocks and tables. `DATA.blocks` has their numbers for each record.
 
+const MAX_SHORT_CHARS = 80; // a longer text keeps its column wide enough to read
 const TEXT_BLOCKS = new Map(); // the number of a block → { element, text, state, lines, file }
 
 function showText(pageView) {
@@ -12,6 +13,7 @@ function showText(pageView) {
     const [, text, state, number, lines, look] = block;
     const element = make("p", { className: state, block }, text);
     for (const style of ["heading", "bold"]) element.classList.toggle(style, Boolean(look[style]));
+    element.classList.toggle("prose", text.length > MAX_SHORT_CHARS);
     if (lines && lines[0] !== lastLine) element.dataset.line = lastLine = lines[0];
     if (number) TEXT_BLOCKS.set(number, { element, text, state, lines, file: page.file });
     (look.table ? cellFor(pageView, look) : pageView).append(element);
@@ -20,7 +22,7 @@ function showText(pageView) {
 
 // The cell for the next block of a table. Blocks come in order, so it is the last cell or a new one.
 function cellFor(pageView, { table, area }) {
-  if (pageView.lastChild?.table !== table) pageView.append(make("div", { className: "cells", table }));
+  if (pageView.lastChild?.table !== table) pageView.append(make("section", { className: "cells", table }));
   const grid = pageView.lastChild;
   if (grid.lastChild?.area !== area) grid.append(make("div", { area, style: `grid-area: ${area}` }));
   return grid.lastChild;

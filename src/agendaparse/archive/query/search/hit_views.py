@@ -10,7 +10,7 @@ from agendaparse.display.view import Cell, Content, DisplayPart, DisplayTable, L
 from agendaparse.display.wording import joined
 
 if TYPE_CHECKING:
-    from agendaparse.archive.query.search.hits import Hit, SearchResults
+    from agendaparse.archive.query.search.hits import Hit, ItemHits, SearchResults
 
 
 def results_view(found: SearchResults) -> DisplayPart:
@@ -29,6 +29,15 @@ def results_view(found: SearchResults) -> DisplayPart:
 def hits_view(hits: Sequence[Hit]) -> DisplayPart:
     """Hits in the order given, each with its index."""
     return DisplayPart("", [DisplayTable((), [(str(index), _lines(hit)) for index, hit in enumerate(hits)])])
+
+
+def items_view(items: Sequence[ItemHits]) -> DisplayPart:
+    """The best hit of each item, with the item's index and its number of matches."""
+    rows = [
+        (str(index), [*_lines(hits[0]), Line(f"Matches in this item: {len(hits) + more:,}", "faint")])
+        for index, (hits, more) in enumerate(items)
+    ]
+    return DisplayPart("", [DisplayTable((), rows)])
 
 
 def hit_view(hit: Hit) -> DisplayPart:
@@ -58,7 +67,7 @@ def _lines(hit: Hit, *, with_meeting: bool = True) -> list[Line]:
     return [
         Line(meeting, "strong"),
         Line(joined((hit.kind.replace("_", " "), number, hit.heading)), "faint"),
-        Line(hit.snippet, highlights=hit.highlights),
+        Line(hit.snippet, pieces=list(hit.snippet_parts())),
         Line(hit.difference or "", "flagged"),
         citation_line(hit.citation),
     ]

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.rows import grouped
-from agendaparse.archive.query.search.hit_views import hit_view, hits_view, results_view
+from agendaparse.archive.query.search.hit_views import hit_view, hits_view, items_view, results_view
 from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
@@ -121,6 +121,10 @@ class ItemHits(Result, _ItemHits):
     """
 
     __slots__ = ()
+
+    @classmethod
+    def _list_view(cls, records: Sequence[ItemHits]) -> DisplayPart:
+        return items_view(records)
 
 
 class SearchResults(RecordList[Hit]):
