@@ -195,4 +195,4 @@ def test_a_pack_in_place_of_its_file_is_refused_with_the_right_call():
     pack = example.pack()
     with pytest.raises(agendaparse.UsageError, match="needs the file") as caught:
         agendaparse.show_evidence(pack, pack.agenda[0])
-    assert "show_evidence('pack.pdf', record)" in caught.value.remedy
+    assert "show_evidence('front.pdf', record)" in caught.value.remedy

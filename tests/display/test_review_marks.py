@@ -77,7 +77,7 @@ def assert_marks_own_text(browser, at_least):
         shown = " ".join(text for _, text, *_ in blocks).lower()
         assert [word for word in re.findall(r"\w+", value.lower()) if word not in shown] == [], path
         if cited := [line for where in record["where"] for line in where["lines"] or ()]:
-            assert all(first <= max(cited) and min(cited) <= last for *_, (first, last) in blocks), path
+            assert all(first <= max(cited) and min(cited) <= last for *_, (first, last), _ in blocks), path
 
 
 @pytest.mark.parametrize("write", FORMATS)
