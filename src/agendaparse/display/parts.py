@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import singledispatch
 
 from agendaparse.checks.quality import warnings_in
+from agendaparse.display.columns import one_line
 from agendaparse.display.record_tables import (
     agenda_table,
     items_table,
@@ -252,8 +253,9 @@ def _report(report: Report) -> DisplayPart:
         implications = DisplayTable((), [(one.kind, one.text) for one in report.implications])
         body.append(DisplayPart("Implications", [implications]).folded())
     brief = [(label, shortened(text, MAX_SUMMARY_CHARS)) for label, text in opening if text][:1]
+    about = Line(joined(f"{label}: {one_line(value)}" for label, value in header if value), "faint")
     title = joined((titled("Report", report.title), cited(report.where)))
-    return DisplayPart(title, [*body, *_coloured(report.tables)], [labelled([*brief, *proposals, *header])])
+    return DisplayPart(title, [*body, *_coloured(report.tables)], [labelled([*brief, *proposals]), about])
 
 
 @part_of.register

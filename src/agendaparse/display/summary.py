@@ -25,6 +25,8 @@ from agendaparse.display.view import (
 )
 from agendaparse.models import AgendaPack, Source
 
+MIN_PROSE_CHARS = 160  # a column with longer lines gets most of the width
+MAX_SIDE_CHARS = 32  # of the columns beside it
 MAX_UNWRAPPED_CHARS = 12  # narrower columns (numbers, dates, pages) are not wrapped
 
 
@@ -67,9 +69,10 @@ def _describe_file(source: Source) -> str:
 def _table(grid: DisplayTable) -> Table:
     table = Table(box=None, header_style="dim", pad_edge=False, show_header=bool(grid.heading))
     columns = [list(map(_text, column)) for column in zip(*grid.rows, strict=True)]
-    for index, column in enumerate(columns):
-        widest = max(len(line) for text in column for line in text.plain.split("\n"))
-        table.add_column(grid.heading[index] if grid.heading else "", no_wrap=widest <= MAX_UNWRAPPED_CHARS)
+    widths = [max(len(line) for text in column for line in text.plain.split("\n")) for column in columns]
+    for name, width in zip(grid.heading or [""] * len(widths), widths, strict=True):
+        gives_way = max(widths) > max(width, MIN_PROSE_CHARS)
+        table.add_column(name, no_wrap=width <= MAX_UNWRAPPED_CHARS, max_width=MAX_SIDE_CHARS if gives_way else None)
     for row in zip(*columns, strict=True):
         table.add_row(*row)
     return table
