@@ -211,3 +211,19 @@ def test_the_last_row_of_a_page_may_run_on(rest, title, count):
     first = table(["Ref", "Action", "Status", "Progress"], *rows, page=1)
     found = read_one(stacked(first, table(rest, header=False, page=2))).rows
     assert (found[-1].title, len(found)) == (title, count)
+
+
+def test_the_name_on_a_card_may_run_on_to_the_next_page():
+    top = table(["Project", "Repaint the"], header=False, page=1)
+    rest = table(["", "lighthouse"], ["Status", "#G Green"], ["Owner", "Cy Cedar"], header=False, page=2)
+    whole = printed("\n*Project ; {title}\n*Status ; {rag}\n*Owner ; {lead}", RECORDS[:3])
+    assert read([*whole, stacked(top, rest)]) == [record[:2] for record in RECORDS]
+
+
+def test_a_tracker_under_repeated_banners_is_one_table():
+    header = ["**Action**", "**Progress update**", "**Status**"]
+    parts = [
+        table([f"Aim {aim}", "A safe coast", "<"], header, [title, "Bids are in.", status])
+        for aim, (title, *_), status in zip("1122", RECORDS, ["In progress", "Closed"] * 2, strict=True)
+    ]
+    assert [row.group for row in read_one(*parts).rows] == [f"Aim {aim} A safe coast" for aim in "1122"]

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from agendaparse.layout.tables.ruled import find_ruled_tables
-from tests.layout.tables.build import Canvas, texts_of
+from tests.layout.tables.build import ROWS, XS, YS, Canvas, texts_of
 
 XS = [60.0, 220.0, 320.0, 420.0]
 
@@ -98,3 +100,21 @@ def test_a_rule_above_a_footnote_is_not_a_table():
     canvas.horizontal_rule(760, 55, 200)
     canvas.write(55, 775, "1 Figures for the mobile library are counted once in a year.")
     assert find_ruled_tables(canvas.page, canvas.page.runs) == []
+
+
+def texts_between_rules(canvas):
+    for y in YS:
+        canvas.horizontal_rule(y, XS[0], XS[-1])
+    return [texts_of(found.table) for found in find_ruled_tables(canvas.page, canvas.page.runs)]
+
+
+def test_a_header_that_is_shaded_cell_by_cell_is_in_the_table_below_it():
+    canvas = Canvas().fill()
+    for left, right in pairwise(XS):
+        canvas.area(left, YS[0], right, YS[1], 0xBDD7EE)
+    assert texts_between_rules(canvas) == [ROWS]
+
+
+def test_the_rest_of_a_cut_row_starts_the_table():
+    rows = [["", "and let", ""], *ROWS[1:]]
+    assert texts_between_rules(Canvas().fill(rows)) == [rows]

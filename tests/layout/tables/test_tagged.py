@@ -278,3 +278,9 @@ def test_a_short_row_is_aligned_although_later_rows_share_a_cell():
     del tag.children[1].children[0], tag.children[3].children[0]
     tag.children[2].children[0].rowspan = 2
     assert [cell.column for cell in tagger.reader().table(tag).rows[1]] == [1, 2]
+
+
+def test_the_rest_of_a_cut_row_is_in_its_printed_column_although_empty_cells_are_tagged_first():
+    tagger = Tagger(Canvas().grid(ys=YS[:2]))
+    row = Tag("TR", [tagger.cell(), tagger.cell(), tagger.cell("goes on overleaf", 155, 115)])
+    assert texts_of(tagger.reader().table(Tag("Table", [row]))) == [["", "goes on overleaf", ""]]

@@ -11,18 +11,19 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.rag_tables.boxes import CARD, Unfolded, as_row
-from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS, may_state_ratings
+from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS
 from agendaparse.extractors.rag_tables.cards import STATUS
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.status import directions, read_cell
 from agendaparse.extractors.rag_tables.table_fields import BADGE, BANNER, Field, FormReader, is_graded, shows_grade
-from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader
+from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader, states_ratings
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import label_field
-from agendaparse.grammar.tables.card_labels import labels_rating, labels_status
-from agendaparse.grammar.tables.columns import ColumnRole, column_role
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_rating, labels_status
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.status import has_words, read_status
+from agendaparse.grammar.text import contains_any
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
 
@@ -85,13 +86,11 @@ def find_card_series(items: Sequence[Item]) -> Iterator[list[Card]]:
 def _fields(items: Sequence[Item]) -> list[Placed]:
     """The fields of a paper in printed order; empty if none can be a rating."""
     tables = {number: item for number, item in enumerate(items) if isinstance(item, Table)}
-    is_stated = may_state_ratings(items)
-    if not is_stated and not any(_may_be_rated(cell) for table in tables.values() for cell in table.cells):
-        return []
     forms = FormReader(tables.values())
-    by_item = {number: list(_table_fields(table, forms)) for number, table in tables.items()}
-    if not is_stated and not any(_is_rating(field) for fields in by_item.values() for field in fields):
+    by_item = {number: list(_table_fields(table, forms)) for number, table in tables.items() if _has_grade(table)}
+    if not any(_is_rating(field) for fields in by_item.values() for field in fields) and not states_ratings(items):
         return []
+    by_item |= {number: list(_table_fields(table, forms)) for number, table in tables.items() if number not in by_item}
     text = TextReader()
     for number, (item, following) in enumerate(pairwise([*items, None])):
         if isinstance(item, Block):
@@ -100,9 +99,17 @@ def _fields(items: Sequence[Item]) -> list[Placed]:
     return [Placed(number, field) for number in sorted(by_item) for field in by_item[number]]
 
 
-def _may_be_rated(cell: Cell) -> bool:
-    """Whether a cell has a grade, or ends in one. Most papers have none, and need no search for labels."""
-    return shows_grade(cell) or cell.text[-6:].lower().endswith(("amber", "amber)"))
+def _has_grade(table: Table) -> bool:
+    """Whether a table has a grade, and either a label for one or a grade in its banner."""
+    if any(
+        is_graded(cell) or cell.text.lower().rstrip(")]").endswith((" red", "amber"))
+        for row in table.rows[:1]
+        for cell in row
+    ):
+        return True
+    labels = " ".join([cell.text[:MAX_LABEL] for cell in table.cells]).lower()
+    may_have_label = contains_any(labels, (*RATING_WORDS, "risk level")) or bool(ADDED_HEADERS.added)
+    return may_have_label and any(map(shows_grade, table.cells))
 
 
 def _table_fields(table: Table, forms: FormReader) -> Iterator[Field]:

@@ -11,9 +11,9 @@ from agendaparse.extractors.rag_tables.card_series import Card, find_card_series
 from agendaparse.extractors.rag_tables.cards import with_cards
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.structure import box_structure
-from agendaparse.extractors.rag_tables.table_fields import is_graded
+from agendaparse.extractors.rag_tables.table_fields import BANNER, is_graded
 from agendaparse.extractors.rag_tables.tables import NEAREST_HEADINGS, FoundRagTable, find_tables, is_heading
-from agendaparse.extractors.rag_tables.text_fields import STATED
+from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED
 from agendaparse.extractors.rag_tables.totals import Totals
 from agendaparse.extractors.rag_tables.wide_sheets import with_sheets_joined
 from agendaparse.grammar.tables.card_labels import labels_rating
@@ -61,6 +61,9 @@ def _are_misread(cards: Sequence[Card], tables: Sequence[FoundRagTable], items: 
     cells = _identities(field.source for card in cards for field in card.fields)
     if len(rows) > len(cards) and any(cells.isdisjoint(_identities(row.own)) for row in rows):
         return False
+    names = {card.name.value.text for card in cards if card.name.label not in (BANNER, HEADING)}
+    if not names.issubset(cell.text for row in rows for cell in row.cells.values()):
+        return True
     values = _identities(cell for card in cards for cell in _main_cells(card, items))
     return not values <= _cells_in(rows)
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from functools import cached_property
 from itertools import takewhile
 from typing import NamedTuple
 
@@ -20,6 +21,7 @@ from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
 from agendaparse.grammar.values import has_digits
+from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.runtime.deadline import checkpoint
 
 BANNER = "<banner>"
@@ -67,12 +69,16 @@ class FormReader:
     """Reads the tables of one paper. A short text is a label if it is a usual one, or if it recurs."""
 
     def __init__(self, tables: Iterable[Table]) -> None:
-        """Count the texts of all the paper's tables."""
-        self._counts = Counter(cell.text for table in tables for cell in table.cells)
+        """Start with all the tables of the paper."""
+        self._tables = list(tables)
+
+    @cached_property
+    def _counts(self) -> Counter[str]:
+        return Counter(cell.text for table in self._tables for cell in table.cells)
 
     def fields(self, table: Table) -> Iterator[Field]:
         """The fields of a table. A list of rows under a header has none."""
-        rows = [row for row in table.rows if row]
+        rows = _whole_rows(table)
         start = 0
         while start < len(rows):
             checkpoint()
@@ -167,6 +173,19 @@ class FormReader:
         return (
             len(row) == 1 or not _are_aligned(row, below[0]) or self._is_label(below[0][0]) or any(_inside(below[0][0]))
         )
+
+
+def _whole_rows(table: Table) -> list[Row]:
+    """The rows of a form. One that starts a page without a label, in the fills of the row before, is its rest."""
+    rows: list[Row] = []
+    for row in filter(None, table.rows):
+        above = rows[-1] if rows else row
+        is_cut = row[0].page != above[0].page and not row[0].text[:1].isupper() and _are_aligned(above, row)
+        if is_cut and [cell.fill for cell in row] == [cell.fill for cell in above]:
+            rows[-1] = list(map(join_cells, above, row))
+        else:
+            rows.append(row)
+    return rows
 
 
 def _is_emphasised(cell: Cell) -> bool:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
-from agendaparse.document import Block, Cell
+from agendaparse.document import Block, Cell, Item
+from agendaparse.extractors.rag_tables.card_cues import may_state_ratings
 from agendaparse.extractors.rag_tables.cards import split_paragraph
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.table_fields import Field, part_of
-from agendaparse.grammar.tables.card_labels import labels_rating, labels_status
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.stated import heading_status, rated_title, stated_status
 from agendaparse.grammar.tables.status import rag_grade, read_status
@@ -23,6 +25,15 @@ _REFERS_BACK = frozenset(
     priority programme progress project rag rating result risk scheme so status still the therefore this we""".split()
 )
 """The words of a subject that stands for the heading above: "This project", "Its overall status"."""
+
+
+def states_ratings(items: Sequence[Item]) -> bool:
+    """Whether a heading, a line or a sentence calls something red or amber. Most papers need no reading for cards."""
+    blocks = (item for item in items if isinstance(item, Block) and may_state_ratings([item]))
+    return may_state_ratings(items) and any(
+        rag_grade(block.text) or rated_title(block.text) or rated_title(block.lead) or stated_status(block.text)
+        for block in blocks
+    )
 
 
 class TextReader:
@@ -53,13 +64,13 @@ class TextReader:
             self._label = block.text.rstrip(":")
         elif titled := _rated_heading(cell, following):
             yield from titled
-        elif ":" in block.text and (parts := list(split_paragraph(cell)))[0].label:
+        elif ":" in block.text[:MAX_LABEL] and (parts := list(split_paragraph(cell)))[0].label:
             yield from (Field(part.label or COMMENTARY, part.cell, cell) for part in parts)
         elif block.emphasised and not block.text.endswith("."):
             yield Field(label if column_role(label) in ("actual", "target") else HEADING, _unnumbered(cell), cell)
         else:
             yield from self._sentence(cell)
-            yield Field(label or COMMENTARY, part_of(cell, block.text), cell)
+            yield Field(label or COMMENTARY, _unnumbered(cell), cell)
 
     def _sentence(self, cell: Cell) -> Iterator[Field]:
         """The status that a paragraph states, after the name of what it rates unless that is the heading."""
@@ -90,6 +101,8 @@ def _opens_with_name(text: str, subject: str) -> bool:
 
 
 def _is_label(text: str) -> bool:
+    if len(text) > MAX_LABEL:
+        return False
     is_usual = (
         ":" not in text
         and not text[-1:].isdecimal()
@@ -100,8 +113,8 @@ def _is_label(text: str) -> bool:
 
 
 def _unnumbered(cell: Cell) -> Cell:
-    """A heading without its number, which is the report's own."""
-    return part_of(cell, cell.blocks[0].text)
+    """A heading or paragraph without its number, which is the report's own."""
+    return Cell(0, 0, [replace(cell.blocks[0], label=None)]) if cell.blocks[0].label else cell
 
 
 def _rated_heading(cell: Cell, following: Block | None) -> list[Field]:

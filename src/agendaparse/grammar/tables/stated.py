@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -22,6 +23,7 @@ _STATUS = rf"(?:{_COLOUR}|{_PROGRESS})"
 _RATED_THINGS = ("indicators", "measures", "actions", "risks", "pis", "projects", "milestones", "recommendations")
 _RATED = rf"(?:{'|'.join(_RATED_THINGS)}|kpis|schemes|savings)"
 
+_GRADE_WORD = re.compile(r"(?:red(?<!\wred)|amber|green)\b")
 _ANY_STATUS = regex.compile(rf"(?ix)\b(?:(?P<colour>{_COLOUR})|{_PROGRESS})\b")
 _STATUS_GROUP = regex.compile(rf"(?i)(?P<status>.{{3,30}}?)(?: rated)? {_RATED}\b.*")
 _RATES_TABLE = regex.compile(
@@ -99,9 +101,9 @@ def group_status(text: str) -> str:
 
 def heading_status(text: str) -> str:
     """The only status that the heading of a table gives its rows; empty if it has none. A colour outranks words."""
-    if len(text) > MAX_HEADING_CHARS or not _RATES_TABLE.search(text):
+    found = list(_ANY_STATUS.finditer(text)) if len(text) <= MAX_HEADING_CHARS else []
+    if not found or not _RATES_TABLE.search(text):
         return ""
-    found = list(_ANY_STATUS.finditer(text))
     found = [match for match in found if match["colour"]] or found
     return found[0].group() if len(found) == 1 and not _NOT_CURRENT.search(_ANY_STATUS.sub("", text)) else ""
 
@@ -123,11 +125,16 @@ def stated_status(text: str) -> RatedText | None:
 
     Counts ("Two are rated red"), the past and forecasts give None, and so do several colours, unless one is overall.
     """
-    if " " not in text or not contains_any(text.lower(), _GRADES):
+    if " " not in text or not _names_grade(text.lower()):
         return None
     found = [one for match in _IN_SENTENCE.finditer(text) if (one := _present_rating(match))]
     found = [one for one in found if "overall" in one.subject.lower()] or found
     return found[0] if len({one.status.lower() for one in found}) == 1 else None
+
+
+def _names_grade(text: str) -> bool:
+    """Whether a text in lower case has the word red, amber or green. Many have only "required" or "considered"."""
+    return contains_any(text, _GRADES) and _GRADE_WORD.search(text) is not None
 
 
 def _present_rating(match: regex.Match[str]) -> RatedText | None:

@@ -70,8 +70,8 @@ def _is_strip(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
 
 
 def _heads_rules(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
-    """Whether a grid is a shaded header of two levels, above rules of its width that divide the rows."""
-    if grid.rows != 2 or None in grid.fills:
+    """Whether a grid is only a shaded header, above rules of its width that divide the rows."""
+    if grid.rows > 2 or None in grid.fills or len(set(grid.fills)) > 1:
         return False
     below = (rule for rule in rules if rule.ruled and rule.at > grid.ys[-1])
     return any(abs(rule.start - grid.xs[0]) <= SNAP and abs(rule.end - grid.xs[-1]) <= SNAP for rule in below)
