@@ -227,3 +227,8 @@ def test_a_tracker_under_repeated_banners_is_one_table():
         for aim, (title, *_), status in zip("1122", RECORDS, ["In progress", "Closed"] * 2, strict=True)
     ]
     assert [row.group for row in read_one(*parts).rows] == [f"Aim {aim} A safe coast" for aim in "1122"]
+
+
+def test_a_section_of_one_row_is_rated_by_its_notes_like_the_others():
+    items = [*printed(PROSE["notes"], RECORDS[:3]), *printed("!=Seafront\n" + PROSE["notes"], RECORDS[3:])]
+    assert read(items) == [record[:2] for record in RECORDS]

@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import pairwise
 
 from agendaparse.layout.tables.ruled import find_ruled_tables
-from tests.layout.tables.build import ROWS, XS, YS, Canvas, texts_of
+from tests.layout.tables.build import ROWS, YS, Canvas, texts_of
 
 XS = [60.0, 220.0, 320.0, 420.0]
 
@@ -118,3 +118,10 @@ def test_a_header_that_is_shaded_cell_by_cell_is_in_the_table_below_it():
 def test_the_rest_of_a_cut_row_starts_the_table():
     rows = [["", "and let", ""], *ROWS[1:]]
     assert texts_between_rules(Canvas().fill(rows)) == [rows]
+
+
+def test_a_table_does_not_continue_across_another():
+    canvas = Canvas().fill().grid(ys=[220, 250, 280]).fill(ys=[220, 250, 280]).fill(ys=[310, 340, 370, 400])
+    for y in (310, 340, 370, 400):
+        canvas.horizontal_rule(y, XS[0], XS[-1])
+    assert texts_between_rules(canvas) == [ROWS, ROWS[:2], ROWS]

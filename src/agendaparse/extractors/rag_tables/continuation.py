@@ -12,6 +12,7 @@ from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.layout.tables.cut_rows import join_second_halves
 from agendaparse.layout.tables.edges import SNAP
@@ -24,7 +25,7 @@ class TableParts:
     """The parts of one table, with the cells of each later part moved to the first part's columns."""
 
     def __init__(self, first: Table, header: TableHeader, status: int, key: Key) -> None:
-        """Start with the part that has the header; `status` is the index of its status column."""
+        """Start with the headed part; `status` is its status column, or its width if notes state the status."""
         self._status = status
         self._key = key
         self.parts = [first]
@@ -85,6 +86,8 @@ class TableParts:
 
     def _continues_rows(self, table: Table, header: TableHeader, columns: Sequence[int]) -> bool:
         """Whether a part has statuses in the status column from its first row on, or is only overflowing text."""
+        if self._status >= self.parts[0].width and not any(header.columns) and has_stated_status(table):
+            return True
         cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
         readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
         row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
@@ -163,6 +166,11 @@ class TableParts:
     @cached_property
     def _edges(self) -> list[float]:
         return column_edges(self.parts[0])
+
+
+def has_stated_status(table: Table) -> bool:
+    """Whether a sentence in a table rates something."""
+    return any(stated_status(cell.text) for cell in table.cells)
 
 
 def _words_by_column(cells: Sequence[Cell]) -> list[tuple[int, str]]:

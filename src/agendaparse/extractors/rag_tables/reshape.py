@@ -125,11 +125,14 @@ def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> Unfolded | 
     return with_status(header, rows, [statuses[row.group] for row in rows])
 
 
-def status_from_sentences(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
-    """Read the status from a column whose notes state one in many rows: "The project is now rated amber"."""
+def status_from_sentences(header: TableHeader, rows: list[BodyRow], *, is_expected: bool) -> Unfolded | None:
+    """Read the status from a column whose notes state one in many rows: "The project is now rated amber".
+
+    One row is enough if it `is_expected`, because a table with the same headers is rated so.
+    """
     for column in reversed(range(1, len(header.columns))):
         stated = [stated_status(row.text(column)) for row in rows]
-        if sum(map(bool, stated)) >= max(2, STATED_SHARE * len(rows)):
+        if sum(map(bool, stated)) >= max(1 if is_expected else 2, STATED_SHARE * len(rows)):
             return with_status(header, rows, [one.status if one else "" for one in stated])
     return None
 

@@ -99,7 +99,9 @@ def structure_or_objection(table: Table, key: Key, above: Block | None = None) -
         return box_structure(*series, key) or Objection.NO_COLUMN
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
     found = _structure(header, rows, [column_role(name) for name in header.columns], key)
-    if found is Objection.NO_COLUMN and (stated := status_from_sentences(header, rows)) is not None:
+    if found is not Objection.NO_COLUMN:
+        return found
+    if stated := status_from_sentences(header, rows, is_expected=STATUS in key.status_headers):
         header, rows = stated
         return _structure(header, rows, [column_role(name) for name in header.columns], key)
     return found

@@ -259,6 +259,8 @@ def _inside(cell: Cell) -> list[Field]:
 
 def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
     """Take a label's value from the rest of its row. A score follows its factors: "Current | 3 | 4 | 12"."""
+    if len(rest) > 1 and not has_content(rest[0]) and not _is_emphasised(rest[1]) and not is_known_header(rest[1].text):
+        rest.pop(0)  # a column that only other rows use
     value = rest.pop(0)
     while labels_rating(label) and value.text.isdecimal() and rest and (rest[0].text.isdecimal() or is_graded(rest[0])):
         value = rest.pop(0)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.boxes import MAX_FORM_ROWS, Unfolded, join_boxes, unfold, with_title
-from agendaparse.extractors.rag_tables.continuation import TableParts
+from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status
 from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
@@ -230,6 +230,8 @@ def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> Tabl
         return TableParts(table, find_header(table), structure.fields["status"], key)
     headers = (cell for row in table.rows[:3] if len(row) > 1 and names_columns(row) for cell in row)
     status = next((cell.column for cell in headers if column_role(cell.text) == "status"), None)
+    if status is None and has_stated_status(table):
+        status = table.width
     return TableParts(table, find_header(table), status, key) if status is not None else None
 
 

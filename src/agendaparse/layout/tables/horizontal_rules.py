@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import Literal
 
-from agendaparse.document import Page, Run, Shape
+from agendaparse.document import Box, Page, Run, Shape
 from agendaparse.layout.tables.cells import FoundTable, fill_grid
 from agendaparse.layout.tables.columns import Interval, extent, find_gaps, overlapping, runs_by_line, undrawn_grid
 from agendaparse.layout.tables.edges import SNAP, Edge
@@ -19,6 +19,7 @@ from agendaparse.layout.tables.tolerances import (
     MIN_RULE_LENGTH,
     RULE_TO_LINE_EMS,
 )
+from agendaparse.utils.grouping import group_consecutive
 
 PAGE_FOOT = 0.8  # share of the page's height; a single rule below it may start a table that continues overleaf
 END_ROW_COLUMNS = 0.5  # share of the columns that the first and last row between the rules must fill
@@ -33,7 +34,7 @@ Content = Literal["blank", "row", "text"]
 
 
 def find_horizontally_ruled_tables(
-    page: Page, runs: Sequence[Run], rules: Sequence[Edge], strips: Sequence[RuledGrid]
+    page: Page, runs: Sequence[Run], rules: Sequence[Edge], strips: Sequence[RuledGrid], closed: Sequence[Box]
 ) -> list[FoundTable]:
     """The tables drawn with horizontal rules, and perhaps fills between them.
 
@@ -42,10 +43,11 @@ def find_horizontally_ruled_tables(
         runs: The text that is in no closed grid.
         rules: The horizontal edges that belong to no grid.
         strips: The grids that are only fills between horizontal rules.
+        closed: The boxes of the other tables, across which none continues.
     """
     found: list[FoundTable] = []
     fill_edges = [edge for grid in strips for edge in grid.vertical]
-    for group in _rules_by_extent([*rules, *(edge for grid in strips for edge in grid.horizontal)]):
+    for group in _rules_by_extent([*rules, *(edge for grid in strips for edge in grid.horizontal)], closed):
         left, right = group[0].start, group[0].end
         inside = [run for run in runs if run.rotation == 0 and left - SNAP <= run.box.mid_x <= right + SNAP]
         for bands in _rows_of_tables([rule.at for rule in group], runs_by_line(inside), page.height):
@@ -56,8 +58,8 @@ def find_horizontally_ruled_tables(
     return found
 
 
-def _rules_by_extent(edges: Sequence[Edge]) -> list[list[Edge]]:
-    """Group the long rules that have the same left and right ends, from top to bottom."""
+def _rules_by_extent(edges: Sequence[Edge], closed: Sequence[Box]) -> list[list[Edge]]:
+    """Group the long rules that have the same left and right ends and no table between them, from top to bottom."""
     groups: list[list[Edge]] = []
     for edge in sorted(edges):
         if edge.end - edge.start < MIN_RULE_LENGTH or not edge.ruled:
@@ -68,7 +70,11 @@ def _rules_by_extent(edges: Sequence[Edge]) -> list[list[Edge]]:
                 break
         else:
             groups.append([edge])
-    return groups
+
+    def are_adjacent(above: Sequence[Edge], rule: Edge) -> bool:
+        return not any(above[-1].at < box.mid_y < rule.at and rule.start < box.mid_x < rule.end for box in closed)
+
+    return [part for group in groups for part in group_consecutive(group, are_adjacent)]
 
 
 def _rows_of_tables(rules: Sequence[float], lines: Lines, page_height: float) -> Iterator[list[Band]]:

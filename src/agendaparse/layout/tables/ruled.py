@@ -42,7 +42,8 @@ def find_ruled_tables(
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
     ]
     if rules or strips:
-        found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips)
+        boxes = [one.table.box for one in found if one.table.box and len(one.table.rows) > 1]
+        found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips, boxes)
         found.sort(key=lambda one: (one.table.box.top, one.table.box.x0) if one.table.box else (0.0, 0.0))
     return found
 
