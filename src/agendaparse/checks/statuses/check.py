@@ -43,7 +43,7 @@ def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> N
 
 def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pack: AgendaPack, ctx: Context) -> None:
     claimed = claims(lines, rows)
-    reasons = _reasons(paper, claimed)
+    reasons = _reasons(lines, claimed)
     headings = headings_of_rows(lines, claimed)
     unclaimed = [line for line in _unclaimed(lines, claimed, reasons, rows) if line not in headings]
     lost = {
@@ -77,10 +77,10 @@ def _lines(paper: Paper) -> Iterator[PrintedLine]:
                 heading = item
 
 
-def _reasons(paper: Paper, claimed: Mapping[PrintedLine, RagRow]) -> dict[Table, Objection]:
+def _reasons(lines: Sequence[PrintedLine], claimed: Mapping[PrintedLine, RagRow]) -> dict[Table, Objection]:
     """Why each table of traffic lights that has no part in a row was rejected."""
     used = {line.table for line in claimed}
-    unused = (item for item in paper.items if isinstance(item, Table) and item not in used)
+    unused = dict.fromkeys(line.table for line in lines if line.marks and line.table and line.table not in used)
     tables = [table for table in unused if has_traffic_lights(table) and table.text]
     if not tables:
         return {}

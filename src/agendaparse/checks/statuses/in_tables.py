@@ -9,6 +9,7 @@ from agendaparse.checks.statuses.in_text import group_status, may_have_status, s
 from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine, StatusMark
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.cell_colours import mark_colour
+from agendaparse.extractors.common.printed_tables import has_content
 from agendaparse.extractors.rag_tables.cells import light_in, symbol_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
@@ -27,7 +28,7 @@ def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLi
     """Each row of a table down to any key, with its statuses. `group` is the status in the heading above it."""
     if IGNORED_COLUMNS.added and any(cell.text in IGNORED_COLUMNS for cell in table.cells):
         return
-    if group is None and not any(map(_may_show_status, table.cells)):  # most tables
+    if group is None and not any(light_in(cell) or _has_status_word(cell) for cell in table.cells):  # most tables
         yield from (PrintedLine(row, table=table) for row in table.rows)
         return
     headers: dict[int, str] = {}  # the status label above each column
@@ -53,10 +54,7 @@ def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLi
         yield PrintedLine(row, sorted(marks, key=lambda mark: mark.form.value), table, is_field)
 
 
-def _may_show_status(cell: Cell) -> bool:
-    """Whether a cell has a colour, or words that make its table worth a search for labels."""
-    if light_in(cell):
-        return True
+def _has_status_word(cell: Cell) -> bool:
     text = cell.text
     if len(text) < 2 or text[-1].isdecimal():  # a letter needs a label, and most figures end in a digit
         return text in STATUS_SYMBOLS or (" " in text and may_have_status(text))
@@ -69,7 +67,10 @@ def _may_show_status(cell: Cell) -> bool:
 def _is_label(cell: Cell) -> bool:
     """Whether a cell announces a status. "On target" is a status itself, unless it asks."""
     text = cell.text
-    if len(text) > MAX_LABEL_CHARS or not (_LABEL_WORD.search(text.lower()) or ADDED_HEADERS.added):
+    lower = text.lower()
+    if len(text) > MAX_LABEL_CHARS or not lower.islower():  # a comment or a figure
+        return False
+    if not (_LABEL_WORD.search(lower) or ADDED_HEADERS.added):
         return False
     return column_role(text) == "status" and not read_status(text)
 
@@ -96,23 +97,25 @@ def _marks_in_row(row: Sequence[Cell], labels: Sequence[Cell], headers: dict[int
     is_band = len({cell.fill for cell in row}) == 1
     marks: list[StatusMark] = []
     for cell in row:
-        if cell.column in label_columns:
+        if cell.column in label_columns or not has_content(cell):
             continue
         before = beside.get(cell.column)
         label = before.text if before else headers.get(cell.column, "")
-        if not (label or len(cell.text) == 1 or _may_show_status(cell)):
+        light = light_in(cell)
+        if not (label or cell.drawings or len(cell.text) < 2 or _has_status_word(cell)):
+            if light:
+                marks.append(StatusMark(light, Form.COLOUR, cell))
             continue
         is_shaded = cell.fill is not None and (is_band or (before is not None and before.fill == cell.fill))
-        mark = _mark_in_cell(cell, label.lower(), is_shaded=is_shaded)
+        mark = _mark_in_cell(cell, light, label.lower(), is_shaded=is_shaded)
         in_text = statuses_in_text(cell) if " " in cell.text and (not mark or mark.form is Form.COLOUR) else []
         marks += in_text or ([mark] if mark else [])
     return marks
 
 
-def _mark_in_cell(cell: Cell, label: str, *, is_shaded: bool) -> StatusMark | None:
+def _mark_in_cell(cell: Cell, light: str | None, label: str, *, is_shaded: bool) -> StatusMark | None:
     """The status that a whole cell shows. A label makes any status word or colour sure, but not a row's shading."""
     text = cell.text
-    light = light_in(cell)
     word = read_status(text, leading=bool(label)) if label or len(text) <= MAX_LABEL_CHARS else None
     if word and word.strength == "letter" and not (label or light):
         return StatusMark(str(word.status), Form.COLOUR, cell)  # it may be a band of council tax
