@@ -43,6 +43,12 @@ def test_labels_and_a_second_holder_on_consecutive_lines(line_break, bold):
     assert found.executive_summary == "The fees were last raised in 2031."
 
 
+@pytest.mark.parametrize("holder", ["Portfolio Holder Ann Ash", "**Portfolio Holder**\n\nCllr. Ann Ash"])
+def test_labels_below_a_long_paragraph(holder):
+    found = report(fields=f"{'The moorings are full. ' * 9}\n\n{holder}\n\nContact Ida Reed Ext. 4410")
+    assert [one.name for one in (*found.portfolio_holders, *found.contact_officers)] == ["Ann Ash", "Ida Reed"]
+
+
 def test_a_sentence_that_starts_like_a_field_stays_in_its_section():
     found = report(fields="Portfolio Holder Cllr Ash met the boat owners in May and has seen the figures.")
     assert found.executive_summary.endswith("has seen the figures.")
@@ -54,6 +60,7 @@ def test_a_sentence_that_starts_like_a_field_stays_in_its_section():
         "**MOORING FEES AND**  \n**HARBOUR DUES 2035**",
         "**MOORING FEES AND HARBOUR**  \n**DUES 2035**",
         "## MOORING FEES AND\n\n## HARBOUR DUES 2035",
+        "MOORING FEES\n\nAND HARBOUR DUES 2035",
         "MOORING FEES AND\n\nHARBOUR DUES 2035",
     ],
 )

@@ -15,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import fields_as_entries, read_list_label
 from agendaparse.grammar.dates import starts_with_date
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
+from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.names.entries import surname_first
 from agendaparse.grammar.names.parse import parse_people, starts_with_person
 from agendaparse.grammar.names.person import CHAIR_ROLES, parse_role
@@ -150,7 +151,7 @@ def _breaks_name(above: TextCell, segment: TextCell) -> bool:
     ends_in_initial = _LAST_INITIAL.search(above.text) is not None
     if (above.text.endswith((".", ":", ";", ")")) and not ends_in_initial) or starts_with_person(segment.text):
         return False
-    if segment.block.emphasised and not above.block.emphasised:
+    if (segment.block.emphasised and not above.block.emphasised) or is_agenda_heading(segment.text):
         return False
     texts = without_brackets(above.text), without_brackets(with_bracket_closed(segment.text))
     before, after = (_SEPARATOR.split(text.strip()) for text in texts)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from functools import cached_property
 from itertools import islice
 
@@ -22,7 +23,7 @@ from agendaparse.grammar.names.posts import has_job_word, is_name
 from agendaparse.grammar.reports.answers import read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import names_other_people
 from agendaparse.grammar.reports.contact_names import name_with_role
-from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.field_lines import has_typical_value, starts_field
 from agendaparse.grammar.reports.headings import may_head_recommendations
 from agendaparse.grammar.reports.label_words import END_FIELDS, Field
 from agendaparse.grammar.reports.labels import (
@@ -113,6 +114,8 @@ class LabelReader:
             return False
         if label.field == "status" and not is_status(label.value) and run_in_kind(block) == "recommendations":
             return False  # "Decision required: To buy salt."
+        if not (label.value or beside) and self.in_title_block and label.field == "portfolio_holder":
+            beside = self._blocks_after(index, lambda one: has_typical_value(replace(label, value=one.text)))
         if not (label.value or beside):
             is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
             return is_late_heading and self._read_value_below(index, block, label)

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
-from agendaparse.grammar.names.posts import starts_contact
+from agendaparse.grammar.names.posts import is_name, starts_contact
 from agendaparse.grammar.names.titles import CABINET_MEMBER
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
+from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
+from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, read_label
@@ -42,13 +44,20 @@ def has_typical_value(label: LabelText) -> bool:
     if label.field == "portfolio_holder":
         if _SENTENCE_END.search(value):  # "Portfolio Holder Cllr Ash has seen the plan."
             return False
-        return starts_with_person(value) or _MEMBER_POST.match(value) is not None
+        is_untitled_name = fold(label.label).startswith("portfolio holder") and is_name(value)
+        return starts_with_person(value) or is_untitled_name or _MEMBER_POST.match(value) is not None
     if label.field in ("contact", "author", "report_author"):
         singular = fold(label.label).removesuffix("(s)").removesuffix("s").rstrip()
         is_whole = singular.endswith((" officer", "author", "by"))  # unlike "Contact Centre Review"
-        return is_whole and _names_officer(value)
+        return _names_officer(value) if is_whole else _is_name_with_details(value)
     return False
 
 
 def _names_officer(text: str) -> bool:
     return text[:1].isupper() and (starts_contact(text) or is_job_title(text) or bool(find_details(text)))
+
+
+def _is_name_with_details(text: str) -> bool:
+    """Whether a text is "Ann Ash Ext. 4410"."""
+    before = (text[: detail.start] for detail in find_details(text)[:1])
+    return any(is_name(TRAILING_LABEL.sub("", words).strip(PUNCTUATION)) for words in before)

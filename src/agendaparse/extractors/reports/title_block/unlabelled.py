@@ -47,6 +47,7 @@ _TITLE_SCORES: dict[LineKind, float] = {
 }
 """How likely each kind of line is to be the title. Many short titles have the shape of a name."""
 _FINAL_YEAR = regex.compile(r"(?:^| )20\d\d(?:[-–/]\d{2,4})?$")
+_CONJUNCTIONS = ("& ", "and ", "AND ")
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
@@ -167,7 +168,7 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
         score += _NAMED_BONUS
     elif not is_heading(line) and (_may_be_field(line) or is_opening_heading(line.text) or line.text.endswith(".")):
         score -= _FIELD_PENALTY
-    if is_running_head(line):
+    if is_running_head(line) or line.text.startswith(_CONJUNCTIONS):
         score -= _FIELD_PENALTY
     if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
         score += _LISTED_BONUS
@@ -228,14 +229,15 @@ def _wraps_in_plain_text(above: Block, line: Block) -> bool:
 
 
 def _is_broken_heading(above: Block, line: Block) -> bool:
-    """Whether a title goes on in the same style, after a word such as "and" or a mere line break."""
+    """Whether a title goes on in the same style, at a word such as "and" or a mere line break."""
     if line.position.row != above.position.row + 1 or line.emphasis != above.emphasis:
         return False
     kind = line_kind(line.text)
     ends_with_year = kind in ("reference", "item") and _FINAL_YEAR.search(line.text)  # "PLAN 2031", "2031-32"
     if not (ends_with_year or kind in ("subject", "person", "year")) or is_opening_heading(line.text):
         return False
-    return ends_mid_phrase(above.text) or (line.after_line_break and is_heading(above))
+    is_linked = ends_mid_phrase(above.text) or line.text.startswith(_CONJUNCTIONS)
+    return is_linked or (line.after_line_break and is_heading(above))
 
 
 def _is_title_case(text: str) -> bool:
@@ -243,8 +245,10 @@ def _is_title_case(text: str) -> bool:
 
 
 def _continues_title(above: Block, line: Block) -> bool:
+    if _is_broken_heading(above, line) and not is_running_head(above):
+        return True
     if not above.lines:
-        return (_is_broken_heading(above, line) or _wraps_in_plain_text(above, line)) and not is_running_head(above)
+        return _wraps_in_plain_text(above, line) and not is_running_head(above)
     is_next = line.position.row == above.position.row + 1 and follows_below(above, line, _MAX_LINE_STEP)
     if not is_next or line.emphasis != above.emphasis:
         return False
