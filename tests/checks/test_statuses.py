@@ -97,6 +97,7 @@ def test_a_column_of_statuses_without_grades_is_reported(text):
     [
         "Status;Meaning\nRed;Late\nAmber;Slipping a little\nGreen;Going to plan",
         "Red: a month late\nAmber: a week late\nGreen: no delay",
+        "Red\nA month late\nAmber\nA week late\nGreen\nNo delay",
         "RAG;Number\n#R Red;1\n#A Amber;1\n#G Green;2",
         "Service;Red;Amber;Green\nParks;1;1;2",
         "Two are rated red.\nOne in five were rated amber.\nSix are rated green.",

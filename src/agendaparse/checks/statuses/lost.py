@@ -63,7 +63,7 @@ def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
     if form is Form.ICON:
         return _are_traffic_lights(marks)
     if form is Form.TERM and lines[0].table is None:
-        return "amber" in statuses  # Red and Green are also names
+        return "amber" in statuses and not is_key(lines)  # Red and Green are also names
     return form is not Form.WORD or len(marks) > len(statuses)  # a key has each word once
 
 
@@ -88,7 +88,7 @@ def _are_traffic_lights(marks: Collection[StatusMark]) -> bool:
 
 
 def is_key(lines: Sequence[PrintedLine]) -> bool:
-    """Whether neighbouring lines give each of several statuses once, before its definition or its count."""
+    """Whether some lines give each of several statuses once, before its definition or its count."""
     marks = [line.marks[0] for line in lines]
     if len(lines) == 1:
         statuses = [mark.status for mark in lines[0].marks if not mark.label]
