@@ -79,7 +79,8 @@ def test_headers_of_deadlines(header):
     ],
 )
 def test_an_owner_and_a_date_in_one_cell_are_separated(header, text, lead, due):
-    row = first_row({header: text})
+    rows = ["Let the berths", text, "Green"], ["Light the lamps", "Clerk May 2031", "Red"]
+    row = read_one(table(["Action", header, "Status"], *rows)).rows[0]
     assert (row.lead, row.due) == (lead, due)
 
 

@@ -11,11 +11,19 @@ from agendaparse.extractors.rag_tables.columns import PROSE_WORDS, is_value
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
+from agendaparse.grammar.tables.period_pieces import DAY, DAY_AND_MONTH, MONTH, PART_OF_YEAR, TWO_YEARS
 from agendaparse.grammar.values import has_digits
 
 _HEADER_BREAK = regex.compile(r"(?i:\((?:ytd|year to date|cumulative)\))|[|,&()]|(?<!\d)/| (?:and|vs?\.?) ")
 _CELL_BREAKS = (regex.compile(r"\|"), regex.compile(r"[|()]| (?:/|[-–]|vs?\.?) "), regex.compile(r"/|, "))
 """What separates the fields in a paragraph, clearest first."""
+_DEADLINE = regex.compile(  # a month needs a day or a year, because June may be the officer
+    rf"""\b(?:(?:by|from|due|end|of|the)\ ){{0,4}}
+    (?: (?:{DAY_AND_MONTH}|spring|summer|autumn|winter)[\ -](?:20)?\d\d | {DAY}\ {MONTH}
+      | \d\d?[/.]\d\d?[/.](?:20)?\d\d | {PART_OF_YEAR}(?:\ {TWO_YEARS})? | {TWO_YEARS}
+      | on-?going | immediate(?:ly)? | tbc )\b""",
+    regex.IX,
+)
 _FIELDS = frozenset({"title", "lead", "due", "target", "actual"})
 
 
@@ -67,7 +75,26 @@ def _fields(cell: Cell, names: Sequence[str]) -> list[list[Block]]:
             parts = [blocks[: extra + 1], *([block] for block in blocks[extra + 1 :])]
             if all(_suits(part[0].text, name) for part, name in zip(parts, names, strict=True)):
                 return parts
+    roles = [column_role(name) for name in names]
+    if roles in (["lead", "due"], ["due", "lead"]) and (texts := _lead_and_date(cell.text)):
+        whole = replace(cell.blocks[0], lines=[line for block in cell.blocks for line in block.lines])
+        return [[whole.excerpt(text)] for text in (texts if roles[0] == "lead" else reversed(texts))]
     return []
+
+
+def _lead_and_date(text: str) -> tuple[str, str] | None:
+    """The lead and the deadline where no break parts them, in either order: "Head of Parks by March 2031"."""
+    date = _DEADLINE.search(text)
+    if date is None:
+        return None
+    if date.start() == 0:
+        lead, due = text[date.end() :], date.group()
+    else:
+        lead, due = text[: date.start()], text[date.start() :]
+    if lead.endswith("("):
+        due = due.removesuffix(")")
+    lead = lead.strip(" ,;:/(–-")
+    return (lead, due) if lead[:1].isupper() and not has_digits(lead) else None
 
 
 def _suits(text: str, name: str) -> bool:

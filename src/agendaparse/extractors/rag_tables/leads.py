@@ -15,8 +15,6 @@ from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.titles import CLLR, COMMON_HONORIFIC
-from agendaparse.grammar.tables.columns import column_role
-from agendaparse.grammar.tables.period_pieces import DAY, DAY_AND_MONTH, MONTH, PART_OF_YEAR, TWO_YEARS
 from agendaparse.grammar.text_widths import GRID_FONT, length_of
 from agendaparse.utils.grouping import group_by
 
@@ -25,14 +23,6 @@ ASSUMED_FONT = "Arial"
 MAX_NAME_LINES = 4
 WIDTH_STEP_PT = 4.0  # to which the widths of cells are rounded
 
-_AND = regex.compile(r"(?i) and |[&/,]")
-_DEADLINE = regex.compile(  # a month needs a day or a year, because June may be the officer
-    rf"""\b(?:(?:by|from|due|end|of|the)\ ){{0,4}}
-    (?: (?:{DAY_AND_MONTH}|spring|summer|autumn|winter)[\ -](?:20)?\d\d | {DAY}\ {MONTH}
-      | \d\d?[/.]\d\d?[/.](?:20)?\d\d | {PART_OF_YEAR}(?:\ {TWO_YEARS})? | {TWO_YEARS}
-      | on-?going | immediate(?:ly)? | tbc )\b""",
-    regex.IX,
-)
 _ONE_WORD = regex.compile(rf"(?:(?:{COMMON_HONORIFIC}|{CLLR})\.? )?(?!\p{{Lu}}{{2}})\S+")
 
 
@@ -126,24 +116,3 @@ def _may_separate(above: str, below: str) -> bool:
     """Whether one text can end a name and the next can start one, with no punctuation between them yet."""
     is_complete = (above[-1:].isalnum() or above.endswith(")")) and not ends_mid_phrase(above)
     return is_complete and below[:1].isupper() and above.count("(") <= above.count(")")
-
-
-def names_lead_and_date(header: str) -> bool:
-    """Whether a header announces both in one column: "Responsible officer and target date"."""
-    return {"lead", "due"} <= {column_role(part) for part in _AND.split(header)}
-
-
-def split_lead_and_date(text: str) -> tuple[str | None, str | None]:
-    """The lead and the deadline in a cell that has both, in either order: "Head of Parks, by March 2031"."""
-    date = _DEADLINE.search(text)
-    if date is None:
-        return text, None
-    if date.start() == 0:
-        lead, due = text[date.end() :], date.group()
-        if _DEADLINE.search(lead) or lead.lstrip()[:1].islower():  # the deadline goes on
-            return None, text
-    else:
-        lead, due = text[: date.start()], text[date.start() :]
-    if lead.endswith("("):
-        lead, due = lead[:-1], due.removesuffix(")")
-    return lead.strip(" ,;:/–-") or None, due

@@ -15,7 +15,7 @@ from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.evidence import category_column
 from agendaparse.extractors.rag_tables.fields import PeriodColumns
-from agendaparse.extractors.rag_tables.leads import LeadSeparator, names_lead_and_date, split_lead_and_date
+from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
 from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.structure import RagStructure
@@ -124,7 +124,6 @@ def _row_values(structure: RagStructure) -> list[Values]:
     worded = {role: column for role in _WORDED_FIELDS if (column := structure.column(role))}
     themed = {role for role, column in worded.items() if start_with_themes(column.cells)}
     leads = LeadSeparator([column.cells for role, column in worded.items() if role in _NAME_FIELDS])
-    shared = next((c.index for c in structure.columns if names_lead_and_date(c.header)), None)
     for row in structure.rows:
         values: Values = {role: row.text(column) or None for role, column in structure.fields.items()}
         for role, column in worded.items():
@@ -133,8 +132,6 @@ def _row_values(structure: RagStructure) -> list[Values]:
                 text = separated_text(cell, has_themes=role in themed)
                 values[role] = leads.separate(text, cell) if role in _NAME_FIELDS else text
         values["due"] = _due(row, structure)
-        if shared is not None and row.text(shared):
-            values |= _lead_and_due(row.text(shared), values)
         values["title"] = _full_title(values["title"], row, structure)
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
@@ -143,12 +140,6 @@ def _row_values(structure: RagStructure) -> list[Values]:
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
-
-
-def _lead_and_due(text: str, values: Values) -> Values:
-    """The values in a cell that has both. A revised date in another column stands."""
-    lead, due = split_lead_and_date(text)
-    return {"lead": lead, "due": due if values["due"] in (None, text) else values["due"]}
 
 
 def _due(row: BodyRow, structure: RagStructure) -> str | None:
