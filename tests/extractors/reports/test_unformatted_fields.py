@@ -24,7 +24,15 @@ def test_a_field(line):
 
 
 @pytest.mark.parametrize(
-    "line", ["Contact Centre Review", "Director - Place", "Tel: 01632 960100", "Portfolio of Investments", "Status"]
+    "line",
+    [
+        "Contact Centre Review",
+        "Director - Place",
+        "Name: Ida Reed",
+        "Tel: 01632 960100",
+        "Portfolio of Investments",
+        "Status",
+    ],
 )
 def test_no_field(line):
     assert not starts_field(line)

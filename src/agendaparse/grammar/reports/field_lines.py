@@ -23,7 +23,7 @@ _PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may con
 def starts_field(line: str) -> bool:
     """Whether a line is a known label with its value: "Status: Open", "Report of the Clerk", "Key Decision No"."""
     label = (read_key_decision_line(line) or read_label(line)) if line[:1].isupper() else None
-    if label is None or not label.value or label.field in _PARTS_OF_FIELDS:
+    if label is None or not label.value or label.field in _PARTS_OF_FIELDS or fold(label.label) == "name":
         return False
     has_colon = line.removeprefix(label.label).lstrip().startswith(":")  # "Director - Place" is a post
     if fold(label.label) == "by" and not has_colon:  # "DECISION TO BE MADE" may be above it

@@ -52,8 +52,9 @@ def _top_of_notice(marks: Marks, heading: int, floor: int) -> int:
     is_named = False
     for at in range(heading - 1, max(floor, heading - PAGE_LINES) - 1, -1):
         found = marks.lines.features(at)
-        has_date = isinstance(marks.items[at], Block) and bool(find_dates(marks.items[at].full_text))
-        is_paragraph = Feature.NUMBER in found and not starts_with_person(marks.items[at].text)  # and no member
+        item = marks.items[at]
+        has_date = isinstance(item, Block) and bool(find_dates(item.full_text))
+        is_paragraph = Feature.NUMBER in found and not starts_with_person(item.text)  # members may be numbered
         if marks.of[at] & _OF_OTHER_PAPER or is_paragraph:
             break
         if is_dated and is_named and _is_above_notice(marks, at, top):
