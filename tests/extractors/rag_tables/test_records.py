@@ -2,6 +2,8 @@
 
 import pytest
 
+from agendaparse.document import Box
+from agendaparse.layout.tables.normal_columns import with_normal_columns
 from tests.extractors.rag_tables.builders import read_one, read_tables, stacked, table
 from tests.extractors.rag_tables.printed_records import RECORDS, items_of, lines_of, printed
 
@@ -232,3 +234,28 @@ def test_a_tracker_under_repeated_banners_is_one_table():
 def test_a_section_of_one_row_is_rated_by_its_notes_like_the_others():
     items = [*printed(PROSE["notes"], RECORDS[:3]), *printed("!=Seafront\n" + PROSE["notes"], RECORDS[3:])]
     assert read(items) == [record[:2] for record in RECORDS]
+
+
+def test_one_card_may_word_its_label_differently():
+    items = printed(FORM + STRIP, RECORDS[:3]) + printed(FORM + STRIP.replace("status", "RAG"), RECORDS[3:])
+    assert read(items) == [record[:2] for record in RECORDS]
+
+
+def test_a_table_inside_a_cell_does_not_end_a_tracker():
+    first = table(["Action", "Update", "Status"], ["Dredge the basin", "See below.", "Closed"], page=1)
+    first.rows[1][1].box = Box(100, 100, 400, 400)
+    inset = table(["Year", "Tonnes"], ["2031", "400"], page=1)
+    inset.box = Box(120, 200, 380, 300)
+    rest = table(["Relight the pier", "Bids are in.", "In progress"], header=False, page=2)
+    assert [row.status_raw for row in read_one(first, inset, rest).rows] == ["Closed", "In progress"]
+
+
+def test_a_header_without_rows_adds_none():
+    header = ["Action", "Lead", "RAG"]
+    found = read_one(table(header, ["Dredge the basin", "Ann Ash", "Red"]), table(header))
+    assert [row.title for row in found.rows] == ["Dredge the basin"]
+
+
+def test_a_blank_status_in_the_first_row_of_a_card_is_no_spacer():
+    (top,) = printed("*Project ; *{title} ; *Status ; {fill}", RECORDS[:1])
+    assert with_normal_columns(top).width == 4

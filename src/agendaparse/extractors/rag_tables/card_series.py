@@ -79,8 +79,8 @@ def find_card_series(items: Sequence[Item]) -> Iterator[list[Card]]:
         checkpoint()
         if cards := _cards(fields, label):
             yield cards
-            used = {id(field) for card in cards for field in card.fields}
-            fields = [one for one in fields if id(one.field) not in used]
+            used = {id(field.value) for card in cards for field in card.fields}
+            fields = [one for one in fields if id(one.field.value) not in used]
 
 
 def _fields(items: Sequence[Item]) -> list[Placed]:
@@ -138,7 +138,7 @@ def _cards(fields: Sequence[Placed], label: str) -> list[Card]:
             starts = [bisect_left(fields, start, key=lambda one: one.position) for start in _starts(names)]
             spans = pairwise([*starts, len(fields)])
             cards = [_card(name, fields[start:end], label) for name, (start, end) in zip(names, spans, strict=True)]
-            return _alike(_without_strays(cards))
+            return _alike(_without_strays(_with_one_label(cards)))
     return []
 
 
@@ -206,6 +206,21 @@ def _card(name: Placed, span: Sequence[Placed], label: str) -> Card:
     return Card(
         name.field, ratings[0].field if ratings else None, [one.field for one in own], [one.item for one in own]
     )
+
+
+def _with_one_label(cards: Sequence[Card]) -> list[Card]:
+    """The cards with the first one's label for their rating, which another may word differently."""
+    usual = {label for card in cards if card.rating for label in card.labels}
+    label = next((card.rating.label for card in cards if card.rating), STATUS)
+    relabelled = []
+    for card in cards:
+        found = (
+            [card.rating] if card.rating else [one for one in card.fields if one.label not in usual and _is_rating(one)]
+        )
+        rating = found[0]._replace(label=label) if len(found) == 1 else None
+        fields = [rating if rating and one is found[0] else one for one in card.fields]
+        relabelled.append(card._replace(rating=rating, fields=fields))
+    return relabelled
 
 
 def _without_strays(cards: Sequence[Card]) -> list[Card]:

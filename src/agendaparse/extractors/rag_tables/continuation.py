@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 
-from agendaparse.document import Block, Cell, Table
+from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
+from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.text import fold, folded_words
@@ -52,8 +53,10 @@ class TableParts:
             table: The next table.
             group: A heading printed between the two. Only a part without a header continues after one.
         """
-        if group is None and len(table.rows) == 1 and table.text in self._captions:
-            return True  # the caption again, tagged as a table of its own
+        if group is None and table.rows and " ".join(cell.text for cell in table.rows[0]) in self._captions:
+            if len(table.rows) == 1:
+                return True  # the caption again, tagged as a table of its own
+            table = slice_rows(table, 1, len(table.rows))
         header = find_header(table)
         if _names(header) and _names(header) == _names(self._header):
             if group is None:
@@ -78,7 +81,7 @@ class TableParts:
             block = Block(text=group, bold=True)
             self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
             self._height += 1
-        if not groups and table.pages[0] == self.parts[-1].pages[-1]:
+        if not groups and len(table.rows) > skipped and table.pages[0] == self.parts[-1].pages[-1]:
             self._breaks.add(self._height)
         self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
         self._height += len(table.rows) - skipped
@@ -166,6 +169,30 @@ class TableParts:
     @cached_property
     def _edges(self) -> list[float]:
         return column_edges(self.parts[0])
+
+
+def with_insets_last(items: Sequence[Item]) -> Iterator[Item]:
+    """The items, with those printed inside a table's cell after its later parts. OCR finds such tables in pictures."""
+    insets: list[Item] = []
+    outer: Table | None = None
+    for item in items:
+        if outer is not None and _is_inside(item, outer):
+            insets.append(item)
+            continue
+        outer = item if isinstance(item, Table) else None
+        if outer is None:
+            yield from insets
+            insets = []
+        yield item
+    yield from insets
+
+
+def _is_inside(item: Item, table: Table) -> bool:
+    if not table.ruled or item.pages[0] != table.pages[-1]:
+        return False
+    inner = item.box if isinstance(item, Table) else item.first_line_box
+    boxes = (cell.box for cell in table.cells if cell.box and cell.page == item.pages[0])
+    return inner is not None and any(box.contains(inner.mid_x, inner.mid_y) for box in boxes)
 
 
 def has_stated_status(table: Table) -> bool:

@@ -148,7 +148,8 @@ def _figures(columns: Sequence[RagColumn]) -> list[RagColumn]:
 def _is_unnamed(column: RagColumn, role: ColumnRole | None) -> bool:
     """Whether the header of a column of figures, which has this role, leaves open what they are."""
     is_open = role in (None, "commentary", "title", "group", "ref")
-    return is_open and not (column.is_earlier or column.declared_role or _NOT_A_RESULT.search(column.header))
+    is_earlier = column.is_earlier or UNCONTROLLED.search(column.header)
+    return is_open and not (is_earlier or column.declared_role or _NOT_A_RESULT.search(column.header))
 
 
 def unnamed_figures(columns: Sequence[RagColumn], like: RagColumn) -> list[RagColumn]:

@@ -25,11 +25,11 @@ def split_at_new_headers(table: Table) -> list[Table]:
     for number, row in enumerate(table.rows):
         if number < start + MIN_ROWS or not _is_rag_header(row):
             continue
-        header = header or find_header(_slice(table, start, len(table.rows)))
+        header = header or find_header(slice_rows(table, start, len(table.rows)))
         if number > start + header.rows and not _is_repeat(row, header) and not _heads_details(table, number):
-            sections.append(_slice(table, start, number))
+            sections.append(slice_rows(table, start, number))
             start, header = number, None
-    return [*sections, _slice(table, start, len(table.rows))] if sections else [table]
+    return [*sections, slice_rows(table, start, len(table.rows))] if sections else [table]
 
 
 def split_at_key(table: Table) -> list[Table]:
@@ -37,7 +37,7 @@ def split_at_key(table: Table) -> list[Table]:
     end = len(table.rows)
     for number in range(max(MIN_ROWS, end - MAX_KEY_ROWS), end):
         if KEY_HEADING.match(next((cell.text for cell in table.rows[number] if cell.text), "")):
-            return [_slice(table, 0, number), _slice(table, number, end)]
+            return [slice_rows(table, 0, number), slice_rows(table, number, end)]
     return [table]
 
 
@@ -62,7 +62,8 @@ def _is_repeat(row: Sequence[Cell], header: TableHeader) -> bool:
     return repeats_header(cells, header) and any(column_role(header.columns[n]) == "status" for n in statuses)
 
 
-def _slice(table: Table, start: int, end: int) -> Table:
+def slice_rows(table: Table, start: int, end: int) -> Table:
+    """Some consecutive rows of a table, as a table."""
     cells = [
         replace(cell, row=cell.row - start, rowspan=min(cell.rowspan, end - cell.row))
         for row in table.rows[start:end]

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.boxes import MAX_FORM_ROWS, Unfolded, join_boxes, unfold, with_title
-from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status
+from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
@@ -220,7 +220,7 @@ def _as_box(table: Table, structure: RagStructure | None, above: Block | None) -
 
 
 def _with_tables_split(items: Sequence[Item]) -> Iterator[Item]:
-    for item in items:
+    for item in with_insets_last(items):
         yield from split_at_new_headers(split_at_key(item)[0]) if isinstance(item, Table) else (item,)
 
 

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import parse_people, parse_standalone_name
 from agendaparse.grammar.names.person import is_job_title
 from agendaparse.grammar.names.posts import ADDRESS_END, has_job_word, is_name, split_name_and_post

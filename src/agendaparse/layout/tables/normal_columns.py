@@ -10,13 +10,14 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Cell, Table
+from agendaparse.grammar.tables.colours import is_signal
 
 MIN_HEADERS = 3  # cells with text in a header row that shows which columns are only spacers
 
 
 def with_normal_columns(table: Table) -> Table:
     """The table with the columns of its header, or else of its fullest row; unchanged if the other rows do not fit."""
-    header = [cell for cell in table.rows[0] if cell.blocks] if table.rows else []
+    header = _without_spacers(table.rows[0]) if table.rows else []
     if len(header) == table.width:
         return table
     rows = _covering_cells(table)
@@ -25,6 +26,12 @@ def with_normal_columns(table: Table) -> Table:
         if 1 < len(model) < table.width and (cells := _fit_rows(rows, model)) is not None:
             return replace(table, cells=cells)
     return table
+
+
+def _without_spacers(row: Sequence[Cell]) -> list[Cell]:
+    """The cells of a first row that have text, or a traffic light's colour of their own, as a form's status may."""
+    shading = {cell.fill for cell in row if cell.blocks}
+    return [cell for cell in row if cell.blocks or (cell.fill not in shading and is_signal(cell.fill))]
 
 
 def _covering_cells(table: Table) -> list[list[Cell]]:
