@@ -14,6 +14,7 @@ from agendaparse.grammar.tables.columns import FIGURE, names_rag
 from agendaparse.grammar.tables.status import read_direction, read_status
 from agendaparse.grammar.tables.status_keys import defined_status
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import has_digits
 
 _ASSESSMENT = regex.compile(
     r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
@@ -209,7 +210,9 @@ def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColum
         pairs = [(cell.text, colours[cell.row]) for cell in column.cells if cell.text and cell.row in colours]
         names = {name for name, _ in pairs}
         recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)
-        is_followed = column.is_text and recur and len(names) == len({*pairs}) >= status.variety
+        is_followed = (
+            column.is_text and not column.mostly(has_digits) and recur and len(names) == len({*pairs}) >= status.variety
+        )
         if is_followed and not any(is_verdict(name) or fold(name) in status.key.labels for name in names):
             return column
     return None

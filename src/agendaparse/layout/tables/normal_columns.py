@@ -10,7 +10,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from agendaparse.document import Cell, Table
-from agendaparse.grammar.tables.colours import is_signal
 
 MIN_HEADERS = 3  # cells with text in a header row that shows which columns are only spacers
 
@@ -29,9 +28,9 @@ def with_normal_columns(table: Table) -> Table:
 
 
 def _without_spacers(row: Sequence[Cell]) -> list[Cell]:
-    """The cells of a first row that have text, or a traffic light's colour of their own, as a form's status may."""
+    """The cells of a first row that have text, and a last one with a fill of its own, as a form's status has."""
     shading = {cell.fill for cell in row if cell.blocks}
-    return [cell for cell in row if cell.blocks or (cell.fill not in shading and is_signal(cell.fill))]
+    return [cell for cell in row if cell.blocks or (cell is row[-1] and cell.fill not in (None, *shading))]
 
 
 def _covering_cells(table: Table) -> list[list[Cell]]:
