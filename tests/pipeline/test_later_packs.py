@@ -87,8 +87,9 @@ def test_the_warning_gives_the_line_of_a_text():
         (*FIRST, front(JUNE, committee="Audit Committee")),
         (*FIRST, front(JUNE, "Kelmouth"), report(JUNE)),
         (front(JULY), report(JULY), *FIRST),
+        (*FIRST, [*front(JULY)[:3], "R. Yew, Clerk", "Business", "1. To accept apologies", "2. To fix the dues"]),
     ],
-    ids=["two agendas", "another committee", "another council", "an earlier meeting"],
+    ids=["two agendas", "another committee", "another council", "an earlier meeting", "a signed notice"],
 )
 def test_other_second_packs(papers):
     pack = parse(markdown(*papers))

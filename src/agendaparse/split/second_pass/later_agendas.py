@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 from agendaparse.document import Block
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_standing_title, may_head_agenda
 from agendaparse.grammar.names.parse import starts_with_person
@@ -17,6 +18,7 @@ from agendaparse.split.second_pass.marks import Marks, Titles
 
 MAX_HEADING_CHARS = 30
 
+_USUAL_BUSINESS = regex.compile(r"\bapologies\b|\bminutes of\b", regex.I)
 _OF_OTHER_PAPER = frozenset({Mark.DECISION, Mark.RECOMMENDATION, Mark.CLOSE})
 _NAMES_MEETING = frozenset({Feature.ISSUER, Feature.SUMMONS, Feature.AGENDA, Feature.APPENDIX})
 
@@ -42,7 +44,7 @@ def _heads_business(marks: Marks, at: int) -> bool:
     if len(text) > MAX_HEADING_CHARS or not may_head_agenda(without_prefix(text)):
         return False
     below = blocks_in(marks.items[at : at + NUMBER_LINES])
-    return any(is_standing_title(without_prefix(block.text)) for block in below)
+    return any(is_standing_title(without_prefix(block.text)) or _USUAL_BUSINESS.search(block.text) for block in below)
 
 
 def _top_of_notice(marks: Marks, heading: int, floor: int) -> int:
@@ -54,7 +56,7 @@ def _top_of_notice(marks: Marks, heading: int, floor: int) -> int:
         found = marks.lines.features(at)
         item = marks.items[at]
         has_date = isinstance(item, Block) and bool(find_dates(item.full_text))
-        is_paragraph = Feature.NUMBER in found and not starts_with_person(item.text)  # members may be numbered
+        is_paragraph = marks.lines.number(at) and not starts_with_person(item.text)  # members may be numbered
         if marks.of[at] & _OF_OTHER_PAPER or is_paragraph:
             break
         if is_dated and is_named and _is_above_notice(marks, at, top):
