@@ -59,7 +59,8 @@ def _top_of_notice(marks: Marks, heading: int, floor: int) -> int:
         is_paragraph = marks.lines.number(at) and not starts_with_person(item.text)  # members may be numbered
         if marks.of[at] & _OF_OTHER_PAPER or is_paragraph:
             break
-        if is_dated and is_named and _is_above_notice(marks, at, top):
+        is_summons = has_date and at + 1 == top and Feature.ISSUER in marks.lines.features(at - 1)
+        if is_dated and is_named and not is_summons and _is_above_notice(marks, at, top):
             break
         if has_date or found & _NAMES_MEETING or Feature.BODY in found or marks.lines.starts_page(at):
             top = at
