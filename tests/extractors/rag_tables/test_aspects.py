@@ -5,7 +5,10 @@ import json
 import pytest
 
 import agendaparse
+from agendaparse.corrections import Change, correct
 from tests.extractors.rag_tables.builders import read_one, table
+
+PROJECTS = "Project | Cost | Overall RAG\nMend the pier | Red | Amber\nDredge | Green | Green"
 
 
 @pytest.mark.parametrize(
@@ -28,7 +31,22 @@ def test_ratings_are_other_aspects_and_not_periods_or_repeats(headers, first, se
 
 
 def test_ratings_reach_frames_tables_and_markdown():
-    pack = agendaparse.parse_text("Project | Cost | Overall RAG\nMend the pier | Red | Amber\nDredge | Green | Green")
+    pack = agendaparse.parse_text(PROJECTS)
     assert pack.rag_frame().ratings[0] == {"Cost": "red", "Overall RAG": "amber"}
     assert json.loads(pack.to_frame("rag_rows").ratings[0])[0] == {"column": "Cost", "text": "red"}
     assert "| amber | Cost: red; Overall RAG: amber |" in pack.rag_tables[0].to_markdown()
+
+
+def test_ratings_can_be_corrected():
+    pack = agendaparse.parse_text(PROJECTS)
+    row = pack.rag_tables[0].rows[0]
+    ratings = {"Cost": "green", "Overall RAG": "amber"}
+    change = Change(
+        action="correct",
+        path="rag_tables[0].rows[0].ratings",
+        read=dict(row.ratings),
+        value=ratings,
+        record={"title": row.title},
+        where=row.where,
+    )
+    assert correct(pack, [change]).rag_tables[0].rows[0].ratings == ratings

@@ -32,6 +32,7 @@ _NAME = regex.compile(  # unlike "Description" or "Further actions"
               (?:project|programme|scheme|risk|action|indicator|measure|kpi|workstream|recommendation|saving)
             | (?!.*(?:officer|owner|manager|job)).*\b(?:name|title)"""
 )
+_RED_OR_AMBER = regex.compile(r"(?i)\b(?:red|amber)\b")
 ALIKE_SHARE = 0.65  # of the usual labels are on a card that has no grade
 NAMED_SHARE = 0.6  # of the ratings must have a name of one kind
 
@@ -101,11 +102,8 @@ def _fields(items: Sequence[Item]) -> list[Placed]:
 
 def _has_grade(table: Table) -> bool:
     """Whether a table has a grade, and either a label for one or a grade in its banner."""
-    if any(
-        is_graded(cell) or cell.text.lower().rstrip(")]").endswith((" red", "amber"))
-        for row in table.rows[:1]
-        for cell in row
-    ):
+    banner = table.rows[0] if table.rows else []
+    if any(is_graded(cell) or _RED_OR_AMBER.search(cell.text) for cell in banner):
         return True
     labels = " ".join([cell.text[:MAX_LABEL] for cell in table.cells]).lower()
     may_have_label = contains_any(labels, (*RATING_WORDS, "risk level")) or bool(ADDED_HEADERS.added)
