@@ -190,9 +190,16 @@ def test_a_plan_may_be_titled_only_by_its_committee_and_year():
     assert entries(title, rows("Date ; Venue", "15 July ; Town Hall", "3 February ; Library"), kind="other") == []
 
 
-@pytest.mark.parametrize("text", ["TBC", "No items", "Meeting cancelled"])
+@pytest.mark.parametrize("text", ["TBC", "No items", "Meeting cancelled", "Nothing planned yet", "(None at present)"])
 def test_a_placeholder_is_not_an_item(text):
-    assert entries(heading(TITLE), rows("Date ; Items", "15 July ; Damp", f"3 February ; {text}"))[1][1] == ()
+    layouts = [
+        [rows("Date ; Items", "15 July ; No Mow May", f"3 February ; {text}")],
+        [rows("15 July ; 3 February", f"No Mow May ; {text}")],
+        [heading("15 July"), paragraph("No Mow May"), heading("3 February"), paragraph(text)],
+        [paragraph("15 July: No Mow May"), paragraph(f"3 February: {text.strip('()')}")],
+    ]
+    for layout in layouts:
+        assert entries(heading(TITLE), *layout) == [("2031-07-15", ("No Mow May",)), ("2032-02-03", ())]
 
 
 def test_items_without_a_meeting_are_in_the_register_only():

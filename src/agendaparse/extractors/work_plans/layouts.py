@@ -8,7 +8,7 @@ from itertools import zip_longest
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import cells_by_column, visible_text
-from agendaparse.extractors.work_plans.rows import PlanRow, cell_parts, item_titles, split_list
+from agendaparse.extractors.work_plans.rows import PlanRow, cell_parts, is_placeholder, item_titles, split_list
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import is_tick
 from agendaparse.grammar.tables.plan_columns import is_administrative, is_plan_title, names_arrangement, plan_role
@@ -174,11 +174,13 @@ def dated_lines(items: Sequence[Item]) -> list[PlanRow]:
     matches = [(block, match) for block in blocks if (match := _dated_line(block)) is not None]
     if len(matches) < MIN_DATED_LINES or 2 * len(matches) <= len(blocks):
         return []
-    return [
-        PlanRow({"title": title}, group=match["date"])
-        for block, match in matches
-        for title in split_list(Cell(0, 0, [block.excerpt(match["title"])]))
-    ]
+    return [row for block, match in matches for row in _line_rows(block, match["date"], match["title"])]
+
+
+def _line_rows(block: Block, date: str, titles: str) -> list[PlanRow]:
+    if is_placeholder(titles):
+        return [PlanRow({"date": Cell(0, 0, [block.excerpt(date)])})]
+    return [PlanRow({"title": title}, group=date) for title in split_list(Cell(0, 0, [block.excerpt(titles)]))]
 
 
 def _dated_line(block: Block) -> regex.Match[str] | None:

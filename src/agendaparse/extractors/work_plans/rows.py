@@ -31,8 +31,9 @@ _SEVERAL = regex.compile(
 _DITTO = frozenset({'"', "“", "”", "〃", "ditto", "as above"})
 _ITEM_SEPARATOR = regex.compile(r"; | [•●▪\uf0b7] ")
 _PLACEHOLDER = regex.compile(
-    r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|none|n/a|[-–—]+|(?:meeting )?cancelled|no meeting"
-    r"|no (?:items?|business|reports?)(?: (?:currently |yet )?(?:scheduled|planned|identified))?",
+    r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|n/a|[-–—]+|(?:meeting )?cancelled|no meeting"
+    r"|(?:no (?:items?|business|reports?)|none|nothing)"
+    r"(?: (?:currently |yet )?(?:scheduled|planned|identified))?(?: (?:as )?yet| at present)?",
     regex.IGNORECASE,
 )
 
@@ -135,13 +136,16 @@ class _RegisterReader:
             self.group = row.date
         others = (cells[column] for column in self.header.more_titles if column in cells)
         rows = [row, *(replace(row, cells={**row.cells, "title": cell}) for cell in others)]
-        planned = [
-            one for one in rows if one.text("title") and not _PLACEHOLDER.fullmatch(one.text("title").strip(".()"))
-        ]
+        planned = [one for one in rows if one.text("title") and not is_placeholder(one.text("title"))]
         dated = (copy for one in planned for copy in _for_each_date(one, self.header))
         self.rows += [item for one in dated for item in _split_items(one, listed=len(rows) > 1)]
         if not planned and row.text("title") and row.text("date"):
             self.rows.append(PlanRow({"date": row.cells["date"]}))
+
+
+def is_placeholder(text: str) -> bool:
+    """Whether a text only says that a meeting has no items: "TBC", "Nothing planned yet"."""
+    return _PLACEHOLDER.fullmatch(text.strip(".()")) is not None
 
 
 def _is_remainder(row: PlanRow, above: PlanRow) -> bool:
@@ -236,6 +240,8 @@ def split_list(part: Cell) -> list[Cell]:
 
 def item_titles(parts: Sequence[Cell]) -> Sequence[Cell]:
     """The titles among the paragraphs listed for a meeting; the rest are descriptions, sub-points or labels."""
+    if len(parts) == 1 and is_placeholder(parts[0].text):
+        return []
     parts = [part for part in parts if not part.text.endswith(":")] or parts
     listed = [part for part in parts if part.blocks[0].kind == "list_item"]
     bold = [part for part in parts if part.bold]
