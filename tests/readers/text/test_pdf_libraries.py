@@ -5,7 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.lone_labels import with_labels_joined
-from agendaparse.readers.text.page_edges import with_furniture_apart
+from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
 from agendaparse.readers.text.side_labels import with_side_labels
 from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
 
@@ -334,3 +334,27 @@ def test_minute_numbers_that_resemble_applications(code):
     names = enumerate(["Minutes", "Lamps", "Kiosks"], 1)
     text = "".join(f"{code}{number} {name}\nRESOLVED: That they be approved.\n" for number, name in names)
     assert titles(minutes_of(PRESENT + text).items) == f"{code}1 Minutes; {code}2 Lamps; {code}3 Kiosks"
+
+
+@pytest.mark.parametrize("numbers", [(1, 2, 3, 9, 10), (1, 2, 8, 9, 3)])
+def test_items_after_a_gap_or_out_of_order_are_no_amounts(numbers):
+    text = "".join(f"{number}\nLamps\n" for number in numbers)
+    assert with_labels_joined(text) == text.replace("\nLamps", " Lamps")
+
+
+@pytest.mark.parametrize("first", ["Apologies", "Lamps\nRESOLVED that they be lit."])
+def test_few_items_after_a_numbered_list_are_no_amounts(first):
+    text = f"1. A resident spoke.\n2. A trader spoke.\n45\n{first}\n46\nKiosks\n"
+    assert with_labels_joined(text).endswith(f"45 {first}\n46 Kiosks\n")
+
+
+@pytest.mark.parametrize(
+    "pages",
+    [
+        ["1\nLamps\n2\nKiosks", "Minutes\n3\nBerths", "Minutes\n4\nGrants"],
+        ["Minutes\n5\nLamps", *["Minutes\nThey are lit."] * 3, "Minutes\n9\nKiosks"],
+        ["B\n71\nLamps", "B\n72\nKiosks"],
+    ],
+)
+def test_numbers_near_the_top_that_are_in_no_running_head(pages):
+    assert [page.body for page in page_parts("\f".join(pages))] == pages

@@ -7,7 +7,9 @@ from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.debates.decisions import opening_cue
 from agendaparse.grammar.line_breaks import is_cross_reference, needs_next_word
+from agendaparse.grammar.meetings.agenda_words import is_standing_title
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.utils.grouping import group_consecutive
@@ -15,7 +17,7 @@ from agendaparse.utils.grouping import group_consecutive
 NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,3}){0,3}|\p{L}|[ivx]{1,5})[.)]?|[•▪●◦o]")
 FIELD_LABEL = regex.compile(r"\p{Lu}[^:.]{1,40}:")
 MIN_LONE_LABELS = 2  # in a text that lost its layout
-MAX_STEP = 3  # between two numbers of a series, some of which may be missing
+MAX_STEP = 10  # between two numbers of a series: the items between may be exempt or deferred
 MAX_CHANCE_SERIES = 3  # amounts that count up by chance
 
 _TAKES_NUMBER = regex.compile(r"\b(?:item|number of|the public)\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)
@@ -81,10 +83,18 @@ def _interrupting_rows(numbers: Mapping[int, int], lines: Sequence[str]) -> Iter
         above, below = row_above.get(min(series)), row_below.get(max(series))
         if above is None or above not in counted:
             continue
-        starts_minutes = any(map(starts_present_list, lines[above : min(series)]))
+        if any(map(starts_present_list, lines[above : min(series)])):  # minutes after an agenda
+            continue
         is_inside_item = below is not None and numbers[below] == numbers[above] + 1
-        if not starts_minutes and (is_inside_item or len(series) <= MAX_CHANCE_SERIES):
+        if is_inside_item or (len(series) <= MAX_CHANCE_SERIES and not _heads_business(series, lines)):
             yield from series
+
+
+def _heads_business(rows: Sequence[int], lines: Sequence[str]) -> bool:
+    """Whether the numbers in some rows have a title such as "Apologies" under them, or a decision between them."""
+    if any(is_standing_title(title) for row in rows for title in lines[row + 1 : row + 2]):
+        return True
+    return any(map(opening_cue, lines[min(rows) : max(rows)]))
 
 
 def _rows_of_counts(lines: Sequence[str]) -> set[int]:

@@ -16,6 +16,7 @@ from typing import NamedTuple
 from agendaparse.grammar.numbers.pages import bare_page_number, page_stamp
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.values import parse_int
+from agendaparse.readers.text.lone_labels import NUMBER
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS
 from agendaparse.utils.grouping import group_pairs
 
@@ -73,9 +74,14 @@ def _take_heads(pages: Sequence[list[str]]) -> list[list[str]]:
         for row, head in _numbers_under_head(lines)
     )
     heads: list[list[str]] = [[] for _ in pages]
+    if not series:
+        return heads
+    printed = Counter(line.strip() for lines in pages for line in lines)
     for ((first, *rest), offset), places in series.items():
+        if not _are_page_numbers([page + offset for page, _ in places], printed):
+            continue
         for page, row in places:
-            if len(places) > 1 and not heads[page]:
+            if not heads[page]:
                 heads[page] = [f"{first}{' ' * COLUMN_GAP_CHARS}{page + offset}", *rest]
                 del pages[page][: row + 1]
                 if pages[page] and not pages[page][0].strip():
@@ -83,11 +89,26 @@ def _take_heads(pages: Sequence[list[str]]) -> list[list[str]]:
     return heads
 
 
+def _are_page_numbers(numbers: Sequence[int], printed: Counter[str]) -> bool:
+    """Whether numbers that keep step with their pages are not those of items which happen to start them.
+
+    The numbers of items are printed once, and the series goes on in other lines. `printed` counts each line.
+    """
+    first, last = numbers[0], numbers[-1]
+    if len(numbers) < 2 or 2 * len(numbers) <= last - first:  # a head may be on every other page
+        return False
+    neighbours = [number for number in (first - 2, first - 1, last + 1, last + 2) if printed[str(number)]]
+    return len(neighbours) < 2 or any(printed[str(number)] > 1 for number in numbers)
+
+
 def _numbers_under_head(lines: Sequence[str]) -> Iterator[tuple[int, tuple[str, ...]]]:
-    """The row of each bare number that a few lines separate from the top of a page, and those lines."""
+    """The row of each bare number that a few lines separate from the top of a page, and those lines.
+
+    Letters or numbers alone are no running head.
+    """
     head: list[str] = []
     for row, text in enumerate(map(str.strip, lines)):
-        if head and text.isdecimal() and len(text) <= MAX_NUMBER_CHARS:
+        if text.isdecimal() and len(text) <= MAX_NUMBER_CHARS and not all(map(NUMBER.fullmatch, head)):
             yield row, tuple(head)
         if text:
             head.append(text)
