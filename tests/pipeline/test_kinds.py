@@ -123,3 +123,15 @@ def test_a_running_head_may_say_that_a_paper_is_a_report(head: str, kind: str) -
     paper = paper_of("# Visitors in 2030\nThere were 9,000.", "other")
     paper.pages[0].furniture.append(Furniture("running_head", head, 1, Box(50, 20, 300, 30)))
     assert resolve_kinds([paper], context())[0][0].kind == kind
+
+
+@pytest.mark.parametrize(
+    "top",
+    [
+        "# Kiosk on the Pier\nWe do not object to the scheme.",
+        "# Kiosk on the Pier\nWe recommend that members object to the scheme.",
+        "Application No: 30/00412/FUL\nSite: The Pier\nProposal: A kiosk\n# Parish Council\nWe object to the scheme.",
+    ],
+)
+def test_a_report_may_advise_or_quote_an_objection(top: str) -> None:
+    assert resolved_kind(f"{top}\n{ASKS}", 1, is_alone=True) == "report"

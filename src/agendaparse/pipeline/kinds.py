@@ -38,7 +38,7 @@ from agendaparse.split.pages.first_pages import (
     running_heads,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
-from agendaparse.split.pages.other_papers import has_other_title, is_correspondence
+from agendaparse.split.pages.other_papers import has_other_title, is_email, opens_with_objection
 from agendaparse.split.second_pass.marks import texts_of
 from agendaparse.utils.readings import Choice, Reading, choose
 
@@ -149,9 +149,19 @@ class KindEvidence:
     def only_resembles_report(self) -> bool:
         """Whether the paper is an e-mail, an objection, a job description or a bare RAG table."""
         first = self.paper.pages[0]
-        if is_correspondence(first) or self._is_bare_rag_table:
+        if is_email(first) or self._is_bare_rag_table:
             return True
+        if opens_with_objection(first):
+            return not self._is_officer_report
         return has_other_title(first) and not self._has_report_structure
+
+    @property
+    def _is_officer_report(self) -> bool:
+        """Whether the paper has recommendations, and a title block that names a committee or an application's site."""
+        if self._report is None or not self._report.recommendations:
+            return False
+        block = self._report.title_block
+        return bool(block.committee or block.site)
 
     @property
     def needs_minutes_structure(self) -> bool:

@@ -9,7 +9,7 @@ from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.split.pages.first_pages import HEAD_BLOCKS, SHORT_WORDS, TITLE_BLOCKS, is_report_title
 
 _ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
-_OBJECTS = regex.compile(r"(?:I|We) (?:\w+ ){0,4}object\b")  # "We are writing to strongly object"
+_OBJECTS = regex.compile(r"(?:I|We) (?:(?!not |no |recommend )\w+ ){0,4}object\b")  # "We wish to object"
 _OTHER_TITLE = regex.compile(
     r"""
       (?:job|role)\ (?:description|profile) | person\ specification    # Park Ranger: Job Description
@@ -19,12 +19,20 @@ _OTHER_TITLE = regex.compile(
 )
 
 
-def is_correspondence(page: PageLayout) -> bool:
-    """Whether a page starts as an e-mail or as somebody's objection, and does not call itself a report."""
+def is_email(page: PageLayout) -> bool:
+    """Whether a page starts as an e-mail, and does not call itself a report."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
-    if not (_is_email_header(texts) or any(map(_OBJECTS.match, texts))):
-        return False
-    return not any(is_report_title(text.removeprefix("Subject: ")) for text in texts)
+    return _is_email_header(texts) and not _has_report_title(texts)
+
+
+def opens_with_objection(page: PageLayout) -> bool:
+    """Whether a page starts with somebody's objection, and does not call itself a report. A report may quote one."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    return any(map(_OBJECTS.match, texts)) and not _has_report_title(texts)
+
+
+def _has_report_title(texts: list[str]) -> bool:
+    return any(is_report_title(text.removeprefix("Subject: ")) for text in texts)
 
 
 def _is_email_header(texts: list[str]) -> bool:
