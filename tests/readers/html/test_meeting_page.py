@@ -275,3 +275,11 @@ def test_a_numbered_table_in_a_report_makes_no_meeting_page(table: str, titles: 
     assert [one.title for one in pack.reports] == titles
     assert not pack.agenda
     assert not pack.minutes
+
+
+def test_long_notices_do_not_cost_a_page_its_minutes() -> None:
+    row = "<tr><td>{}.</td><td><p><b>{}</b></p><p>Minutes:</p><p>RESOLVED that they be mended.</p></td></tr>"
+    notices = "<p>Anybody may attend the meeting and film it from the gallery.</p>" * 50
+    table = f"<table>{row.format(1, 'Lamps')}{row.format(2, 'Kiosks')}</table>"
+    pack = agendaparse.parse(f"<html><body><h1>Pier Committee</h1>{table}{notices}</body></html>".encode())
+    assert [item.title for item in pack.minutes[0].items] == ["Lamps", "Kiosks"]

@@ -16,7 +16,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.text import folded_words
 from agendaparse.readers.html.attendance import ListedAttendee, attendance_blocks
 from agendaparse.readers.meeting_page.rows import ItemRow
-from agendaparse.readers.meeting_page.site import holds_paper
+from agendaparse.readers.meeting_page.site import holds_business, holds_paper
 from agendaparse.utils.plurals import plural
 
 ITEM_LEVEL = 3  # the heading level of items
@@ -75,7 +75,10 @@ class MeetingPage:
         a paper has numbered text or decisions.
         """
         if self.rows:
-            return holds_paper([item for at, item in enumerate(page) if at not in self.row_positions])
+            site = [item for at, item in enumerate(page) if at not in self.row_positions]
+            if any(row.minutes for row in self.rows):  # long notices to the public do not outweigh them
+                return holds_business(site)
+            return holds_paper(site)
         if not self.attendees:
             return False
         if not any(attendee.status in ("Present", "Apologies") for attendee in self.attendees):

@@ -57,9 +57,14 @@ def _may_be_link(item: Item) -> bool:
     return not (ends_clause(text) or ":" in text or is_template_text(text) or parts_of(text))
 
 
+def holds_business(site: Sequence[Item]) -> bool:
+    """Whether the text around a page has recommendations or resolutions."""
+    return any(heading_kind(item.text) == "recommendations" or item.text.startswith("RESOLVED") for item in site)
+
+
 def holds_paper(site: Sequence[Item]) -> bool:
     """Whether the text around a page is more than a site's, as when the print is bound with reports."""
-    if any(heading_kind(item.text) == "recommendations" or item.text.startswith("RESOLVED") for item in site):
+    if holds_business(site):
         return True
     return sum(len(item.text.split()) for item in site if ends_clause(item.text)) > MAX_PROSE_WORDS
 
