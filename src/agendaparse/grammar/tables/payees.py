@@ -44,6 +44,7 @@ _PERSON = regex.compile(
     | (?: {COMMON_HONORIFIC} | {PAYEE_CLLR} ) \.? (?: \ {_SURNAME} ){{1,2}}                           # "Mrs Jo Ash"
     """
 )
+_ABBREVIATION_AND_WORD = regex.compile(rf"(?x) (?: \p{{Lu}} (?: \.\ ? | \  ) ){{2,3}} {_SURNAME}")  # "I.T. Support"
 _COMPANY = regex.compile(r"(?i)\b(?:ltd|limited|plc|llp|cyf|(?:&|and) (?:sons?|co))\.?$")
 _ORGANISATION = regex.compile(r"^(?:HMRC|Inland Revenue)$| (?:Association|Club|Council|Legion|PCC|Society|Trust)$")
 
@@ -73,7 +74,7 @@ def _names_at_start(rows: Sequence[Sequence[PaymentCell]]) -> list[str | None]:
     details = [_details(row) for row in rows]
     if any(_ROW_LETTER.fullmatch(row[0].text) for row in rows if row):  # an initial may be the letter of its row
         details = [[] if texts and _ROW_LETTER.match(texts[0]) else texts for texts in details]
-    names = [_leading_name(texts[0]) if texts else None for texts in details]
+    names = [_leading_name(texts) if texts else None for texts in details]
     first_cells = [texts[0] if len(texts) > 1 else None for texts in details]  # of rows with a cell for the purpose
     if len(set(filter(None, names)).intersection(first_cells)) < MIN_CERTAIN_NAMES:
         return names
@@ -96,9 +97,14 @@ def _may_be_name(text: str) -> bool:
     return len(text) <= MAX_NAME_CHARS and _CAPITALISED.fullmatch(text) is not None and not names_purpose(text)
 
 
-def _leading_name(text: str) -> str | None:
+def _leading_name(texts: Sequence[str]) -> str | None:
     """The words before the purpose, if only a name has their form. "Bus Shelter" and "Ash Fencing" look alike."""
-    name = _END_OF_NAME.split(text, maxsplit=1)[0].strip()
+    name = _END_OF_NAME.split(texts[0], maxsplit=1)[0].strip()
     if not _may_be_name(name):
         return None
-    return name if _PERSON.fullmatch(name) or _COMPANY.search(name) or _ORGANISATION.search(name) else None
+    if _COMPANY.search(name) or _ORGANISATION.search(name):
+        return name
+    is_whole_row = len(texts) == 1 and name == texts[0]
+    if is_whole_row and _ABBREVIATION_AND_WORD.fullmatch(name):  # the word may be the purpose
+        return None
+    return name if _PERSON.fullmatch(name) else None

@@ -48,6 +48,8 @@ _SUBJECT = regex.compile(
                    | ^(?: deferred | refused | rejected ) \s+ (?: payments | invoices ) ) {_STILL}
                | outstanding \s+ cheques | (?: cheques | payments ) \s+ outstanding )
     | (?P<holdings> (?<! \b(?: from | out\ of | against | to | and ) \  (?: \w+\  ){{0,2}} | &\  )
+                    (?<! \b(?: payments? | paid | cheques | invoices ) (?: \ \w+ ){{0,2}} ,?  # "Payment of grant funds"
+                         \  (?: of | with | using ) \  (?: \w+\  ){{0,2}} )
                     (?: reserves? | funds | savings | balances? ) (?: \ of\ £[\d,.]++ )? ,?
                     (?: \ (?: now | is | are | were ) )*
                     \  (?: consist\w* | compris\w+ | made\ up | stands? | stood | held | as\ follows ) )
