@@ -102,3 +102,10 @@ def test_a_meeting_is_counted_once_under_two_forms_of_its_name(tmp_path, folder,
 def test_only_the_whole_name_of_the_place_may_be_left_out():
     council = "North East Elm District Council"
     assert essential_name("North Area Committee", council) != essential_name("East Area Committee", council)
+
+
+def test_two_bodies_with_similar_names_keep_their_keys(tmp_path):
+    archive_of(tmp_path, {"a.md": agenda(ELMBURY, "Area Committee") + "3. Pier Repairs\n4. Mooring Fees\n"})
+    other = agenda(ELMBURY, "Elmbury Area Committee").replace("7.00", "2.00") + "3. Bus Shelter\n4. Play Area\n"
+    keys = {row["id"].partition("|")[2] for row in archive_of(tmp_path, {"b.md": other}).tables.meetings.rows()}
+    assert keys == {"area committee|2030-06-04", "elmbury area committee|2030-06-04"}

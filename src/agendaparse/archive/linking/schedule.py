@@ -48,13 +48,14 @@ class Schedule:
     def __init__(self, files: Sequence[StoredFile], meetings: Mapping[str, Meeting], catalogue: Catalogue) -> None:
         """Join and split the meetings of a day. `meetings` has what documents name, by row of `all_meetings`."""
         self._catalogue = catalogue
-        self._joined = _under_other_names(files)
-        self.meetings = {row: self._joined.get(meeting.id, meeting) for row, meeting in meetings.items()}
         self.not_held: dict[str, NotHeld] = {}
         self.successors: dict[str, Meeting] = {}
         self._documents = {named.row: (file, named) for file in files if not file.is_duplicate for named in file.named}
-        self._sittings: dict[Meeting, dict[Meeting, list[Outline]]] = {}
-        self._split_days()
+        similar = _under_other_names(files)
+        self._assign(meetings, similar)
+        same = {key: day for key, day in similar.items() if day not in self._sittings}
+        if same != similar:  # two meetings with different names are of two bodies
+            self._assign(meetings, same)
         self.reassigned = {row: meeting for row, meeting in self.meetings.items() if meeting != meetings[row]}
         self._in_folder: dict[str, set[Meeting]] = defaultdict(set)
         for file in files if self._sittings else ():
@@ -63,7 +64,14 @@ class Schedule:
         self._of_file: dict[tuple[str, str], str] = {}
         self._unusual = {key_of_day(key) for file in files for key in file.unusual_keys}
         self._unusual.update(day.id for day in self._sittings)
-        self._unusual.update(self._joined)
+        self._unusual.update(similar)
+
+    def _assign(self, meetings: Mapping[str, Meeting], joined: Mapping[str, Meeting]) -> None:
+        """Give each document its meeting: join the forms of a name, and then split each day into its meetings."""
+        self._joined = joined
+        self.meetings: dict[str, Meeting] = {row: joined.get(day.id, day) for row, day in meetings.items()}
+        self._sittings: dict[Meeting, dict[Meeting, list[Outline]]] = {}
+        self._split_days()
 
     def _split_days(self) -> None:
         dated = ((self.meetings[row], named) for row, (_, named) in self._documents.items())
