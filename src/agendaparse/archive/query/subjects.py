@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from agendaparse.archive.query.parts import MinuteParts, Part, Position, read_parts
+from agendaparse.archive.query.parts import Part, Position, read_parts
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
@@ -29,10 +29,11 @@ def add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]], query: Query
     minutes = [row for row in rows["minutes"] if row["id"] in by_minute]
     parts = read_parts(tables, minutes, rows["motions"], rows["decisions"])
     for minute in minutes:
+        with_words = [part for part in parts[minute["id"]].parts if query.is_in(part.opening)]
         for row in by_minute[minute["id"]]:
             position = parts[minute["id"]].position(row)
             row["context"] = _context(row, minute, position)
-            is_elsewhere = _is_other_subject(position.part, parts[minute["id"]], minute["title"], query)
+            is_elsewhere = _is_other_subject(position.part, with_words, minute["title"], query)
             row["other_subject"] = is_elsewhere and not query.is_in(f"{position.lead} {row['text'] or ''}")
     motions = {row["id"]: row for row in rows["motions"]}
     for decision in rows["decisions"]:
@@ -62,12 +63,11 @@ def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
     return minute["title"] or "", *headings, part.opening if is_near else "", *lead
 
 
-def _is_other_subject(part: Part, parts: MinuteParts, title: str | None, query: Query) -> bool:
-    """Whether a part has a subject of its own, while another part of the minute opens with some words.
+def _is_other_subject(part: Part, with_words: Sequence[Part], title: str | None, query: Query) -> bool:
+    """Whether a part has a subject of its own, while other parts of the minute open with the query's words.
 
     If the title has the words, every part is about them, unless the title also lists that part: "Drains and Benches".
     """
-    with_words = [one for one in parts.parts if query.is_in(one.opening)]
     if not part.opening or not with_words or any(one in with_words for one in part.path):
         return False
     if not query.is_in(title):
