@@ -191,3 +191,29 @@ def test_the_review_page_is_a_string_that_shows_itself(tmp_path, monkeypatch):
     assert page.save(tmp_path / "review.html").read_text("utf-8") == page
     monkeypatch.setattr(review_result, "MAX_EMBEDDED_CHARS", 1000)
     assert page._repr_html_().startswith("<p>Too large to show here")
+
+
+@pytest.fixture
+def short_pack():
+    return agendaparse.parse_text("# Agenda\n\n1. Apologies\n2. Harbour Plan")
+
+
+def test_ipython_shows_a_list_as_print_does(short_pack):
+    formatter = pytest.importorskip("IPython.core.formatters").DisplayFormatter()
+    for records in short_pack.agenda, short_pack.chunks():
+        assert formatter.format(records)[0]["text/plain"] == str(records)
+
+
+def test_an_empty_field_does_not_become_a_sentence(short_pack):
+    assert str(short_pack.agenda[0].contacts) == "()"
+
+
+def test_a_list_with_the_callers_own_values_still_prints(short_pack):
+    chunks = short_pack.chunks()
+    chunks.append("<note>")
+    assert str(chunks) == str(list(chunks))
+    assert "&lt;note&gt;" in chunks._repr_html_()
+
+
+def test_a_copy_keeps_the_list_that_it_was_given(short_pack):
+    assert short_pack.model_copy(update={"agenda": []}).agenda == []

@@ -19,14 +19,7 @@ from agendaparse.archive.query.timeline import Timeline, TimelineEvent
 from agendaparse.archive.reader import Archive
 from agendaparse.display.columns import one_line
 from agendaparse.display.results import fields_view, parts_view
-from agendaparse.display.view import (
-    Content,
-    DisplayPart,
-    DisplayTable,
-    Line,
-    shortened,
-    status_cell,
-)
+from agendaparse.display.view import Content, DisplayPart, DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import ATTENDED, decision_label, joined, page_name
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.plurals import plural

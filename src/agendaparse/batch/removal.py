@@ -22,9 +22,7 @@ from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch.displays import removal_view
 from agendaparse.batch.locations import ArchivedFile, archived_files, is_gone, latest_files, location_of
 from agendaparse.batch.work import read_staged
-from agendaparse.display.view import (
-    DisplayPart,
-)
+from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError, UsageError
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.grouping import group_by

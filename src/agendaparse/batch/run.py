@@ -34,9 +34,7 @@ from agendaparse.batch.removal import unfinished_removals
 from agendaparse.batch.supervisor import Killed
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
 from agendaparse.checks.profile_entries import UnmatchedEntries
-from agendaparse.display.view import (
-    DisplayPart,
-)
+from agendaparse.display.view import DisplayPart
 from agendaparse.errors import SourceError
 from agendaparse.models.displayed import Displayed
 from agendaparse.utils.pickling import unpickled_with_defaults

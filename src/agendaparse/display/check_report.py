@@ -10,12 +10,7 @@ from functools import cached_property
 from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
 from agendaparse.display.changes import ProfileComparison
-from agendaparse.display.view import (
-    Cell,
-    DisplayPart,
-    DisplayTable,
-    Line,
-)
+from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line
 from agendaparse.models import AgendaPack, Diagnostic
 from agendaparse.models.common import describe_start
 from agendaparse.models.lists import RecordTuple, Result

@@ -11,15 +11,7 @@ from lxml.html import HtmlElement
 
 from agendaparse.display.console import escape_controls
 from agendaparse.display.status import CELL_FILLS, COLOURS, DARK
-from agendaparse.display.view import (
-    Cell,
-    ColouredCell,
-    Content,
-    DisplayPart,
-    DisplayTable,
-    Line,
-    StatusCell,
-)
+from agendaparse.display.view import Cell, ColouredCell, Content, DisplayPart, DisplayTable, Line, StatusCell
 
 # Notebooks right-align table cells with rules that only `!important` overrides.
 # In a narrow pane, the cells of a wide table flow onto several lines, each after the name of its column.

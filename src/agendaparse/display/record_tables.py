@@ -7,12 +7,7 @@ from typing import Any
 
 from agendaparse.display.columns import one_line
 from agendaparse.display.status import ARROWS
-from agendaparse.display.view import (
-    DisplayTable,
-    Line,
-    shortened,
-    status_cell,
-)
+from agendaparse.display.view import DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import (
     attendee,
     cited,

@@ -15,14 +15,7 @@ from agendaparse.display.parts import (
     parts_of,
 )
 from agendaparse.display.status import COLOURS, DARK
-from agendaparse.display.view import (
-    Cell,
-    DisplayPart,
-    DisplayTable,
-    Line,
-    StatusCell,
-    text_of,
-)
+from agendaparse.display.view import Cell, DisplayPart, DisplayTable, Line, StatusCell, text_of
 from agendaparse.models import AgendaPack, Source
 
 MIN_PROSE_CHARS = 160  # a column with longer lines gets most of the width

@@ -5,9 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Iterable, Iterator
 
-from agendaparse.display.view import (
-    shortened,
-)
+from agendaparse.display.view import shortened
 from agendaparse.models import (
     Attendance,
     AttendanceStatus,

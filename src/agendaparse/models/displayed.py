@@ -41,3 +41,10 @@ class Displayed:
     def _repr_mimebundle_(self, **_: object) -> dict[str, str]:
         """Give IPython the text too. It would otherwise show, and store in the notebook, a `repr` of any length."""
         return {"text/plain": str(self), "text/html": self._repr_html_()}
+
+    def _repr_pretty_(self, printer: Any, _cycle: bool) -> None:
+        """Give IPython the text of a list, tuple or dictionary. For these types it ignores the text of the bundle."""
+        for index, line in enumerate(str(self).split("\n")):
+            if index:
+                printer.break_()
+            printer.text(line)

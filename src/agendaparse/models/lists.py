@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
+from html import escape
 from typing import TYPE_CHECKING, Any, Self, SupportsIndex, TypeVar, get_args, get_origin, get_type_hints, overload
 
 from pydantic import BaseModel
@@ -48,12 +49,22 @@ class RecordSequence(Displayed):
     def _record_type(self) -> type[Displayed] | None:
         return next(map(type, self), self._type_if_empty)
 
-    def _checked_type(self) -> type[Displayed] | None:
+    def _has_one_record_type(self) -> bool:
         kind = self._record_type
-        if kind and not (issubclass(kind, Displayed) and all(isinstance(record, kind) for record in self)):
+        return kind is None or (issubclass(kind, Displayed) and all(isinstance(record, kind) for record in self))
+
+    def _checked_type(self) -> type[Displayed] | None:
+        if not self._has_one_record_type():
             names = ", ".join(sorted({type(record).__name__ for record in self}))
             raise UsageError(f"A table needs records of one type, not {names}.", remedy="Make a list for each type.")
-        return kind
+        return self._record_type
+
+    def __str__(self) -> str:
+        """Return a table or, if the caller has put other values in the list, its `repr`."""
+        return super().__str__() if self._has_one_record_type() else repr(self)
+
+    def _repr_html_(self) -> str:
+        return super()._repr_html_() if self._has_one_record_type() else f"<pre>{escape(repr(self))}</pre>"
 
     def _view(self) -> DisplayPart:
         kind = self._checked_type()
@@ -91,6 +102,10 @@ class RecordTuple(RecordSequence, tuple[R_co, ...]):
         """Return a record, or a slice that is a table too."""
         found = tuple.__getitem__(self, index)
         return RecordTuple.of(self._record_type, found) if isinstance(index, slice) else found
+
+    def __str__(self) -> str:
+        """Return a table, or "()". A sentence would pass for the value of an empty field in a CSV file or a log."""
+        return super().__str__() if self else "()"
 
     def __add__(self, other: Any) -> Any:
         """Join two tuples. The result is a table if both have the same type of record."""
@@ -164,7 +179,7 @@ def _convert_tuples(result: object) -> None:
     kind: type = type(result)
     for name, empty in _record_lists(kind).items():
         records = getattr(result, name)
-        if not records:
+        if records == ():
             object.__setattr__(result, name, empty)
         elif type(records) is tuple:
             object.__setattr__(result, name, RecordTuple(records))

@@ -7,10 +7,7 @@ from dataclasses import dataclass, field, fields, replace
 from typing import Any, TypeVar, cast
 
 from agendaparse.archive.query.stored_files import PackFile
-from agendaparse.display.view import (
-    DisplayPart,
-    Line,
-)
+from agendaparse.display.view import DisplayPart, Line
 from agendaparse.models.common import describe_lines
 from agendaparse.models.lists import Result
 from agendaparse.utils.pickling import unpickled_with_defaults

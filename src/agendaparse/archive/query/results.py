@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any, TypeVar
 
-from agendaparse.display.view import (
-    DisplayPart,
-)
+from agendaparse.display.view import DisplayPart
 from agendaparse.models.lists import RecordList, Result
 
 T = TypeVar("T")

@@ -16,9 +16,7 @@ from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
-from agendaparse.display.view import (
-    DisplayPart,
-)
+from agendaparse.display.view import DisplayPart
 from agendaparse.models.lists import RecordList, Records, RecordTuple, Result
 from agendaparse.utils.pickling import unpickled_with_defaults
 
