@@ -366,3 +366,16 @@ def test_shading_behind_each_line_of_a_filled_cell_does_not_split_it():
         canvas.area(left + 5, YS[0] + 14, right - 5, YS[0] + 24, 0xD0CECE)
     (found,) = find_ruled_tables(canvas.page, canvas.page.runs)
     assert texts_of(found.table) == ROWS
+
+
+@pytest.mark.parametrize(
+    ("names", "rowspans"),
+    [(["Calls", "Bins\nemptied", "Rents"], [1, 1, 1]), (["Calls", "", ""], [3]), (["Calls to", "the", "depot"], [3])],
+)
+def test_rows_of_fills_continue_through_an_unshaded_column_of_entries(names, rowspans):
+    ys = [*YS, 220.0]
+    canvas = Canvas().fill([["Measure", "May", "June"], *([name, "4", "5"] for name in names)], ys=ys)
+    for row, (top, bottom) in enumerate(pairwise(ys)):
+        for x0, x1 in pairwise(XS[1:] if row else XS):
+            canvas.area(x0, top, x1, bottom, 0x00B050 if row % 2 else 0xFFC000)
+    assert [cell.rowspan for cell in only_table(canvas).cells if cell.row and not cell.column] == rowspans

@@ -11,7 +11,7 @@ from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, wit
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
-from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns
+from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns, with_continued_rows
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
 
 ROTATED_SHARE = 0.9  # of the runs in a table that is printed sideways
@@ -37,7 +37,8 @@ def find_ruled_tables(
     grids = _without_bands(grids)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
-    tables = (fill_grid(subdivided(with_continued_columns(grid, runs), runs), runs, page.number) for grid in closed)
+    continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)
+    tables = (fill_grid(subdivided(grid, runs), runs, page.number) for grid in continued)
     found = [
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
     ]

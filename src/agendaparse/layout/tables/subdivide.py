@@ -11,7 +11,7 @@ from agendaparse.layout.tables.cells import runs_in_cells
 from agendaparse.layout.tables.columns import extent, find_gaps, is_numeric, overlapping, runs_by_line, vertical_edges
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
-from agendaparse.layout.tables.tolerances import BASELINE_STEP, GAP_OVERLAP
+from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP
 from agendaparse.utils.grouping import group_pairs
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
@@ -51,6 +51,30 @@ def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
         if any(start <= x <= end for x in grid.xs for start, end in gaps):
             added += vertical_edges(inside, [x for x in grid.xs if box.x0 < x < box.x1], [box.top, box.bottom])
     return replace(grid, vertical=sorted([*grid.vertical, *added])) if added else grid
+
+
+def with_continued_rows(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
+    """A grid without any rules, with its rows continued through unshaded columns that have an entry in each."""
+    if grid.ruled or any(edge.ruled for edge in grid.horizontal):
+        return grid
+    tall = {n for n, region in enumerate(grid.regions) if region.rowspan >= MIN_STACKED_LINES and grid.fills[n] is None}
+    if not tall:
+        return grid
+    added: list[Edge] = []
+    for index, inside in group_pairs((n, run) for run, n in runs_in_cells(grid, runs) if n in tall).items():
+        box = grid.box_of(grid.regions[index])
+        ys = [y for y in grid.ys if box.top <= y <= box.bottom]
+        if all(_has_entry(inside, top, bottom) for top, bottom in pairwise(ys)):
+            added += [Edge(y, box.x0, box.x1, False) for y in ys[1:-1]]
+    return replace(grid, horizontal=sorted([*grid.horizontal, *added])) if added else grid
+
+
+def _has_entry(runs: Sequence[Run], top: float, bottom: float) -> bool:
+    """Whether a row has text that fits in it, and does not continue a sentence from the row above."""
+    inside = [run for run in runs if top <= run.box.mid_y < bottom]
+    if not inside or inside[0].text[:1].islower():
+        return False
+    return all(top - CELL_OVERHANG <= run.box.top and run.box.bottom <= bottom + CELL_OVERHANG for run in inside)
 
 
 def _between_lines(lines: Sequence[Sequence[Run]]) -> list[float]:
