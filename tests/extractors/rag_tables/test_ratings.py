@@ -339,3 +339,17 @@ def test_a_table_with_too_many_rated_columns_is_an_ordinary_table():
     pack = agendaparse.parse_text("\n".join(lines))
     assert not pack.rag_tables
     assert [row[0] for row in pack.reports[0].tables[0].rows] == ["Bins", "Rents", "Parks"]
+
+
+@pytest.mark.parametrize("headers", ["Score now,Future score", "Score this quarter,Forecast rating"])
+def test_the_present_score_is_preferred_to_a_forecast(headers):
+    assert statuses(*tables(f"Risk,{headers}; Flood,#R 20,#G 4; Fire,#A 9,#G 6")) == "ra"
+
+
+@pytest.mark.parametrize(
+    ("headers", "expected"),
+    [("Street,Sack in week 1,Sack in week 2", ""), ("Project,Week 1,Week 2", "rgb"), ("Street,Q1 RAG,Q2 RAG", "rgb")],
+)
+def test_red_green_and_blue_need_a_header_that_suggests_ratings(headers, expected):
+    rows = "Quay,#B Blue,#R Red; Mill Lane,#R Red,#G Green; The Butts,#G Green,#B Blue"
+    assert statuses(*tables(f"{headers}; {rows}")) == expected

@@ -94,6 +94,8 @@ def objection_to(
         return Objection.CRITERIA
     if any(c.texts and all(map(STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
         return Objection.NO_TITLE
+    if _names_colours_of_things(chosen, others):
+        return Objection.COLOURED_NAMES
     grades = (grade for c in chosen for grade in c.grades)
     if status.role == "status" or any(grade.is_graded_in_words and grade.raw != "Green" for grade in grades):
         return None
@@ -297,6 +299,15 @@ def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     extra = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
     is_one_each = len({cell.fill for cell in status.cells}) == len(status.cells)
     return len(extra) > 1 or (bool(extra) and is_one_each and not any(c.role == "title" for c in others))
+
+
+def _names_colours_of_things(chosen: Sequence[RagColumn], others: Sequence[RagColumn]) -> bool:
+    """Whether cells say "Blue" but never "Amber", as of bins or routes, and no header or key suggests a rating."""
+    status = chosen[0]
+    if status.role is not None or status.key.colours or _tracks_progress(status, others):
+        return False
+    names = {fold(text) for c in chosen for text in c.texts}
+    return "blue" in names and "amber" not in names and not any(c.role == "title" for c in others)
 
 
 def _is_about_members(status: RagColumn, columns: Sequence[RagColumn]) -> bool:
