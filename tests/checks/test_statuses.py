@@ -18,6 +18,7 @@ FORMS = {
     "a column of fills": ("Action;RAG", "{title};#{letter}"),
     "a column of letters": ("Action;R/A/G", "{title};{letter}"),
     "words under any header": ("Job;Outlook", "{title};{status}"),
+    "a header that is a status": ("Action;Lead;Target met", "{title};Clerk;{status}"),
     "icons under any header": ("Job;Outlook", "{title};@disc:{letter}"),
     "a table for each row": ("", "{title};June;{status}\n"),
     "a card with a label beside": ("", "Project;{title}\nOwner;Clerk\nStatus;#{letter}\nNet score;#G 4\n"),

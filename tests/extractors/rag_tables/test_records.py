@@ -75,6 +75,7 @@ ROWS = {
     "labelled details": "!*Ref ; *Action ; *RAG\nA{n} ; {title} ; {rag}\nDue: May 2031 ; Comment: {note} ; ",
     "a rating before each update": "!*Action ; *RAG ; *March update ; *RAG ; *June update\n"
     "{title} ; {other} ; {note} ; {rag} ; {note}",
+    "a rated outcome": "!*Action ; *Progress ; *Outcome RAG\n{title} ; On track ; {rag}",
     "a rated theme": "!*Priority 1: A safe coast ; < ; #A Amber\n!*Action ; *Lead ; *RAG\n{title} ; {lead} ; {rag}",
 }
 TEMPLATES = CARDS | PROSE | ROWS
@@ -145,6 +146,14 @@ UNRATED = {
     "shaded fees": "!*Charge ; *2030-31 ; *2031-32\n!Crane hire ; #r ; #a n/a\n{title} ; #r {n}0.00 ; #a {n}2.00",
     "definitions": "!*Category ; *Definition ; *Target for action\n!#R Red ; A grave weakness ; One month\n"
     "!#A Amber ; A lesser weakness ; Three months\n!#G Green ; Only advice ; Six months",
+    "routes": "!=River route (Red)\n!>It is flat.\n!=Park route (Green)\n!>It is steep.",
+    "paint in notes": "!*Asset ; *Notes\n!Kiosk ; Bought in May. It is red.\n!Bench ; By the pond. It is green.",
+    "levels of alert": "=Level {n} - {WORD}\n>{note}",
+    "shaded scores": "={title}\nPrice ; 4{n}\nQuality ; 30\n*Total score ; #a 7{n}",
+    "a shaded corner": "={title}\n#a ; *2031 ; <\nEntries ; 4{n} ; 5{n}\n>{note}",
+    "stripes": "\n*{title} ; {fill} ; *1{n}0 ; *1{n}5",
+    "school terms": "!*Action ; *Autumn RAG ; *Spring RAG ; *Summer RAG\n{title} ; {other} ; #R Red ; {rag}",
+    "school years": "!*Subject ; *Year 7 ; *Year 8 ; *Year 9\n{title} ; {other} ; #R Red ; {rag}",
     "two categories": "!*Service ; *Basis\n{title} ; #G Statutory\n{title} again ; #A Discretionary",
     "kinds of amount": "!*Service ; *Basis ; *Fee\n{title} ; Revenue ; #g £{n}0\n{title} again ; Capital ; #a £{n}5",
 }
@@ -173,6 +182,7 @@ def test_prose_about_the_rows_of_a_table_gives_no_more_rows():
         ("Total Coast ; 100 ; ", 4),
         ("Coast total ; 100 ; #A", 4),
         ("Total visits ; 7 ; ", 5),
+        ("Total berths let ; 100 ; #A", 5),
     ],
 )
 def test_a_named_total_is_no_row(last, count):
@@ -248,6 +258,35 @@ def test_a_table_inside_a_cell_does_not_end_a_tracker():
     inset.box = Box(120, 200, 380, 300)
     rest = table(["Relight the pier", "Bids are in.", "In progress"], header=False, page=2)
     assert [row.status_raw for row in read_one(first, inset, rest).rows] == ["Closed", "In progress"]
+
+
+def test_short_sentences_may_head_groups():
+    aims = ["We will keep the harbour open.", "We will make the seafront safe."]
+    lines = list(lines_of("!*Action ; *Lead ; *RAG\n{title} ; {lead} ; {rag}"))
+    items = items_of([lines[0], f"{aims[0]} ; < ; <", *lines[1:3], f"{aims[1]} ; < ; <", *lines[3:]])
+    assert read(items, ["group"]) == [(aims[0],)] * 2 + [(aims[1],)] * 2
+
+
+def test_a_row_with_a_status_is_no_comment():
+    lines = [*lines_of("!*Action ; *Lead ; *RAG\n{title} ; {lead} ; {rag}"), "Mitigation: plant reeds ;  ; On track"]
+    assert read(items_of(lines))[-1] == ("Mitigation: plant reeds", "green")
+
+
+def test_one_red_result_among_many_green_ones_is_no_slip_in_shading():
+    rows = [[f"Berths let on pier {n}", "#G 95%"] for n in range(22)]
+    assert read([table(["Indicator", "Result"], *rows, ["Dues paid", "#R 50%"])])[-1] == ("Dues paid", "red")
+
+
+def test_the_colours_of_results_may_follow_another_column_by_chance():
+    rows = "{title} ; Monthly ; 90% ; #G 95%\n{title} again ; Yearly ; 90% ; #R 65%"
+    items = printed("!*Indicator ; *Frequency ; *Target ; *Actual\n" + rows)
+    assert read(items, ["status"]) == [("green",), ("red",)] * 4
+
+
+def test_results_that_rise_evenly_are_no_axis():
+    first = "!*Indicator ; *Target ; *Actual ; *RAG\n!Berths let ; 40 ; Q1 10 Q2 20 Q3 30 Q4 40 ; Green\n"
+    items = printed(first + "{title} ; 40 ; 3{n} ; {rag}")
+    assert read(items, ["actual"])[0] == ("Q1 10 Q2 20 Q3 30 Q4 40",)
 
 
 def test_a_header_without_rows_adds_none():

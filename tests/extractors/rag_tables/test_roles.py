@@ -97,12 +97,16 @@ FIRST_ROWS = {
         "Action ; Lead / Deadline ; RAG\nDig ; Ann Ash / May 2031 ; R\nSweep ; Clerk|Ongoing ; G",
         {"lead": "Ann Ash", "due": "May 2031"},
     ),
-    "fields that cannot be split": (
+    "fields without a break": (
         "Action ; Lead and deadline ; RAG\nDig ; Ann Ash by May 2031 ; R\nSweep ; Clerk from 3 June ; G",
+        {"lead": "Ann Ash", "due": "by May 2031"},
+    ),
+    "fields that cannot be split": (
+        "Action ; Lead and deadline ; RAG\nDig ; Ann Ash within 6 weeks ; R\nSweep ; Clerk within 3 days ; G",
         {"lead": None, "due": None},
     ),
     "one cell that cannot be split": (
-        "Action ; Lead and deadline ; RAG\nDig ; Ann Ash by May 2031 ; R\nSweep ; Clerk|3 June ; G",
+        "Action ; Lead and deadline ; RAG\nDig ; Ann Ash within 6 weeks ; R\nSweep ; Clerk|3 June ; G",
         {"lead": None, "due": None},
     ),
     "a result above its comment": (

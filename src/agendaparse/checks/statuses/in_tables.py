@@ -13,12 +13,13 @@ from agendaparse.extractors.common.printed_tables import has_content
 from agendaparse.extractors.rag_tables.cells import light_in, symbol_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import IGNORED_COLUMNS
-from agendaparse.grammar.tables.columns import ADDED_HEADERS, column_role, names_rag
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, column_role, is_known_header, names_rag
 from agendaparse.grammar.tables.status import STATUS_SYMBOLS, has_words, rag_grade, read_status
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.runtime.deadline import checkpoint
 
 MAX_LABEL_CHARS = 40  # and of a status
+MIN_HEADERS = 3  # two cells may be a label and its value
 
 _LABEL_WORD = re.compile(r"stat[uw]s|rag|r/a/g|rating|score|risk|light|confidence|overall|health|\?")
 _TOTAL = regex.compile(r"(?i)(?:grand |sub[- ]?)?totals?\b|.*\b(?:sub-?)?totals?\W*$")
@@ -41,7 +42,8 @@ def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLi
             continue
         labels = [cell for cell in texts if _is_label(cell)]
         marks = _marks_in_row(row, labels, headers)
-        if labels and all(mark.form is not Form.LABELLED for mark in marks):
+        is_header = bool(labels) or (bool(marks) and _are_headers(texts))
+        if is_header and all(mark.form is not Form.LABELLED for mark in marks):
             headers |= {cell.column + n: cell.text for cell in labels for n in range(cell.colspan)}
             marks = []
         elif len(texts) == 1 and (len(row) == 1 or texts[0].bold) and (banner := group_status(texts[0])):
@@ -73,6 +75,15 @@ def _is_label(cell: Cell) -> bool:
     if not (_LABEL_WORD.search(lower) or ADDED_HEADERS.added):
         return False
     return column_role(text) == "status" and not read_status(text)
+
+
+def _are_headers(texts: Sequence[Cell]) -> bool:
+    """Whether the texts of a row name columns, so that "Target met" among them is no status."""
+    if len(texts) < MIN_HEADERS or not all(cell.row == 0 or cell.bold or cell.header for cell in texts):
+        return False
+    is_one_style = len({(cell.fill, cell.bold) for cell in texts}) == 1
+    usual = (is_known_header(cell.text) or column_role(cell.text) == "period" for cell in texts)
+    return is_one_style and 2 * sum(usual) > len(texts)
 
 
 def _is_total(cell: Cell) -> bool:

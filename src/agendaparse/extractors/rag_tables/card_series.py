@@ -22,6 +22,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
+from agendaparse.grammar.tables.stated import suggests_rating
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import contains_any
 from agendaparse.runtime.deadline import checkpoint
@@ -33,6 +34,8 @@ _NAME = regex.compile(  # unlike "Description" or "Further actions"
             | (?!.*(?:officer|owner|manager|job)).*\b(?:name|title)"""
 )
 _RED_OR_AMBER = regex.compile(r"(?i)\b(?:red|amber)\b")
+_LEVEL = regex.compile(r"(?i)(?:\w+ )?(?:level|tier|band|category) \w")  # of a scale: "Alert level 2"
+DETAIL_ROLES = ("status", "lead", "due", "target", "actual", "commentary")
 ALIKE_SHARE = 0.65  # of the usual labels are on a card that has no grade
 NAMED_SHARE = 0.6  # of the ratings must have a name of one kind
 
@@ -136,8 +139,23 @@ def _cards(fields: Sequence[Placed], label: str) -> list[Card]:
             starts = [bisect_left(fields, start, key=lambda one: one.position) for start in _starts(names)]
             spans = pairwise([*starts, len(fields)])
             cards = [_card(name, fields[start:end], label) for name, (start, end) in zip(names, spans, strict=True)]
-            return _alike(_without_strays(_with_one_label(cards)))
+            cards = _alike(_without_strays(_with_one_label(cards)))
+            return cards if _colours_rate(cards, label) else []
     return []
+
+
+def _colours_rate(cards: Sequence[Card], label: str) -> bool:
+    """Whether the colours of some cards are ratings, and not names ("Route 1 (Red)"), shading or stripes."""
+    if label == STATED:
+        return any(suggests_rating(field.source.text) for card in cards for field in card.fields)
+    readings = [one for card in cards if card.rating and (one := read_cell(card.rating.value))]
+    if suggests_rating(label) or any(one.is_graded_in_words for one in readings):
+        return True
+    do_vary = len({one.status for one in readings}) > 1
+    if label != BADGE:
+        return do_vary or any(suggests_rating(name) for card in cards for name in (card.name.value.text, *card.labels))
+    with_details = sum(any(column_role(name) in DETAIL_ROLES for name in card.labels) for card in cards)
+    return do_vary and 2 * with_details > len(cards)
 
 
 def _are_ratings(fields: Sequence[Field]) -> bool:
@@ -178,7 +196,7 @@ def _names(candidates: Sequence[Placed], ratings: Sequence[Placed]) -> list[Plac
 
 def _can_be_name(field: Field) -> bool:
     text = field.value.text
-    if not has_words(text) or read_status(text, leading=False) or labels_status(text):
+    if not has_words(text) or read_status(text, leading=False) or labels_status(text) or _LEVEL.fullmatch(text):
         return False
     label, colon, _ = text.partition(": ")
     if colon and (column_role(label) in ("lead", "due") or label_field(label) not in (None, "other", "title")):

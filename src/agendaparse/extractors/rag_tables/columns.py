@@ -17,7 +17,7 @@ from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role, names_rag
 from agendaparse.grammar.tables.indicator_values import are_comparable, split_status
-from agendaparse.grammar.tables.periods import Period, counts_down, is_time, year_of
+from agendaparse.grammar.tables.periods import Period, counts_down, financial_years_in, is_time, year_of
 from agendaparse.grammar.tables.status import LETTERS, has_words
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
@@ -249,7 +249,12 @@ def _place_in_sequence(column: RagColumn) -> tuple[int, ...]:
     if step is None:
         return ()
     year = year_of(column.header) or 0
-    return year, int(step["number"]) if step["number"] else _SEASONS.index(step.group())
+    if step["number"]:
+        may_be_class = step.group().startswith("year") and column.role != "status"  # "Year 7"
+        return () if may_be_class else (year, int(step["number"]))
+    if not year or financial_years_in(column.header):  # a school's year starts in autumn
+        return ()
+    return year, _SEASONS.index(step.group())
 
 
 def _in_time_order(columns: Sequence[RagColumn]) -> list[RagColumn]:

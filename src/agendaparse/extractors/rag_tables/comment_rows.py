@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import MAX_LABEL
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.periods import find_period
+from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.text import fold
 
 _COMMENT_LABEL = regex.compile(
@@ -35,14 +36,18 @@ def announces_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) ->
     return column_role(row[0].text) == "commentary" and is_known_header(row[0].text)
 
 
-def comment_cell(row: Sequence[Cell], width: int) -> Cell | None:
-    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences."""
+def comment_cell(row: Sequence[Cell], width: int, group: str | None) -> Cell | None:
+    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences.
+
+    If the heading of the present `group` is a sentence, another short sentence heads the next group.
+    """
     filled = [cell for cell in row if cell.text]
     if not filled or len(filled) > 2 or width < 3:
         return None
     is_between_spans = len(row) == len(filled) and sum(cell.colspan for cell in row) < width
     is_wide = 2 * filled[-1].colspan > width or (is_between_spans and filled[-1].colspan > 1)
-    if not is_wide and not (len(row) == width and " " in filled[-1].text and not any(map(light_in, row))):
+    is_unmerged = len(row) == width and " " in filled[-1].text and not any(map(light_in, row))
+    if not is_wide and (not is_unmerged or read_status(filled[-1].text, leading=False)):
         return None
     label, colon, _ = filled[0].text.partition(":")
     is_label = bool(colon or filled[1:]) and len(label) <= MAX_LABEL and _labels_commentary(label)
@@ -53,7 +58,8 @@ def comment_cell(row: Sequence[Cell], width: int) -> Cell | None:
         return None
     words = len(cell.text.split())
     if cell.fill is None and cell.text.endswith("."):
-        return cell if words >= MIN_SENTENCE_WORDS else None
+        fewest = MIN_COMMENT_WORDS if group and group.endswith(".") else MIN_SENTENCE_WORDS
+        return cell if words >= fewest else None
     return cell if words >= MIN_COMMENT_WORDS and not is_heading_row(row) else None
 
 

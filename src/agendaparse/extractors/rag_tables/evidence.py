@@ -67,7 +67,7 @@ def _is_shading(column: RagColumn, *, scorecard: bool) -> bool:
         return False
     # Every result of a scorecard may be on target, and every risk in a list may be high.
     are_scores = column.holds_ratings and not any(unit in column.header for unit in "£%")
-    if are_scores or (scorecard and column.is_result):
+    if are_scores or (scorecard and column.is_result) or (column.role == "actual" and len(fills) > 1):
         return len(fills) == 1 and is_pale(fill)
     return True
 
@@ -206,7 +206,8 @@ def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColum
     colours = {cell.row: light for cell in status.cells if (light := light_in(cell))}
     is_headed = status.role == "status" or _ASSESSMENT.search(status.header) is not None
     has_scores = status.holds_ratings and bool(status.texts)
-    for column in [status] if is_headed or has_scores else columns:
+    has_results = status.is_result and any(c.role == "target" for c in columns)
+    for column in [status] if is_headed or has_scores or has_results else columns:
         pairs = [(cell.text, colours[cell.row]) for cell in column.cells if cell.text and cell.row in colours]
         names = {name for name, _ in pairs}
         recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)

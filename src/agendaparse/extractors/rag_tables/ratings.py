@@ -144,7 +144,8 @@ def _without_supporting_columns(rated: list[RagColumn], columns: Sequence[RagCol
     rated = without(c for c in rated if _is_hoped_for(c, rated, columns))
     rated = without(filter(_is_coloured_text, rated))
     rated = without(_thresholds(rated))
-    if any("progress" in folded_words(c.header) for c in rated):  # "Outcome RAG" is then the hope of success
+    if any({"progress"} < {*folded_words(c.header)} for c in rated):
+        # Beside "Progress RAG", "Outcome RAG" is the hope of success. "Progress" alone may be a comment.
         rated = without(c for c in rated if "outcome" in folded_words(c.header))
     headed = [c for c in rated if c.role == "status" or (_RATING.search(c.header) and _CURRENT.search(c.header))]
     return without(c for c in rated if _FUTURE.search(c.header) and headed != [c])

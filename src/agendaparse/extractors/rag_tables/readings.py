@@ -7,7 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from agendaparse.document import Block, Cell, Item, PageLayout, Table
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.boxes import join_boxes
-from agendaparse.extractors.rag_tables.card_series import Card, find_card_series, unfold_card
+from agendaparse.extractors.rag_tables.card_series import DETAIL_ROLES, Card, find_card_series, unfold_card
 from agendaparse.extractors.rag_tables.cards import with_cards
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.structure import box_structure
@@ -25,7 +25,6 @@ Found = FoundRagTable | Totals
 
 REPEATED_SHARE = 0.5  # of the words in the names that prose rates are in other rows, if it repeats them
 MISREAD_SHARE = 0.2  # of the rows are named by labels, if the lines of cards were taken for records
-_MAIN_ROLES = ("status", "lead", "due", "target", "actual", "commentary")
 
 
 def read_paper(items: Sequence[Item], key: Key, pages: Sequence[PageLayout] = ()) -> list[Found]:
@@ -71,7 +70,7 @@ def _are_misread(cards: Sequence[Card], tables: Sequence[FoundRagTable], items: 
 def _main_cells(card: Card, items: Sequence[Item]) -> Iterator[Cell]:
     """The cells of a card that any reading must have: its rating, and the known values in its tables."""
     for field, number in zip(card.fields, card.items, strict=True):
-        is_known = field is card.name or is_graded(field.value) or column_role(field.label) in _MAIN_ROLES
+        is_known = field is card.name or is_graded(field.value) or column_role(field.label) in DETAIL_ROLES
         if field is card.rating or (is_known and isinstance(items[number], Table)):
             yield field.source
 

@@ -16,7 +16,7 @@ from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
-from agendaparse.grammar.tables.stated import group_status, stated_status
+from agendaparse.grammar.tables.stated import group_status, stated_status, suggests_rating
 from agendaparse.grammar.tables.status import read_status
 
 STATUS = "RAG"
@@ -132,7 +132,9 @@ def status_from_sentences(header: TableHeader, rows: list[BodyRow], *, is_expect
     """
     for column in reversed(range(1, len(header.columns))):
         stated = [stated_status(row.text(column)) for row in rows]
-        if sum(map(bool, stated)) >= max(1 if is_expected else 2, STATED_SHARE * len(rows)):
+        if sum(map(bool, stated)) < max(1 if is_expected else 2, STATED_SHARE * len(rows)):
+            continue
+        if is_expected or any(map(suggests_rating, (*header.columns, *(row.text(column) for row in rows)))):
             return with_status(header, rows, [one.status if one else "" for one in stated])
     return None
 

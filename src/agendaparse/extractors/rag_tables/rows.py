@@ -200,7 +200,7 @@ class _BodyReader:
                 return cell
         if len(filled) > 1 and all(map(is_detail, filled)):
             return reduce(join_cells, filled)
-        return comment_cell(row, self.width)
+        return comment_cell(row, self.width, self._group)
 
     def _columns_around(self, own: Sequence[Cell]) -> range | None:
         """The columns of one cell of the last row, if these cells are a row of a small table inside it.

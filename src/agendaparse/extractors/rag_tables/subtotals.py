@@ -13,6 +13,7 @@ from agendaparse.grammar.tables.columns import ColumnRole
 
 _TOTAL = regex.compile(r"(?i)(?:grand |overall |sub[- ]?)?totals?(?: savings)?\W*|cyfanswm")
 _NAMED_TOTAL = regex.compile(r"(?i)^(?:grand |overall |sub[- ]?)?totals?\b|\b(?:sub-?)?totals?\W?$")
+_TOTAL_OF_THINGS = regex.compile(r"Total (?!for |savings)\p{Ll}+ \p{Ll}")  # "Total homes built", unlike "Total Housing"
 
 
 def without_totals(rows: Sequence[BodyRow], fields: Mapping[ColumnRole, int], status: RagColumn) -> list[BodyRow]:
@@ -39,7 +40,8 @@ def _is_total(row: BodyRow, name: str, status: RagColumn, section: Sequence[Body
     stands_out = bool(kept) and _is_bold(row) and not _is_bold(kept[-1])
     reading = status.read(row.cells.get(status.index))
     if reading and reading.status not in (None, "grey"):
-        return (stands_out or len(section) > 1) and _is_sum(row, section)
+        may_be_measure = _TOTAL_OF_THINGS.match(name) is not None or len(section) < 2
+        return (stands_out or not may_be_measure) and _is_sum(row, section)
     return stands_out or name.lower().endswith("total") or _is_sum(row, section)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from itertools import groupby, pairwise
 
 from agendaparse.grammar import lazy_regex as regex
@@ -79,7 +80,11 @@ def is_axis(text: str) -> bool:
     """Whether a text has the evenly spaced numbers of a chart's axis: "100 75 50 25 0"."""
     if text.count(" ") < MIN_TICKS - 1:
         return False
-    matches = filter(None, map(_QUANTITY.fullmatch, text.split()))
+    runs = groupby(map(_QUANTITY.fullmatch, text.split()), bool)  # "Q1 10 Q2 20" has results
+    return any(_has_even_steps(filter(None, run)) for _, run in runs)
+
+
+def _has_even_steps(matches: Iterable[regex.Match[str]]) -> bool:
     numbers = [parse_float(match["number"].replace(",", "")) or 0.0 for match in matches]
     steps = (round(second - first, 6) for first, second in pairwise(numbers))
     return any(step and len(list(equal)) >= MIN_TICKS - 1 for step, equal in groupby(steps))

@@ -79,6 +79,11 @@ _RATED_SUBJECT = regex.compile(  # unlike "The door is green"
     r"""(?ix) ^(?:it|this)?$
       | \b(?:action|delivery|indicator|measure|overall|programme|progress|project|rating|risk|scheme|status)\b"""
 )
+_OF_RATINGS = regex.compile(
+    r"""(?ix) \b(?: amber | b?rag | rated | rating | status | assessed | graded | (?:on|off)\ track | (?-i:RED)
+                  | action | indicator | kpi | performance | progress | project | risk | schedule | target )s?\b
+            | [🟢🟠🟡🔴]"""
+)
 _VERB = regex.compile(r"\b(?:is|was|has|remains|continues)\b")
 
 
@@ -87,6 +92,11 @@ class RatedText(NamedTuple):
 
     subject: str
     status: str
+
+
+def suggests_rating(text: str) -> bool:
+    """Whether a text has a word that goes with ratings. Red and green alone are also colours of bins and routes."""
+    return _OF_RATINGS.search(text) is not None
 
 
 def group_status(text: str) -> str:
