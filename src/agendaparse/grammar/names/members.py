@@ -16,8 +16,8 @@ from agendaparse.grammar.names.columns import ColumnKind, column_kind
 from agendaparse.grammar.names.entries import read_as_members, read_entry
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.parse import PersonText, parse_people, parse_role, starts_with_person
-from agendaparse.grammar.names.person import EX_OFFICIO, POSTS, is_clerk, is_staff, post_kind
-from agendaparse.grammar.names.shared_roles import SHARED_ROLE, UNNAMED_HOLDERS, with_shared_role
+from agendaparse.grammar.names.person import EX_OFFICIO, POSTS, is_clerk, is_staff, name_shaped, post_kind
+from agendaparse.grammar.names.shared_roles import SHARED_ROLE, UNNAMED_HOLDERS, follows_name, with_shared_role
 from agendaparse.grammar.names.surnames import is_rare_name
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CHAIR_OF, CLLR, CLLRS, RANK, VICE
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
@@ -67,7 +67,9 @@ _CO_OPTED = regex.compile(
     )""",
     regex.IGNORECASE,
 )
-_EX_OFFICIO = regex.compile(EX_OFFICIO, regex.IGNORECASE)
+_EX_OFFICIO = regex.compile(rf"(?i)(?<!\bboth\s){EX_OFFICIO}")  # of one person
+_REPLACED_BY = regex.compile(r"(?i)\breplaced\sby\b")
+_TAKES_SEAT = regex.compile(r"(?i)\breplac(?:ing|ed)\b(?!.{0,80}\b(?:this\smeeting|only|today)\b)")
 _OWN_SUBSTITUTE = regex.compile(r"(?i)\((?:named\s)?(?:substitute|sub|reserve)(?::|\s[-–])\s(?P<name>[^()]{3,60})\)")
 # On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
 _HAS_SEAT = regex.compile(rf"\b{SENIOR_POST}", regex.IGNORECASE)
@@ -89,13 +91,16 @@ def members_in(text: str, *, office: str | None = None, trusted: bool = False) -
         office: The office that a label gives to everyone ("Councillor"). With it a surname alone is a name.
         trusted: Whether the line is in a list, where a name needs no title.
     """
-    if _SALUTATION.match(text) or (has_digits(text) and starts_with_date(text)):
+    is_date = has_digits(text) and starts_with_date(text) and not name_shaped(text.partition(" ")[2])  # "4 May Ash"
+    if is_date or _SALUTATION.match(text):
         return []
     if "officio" in text.lower():
         text = UNNAMED_HOLDERS.sub("", text)
     text = _AFTER_NAMES.sub("", _FOOTNOTE_MARK.sub("", text))
     if shared := SHARED_ROLE.match(text):
-        return with_shared_role(_people_in(text[: shared.start()], office, trusted=trusted), shared)
+        people = _people_in(text[: shared.start()], office, trusted=trusted)
+        if follows_name(shared, people):
+            return with_shared_role(people, shared)
     return _people_in(text, office, trusted=trusted)
 
 
@@ -125,9 +130,12 @@ def _with_own_substitute(person: PersonText) -> list[PersonText]:
     bracket = _OWN_SUBSTITUTE.search(person.raw) if person.role == "substitute" else None
     if bracket is None or not starts_with_person(bracket["name"]):
         return [person]
-    own_role = next(filter(None, map(parse_role, _BRACKETS.findall(person.raw))), None)
     substitutes = (replace(substitute, role="substitute") for substitute in parse_people(bracket["name"]))
-    return [replace(person, role=own_role), *substitutes]
+    return [replace(person, role=_role_in_brackets(person)), *substitutes]
+
+
+def _role_in_brackets(person: PersonText) -> str | None:
+    return next(filter(None, map(parse_role, _BRACKETS.findall(person.raw))), None)
 
 
 def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -151,11 +159,15 @@ def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
 
 
 def role_of(person: PersonText, section: SectionRole) -> MemberRole | None:
-    """The role of a person in a section of the list; None for an adviser, who is no member."""
+    """The role of a person in a section of the list; None for an adviser, or somebody who has been replaced."""
     described = (*person.notes, person.position or "")
     co_opted = any(map(_CO_OPTED.search, described))
     if section == "advising":
         return None
+    if person.substituting_for is not None and _REPLACED_BY.search(person.raw):
+        return None
+    if person.substituting_for is not None and _TAKES_SEAT.search(person.raw):
+        person = replace(person, role=_role_in_brackets(person))
     if person.role in ("chair", "vice_chair", "substitute", "co_opted", "ex_officio"):
         return cast("MemberRole", person.role)
     if section == "member" and any(map(_EX_OFFICIO.search, described)) and not is_clerk(person.position or ""):

@@ -10,12 +10,13 @@ from agendaparse.grammar.names.entries import plural_office
 from agendaparse.grammar.names.parse import PersonText, parse_role
 from agendaparse.grammar.names.person import EX_OFFICIO
 from agendaparse.grammar.names.titles import PRESIDER
+from agendaparse.grammar.sentences import last_sentence, without_brackets
 
 _ROLE = rf"(?P<role> {EX_OFFICIO} | co-?\s?opte[de] | substitute | reserve ) (?:\smember)?"
 SHARED_ROLE = regex.compile(
     rf"""(?r)
     (?: \s (?:\(|[-–]\s) (?: (?:(?P<both>both)|all|each)\s {_ROLE} s? | {_ROLE} s ) \)?  # (both ex officio)
-      | ,? \s (?:is|are) \s (?:(?:an?|also|both|all)\s){{0,2}} {_ROLE} s?                # are co-opted members
+      | ,? \s (?:(?P<one>is)|are) \s (?:(?:an?|also|both|all)\s){{0,2}} {_ROLE} s?                # are co-opted members
         (?:\sof\s[\w\s]{{3,40}})? ) \.? $""",
     regex.IX,
 )
@@ -28,10 +29,27 @@ UNNAMED_HOLDERS = regex.compile(  # ", plus the Mayor and Deputy Mayor (ex offic
 )
 """The holders of offices who are added to a list without their names."""
 
+_ENDS_IN_OFFICE = regex.compile(rf"(?r)\b{PRESIDER}$")
+
+
+def follows_name(words: regex.Match[str], people: Sequence[PersonText]) -> bool:
+    """Whether a match of `SHARED_ROLE` is directly after the last person, and not after "the Mayor" or "vacancies"."""
+    before = without_brackets(words.string[: words.start()]).rstrip(" ,")
+    if not people or _ENDS_IN_OFFICE.match(before):
+        return False
+    return before.endswith((people[-1].name, *people[-1].post_nominals))
+
 
 def with_shared_role(people: Sequence[PersonText], words: regex.Match[str]) -> list[PersonText]:
     """Give the role in a match of `SHARED_ROLE` to the people before it whom it describes."""
-    first = len(people) - 2 if words["both"] else _start_of_last_group(people)
+    if words["one"]:
+        first = len(people) - 1
+    elif words["both"]:
+        first = len(people) - 2
+    else:
+        clause = last_sentence(words.string[: words.start()]).rpartition(";")[2]
+        outside_clause = sum(person.name not in clause for person in people)
+        first = max(outside_clause, _start_of_last_group(people))
     role = parse_role(words["role"])
     return [replace(person, role=person.role or role) if at >= first else person for at, person in enumerate(people)]
 
