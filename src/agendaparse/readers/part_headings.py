@@ -9,12 +9,12 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_standing_title
-from agendaparse.grammar.names.titles import CLLR
+from agendaparse.grammar.names.titles import ANY_CLLR
 
 LINES_BELOW = 3  # within which a heading is confirmed by what it heads
 
 _MEMBERS = regex.compile(r"members(?:hip)?(?: of [\w &]{3,60})?", regex.I)
-_COUNCILLOR = regex.compile(rf"{CLLR}s?\b", regex.I)
+_COUNCILLOR = regex.compile(rf"{ANY_CLLR}\b", regex.I)
 _MINUTES = regex.compile(r"minutes of\b", regex.I)
 
 

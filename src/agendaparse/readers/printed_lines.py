@@ -94,7 +94,8 @@ def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
         is_after_list = width == inf and _BULLET_SENTENCE.fullmatch(above) and not below.startswith(above[:2])
         is_at_stamp = is_long and (_is_stamp(above) or _is_stamp(below))
         may_end = (is_long or is_field or is_after_list) and not is_in_bold
-        if is_at_stamp or (may_end and _ends_paragraph(above, below, inf if is_field else width)):
+        is_clear_field = is_field and (":" in below or ends_clause(above))  # prose may wrap before "Report of"
+        if is_at_stamp or (may_end and _ends_paragraph(above, below, inf if is_clear_field else width)):
             yield ""
         yield below
 

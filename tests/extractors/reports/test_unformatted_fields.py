@@ -83,7 +83,37 @@ def test_a_portfolio_is_not_the_title(holder):
 
 @pytest.mark.parametrize(
     ("second", "count"),
-    [("Tom Marsh", 2), ("Tom Marsh, Una Pike", 3), ("Street Scene", 1), ("Green Spaces", 1), ("Parks Manager", 1)],
+    [
+        ("Tom Marsh", 2),
+        ("Tom Marsh, Una Pike", 3),
+        ("Grant Thornton", 1),
+        ("Street Scene", 1),
+        ("Green Spaces", 1),
+        ("Parks Manager", 1),
+    ],
 )
 def test_contacts_that_share_a_telephone(second, count):
-    assert len(list(split_people(f"Ida Reed, {second}", telephones=1))) == count
+    assert len(list(split_people(f"Ida Reed, {second}", telephones=1, is_column=True))) == count
+
+
+@pytest.mark.parametrize("employer", ["Grant Thornton", "Hazel Boxwood", "Counter Fraud"])
+def test_a_contact_and_where_she_works(employer):
+    (contact,) = report(fields=f"Contact Officer: Ida Reed, {employer} Tel: 01632 960100").contact_officers
+    assert (contact.name, contact.role) == ("Ida Reed", employer)
+
+
+def test_a_name_below_the_title():
+    assert report("**Mooring Fees**  \n**Ida Reed**").title == "Mooring Fees"
+
+
+def test_a_ward_member_below_the_holder():
+    found = report(fields="Portfolio Holder: Cllr Ash\n\nCllr Elm (Ward Member)")
+    assert [one.name for one in found.portfolio_holders] == ["Ash"]
+
+
+def test_prose_that_wraps_before_the_words_of_a_label():
+    prose = (
+        "This paper also presents to the members of the committee the Annual\n"
+        "Report of the Director of Ports, which sets out in some detail the\nmain findings."
+    )
+    assert report(fields=prose).executive_summary.endswith(prose.replace("\n", " "))

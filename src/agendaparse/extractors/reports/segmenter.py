@@ -44,6 +44,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import starts_contact
+from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label, parse_label
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION
@@ -84,6 +85,7 @@ _MAX_RUN_IN_WORDS = 7
 _MAX_LINE_WORDS, _MAX_SENTENCE_WORDS = 30, 12  # of an unlabelled line of the title block
 _MIN_SENTENCE_WORDS = 4
 _SAME_EDGE_PT = 3
+_OTHER_MEMBER = regex.compile(rf"(?i)[,(–-].{{0,40}}\b(?:ward|local\smember|shadow|{CHAIR})\b")  # has no portfolio
 
 
 def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
@@ -234,7 +236,8 @@ class _Segmenter(LabelReader):
         entry = self.found.labels[-1] if self.found.labels and self.section is None else None
         if entry is None or entry.kind != "portfolio_holder" or _is_prose(block) or not names_member(block.text):
             return False
-        if any(one is self.flow[index - 1] for one in entry.blocks) and starts_with_person(block.text):
+        is_holder = starts_with_person(block.text) and not _OTHER_MEMBER.search(block.text)
+        if is_holder and any(one is self.flow[index - 1] for one in entry.blocks):
             block.value_of = entry.label_block
         return self.read_marked_label(index, block)
 

@@ -84,16 +84,19 @@ class ContactFields(Generic[T]):
         return self.telephone is not None or self.email is not None
 
 
-def read_contact_lines(lines: Iterable[ContactLine[T]], *, only_contacts: bool = False) -> list[ContactFields[T]]:
+def read_contact_lines(
+    lines: Iterable[ContactLine[T]], *, only_contacts: bool = False, is_column: bool = False
+) -> list[ContactFields[T]]:
     """Read the contacts in printed order. Consecutive fields belong together until one repeats.
 
     Args:
         lines: Printed lines in order.
         only_contacts: Whether the lines are a cell or section for contacts, so that a name needs no label.
+        is_column: Whether they are in an agenda's column of contacts; see `split_people`.
     """
     form = list(_as_form_lines(lines, only_contacts))
     telephones = sum(len(find_telephones(line.text)) for line in form) if only_contacts else 0
-    reader: _ContactReader[T] = _ContactReader(only_contacts, telephones)
+    reader: _ContactReader[T] = _ContactReader(only_contacts, telephones, is_column)
     for index, line in enumerate(form):
         if not (only_contacts or reader.expected) and _heads_details(form, index):
             reader.expected = "name"
@@ -195,9 +198,10 @@ def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactL
 class _ContactReader(Generic[T]):
     """Assigns labelled and unlabelled fields to contacts, line by line."""
 
-    def __init__(self, only_contacts: bool, telephones: int) -> None:
+    def __init__(self, only_contacts: bool, telephones: int, is_column: bool) -> None:
         self.only_contacts = only_contacts
         self.telephones = telephones  # how many numbers the cell or section has
+        self.is_column = is_column
         self.found: list[ContactFields[T]] = []
         self.groups: list[list[ContactFields[T]]] = []  # people who are named together, before their details
         self.signatory: ContactFields[T] | None = None  # the last person, if the name is a signature
@@ -281,7 +285,7 @@ class _ContactReader(Generic[T]):
             return
         local, count = _LOCAL_NUMBER.search(words) if trusted else None, len(self.found)
         words = words[: local.start()].rstrip(PUNCTUATION) if local else words
-        for part in [words] if self.role_separator else split_people(words, self.telephones):
+        for part in [words] if self.role_separator else split_people(words, self.telephones, is_column=self.is_column):
             self._read_person(part, line, trusted=trusted)
         if len(self.found) > count + 1:
             self.groups.append(self.found[count:])

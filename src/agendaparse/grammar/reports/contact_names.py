@@ -18,15 +18,22 @@ _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
     r"\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$) | (?<=\p{L}{2})\.\s", regex.I | regex.VERBOSE
 )
 _FIELD_BREAK = regex.compile(r"\s*[,:()]\s*|\s+[-–—/]\s+|/\s+")
-_SERVICE = regex.compile(r"(?:\w{4}ing|tion|ment|it(?:y|ies)|\b(?:Change|Space))s?\b")  # nouns that pass for names
+_SERVICE = regex.compile(
+    r"(?:\w{4}ing|tion|ment|(?:it|enc)(?:y|ies)|\b(?:Change|Space))s?\b"
+)  # nouns that pass for names
 _OF = regex.compile(r"\s+of\s+(?:the\s+)?")
 _BETWEEN_NAMES = regex.compile(r" (?:or|and|&) | ?/ ?|, (?=[^,]{3,40} or )")
 
 
-def split_people(text: str, telephones: int = 0) -> Iterator[str]:
-    """Split "Ann Ash or Bob Elm, Clerk" between the people. A comma may also come before a service."""
+def split_people(text: str, telephones: int = 0, *, is_column: bool = False) -> Iterator[str]:
+    """Split "Ann Ash or Bob Elm, Clerk" between the people.
+
+    A firm or a service after a comma can look like a name. So a comma separates people only if each has a telephone,
+    or in an agenda's column of contacts, which seldom says where they work.
+    """
     names = text.split(", ")
-    if len(names) > 1 and all(map(is_name, names)) and (len(names) == telephones or _are_all_people(names)):
+    is_list = len(names) == telephones or (is_column and _are_all_people(names))
+    if is_list and all(map(is_name, names)):
         yield from names
         return
     start = 0

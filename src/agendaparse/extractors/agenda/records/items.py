@@ -127,7 +127,7 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
         under = under[used or 1 :]
     for entry in listed.entries:
         if contacts := entry.attached(RoleName.CONTACT):
-            details.contacts.extend(read_contacts(contacts, ctx))
+            details.contacts.extend(read_contacts(contacts, ctx, is_column=True))
     return details
 
 

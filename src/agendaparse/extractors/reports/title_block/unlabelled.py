@@ -237,7 +237,8 @@ def _is_broken_heading(above: Block, line: Block) -> bool:
     if not (ends_with_year or kind in ("subject", "person", "year")) or is_opening_heading(line.text):
         return False
     is_linked = ends_mid_phrase(above.text) or line.text.startswith(_CONJUNCTIONS)
-    return is_linked or (line.after_line_break and is_heading(above))
+    may_be_author = kind == "person" and not line.capitals
+    return is_linked or (line.after_line_break and is_heading(above) and not may_be_author)
 
 
 def _is_title_case(text: str) -> bool:
