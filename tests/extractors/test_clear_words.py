@@ -32,6 +32,7 @@ def test_a_venue_needs_no_trailing_spaces(below):
         "Doors open at 6.30 pm and the meeting begins at 7 pm",
         "Time: 7.00 pm (briefing at 6.30 pm)",
         "Briefing at 7 pm",
+        "Training Room at 7.00 pm\nPublic speaking starts at 7.15 pm",
     ],
 )
 def test_the_time_is_that_of_the_meeting(lines):
@@ -40,7 +41,14 @@ def test_the_time_is_that_of_the_meeting(lines):
 
 @pytest.mark.parametrize(
     ("business", "exempt"),
-    [("agenda item 3 above", ["3"]), ("items 2 and 3", ["2", "3"]), ("Appendix B of item 3", []), ("any item", [])],
+    [
+        ("agenda item 3 above", ["3"]),
+        ("items 2 and 3", ["2", "3"]),
+        ("Appendix B of item 3", []),
+        ("any item", []),
+        ("all business after item 3", []),
+        ("everything except items 1 to 3", []),
+    ],
 )
 def test_an_exclusion_at_the_foot_of_the_agenda(business, exempt):
     pack = parse(f"{sheet('')}\n## Exempt Information\nThat the public be excluded from the meeting for {business}.")
@@ -49,7 +57,13 @@ def test_an_exclusion_at_the_foot_of_the_agenda(business, exempt):
 
 @pytest.mark.parametrize(
     ("title", "description"),
-    [("Pier Lease", "To approve the terms"), ("Declarations of Interest", "Any that are new."), ("Save The pier", "")],
+    [
+        ("Pier Lease", "To approve the terms"),
+        ("Declarations of Interest", "Any that are new."),
+        ("Save The pier", ""),
+        ("Questions by Elected Members on notice.", ""),
+        ("Cllr Ash To report on the pier", ""),
+    ],
 )
 def test_a_plain_title_before_its_description(title, description):
     item = parse(f"{sheet('')}\n4. {title} {description}").agenda[-1]
@@ -72,6 +86,7 @@ def test_bold_tags_without_other_markup():
         ("Budget 2031/32: Harbour Charges (Second Draft)\n", "Budget 2031/32: Harbour Charges (Second Draft)"),
         ("Planning Policy: Local Plan Review\n", "Planning Policy: Local Plan Review"),
         ("Apologies: Flora Boxwood\n", "Apologies"),
+        ("Minutes: Approved Unanimously\n", "Minutes"),
         ("Pier Lease\nResolved: That the pier be let.\n", "Pier Lease"),
         ("Pier Lease\nMembers heard that the tenant wished to leave.\n", "Pier Lease"),
     ],
@@ -112,6 +127,7 @@ def test_advice_is_no_declaration(sentence, count):
         (", and left the room for both items.", [True, True]),
         (". She left the room during each of these items.", [True, True]),
         (". Cllr Ash remained in the room for both.", [False, False]),
+        (", an interest in all allotment matters, and left the room.", [None, True]),
         (" and left the room.", [None, True]),
         (" and 7, and left the room for both items.", [None, True]),
     ],
@@ -124,7 +140,12 @@ def test_leaving_for_several_items(ending, withdrew):
 
 @pytest.mark.parametrize(
     ("verb", "line", "outcome"),
-    [("granted", "REJECTED", "lost"), ("granted", "Approved.", "carried"), ("refused", "REJECTED", None)],
+    [
+        ("granted", "REJECTED", "lost"),
+        ("granted", "Approved.", "carried"),
+        ("refused", "REJECTED", None),
+        ("declined", "REJECTED", None),
+    ],
 )
 def test_an_everyday_outcome_on_its_own_line(verb, line, outcome):
     text = f"Cllr Ash proposed, seconded by Cllr Elm, that the application be {verb}.\n{line}"
@@ -141,3 +162,13 @@ def test_a_surname_on_a_hanging_line(below, y, count):
 def test_a_council_before_its_address():
     assert council_in_letterhead("Ambry Town Council Guildhall, Quay Street, AM1 2AB") == "Ambry Town Council"
     assert council_in_letterhead("Ambry Town Council Office Repairs") is None
+
+
+@pytest.mark.parametrize("sentence", ["Attendance fell 10-15% over the year.", "The policy was adopted (30/31)."])
+def test_figures_after_an_everyday_word_are_no_vote(sentence):
+    assert not parse(minutes(sentence)).minutes[0].items[0].motions
+
+
+def test_what_a_seconder_accepts_is_no_outcome():
+    text = "Cllr Ash moved that it be let. Cllr Elm seconded the motion but accepted the risk.\nThe motion was lost."
+    assert [motion.outcome for motion in parse(minutes(text)).minutes[0].items[0].motions] == ["lost"]

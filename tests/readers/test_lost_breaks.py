@@ -35,3 +35,8 @@ def test_long_lines_that_are_whole():
 
 def test_it_is_the_first_reason_for_review():
     assert agendaparse.parse_text(minutes().replace("\n", " ")).quality.reasons[0] == "line-breaks-missing"
+
+
+def test_dates_in_a_sentence_are_no_numbered_list():
+    start = "RESOLVED that the meetings of the Harbour Committee next year be held in the Mill Hall"
+    assert not has_lost_line_breaks(f"{start} on 4 June, 2 July, 6 August and 3 September.")

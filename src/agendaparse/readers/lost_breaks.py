@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from itertools import pairwise
+
 from agendaparse.grammar import lazy_regex as regex
 
 MIN_PAPER_CHARS = 120  # a shorter line may be one heading or list
@@ -9,7 +11,7 @@ MIN_PAGE_CHARS = 1000
 MAX_PARAGRAPH_CHARS = 5000
 MIN_PAGE_SHARE = 0.5  # of the lines, that are as long as a page
 MIN_LINE_STARTS = 2  # different ones, inside one line
-MIN_NUMBERS = 4  # the same for numbers before a capital, which may also be dates
+MIN_STEPS = 3  # from the number of an item to the next, which dates and counts seldom make
 
 _LINE_START = regex.compile(
     r"""\\n\w | (?<=\s)
@@ -20,7 +22,7 @@ _LINE_START = regex.compile(
       | \|\s?\|\s?[-\w] )                                                        # the next row of a table""",
     regex.VERBOSE,
 )
-_NUMBERED = regex.compile(r"(?<=\s)\d{1,3}[.)]?\s(?=\p{Lu})")
+_NUMBERED = regex.compile(r"(?<=\s)([0-9]{1,3})[.)]?\s(?=\p{Lu})")
 _HTML_OR_PICTURE = regex.compile(r"<(?:table|tr|td|div|p|ul|ol|img)\b|.{0,200}(?:<br|;base64,)")
 
 
@@ -42,4 +44,5 @@ def _is_several_lines(line: str) -> bool:
         return False
     if len(line) > MAX_PARAGRAPH_CHARS or len(set(_LINE_START.findall(line))) >= MIN_LINE_STARTS:
         return True
-    return len(set(_NUMBERED.findall(line))) >= MIN_NUMBERS
+    numbers = map(int, _NUMBERED.findall(line))
+    return sum(second == first + 1 for first, second in pairwise(numbers)) >= MIN_STEPS

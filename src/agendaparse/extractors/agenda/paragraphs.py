@@ -13,7 +13,7 @@ from agendaparse.grammar.line_breaks import Break, ends_mid_phrase, judge_break
 from agendaparse.grammar.meetings.agenda_words import ends_agenda, is_standing_title
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.exempt import group_heading
-from agendaparse.grammar.names.parse import parse_standalone_name
+from agendaparse.grammar.names.parse import parse_standalone_name, starts_with_person
 from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, parse_role
 from agendaparse.grammar.numbers.heading_numbers import parse_number, step_between
 from agendaparse.grammar.numbers.pages import find_page_range
@@ -42,7 +42,10 @@ _PURPOSE = regex.compile(
     """,
     regex.VERBOSE,
 )
-_TITLE_AND_SENTENCE = regex.compile(r"(?!To\s)(?P<title>[^.:]{2,100}?[\w)])\s(?=(?:To|Any|The|Members)\s\p{Ll})")
+_TITLE_AND_SENTENCE = regex.compile(
+    r"(?!(?:Motion\s|Proposal\s|Request\s)?To\s)(?P<title>[^.:]{2,100}?[\w)])\s"
+    r"(?=(?:To|Any|The)\s\p{Ll}|Members\s(?:are|to|will|must|should)\s)"
+)
 _TITLE_END = regex.compile(
     r"""(?! (?i: .* \b(?: verbal | oral | attached | enclosed | appendix | items? | part | to | for )\b ) )
         \p{Lu}\p{L}+ (?: \ (?: \p{Lu}\p{L}+ | and | of | \d{4} (?:[/-]\d+)? ) ){0,4}      # Action Plan 2031/32
@@ -169,7 +172,7 @@ def split_by_style(block: Block) -> list[Block]:
 def _description_start(text: str) -> int:
     """Where a sentence starts directly after a plain title, as in "Minutes To agree the minutes."; otherwise 0."""
     match = _TITLE_AND_SENTENCE.match(text)
-    if match is None or ends_mid_phrase(match["title"]):
+    if match is None or ends_mid_phrase(match["title"]) or starts_with_person(text):
         return 0
     is_known = is_standing_title(match["title"]) and text.endswith(".")
     return match.end() if is_known or _PURPOSE.match(text, match.end()) else 0

@@ -98,7 +98,7 @@ _OTHER_TEXT = regex.compile(
        | {_LABEL_WORDS} \s*:                                                        # read by `_labelled`
        | contact | ask\s+for | tel | e-?mail | despatched | clerk\b                 # the sender
        | to\s*: | dear | all\b | yours                                              # a letter
-       | (?!alderman) {ANY_CLLR}\b                                                  # halls are named after aldermen
+       | (?!alderman|bailie) {ANY_CLLR}\b                                           # halls are named after these
        | please | note | for\s+the\b | the\s+(?:meeting|agenda|business|press|public)
     )
     """,

@@ -45,8 +45,8 @@ _BUSINESS_HEADING = regex.compile(
 _AN_INTEREST = regex.compile(r"(?i)(?:an?|another)\s(?:[\w-]+\s){0,4}interest\b")
 _SAME_BUSINESS = regex.compile(r"(?i)\b(?:same|this|that)\s(?:agenda\s)?(?:item|minute|application)\b")
 _SEVERAL_ITEMS = regex.compile(  # "for both", "during each of these items"
-    r"""(?ix) \b (?:for|during|of|on|in|while|whilst|when) \s
-    (?: (?P<both>both|the\stwo) | (?P<all>all) | each | these | those )
+    r"""(?ix) \b (?<!\binterests?\s) (?:for|during|of|on|in|while|whilst|when) \s
+    (?: (?P<both>both|the\stwo) | (?P<all>all) | each )
     (?: \W*$ | (?:\s\w+){0,3} \s (?: (?:item|matter|application|occasion|case)s | (?<=each\s)item ) \b )"""
 )
 

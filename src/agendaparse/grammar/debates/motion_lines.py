@@ -58,7 +58,8 @@ class MotionLine(NamedTuple):
     end: int
 
 
-_OUTCOMES = {*CARRIED_WORDS, *LOST_WORDS, "withdrawn", "deferred", "tabled"} - {"fell"}  # a surname too
+# On its own, "Fell" is a surname, and "Unsuccessful" describes a bid.
+_OUTCOMES = {*CARRIED_WORDS, *LOST_WORDS, "withdrawn", "deferred", "tabled"} - {"fell", "unsuccessful"}
 _LABEL_STEMS = (*_OUTCOMES, "resol", "decision", "recommend", "move", "propos", "second", "2nd", "motion", "amend", "/")
 _QUOTATION_MARKS = "“”\"‘’'"
 _BODY = rf"(?:council|{COMMITTEE})(?:['’]s)?"

@@ -148,7 +148,8 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
     | second(?:ed|er)\b.{{0,600}}(?:\band|\bbut|[;,(–-])\s*
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?
       (?:\w+ly\s+|by\s(?:a\s)?majority\s(?:\w+\s)?)?
-      (?:{OUTCOME}|confirmed\s+by\s+all|withdrawn|not\s+supported)\b
+      (?: {PLAIN_OUTCOME} | agreed | approved | confirmed\s+by\s+all | withdrawn | not\s+supported
+        | {OUTCOME} (?= \s*(?:[^\p{{L}}\s]|$) | \s(?:by|with|on\sa|\w+ly)\b ) )\b  # not "but accepted that it was dear"
     """,
     regex.IX,
 )

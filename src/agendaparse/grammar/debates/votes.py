@@ -93,17 +93,19 @@ _SIDE_STEMS: dict[Side, tuple[str, ...]] = {
     "noes": ("against", "noe", "nay", "oppos", "erbyn", "dissent", "not in fav", "yes"),
     "abstentions": ("abst", "ymatal", "not voting"),
 }
+_MOTION_OUTCOME = rf"(?:{PLAIN_OUTCOME}|(?:motion|amendment|proposal)\s(?:was\s)?{OUTCOME})"  # not "sales fell 10-15%"
 _SCORE = regex.compile(
     rf"""
       \b(?:by|(?:vote|majority)\s+of|with|voted)\s+(?P<first>{NUMBER})(?:\s+votes?)?(?:\s+for)?\s+to\s+(?P<second>{NUMBER})
     | (?P<first>{NUMBER})\s+votes?,?\s+to\s+(?P<second>{NUMBER})                        # 31 votes to 29
-    | \b(?:{OUTCOME}|tied|vot(?:e|es|ed|ing)\s*:?)
+    | \b(?:{_MOTION_OUTCOME}|{CARRIED}|failed|rejected|tied|vot(?:e|es|ed|ing)\s*:?)
       ,?\s*(?:(?:by|with|on|of|was)\s+(?:a\s+)?(?:vote\s+of\s+)?)?
       (?P<first>\d{{1,3}})\s*(?:[-–:]|to)\s*(?P<second>\d{{1,3}})\b(?![-/]\d|\s*[ap]\.?m)   # carried 5-2
     | (?=(?P<first>{NUMBER}))(?P<second>{NUMBER})\s+votes\s+(?:each|all|apiece)\b       # tied at 3 votes each
-    | \b(?:{OUTCOME}|resolved)(?:\s+unanimously)?\s*
+    | \b(?:{_MOTION_OUTCOME}|resolved|passed|failed|{OUTCOME}(?!\s\(\d+/))              # not "adopted (30/31)"
+      (?:\s+unanimously)?\s*
       \((?P<first>\d{{1,3}})(?:[:/]|\sto\s)(?P<second>\d{{1,3}})\)                      # carried (5:2)
-    | \b(?:{PLAIN_OUTCOME}|(?:motion|amendment)\s(?:was\s)?{OUTCOME})
+    | \b{_MOTION_OUTCOME}
       (?:\s+unanimously)?\s+(?P<first>\d\d?)/(?P<second>\d\d?)\b(?!/)                   # carried 5/2
     | \(\s*(?P<first>\d{{1,3}})\s*[-–]\s*(?P<second>\d{{1,3}})\s*\)                     # (5-2)
     """,

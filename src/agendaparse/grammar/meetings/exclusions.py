@@ -74,6 +74,11 @@ _PARTLY_OR_PERHAPS = regex.compile(
     r"\b(?:appendi\w+|annex\w*|part\sof|may\s(?:be\sexcluded|need|wish)|not\sbe\sexcluded|wish\w*\sto)\b|" + _IF_ANY,
     regex.IX,
 )
+_BEFORE_OPEN_ITEM = regex.compile(  # "after item 3", "except for items 1 to 3"
+    r"""(?r) \b (?: after | (?<!the\s)following | except | under | other\sthan | (?:end|conclusion|minutes)\sof )
+    \s (?:\w+\s){0,2}""",
+    regex.IX,
+)
 _RANGE = regex.compile(r"(\d+)\D+(?<!\.)(\d+)")
 _THIS_ITEM = regex.compile(r"\bthis\s(?:agenda\s)?(?:item|matter|report)\b", regex.IX)
 _NEXT_ITEMS = regex.compile(rf"\b(?:following|next)\s(?:agenda\s)?({'|'.join(_COUNTS)})\b(?!\s?[(/]s)", regex.IX)
@@ -286,7 +291,8 @@ def is_exclusion_motion(text: str) -> bool:
 
 def excludes_named_items(text: str) -> bool:
     """Whether a text excludes the public from the whole of some items, whose numbers it gives."""
-    return mentions_exclusion(text) and _NAMED_ITEMS.search(text) is not None and not _PARTLY_OR_PERHAPS.search(text)
+    named = _NAMED_ITEMS.search(text) if mentions_exclusion(text) else None
+    return named is not None and not (_PARTLY_OR_PERHAPS.search(text) or _BEFORE_OPEN_ITEM.match(text[: named.start()]))
 
 
 def is_always_open(title: str) -> bool:

@@ -48,6 +48,7 @@ _PRELIMINARY = r"""(?: briefing | pre-?\s?meet(?:ing)? | group\smeeting | site\s
     | refreshment | public\s(?:forum|session|participation|question(?:\stime)?) ) s?"""
 _PRELIMINARY_BEFORE = regex.compile(  # "Site visits: ", but not "after the site visits at"
     rf"""(?r) (?<!\b(?:after|following|of)\s(?:\S+\s){{0,2}}) \b {_PRELIMINARY} \b
+    (?! \s (?:room|suite|centre|hall) )
     (?: (?!meeting|committee|panel) [^\d.,;()] ){{0,40}}""",
     regex.IX,
 )

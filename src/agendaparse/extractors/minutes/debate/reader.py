@@ -47,6 +47,7 @@ from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.sentences import last_sentence, sentences
+from agendaparse.grammar.text import folded_words
 
 MAX_PROCEDURAL_BLOCKS = 2  # of the wording of a procedural motion
 MAX_BLOCKS_BEFORE_QUOTATION = 8  # under a heading that names the movers
@@ -55,6 +56,7 @@ _STARTS_WITH_MOVER = regex.compile(r"[(\[]?\s*(?:proposed|moved|proposer|mover|p
 _RUNS_INTO_DECISION = regex.compile(  # "Moved by Alderman Ash, seconded by Councillor Elm and"
     r"\bsecond\w+\b.{0,160}?\b(?:and|it\s+was)(?:\s+(?:\w+ly|then))?\s*[,:–—-]*$", regex.IGNORECASE
 )
+_NEGATIVE_WORDS = frozenset({"no", "not", "decline", "declined", "object", "objects", "oppose", "opposed"})
 
 
 class EventReader:
@@ -310,6 +312,8 @@ class EventReader:
         """Return the outcome in a line such as "REJECTED". Below a motion to refuse, it may be the application's."""
         below = self._body[index + 1].text if index + 1 < len(self._body) else ""
         if not is_outcome_line(below) or aim_of(move.text or "") == "refuse":
+            return None
+        if outcome_of(below) == "lost" and not _NEGATIVE_WORDS.isdisjoint(folded_words(move.text or "")):
             return None
         return outcome_of(below) if len(find_moves(text, self._attending)) == 1 and not find_results(text) else None
 

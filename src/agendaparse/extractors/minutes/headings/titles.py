@@ -55,8 +55,10 @@ _PUNCTUATED_TITLE = regex.compile(
 _STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
     r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
 )
-_TAKES_VALUE = regex.compile(  # names or a date follow these titles: "Apologies: Ann Ash"
-    r"\b(?:apolog|absen|present\b|attend|substitut|interest|election|appointment|next\s+meeting)", regex.IGNORECASE
+_TAKES_VALUE = regex.compile(  # names, a date or a short minute follow these titles: "Apologies: Ann Ash"
+    r"\b(?:apolog|absen|present\b|attend|substitut|interest|election|appointment|next\s+meeting"
+    r"|minutes|arising|correspondence|other\s+business)",
+    regex.IGNORECASE,
 )
 _TIME_NOTE = regex.compile(r"\(\d{1,2}[.:]\d\d ?[ap]\.?m\.?\)")  # "Adjournment (9:40 p.m.)" has no text after its title
 _COLON_DASH = regex.compile(r":\s?[-–—]\s")  # "Reports:- the hall": a title never continues after it
@@ -273,6 +275,7 @@ def is_subtitle(title: str, rest: str) -> bool:
         return False
     if SENTENCE_WORD.search(rest.lower()) or names_nobody(rest) or starts_with_person(rest):
         return False
-    if len(_title_case_words(rest)) > 1 and len(rest) <= MAX_PLAIN_TITLE_CHARS and not _TAKES_VALUE.search(title):
+    is_value = "£" in rest or _TAKES_VALUE.search(title)
+    if len(_title_case_words(rest)) > 1 and len(rest) <= MAX_PLAIN_TITLE_CHARS and not is_value:
         return True
     return not has_standing_words(title) and len(rest) <= SHORT_TITLE_CHARS and rest[-1].isalnum() and ". " not in rest
