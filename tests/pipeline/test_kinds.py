@@ -135,3 +135,15 @@ def test_a_running_head_may_say_that_a_paper_is_a_report(head: str, kind: str) -
 )
 def test_a_report_may_advise_or_quote_an_objection(top: str) -> None:
     assert resolved_kind(f"{top}\n{ASKS}", 1, is_alone=True) == "report"
+
+
+def test_the_document_control_of_a_policy_is_no_title_block() -> None:
+    control = "Author: Di Yew\nCommittee: Pier Committee\nDate: 4 June 2030\nVersion: 2"
+    assert resolved_kind(f"# Pier Safety Policy\n{control}\nStaff must wear boots.", 0, is_alone=True) == "other"
+
+
+def test_a_report_that_recounts_meetings_is_not_minutes() -> None:
+    top = "From: Di Yew, Town Clerk\nTo: Pier Committee\nDate: 4 June 2030\nSubject: Lamps"
+    paper = paper_of(f"{top}\n# 1. May\nRESOLVED that they be lit.\n# 2. June\nRESOLVED that they be sold.", "minutes")
+    paper.kind_probabilities = {"minutes": 0.6, "report": 0.35}
+    assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == "report"

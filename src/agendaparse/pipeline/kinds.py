@@ -107,7 +107,7 @@ class KindEvidence:
         titled_as_plan = is_plan_title(paper.title or "")
         if paper.kind == "work_plan" and not titled_as_plan and not self.has_plan and self.is_report:
             yield Reading(BY_STRUCTURE, "report", self._support("report"))  # a decision record has a plan's labels
-        elif paper.may_be_other and self._is_evident_report:
+        elif (paper.may_be_other and self._is_evident_report) or self._only_resembles_minutes:
             yield Reading(BY_STRUCTURE, "report", 1.0)
         elif _may_be_report(paper) and (self.is_report or is_briefing(paper.pages)):
             yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
@@ -137,13 +137,32 @@ class KindEvidence:
 
     @property
     def _has_report_structure(self) -> bool:
-        """Whether the paper has a title and recommendations, or a title block with its author, committee and date."""
+        """Whether the paper has a title and recommendations, or a full title block."""
         if self._report is None:
             return False
         block = self._report.title_block
         if (block.title or block.site) and self._report.recommendations:
             return True
-        return bool(block.author and block.committee and block.date)
+        return self._has_full_title_block
+
+    @property
+    def _has_full_title_block(self) -> bool:
+        """Whether the paper has a title block with its author, committee and date."""
+        if self._report is None:
+            return False
+        block = self._report.title_block
+        is_document_control = "version" in map(str.lower, block.header)  # a policy names its author and committee too
+        return bool(block.author and block.committee and block.date) and not is_document_control
+
+    @property
+    def _only_resembles_minutes(self) -> bool:
+        """Whether a paper with a report's title block was narrowly taken for minutes, because it recounts meetings."""
+        paper = self.paper
+        if paper.kind != "minutes" or "report" not in paper.kind_probabilities:
+            return False
+        if claims_to_be_minutes(paper.pages, paper.title) or (self.minutes and self.minutes.attendance.entries):
+            return False
+        return self._has_full_title_block
 
     @property
     def only_resembles_report(self) -> bool:
