@@ -137,3 +137,14 @@ def test_chunks_of_the_second_pack_are_not_filed_under_the_first(stored):
 def test_merging_gives_the_second_pack_no_items():
     pack = parse([markdown(*FIRST, *SECOND), markdown(report(JUNE, "Ferry Timetable"))])
     assert [one.agenda_item for one in pack.reports] == ["3", "4", None]
+
+
+def test_late_papers_of_the_same_meeting_keep_their_items():
+    sheet = [*front(JUNE)[:-2], "3. Mooring Fees (Pages 1 - 2)", "4. Ferry Timetable Review 2035 (to follow)"]
+    titles = (
+        "Mooring Fees",
+        "Addendum: Mooring Fees for Visiting Yachts",
+        "Proposed Changes to the Winter Ferry Timetable",
+    )
+    pack = parse(markdown(sheet, *(report(JUNE, title) for title in titles)))
+    assert [one.agenda_item for one in pack.reports] == ["3", "3", "4"]

@@ -9,6 +9,7 @@ from itertools import islice, takewhile
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import extract_meeting
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name
@@ -23,7 +24,7 @@ from agendaparse.matching.assign import assign_papers
 from agendaparse.matching.evidence import ABOUT_MINUTES
 from agendaparse.matching.items import Item, ItemList, Match
 from agendaparse.matching.titles import similarity, terms_of
-from agendaparse.models import Minutes, Report, Section
+from agendaparse.models import AgendaItem, Minutes, Report, Section
 from agendaparse.pipeline.front import PackFront
 from agendaparse.pipeline.label import LabelledReport
 from agendaparse.split import Paper, Place, papers_to_match
@@ -33,6 +34,8 @@ TITLE_LINES = 16  # among which a title or an application number may be printed 
 MIN_SIMILARITY = 0.8  # to the title of an item that expects no paper. A title that is half of it scores 0.83
 
 _BY_WORDS = frozenset({"title", "description", "text"})
+_PROMISED = regex.compile(r"(?i)\b(?:to follow(?! up)|attached|enclosed|to be (?:tabled|circulated))\b")
+_ADDENDUM = regex.compile(r"(?i)\b(?:addendum|supplementary (?:report|paper|information))\b")
 
 
 def match_papers(
@@ -79,16 +82,23 @@ def _assign(
     found = dict(exact)
     taken = set(exact.values())
     for paper, match in matches.items():
-        expects_none = match.item in spoken or (match.item in taken and paper.reports)
+        is_main_report = paper.reports and not any(map(_ADDENDUM.search, paper.titles))
+        expects_none = match.item in spoken or (match.item in taken and is_main_report)
         if not expects_none or _names_item(paper, match):
             found[paper] = match.item
     return {places[paper]: item.number for paper, item in found.items() if item.number}
 
 
 def _without_papers(items: ItemList) -> set[Item]:
-    """The items that have no pages, on an agenda that gives the pages of others."""
+    """The items that have no pages and promise none, on an agenda that gives the pages of others."""
     unpaged = {item for item in items.items if not any(entry.pages for entry in item.entries)}
-    return unpaged if len(unpaged) < len(items.items) else set()
+    if len(unpaged) == len(items.items):
+        return set()
+    return {item for item in unpaged if not any(map(_promises_paper, item.entries))}
+
+
+def _promises_paper(entry: AgendaItem) -> bool:
+    return _PROMISED.search(f"{entry.title} {entry.description or ''}") is not None
 
 
 def _names_item(paper: described.Paper, match: Match) -> bool:
