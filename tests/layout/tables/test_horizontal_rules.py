@@ -115,11 +115,6 @@ def test_a_header_that_is_shaded_cell_by_cell_is_in_the_table_below_it():
     assert texts_between_rules(canvas) == [ROWS]
 
 
-def test_the_rest_of_a_cut_row_starts_the_table():
-    rows = [["", "and let", ""], *ROWS[1:]]
-    assert texts_between_rules(Canvas().fill(rows)) == [rows]
-
-
 def test_a_table_does_not_continue_across_another():
     canvas = Canvas().fill().grid(ys=[220, 250, 280]).fill(ys=[220, 250, 280]).fill(ys=[310, 340, 370, 400])
     for y in (310, 340, 370, 400):

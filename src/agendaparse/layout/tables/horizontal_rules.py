@@ -86,8 +86,7 @@ def _rows_of_tables(rules: Sequence[float], lines: Lines, page_height: float) ->
         full = [n for n in range(start, end) if _filled_share(texts[n], gaps) >= END_ROW_COLUMNS]
         if not full:
             continue
-        first = 0 if full[0] == 1 and _is_rest_of_cell(texts[0], gaps) else full[0]
-        rows = bands[first : full[-1] + 1]
+        rows = bands[full[0] : full[-1] + 1]
         above, below = _outer_row(lines[::-1], rows[0][0], gaps, -1), _outer_row(lines, rows[-1][1], gaps, 1)
         rows = [row for row in (above, *rows, below) if row]
         if len(rows) > 1:
@@ -106,11 +105,6 @@ def _classify_bands(texts: Sequence[Lines]) -> tuple[list[Content], list[Interva
         if follows_row and not _crosses(texts[n], gaps) and len(_filled_columns(texts[n], gaps)) == 1:
             contents[n] = "row"
     return contents, gaps
-
-
-def _is_rest_of_cell(lines: Lines, gaps: Sequence[Interval]) -> bool:
-    """Whether the lines of a band continue a sentence within the columns, as after a page break."""
-    return bool(lines) and lines[0][0].text[:1].islower() and not _crosses(lines, gaps)
 
 
 def _content(lines: Lines) -> Content:

@@ -73,6 +73,8 @@ def _is_strip(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
 
 def _heads_rules(grid: RuledGrid, rules: Sequence[Edge]) -> bool:
     """Whether a grid is only a shaded header, above rules of its width that divide the rows."""
+    if len(grid.regions) == 1:  # one band across all columns may as well mark a total
+        return False
     if grid.rows > 2 or None in grid.fills or len(set(grid.fills)) > 1:
         return False
     below = (rule for rule in rules if rule.ruled and rule.at > grid.ys[-1])
