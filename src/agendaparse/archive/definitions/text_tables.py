@@ -44,6 +44,7 @@ TEXT_TABLES: Final = (
         added=[
             ("needs_review", BOOLEAN, "True if parsing it gave a warning; null if not known."),
             ("records", TEXTS, "The ids of the minutes, reports, plans and agenda items that were read from it."),
+            *MORE_EVIDENCE,
             ("in_later_pack", BOOLEAN, "True if it is in the pack of a second meeting in the same file."),
         ],
     ),
