@@ -18,9 +18,8 @@ _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
     r"\s*[;|]\s* | (?:^|\s+)(?:on|at|by|via|or)(?:\s+(?:the\s+)?|$) | (?<=\p{L}{2})\.\s", regex.I | regex.VERBOSE
 )
 _FIELD_BREAK = regex.compile(r"\s*[,:()]\s*|\s+[-–—/]\s+|/\s+")
-_SERVICE = regex.compile(
-    r"(?:\w{4}ing|tion|ment|(?:it|enc)(?:y|ies)|\b(?:Change|Space))s?\b"
-)  # nouns that pass for names
+# Nouns that pass for names
+_SERVICE = regex.compile(r"(?:\w{4}ing|tion|ment|(?:it|enc)(?:y|ies)|\b(?:Change|Space))s?\b")
 _OF = regex.compile(r"\s+of\s+(?:the\s+)?")
 _BETWEEN_NAMES = regex.compile(r" (?:or|and|&) | ?/ ?|, (?=[^,]{3,40} or )")
 

@@ -6,6 +6,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import is_name, starts_contact
 from agendaparse.grammar.names.titles import CABINET_MEMBER
+from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION
@@ -23,7 +24,9 @@ _PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may con
 def starts_field(line: str) -> bool:
     """Whether a line is a known label with its value: "Status: Open", "Report of the Clerk", "Key Decision No"."""
     label = (read_key_decision_line(line) or read_label(line)) if line[:1].isupper() else None
-    if label is None or not label.value or label.field in _PARTS_OF_FIELDS or fold(label.label) == "name":
+    if label is None or not label.value or label.field in _PARTS_OF_FIELDS:
+        return False
+    if words_of(label.label) == ("name",):  # "Name" or "Names", which belongs to the label above it
         return False
     has_colon = line.removeprefix(label.label).lstrip().startswith(":")  # "Director - Place" is a post
     if fold(label.label) == "by" and not has_colon:  # "DECISION TO BE MADE" may be above it
