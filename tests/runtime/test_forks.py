@@ -50,7 +50,7 @@ def test_the_child_collects_garbage_and_can_use_pdfium(monkeypatch):
 def test_a_fork_waits_for_the_current_step(monkeypatch):
     lock = threading.Lock()  # like the one that Python holds while it imports a module
 
-    def step(_):
+    def step(*_):
         with lock:
             wait_for(lambda: forks._forking_threads)
 

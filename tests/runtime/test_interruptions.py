@@ -111,4 +111,5 @@ def test_the_libraries_are_those_that_a_parse_imports():
     imports = [(path, alias.name) for path, node in source_nodes(ast.Import) for alias in node.names]
     imports += [(path, node.module) for path, node in source_nodes(ast.ImportFrom)]
     packages = {module.partition(".")[0] for path, module in imports if not path.startswith(OUTSIDE_A_PARSE)}
+    packages.remove("matplotlib")  # only for the annotations of `RagTable.plot`
     assert packages - sys.stdlib_module_names - {"agendaparse"} == LIBRARIES

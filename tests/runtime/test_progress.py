@@ -31,7 +31,7 @@ CASES = {
 @pytest.mark.parametrize(("source", "expected"), CASES.values(), ids=CASES)
 def test_the_last_call_follows_the_last_stage(source, expected, monkeypatch):
     events = []
-    monkeypatch.setattr("agendaparse.pipeline.check.check_completeness", lambda _: events.append("checked"))
+    monkeypatch.setattr("agendaparse.pipeline.check.check_completeness", lambda *_: events.append("checked"))
     agendaparse.parse(source(), progress=lambda *counts: events.append(counts))
     assert events == expected
 
