@@ -172,3 +172,8 @@ def test_figures_after_an_everyday_word_are_no_vote(sentence):
 def test_what_a_seconder_accepts_is_no_outcome():
     text = "Cllr Ash moved that it be let. Cllr Elm seconded the motion but accepted the risk.\nThe motion was lost."
     assert [motion.outcome for motion in parse(minutes(text)).minutes[0].items[0].motions] == ["lost"]
+
+
+def test_the_end_of_a_sentence_gives_no_start_time():
+    paper = sheet("Venue: Mill Hall\n{}").replace(" at 7.00 pm", "")
+    assert parse_with(paper, "The Mayor will leave the earlier  \nmeeting at 6.30 pm.").meeting.time is None

@@ -89,7 +89,9 @@ _TIME_LABEL = regex.compile(
 _ONLY_TIME = regex.compile(
     r"(?:(?:commencing|starting|beginning|to\s+commence)\s+)?(?:at|am|@|from)?\s*", regex.IGNORECASE
 )
-_ONLY_MEETING = regex.compile(r"(?i)\W*(?:(?:the|main|formal|council|committee)\s){0,2}meeting(?:\sat)?\W*")
+_ONLY_MEETING = regex.compile(  # in lower case, it is the end of a sentence: "closed the" / "meeting at 7.30 pm"
+    r"\W*(?=\p{Lu})(?i:(?:(?:the|main|formal|council|committee)\s){0,2}meeting(?:\sat)?)\W*"
+)
 _DATED = regex.compile(r"(?:signed|dated?|this|day|on|of|the|\s)+", regex.IGNORECASE)
 _PUNCTUATION = regex.compile(r"\s*(?:[,;:()]|\s[-–—])\s*")
 _HELD = regex.compile(r"(?:\w+\s){0,5}meeting\sof\s[^.]{3,120}\sheld\b", regex.IGNORECASE)
