@@ -69,7 +69,7 @@ def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
         history = archive.rag_history("CS 1.1")
         for found in (hits, hits[0], people, people[0], people[0].mentions[0], meeting, history[0].points[0]):
             assert agendaparse.show_evidence(archive, found).width > 1000
-            assert "pack.pdf" in found._repr_html_()
+            assert "2031" in found._repr_html_()
         plain = agendaparse.show_evidence(PACK, hits[0])
         assert plain.size == agendaparse.show_evidence(archive, hits[0]).size
     with pytest.raises(UsageError, match="no position"):
