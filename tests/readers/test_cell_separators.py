@@ -47,3 +47,8 @@ def test_a_bar_in_a_lone_line_stays():
 
 def test_stray_bars_are_removed_but_not_those_of_a_table():
     assert without_stray_bars("Venue: |\nGuildhall\n|\n| a | b |\n") == "Venue:\nGuildhall\n| a | b |\n"
+
+
+def test_two_spaces_between_sentences_stay():
+    prose = "\nIt was noted.  All agreed.  It ended.\nThe pier is shut.  Work starts soon.\n"
+    assert with_tabs_restored(TABBED.replace("\t", "  ") + prose) == TABBED + prose

@@ -13,6 +13,7 @@ MIN_REGULAR_SHARE = 0.9  # of a text's wide gaps are whole tabs; the others foll
 _PIPE_ROW_STARTS = ("| ", "|-", "|:")
 _BAR = re.compile(r" ?(?<!\\)\| ?")
 _GAP = re.compile(r"  +")
+_BETWEEN_SENTENCES = re.compile(r"[a-z][.?!]\t[A-Z]")
 _RULE = re.compile(r"[ |:+=-]+")
 _LONE_BAR = re.compile(r"^ *+\| *+\n", re.MULTILINE)
 _ONLY_BAR_AT_END = re.compile(r"^([^|\n]*+)\| *+$", re.MULTILINE)
@@ -64,7 +65,9 @@ def _has_empty_cell(line: str) -> bool:
 
 
 def _is_row(tabbed: Sequence[str], at: int) -> bool:
-    """Whether a line is in a table, and is not a lone heading with a bar or a gap in it."""
+    """Whether a line is in a table, and is not a lone heading with a bar or a gap in it, or widely spaced prose."""
+    if tabbed[at].count("\t") == len(_BETWEEN_SENTENCES.findall(tabbed[at])):
+        return False
     neighbours = (*tabbed[at - 1 : at], *tabbed[at + 1 : at + 2])
     return _has_empty_cell(tabbed[at]) or tabbed[at].count("\t") >= MIN_COLUMNS or "\t" in "".join(neighbours)
 

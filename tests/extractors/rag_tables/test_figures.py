@@ -75,6 +75,8 @@ def test_headers_of_deadlines(header):
         ("Clerk (31/03/31)", "Clerk", "31/03/31"),
         ("Clerk Ongoing until May 2031", "Clerk", "Ongoing until May 2031"),
         ("Q3 2030/31 - Clerk", "Clerk", "Q3 2030/31"),
+        ("Clerk before May 2031", "Clerk", "before May 2031"),
+        ("Clerk April to June 2031", "Clerk", "April to June 2031"),
         ("April Elm", "April Elm", None),
     ],
 )
@@ -97,3 +99,14 @@ def test_a_list_item_with_its_own_bullet_gets_no_second(mark):
     cell = f"<p>Done at:</p><ul><li>{mark}North Quay</li></ul>"
     text = f"## Plan\n\nAction\tStatus\tProgress\nLight the quays\tGreen\t{cell}\nMend the pier\tRed\tNot begun.\n"
     assert agendaparse.parse_text(text).rag_tables[0].rows[0].commentary == "Done at: • North Quay"
+
+
+@pytest.mark.parametrize("other", [{"Amount due for year": "£40"}, {"Required by": "Audit Committee"}])
+def test_headers_that_only_resemble_deadlines(other):
+    assert first_row({"Deadline": "March 2031"} | other).due == "March 2031"
+
+
+def test_a_rate_is_that_of_the_quarter_that_is_rated():
+    rows = ["Berths let", "90%", "95%", "85%", "Green"], ["Lamps lit", "90%", "70%", "91%", "Red"]
+    found = read_one(table(["Indicator", "Annual target", "Q4", "YTD", "Q4 RAG"], *rows))
+    assert [row.actual for row in found.rows] == ["95%", "70%"]

@@ -18,7 +18,7 @@ _HEADER_BREAK = regex.compile(r"(?i:\((?:ytd|year to date|cumulative)\))|[|,&()]
 _CELL_BREAKS = (regex.compile(r"\|"), regex.compile(r"[|()]| (?:/|[-–]|vs?\.?) "), regex.compile(r"/|, "))
 """What separates the fields in a paragraph, clearest first."""
 _DEADLINE = regex.compile(  # a month needs a day or a year, because June may be the officer
-    rf"""\b(?:(?:by|from|due|end|of|the)\ ){{0,4}}
+    rf"""\b(?:(?:by|from|before|until|in|early|mid|late|due|end|of|the)\ ){{0,4}} (?:{MONTH}\ to\ )?
     (?: (?:{DAY_AND_MONTH}|spring|summer|autumn|winter)[\ -](?:20)?\d\d | {DAY}\ {MONTH}
       | \d\d?[/.]\d\d?[/.](?:20)?\d\d | {PART_OF_YEAR}(?:\ {TWO_YEARS})? | {TWO_YEARS}
       | on-?going | immediate(?:ly)? | tbc )\b""",

@@ -101,7 +101,10 @@ def _value_fields(columns: Sequence[RagColumn], status: RagColumn) -> Fields:
         chosen[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key), default=None)
     if actual and actual is not status and (target := chosen["target"]):
         total = result_for_target(target, actual, _reported_results(columns, status))
-        if total is not actual:  # the quarter before cannot be compared with a total
+        # A rate's target holds for each quarter too, and "Q4 RAG" rates the quarter.
+        rates_period = status.period is not None and status.period == actual.period
+        is_comparable = rates_period and target.mostly(lambda text: text.endswith("%"))
+        if total is not actual and not is_comparable:  # the quarter before cannot be compared with a total
             chosen |= {"actual": total, "previous": None}
     return _indexes(chosen)
 

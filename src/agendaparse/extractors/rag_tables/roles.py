@@ -68,6 +68,8 @@ def _role_by_content(column: RagColumn) -> ColumnRole | None:
         return "title"
     if {"lead", "due"} <= {*parts}:
         return "due" if column.holds_times else "other" if column.mostly(has_digits) else "lead"
+    if column.header.lower() == "required by" and not (column.holds_times or any(map(has_digits, column.texts))):
+        return "other"  # who asked for it
     if column.role == "due":
         is_other = _BARE_DATE.fullmatch(column.header) or column.mostly(lambda text: text.endswith("%"))
         return "other" if is_other else "lead" if column.header.lower() == "by" and column.holds_people else "due"

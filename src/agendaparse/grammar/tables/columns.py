@@ -121,7 +121,8 @@ _PATTERNS: tuple[tuple[ColumnRole, tuple[str, ...]], ...] = (
     ("due", (
         r"\b(?:due|target|completion|end|delivery|deadline|implementation|finish) date\b",  # Target date
         r"\bby when\b|\btime ?scales?\b|\btime ?frame\b|\bdeadline\b",  # Timescale
-        r"\bdue (?:by|on|for)\b|\b(?:completion|delivery|implementation|action|when) (?:due|expected)$",  # Action due
+        r"^(?!number|no\b|amount|total).*\bdue (?:by|on|for)\b",  # Due for completion
+        r"\b(?:completion|delivery|implementation|action|when) (?:due|expected)$",  # Action due
         r"^(?:completion|to be (?:achieved|finished)|required) by$",
         r"^(?:planned|expected|estimated|anticipated|forecast|revised|target) (?:completion|finish|end)$",
     )),
