@@ -66,5 +66,6 @@ def test_a_file_is_read_from_its_position_unless_that_is_its_end(position, conte
 
 def test_a_stream_that_cannot_seek_is_read_once():
     assert open_source(SimpleNamespace(read=io.BytesIO(ITEMS).read)).content() == ITEMS
+    assert open_source(SimpleNamespace(read=io.BytesIO(ITEMS).read, seekable=lambda: True)).content() == ITEMS
     pipe = SimpleNamespace(read=io.BytesIO(gzip.compress(ITEMS)).read)
     assert open_source(gzip.GzipFile(fileobj=pipe, mode="rb")).content() == ITEMS

@@ -77,7 +77,7 @@ def read_stream(stream: BinaryFile | Upload, called: str) -> bytes:
 
 def _can_seek(file: Any) -> bool:
     try:
-        return not inspect.iscoroutinefunction(file.read) and bool(file.seekable())
+        return not inspect.iscoroutinefunction(file.read) and hasattr(file, "tell") and bool(file.seekable())
     except AttributeError:  # it, or a stream that it wraps, has only `read`
         return False
 
