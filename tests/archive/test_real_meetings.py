@@ -40,9 +40,9 @@ def test_the_notebook_runs_on_separately_published_papers(folder):
     pytest.importorskip("typst")
     notebook = runpy.run_path(str(ROOT / "docs/notebook.py"))["run"](folder, COLLECTION / "papers")
     outputs = [output.data for cell in notebook.cells for output in cell.get("outputs", ())]
-    assert [list(data) for data in outputs].count(["text/html"]) == 10
-    assert sum("image/png" in data for data in outputs) == 1  # a hit; these papers have no RAG table to plot
-    assert "Kent County Council" in outputs[1]["text/html"]
+    assert [list(data) for data in outputs].count(["text/html"]) == 17
+    assert sum("image/png" in data for data in outputs) == 2  # the sample pack's plot, and a hit in these papers
+    assert "Kent County Council" in outputs[9]["text/html"]
 
 
 @pytest.fixture(scope="module")
