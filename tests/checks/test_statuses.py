@@ -171,3 +171,17 @@ def test_nine_in_ten_removed_rows_are_noticed():
                 noticed += [bool(warnings_of(without_row(stages.pack, row), stages)) for row in rows]
     assert len(noticed) > 300
     assert sum(noticed) >= 0.9 * len(noticed)
+
+
+@pytest.mark.parametrize(("header", "count"), [("Debtor", 0), ("Invoice no.", 0), ("Project", 1)])
+def test_overdue_debts_are_not_ratings(header, count):
+    text = f"*Overdue\n{header};Amount\nAsh;£4\nOak;£5\n*Not yet due\n{header};Amount\nElm;£4\nYew;£9"
+    assert len(warnings(text, {})) == count
+
+
+def test_each_service_may_report_the_same_measures():
+    scorecard = "Measure\tStatus\nSickness absence\tRed\nComplaints answered\tGreen"
+    text = "# Appendix A\n\n" + "".join(f"## {name}\n\n{scorecard}\n\n" for name in ("Parks", "Housing", "Finance"))
+    pack = run_stages(lay_out_pack(read(text.encode()))).pack
+    assert sum(len(one.rows) for one in pack.rag_tables) == 6
+    assert "value-implausible" not in [one.code for one in pack.diagnostics]

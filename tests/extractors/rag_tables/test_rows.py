@@ -375,3 +375,11 @@ def test_a_result_has_the_target_of_its_own_quarter() -> None:
     headers = ["Indicator", "Q1 Target", "Q2 Target", "Q3 Target", "Q1 Actual", "Q2 Actual", "RAG"]
     (row,) = read_one(table(headers, ["Fires", "10", "20", "30", "9", "21", "Red"])).rows
     assert (row.target, row.actual, row.previous) == ("20", "21", "9")
+
+
+def test_an_update_with_a_lead_is_a_row_and_one_with_a_remark_is_commentary() -> None:
+    pier = [["Mend the pier", "Clerk", "Red"], ["Update", "Town Clerk", ""]]
+    hall = [["Paint the hall", "Clerk", "Green"], ["Update", "Paint ordered", ""]]
+    rows = read_one(table(["Action", "Lead", "RAG"], *pier, *hall)).rows
+    assert [row.title for row in rows] == ["Mend the pier", "Update", "Paint the hall"]
+    assert [row.commentary for row in rows] == [None, None, "Paint ordered"]

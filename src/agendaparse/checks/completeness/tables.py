@@ -21,6 +21,7 @@ MAX_CARD_FIELDS = 8
 _TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))", regex.IGNORECASE)
 _ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
 _TREND_HEADER = regex.compile(r"\b(?:trend|direction|dot)\b", regex.IGNORECASE)
+_MEASURE_HEADER = regex.compile(r"(?:performance )?(?:measure|indicator|kpi)s?", regex.IGNORECASE)
 _COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
 _LEADING_NUMBER = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]\ ")
 _PLAN_TITLE = regex.compile(r"\b(?:work\ ?(?:programme|plan)|forward\ plan)\b", regex.IGNORECASE)
@@ -89,14 +90,24 @@ def _check_rag_titles(rows: Sequence[RagRow]) -> Iterator[Diagnostic]:
 
 
 def _check_repeated_titles(tables: Sequence[RagTable]) -> Iterator[Diagnostic]:
-    """Report rows that only repeat a few titles, such as "Before" and "After". They are the fields of cards."""
-    bare = [row for table in tables for row in table.rows if row.title and not (row.ref or row.target or row.due)]
+    """Report rows that only repeat a few titles, such as "Before" and "After". They are the fields of cards.
+
+    A table of measures is exempt, because each service may report the same ones.
+    """
+    others = (table for table in tables if not _lists_measures(table))
+    bare = [row for table in others for row in table.rows if row.title and not (row.ref or row.target or row.due)]
     counts = Counter(row.title for row in bare)
     repeated = [row for row in bare if counts[row.title] >= MIN_CARDS]
     if 2 * len(repeated) > len(bare) and len({row.title for row in repeated}) <= MAX_CARD_FIELDS:
         first = repeated[0]
         why = f"occurs {counts[first.title]} times, so it may be the label of a field"
         yield implausible("row title", first.title or "", why, first.where)
+
+
+def _lists_measures(table: RagTable) -> bool:
+    """Whether a table has a column of measures, and names each once in its group."""
+    distinct = {(row.group, row.title) for row in table.rows}
+    return len(distinct) == len(table.rows) and any(map(_MEASURE_HEADER.fullmatch, table.columns))
 
 
 def _is_status_or_label(title: str) -> bool:

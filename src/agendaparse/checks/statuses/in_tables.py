@@ -22,6 +22,7 @@ MAX_LABEL_CHARS = 40  # and of a status
 MIN_HEADERS = 3  # two cells may be a label and its value
 
 _LABEL_WORD = re.compile(r"stat[uw]s|rag|r/a/g|rating|score|risk|light|confidence|overall|health|\?")
+_DEBT_HEADER = regex.compile(r"(?i)(?:debt(?:or)?|creditor|invoice)s?(?: (?:name|type|number|no\.?))?")
 _TOTAL = regex.compile(r"(?i)(?:grand |sub[- ]?)?totals?\b|.*\b(?:sub-?)?totals?\W*$")
 
 
@@ -29,6 +30,8 @@ def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLi
     """Each row of a table down to any key, with its statuses. `group` is the status in the heading above it."""
     if IGNORED_COLUMNS.added and any(cell.text in IGNORED_COLUMNS for cell in table.cells):
         return
+    if group and any(cell.row == 0 and _DEBT_HEADER.fullmatch(cell.text) for cell in table.cells):
+        group = None  # "Overdue" is the age of a debt
     if group is None and not any(light_in(cell) or _has_status_word(cell) for cell in table.cells):  # most tables
         yield from (PrintedLine(row, table=table) for row in table.rows)
         return

@@ -20,6 +20,7 @@ _COMMENT_LABEL = regex.compile(
     r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
     regex.IGNORECASE,
 )
+_NAME_OR_POST = regex.compile(r"\p{Lu}\p{Ll}+(?: (?:of |and )?\p{Lu}\p{Ll}+){1,3}")
 MIN_COMMENT_WORDS = 12  # of unlabelled text under a row; less may be a group heading
 MIN_SENTENCE_WORDS = 5  # the same for plain text that ends in a full stop
 
@@ -50,6 +51,8 @@ def comment_cell(row: Sequence[Cell], width: int, group: str | None) -> Cell | N
     if not is_wide and (not is_unmerged or read_status(filled[-1].text, leading=False)):
         return None
     label, colon, _ = filled[0].text.partition(":")
+    if not is_wide and not colon and filled[1:] and _NAME_OR_POST.fullmatch(filled[1].text):
+        return None  # a title and its lead: "Update | Town Clerk"
     is_label = bool(colon or filled[1:]) and len(label) <= MAX_LABEL and _labels_commentary(label)
     if _COMMENT_LABEL.match(filled[0].text) or is_label:
         return filled[-1]
