@@ -40,3 +40,9 @@ def test_it_is_the_first_reason_for_review():
 def test_dates_in_a_sentence_are_no_numbered_list():
     start = "RESOLVED that the meetings of the Harbour Committee next year be held in the Mill Hall"
     assert not has_lost_line_breaks(f"{start} on 4 June, 2 July, 6 August and 3 September.")
+
+
+@pytest.mark.parametrize("cue", ["Recommendations: ", "It was RESOLVED: ", ""])
+def test_numbered_clauses_are_one_paragraph(cue):
+    clauses = (f"{number}. That the pier be let for a year." for number in range(1, 6))
+    assert not has_lost_line_breaks(cue + " ".join(clauses))

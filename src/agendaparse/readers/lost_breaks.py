@@ -23,6 +23,7 @@ _LINE_START = regex.compile(
     regex.VERBOSE,
 )
 _NUMBERED = regex.compile(r"(?<=\s)([0-9]{1,3})[.)]?\s(?=\p{Lu})")
+_OPENS_CLAUSES = regex.compile(r"\W*+(?:(?:it (?:is|was) )?(?:recommend|resol[uv])|1[.)]? that\b)", regex.I)
 _HTML_OR_PICTURE = regex.compile(r"<(?:table|tr|td|div|p|ul|ol|img)\b|.{0,200}(?:<br|;base64,)")
 
 
@@ -44,5 +45,7 @@ def _is_several_lines(line: str) -> bool:
         return False
     if len(line) > MAX_PARAGRAPH_CHARS or len(set(_LINE_START.findall(line))) >= MIN_LINE_STARTS:
         return True
+    if _OPENS_CLAUSES.match(line):  # one recommendation or resolution may number its clauses
+        return False
     numbers = map(int, _NUMBERED.findall(line))
     return sum(second == first + 1 for first, second in pairwise(numbers)) >= MIN_STEPS
