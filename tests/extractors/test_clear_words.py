@@ -113,6 +113,7 @@ def test_the_weekday_of_minutes_is_checked(weekday, is_wrong):
     [
         ("The Chair said that an interest should be declared before the debate.", 0),
         ("Cllr Ash explained when a pecuniary interest had to be declared.", 0),
+        ("Cllr Ash advised that an interest had to be declared by her in item 5 as a trustee.", 1),
         ("Cllr Ash advised that anyone who had declared an interest was to leave.", 0),
         ("Cllr Ash declared an interest, and said that it should be recorded.", 1),
     ],

@@ -54,7 +54,7 @@ _ADVICE = regex.compile(
       | (?:that|if|where|dispensations?\sto) \s (?:any|all|those|members|an?\smember|(?-i:{CLLRS}(?!\s\p{{Lu}})))
       | (?:that|if|when|where|how) \s (?: any(?:one|body) | an?\s{CLLR}
           | an? \s (?:[\w-]+\s){{0,3}} interest \s (?:\w+\s){{0,5}}              # "that an interest should be declared"
-            (?:should|must|could|to) \s (?:\w+\s)? be )
+            (?:should|must|could|to) \s (?:\w+\s)? be (?!\sdeclared\sby\s(?:her|him)) )
       | any \s (?:\w+\s){{0,3}} (?:interest|declaration)s? ) \b"""
 )
 _RULE = regex.compile(r"\b(?:must|should|may|required)\b")  # "Members who have declared an interest must leave"
