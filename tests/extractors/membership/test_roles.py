@@ -54,3 +54,9 @@ def test_a_label_directly_below_a_full_line(heading_mark):
 def test_a_signature_below_two_columns():
     found = members("Councillors\n\nAnn Ash\tBo Elm\nCy Oak\tDi Yew\n\nEd Fir, Director of Law")
     assert sorted(found) == ["Ann Ash member", "Bo Elm member", "Cy Oak member", "Di Yew member"]
+
+
+@pytest.mark.parametrize(("words", "count"), [("co-opted members", 1), ("all co-opted members", 5)])
+def test_a_role_after_a_long_list_without_titles(words, count):
+    found = members(f"Ann Ash, Bo Elm, Cy Oak, Di Yew and Ed Fir ({words})")
+    assert sum(member.endswith("co_opted") for member in found) == count

@@ -15,7 +15,8 @@ from agendaparse.grammar.sentences import last_sentence, without_brackets
 _ROLE = rf"(?P<role> {EX_OFFICIO} | co-?\s?opte[de] | substitute | reserve ) (?:\smember)?"
 SHARED_ROLE = regex.compile(
     rf"""(?r)
-    (?: \s (?:\(|[-–]\s) (?: (?:(?P<both>both)|all|each)\s {_ROLE} s? | {_ROLE} s ) \)?  # (both ex officio)
+    # (both ex officio), (reserves)
+    (?: \s (?:\(|[-–]\s) (?: (?:(?P<both>both)|all|each)\s {_ROLE} s? | (?P<bare>{_ROLE}) s ) \)?
       | ,? \s (?:(?P<one>is)|are) \s (?:(?:an?|also|both|all)\s){{0,2}} {_ROLE} s?                # are co-opted members
         (?:\sof\s[\w\s]{{3,40}})? ) \.? $""",
     regex.IX,
@@ -29,6 +30,7 @@ UNNAMED_HOLDERS = regex.compile(  # ", plus the Mayor and Deputy Mayor (ex offic
 )
 """The holders of offices who are added to a list without their names."""
 
+_MAX_UNTITLED_GROUP = 3
 _ENDS_IN_OFFICE = regex.compile(rf"(?r)\b{PRESIDER}$")
 
 
@@ -50,8 +52,15 @@ def with_shared_role(people: Sequence[PersonText], words: regex.Match[str]) -> l
         clause = last_sentence(words.string[: words.start()]).rpartition(";")[2]
         outside_clause = sum(person.name not in clause for person in people)
         first = max(outside_clause, _start_of_last_group(people))
+        if words["bare"] and first == 0 and _may_be_whole_committee(people):
+            first = len(people) - 1
     role = parse_role(words["role"])
     return [replace(person, role=person.role or role) if at >= first else person for at, person in enumerate(people)]
+
+
+def _may_be_whole_committee(people: Sequence[PersonText]) -> bool:
+    """Whether a list is long, and has no titles to show where its last group starts."""
+    return len(people) > _MAX_UNTITLED_GROUP and not any(person.office for person in people)
 
 
 def _start_of_last_group(people: Sequence[PersonText]) -> int:
