@@ -31,6 +31,7 @@ def test_a_field(line):
         "Name: Ida Reed",
         "Tel: 01632 960100",
         "Portfolio of Investments",
+        "Portfolio Holder Green Spaces",
         "Status",
     ],
 )
@@ -117,3 +118,16 @@ def test_prose_that_wraps_before_the_words_of_a_label():
         "Report of the Director of Ports, which sets out in some detail the\nmain findings."
     )
     assert report(fields=prose).executive_summary.endswith(prose.replace("\n", " "))
+
+
+@pytest.mark.parametrize(
+    ("lines", "title"),
+    [
+        ("**Mooring Fees**  \n**Item 5 2031**", "Mooring Fees"),
+        ("# Scrutiny Call In\n\n# Ann Ash", "Scrutiny Call In"),
+        ("**Title:** Reply to the Annual  \nReport of the Auditor", "Reply to the Annual Report of the Auditor"),
+        ("**Title:** Mooring Fees  \nReport of the Auditor", "Mooring Fees"),
+    ],
+)
+def test_where_a_title_ends(lines, title):
+    assert report(lines).title == title

@@ -14,7 +14,7 @@ from agendaparse.extractors.reports.sections import TITLE_BLOCK_SECTIONS
 from agendaparse.extractors.reports.title_block.extent import starts_margin_headings
 from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
-from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.field_lines import starts_field, wraps_before_report
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.utils.grouping import group_consecutive
@@ -178,7 +178,8 @@ def _continued_cell(above: Cells, row: Sequence[Block], value_edge: float | None
     block, label = row[0], above[0][0]
     if block.after_line_break:
         is_title = label_field(above[-1][-1].text) == "title"  # "Subject:" above "Report of the Harbour Panel"
-        return above[-1] if is_title or not starts_field(block.text) else None
+        is_wrapped = wraps_before_report(above[-1][-1].text, block.text)
+        return above[-1] if is_title or is_wrapped or not starts_field(block.text) else None
     if not block.lines and _names_another_person(label, block):
         return above[-1]
     if len(row) > 1:

@@ -48,7 +48,12 @@ def split_people(text: str, telephones: int = 0, *, is_column: bool = False) -> 
 
 def _are_all_people(names: Sequence[str]) -> bool:
     """Whether none of the later names may be where the first person works: "Street Scene", "Green Spaces"."""
-    return not any(" " not in name or is_place(name) or _SERVICE.search(name) for name in names[1:])
+    return not any(" " not in name or may_be_service(name) for name in names[1:])
+
+
+def may_be_service(name: str) -> bool:
+    """Whether words with the shape of a name may be a service or a place."""
+    return is_place(name) or _SERVICE.search(name) is not None
 
 
 def _are_two_people(first: str, second: str) -> bool:

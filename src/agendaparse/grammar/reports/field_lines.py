@@ -9,7 +9,7 @@ from agendaparse.grammar.names.titles import CABINET_MEMBER
 from agendaparse.grammar.phrases import words_of
 from agendaparse.grammar.reports.answers import is_option, read_key_decision_line
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
-from agendaparse.grammar.reports.contact_names import PUNCTUATION
+from agendaparse.grammar.reports.contact_names import PUNCTUATION, may_be_service
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.label_words import RUN_ON_LABELS
 from agendaparse.grammar.reports.labels import LabelText, read_label
@@ -18,6 +18,7 @@ from agendaparse.grammar.text import fold
 
 _MEMBER_POST = regex.compile(rf"(?:the )?(?:deputy )?(?:{CABINET_MEMBER}|leader)s?(?: for | of |$)", regex.I)
 _SENTENCE_END = regex.compile(r" \p{Ll}++\.$")
+_BEFORE_REPORT = regex.compile(r"(?ri)\b(?:the|annual|quarterly|monthly|interim)$")
 _PARTS_OF_FIELDS = ("email", "telephone", "job_title", "other")  # which may continue the contact or the title above
 
 
@@ -35,6 +36,11 @@ def starts_field(line: str) -> bool:
     return has_colon or runs_on or has_typical_value(label)
 
 
+def wraps_before_report(above: str, line: str) -> bool:
+    """Whether two lines name one report: "Reply to the Annual" / "Report of the Auditor"."""
+    return fold(line).startswith("report of ") and _BEFORE_REPORT.match(above) is not None
+
+
 def has_typical_value(label: LabelText) -> bool:
     """Whether the value shows that the words before it are a label, without a colon: "Portfolio Holder Cllr Ash"."""
     value = label.value
@@ -47,7 +53,8 @@ def has_typical_value(label: LabelText) -> bool:
     if label.field == "portfolio_holder":
         if _SENTENCE_END.search(value):  # "Portfolio Holder Cllr Ash has seen the plan."
             return False
-        is_untitled_name = fold(label.label).startswith("portfolio holder") and is_name(value)
+        is_person = is_name(value) and not may_be_service(value)
+        is_untitled_name = is_person and fold(label.label).startswith("portfolio holder")
         return starts_with_person(value) or is_untitled_name or _MEMBER_POST.match(value) is not None
     if label.field in ("contact", "author", "report_author"):
         singular = fold(label.label).removesuffix("(s)").removesuffix("s").rstrip()

@@ -47,6 +47,8 @@ _TITLE_SCORES: dict[LineKind, float] = {
 }
 """How likely each kind of line is to be the title. Many short titles have the shape of a name."""
 _FINAL_YEAR = regex.compile(r"(?:^| )20\d\d(?:[-–/]\d{2,4})?$")
+_FINAL_NOUN = regex.compile(r"\b(?:call|drop|opt)[ -]in$", regex.I)  # its "in" leads to nothing
+_ITEM_NUMBER = regex.compile(r"(?:agenda )?item\b", regex.I)
 _CONJUNCTIONS = ("& ", "and ", "AND ")
 _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision", "agenda_item", "reference")
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
@@ -236,7 +238,10 @@ def _is_broken_heading(above: Block, line: Block) -> bool:
     ends_with_year = kind in ("reference", "item") and _FINAL_YEAR.search(line.text)  # "PLAN 2031", "2031-32"
     if not (ends_with_year or kind in ("subject", "person", "year")) or is_opening_heading(line.text):
         return False
-    is_linked = ends_mid_phrase(above.text) or line.text.startswith(_CONJUNCTIONS)
+    if _ITEM_NUMBER.match(line.text):
+        return False
+    is_unfinished = ends_mid_phrase(above.text) and not _FINAL_NOUN.search(above.text)
+    is_linked = is_unfinished or line.text.startswith(_CONJUNCTIONS)
     may_be_author = kind == "person" and not line.capitals
     return is_linked or (line.after_line_break and is_heading(above) and not may_be_author)
 
