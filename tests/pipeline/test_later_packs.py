@@ -148,3 +148,10 @@ def test_late_papers_of_the_same_meeting_keep_their_items():
     )
     pack = parse(markdown(sheet, *(report(JUNE, title) for title in titles)))
     assert [one.agenda_item for one in pack.reports] == ["3", "3", "4"]
+
+
+@pytest.mark.parametrize(("last_item", "warnings"), [("4. Buoys", 0), ("4. Ferry Timetable", 1)])
+def test_an_undated_report_resumes_the_only_agenda_that_lists_it(last_item, warnings):
+    sheet = [*front(JULY, committee="Ferry Panel")[:-1], last_item]
+    undated = [line for line in report(JUNE, "Ferry Timetable") if JUNE not in line]
+    assert len(warnings_of(parse(markdown(*FIRST, sheet, [*undated, "That it be approved."])))) == warnings

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Sequence
 from itertools import islice
 
@@ -14,6 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.names import is_welsh
 from agendaparse.grammar.reports.appendices import heads_appendix, read_appendix
+from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Meeting
 from agendaparse.models.common import line_span
@@ -39,6 +41,8 @@ def find_second_pack(papers: Sequence[Paper], agenda: Listing, ctx: Context) -> 
     for index in sheets[1:]:
         sheet = printed[index]
         if _is_marked_as_attached(sheet, printed[:index], agenda) or _is_introduced(printed[index - 1], agenda):
+            continue
+        if _precedes_listed_report(sheet, printed[index + 1 :], agenda):
             continue
         other = announced_meeting(sheet, ctx)
         if other and _are_different(first, other) and not _resumes(printed[index + 1 :], first, other):
@@ -86,6 +90,20 @@ def _is_introduced(previous: Paper, agenda: Listing) -> bool:
     return any(read_appendix(text) or _SAYS_ATTACHED.search(text) for text in texts if _AGENDA.search(text))
 
 
+def _precedes_listed_report(sheet: Paper, later: Sequence[Paper], agenda: Listing) -> bool:
+    """Whether the next paper is an undated report whose title is on the first agenda, and not on this sheet."""
+    if not later or later[0].kind != "report" or _opening_dates(later[0]):
+        return False
+    title = fold(later[0].title or "")
+    numbered = [block for block in islice(later[0].blocks, 1) if block.label]  # may be the sheet's last item
+    own_text = fold(" ".join(block.text for block in (*sheet.blocks, *numbered)))
+    return title in map(fold, agenda.titles.values()) and title not in own_text
+
+
+def _opening_dates(paper: Paper) -> set[dt.date]:
+    return {found.date for text in opening_texts(paper.pages[0])[:TITLE_LINES] for found in find_dates(text)}
+
+
 def _are_different(first: Meeting, other: Meeting) -> bool:
     """Whether two front sheets are for different days or bodies. One may be the other's translation."""
     from agendaparse.matching.titles import same_body  # a single agenda starts faster without it
@@ -102,8 +120,7 @@ def _are_different(first: Meeting, other: Meeting) -> bool:
 def _resumes(later: Sequence[Paper], first: Meeting, other: Meeting) -> bool:
     """Whether the next report that names either date is for the first meeting, whose pack then goes on."""
     for paper in later:
-        texts = opening_texts(paper.pages[0])[:TITLE_LINES] if paper.kind == "report" else []
-        dates = {found.date for text in texts for found in find_dates(text)}
+        dates = _opening_dates(paper) if paper.kind == "report" else set()
         if dates & {first.date, other.date}:
             return other.date not in dates
     return False
