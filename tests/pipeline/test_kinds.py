@@ -147,3 +147,9 @@ def test_a_report_that_recounts_meetings_is_not_minutes() -> None:
     paper = paper_of(f"{top}\n# 1. May\nRESOLVED that they be lit.\n# 2. June\nRESOLVED that they be sold.", "minutes")
     paper.kind_probabilities = {"minutes": 0.6, "report": 0.35}
     assert resolve_kinds([paper], context(), has_agenda=False)[0][0].kind == "report"
+
+
+def test_a_memo_to_a_committee_with_the_sections_of_a_report() -> None:
+    header = "To: Finance Committee\nFrom: Di Yew, Town Clerk\nSent: 4 June 2030\nSubject: Pier"
+    body = "Background\n\nThe pier needs repair.\n\nRecommendation\n\nThat the lowest quote be accepted."
+    assert [one.kind for one in agendaparse.parse_text(f"{header}\n\n{body}").sections] == ["report"]

@@ -38,7 +38,7 @@ from agendaparse.split.pages.first_pages import (
     running_heads,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
-from agendaparse.split.pages.other_papers import has_other_title, is_email, opens_with_objection
+from agendaparse.split.pages.other_papers import has_opening_heading, has_other_title, is_email, opens_with_objection
 from agendaparse.split.second_pass.marks import texts_of
 from agendaparse.utils.readings import Choice, Reading, choose
 
@@ -168,8 +168,10 @@ class KindEvidence:
     def only_resembles_report(self) -> bool:
         """Whether the paper is an e-mail, an objection, a job description or a bare RAG table."""
         first = self.paper.pages[0]
-        if is_email(first) or self._is_bare_rag_table:
+        if self._is_bare_rag_table:
             return True
+        if is_email(first):
+            return not (has_opening_heading(first) and self._is_officer_report)  # a memo may have "Sent:" too
         if opens_with_objection(first):
             return not self._is_officer_report
         return has_other_title(first) and not self._has_report_structure

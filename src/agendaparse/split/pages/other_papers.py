@@ -6,6 +6,7 @@ from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.split.pages.first_pages import HEAD_BLOCKS, SHORT_WORDS, TITLE_BLOCKS, is_report_title
 
 _ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
@@ -23,6 +24,12 @@ def is_email(page: PageLayout) -> bool:
     """Whether a page starts as an e-mail, and does not call itself a report."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
     return _is_email_header(texts) and not _has_report_title(texts)
+
+
+def has_opening_heading(page: PageLayout) -> bool:
+    """Whether the text of a page starts under a heading such as "Background" or "Purpose"."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    return any(is_opening_heading(text) and heading_kind(text) != "recommendations" for text in texts)
 
 
 def opens_with_objection(page: PageLayout) -> bool:
