@@ -5,6 +5,7 @@ import pkgutil
 
 import pytest
 
+from agendaparse.batch.removal import Removal
 from tests.versions.pickles import pickled_fields, public_classes, recorded
 
 
@@ -41,3 +42,7 @@ def test_an_old_pickle_has_every_field(line):
 def test_every_public_class_is_recorded():
     paths = {f"{kind.__module__}:{kind.__name__}" for kind in public_classes() if pickled_fields(kind)}
     assert paths <= {line.split()[0] for line in recorded()}, "run `python -m tests.versions.pickles`"
+
+
+def test_an_old_and_empty_removal_prints():
+    assert str(pickle.loads(pickle.dumps(Pickled(Removal, "list", [()] * 7)))) == "The removal deletes no paper."

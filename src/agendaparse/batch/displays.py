@@ -61,4 +61,5 @@ def removal_view(removal: Removal) -> DisplayPart:
         "model answer whose paper is unknown": list(removal.unidentified),
     }
     parts = {"The removal deletes": labelled(deleted.items()), "It leaves": labelled(kept.items())}
-    return DisplayPart("", [DisplayPart(title, [table]) for title, table in parts.items() if table.rows])
+    title = "" if removal.files else "The removal deletes no paper."
+    return DisplayPart(title, [DisplayPart(heading, [table]) for heading, table in parts.items() if table.rows])
