@@ -94,6 +94,7 @@ def _pair(before: list[Record], after: list[Record]) -> dict[int, int]:
     keys: tuple[Callable[[Record], Hashable], ...] = (
         lambda record: (_place(record), *_words(record)),
         lambda record: (_place(record), _name(record)),
+        lambda record: _place(record) if "blocks" in record else id(record),  # a section has few words but its title
     )
     for key in keys:
         waiting: dict[Hashable, deque[int]] = defaultdict(deque)

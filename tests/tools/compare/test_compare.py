@@ -53,6 +53,7 @@ def rows(pack):
         (lambda pack: rows(pack).pop(0), [("lost", "rag_tables.rows", "line 14", False)]),
         (lambda pack: rows(pack)[1].update(status="amber"), [("changed", "rag_tables.rows.status", "line 15", False)]),
         (lambda pack: rows(pack)[1].update(title="Mend"), [("changed", "rag_tables.rows.title", "line 15", False)]),
+        (lambda pack: pack["sections"][0].update(title="Notice"), [("changed", "sections.title", "line 1", False)]),
         (lambda pack: pack["membership"].pop(1), [("lost", "membership", "line 3", False)]),
         (lambda pack: pack["membership"].clear(), [("lost", "membership", "line 3", True)]),
         (lambda pack: pack["reports"].clear(), [("lost", "reports", "line 9", True)]),
