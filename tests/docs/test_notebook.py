@@ -34,4 +34,5 @@ def test_the_notebook_runs_and_its_outputs_are_current(maker, tmp_path: Path) ->
 def test_the_notebook_runs_on_a_paper_without_a_meeting(maker, tmp_path: Path) -> None:
     (tmp_path / "papers").mkdir()
     (tmp_path / "papers/survey.md").write_text("# Survey\n\nThe leisure centre is damp.\n", "utf-8")
-    assert "The leisure centre is damp." in nbformat.writes(maker["run"](tmp_path, tmp_path / "papers"))
+    shown = nbformat.writes(maker["run"](tmp_path, tmp_path / "papers"))
+    assert "The leisure centre is damp." in shown.replace("<mark>", "").replace("</mark>", "")
