@@ -20,7 +20,7 @@ from agendaparse.grammar.tables.indicator_values import are_comparable, split_st
 from agendaparse.grammar.tables.periods import Period, counts_down, financial_years_in, is_time, year_of
 from agendaparse.grammar.tables.status import LETTERS, has_words
 from agendaparse.grammar.text import folded_words
-from agendaparse.grammar.values import has_digits
+from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.grammar.vocabulary import cached
 
 RANK = regex.compile(
@@ -249,9 +249,9 @@ def _place_in_sequence(column: RagColumn) -> tuple[int, ...]:
     if step is None:
         return ()
     year = year_of(column.header) or 0
-    if step["number"]:
+    if (number := parse_int(step["number"])) is not None:
         may_be_class = step.group().startswith("year") and column.role != "status"  # "Year 7"
-        return () if may_be_class else (year, int(step["number"]))
+        return () if may_be_class else (year, number)
     if not year or financial_years_in(column.header):  # a school's year starts in autumn
         return ()
     return year, _SEASONS.index(step.group())
