@@ -16,6 +16,7 @@ from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.field_lines import starts_field, wraps_before_report
 from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.utils.grouping import group_consecutive
 
@@ -174,12 +175,20 @@ def _as_cells(rows: Sequence[list[Block]], value_edge: float | None) -> list[Cel
     return grid
 
 
+def _is_further_date(label: Block, line: Block) -> bool:
+    """Whether a line under the meeting's date is that of another meeting: "Pre-decision scrutiny: 2 May 2031"."""
+    above, own = read_label(label.text), read_label(line.text)
+    return above is not None and above.field == "date" and own is not None and is_date_line(own.value)
+
+
 def _continued_cell(above: Cells, row: Sequence[Block], value_edge: float | None) -> list[Block] | None:
     block, label = row[0], above[0][0]
     if block.after_line_break:
         is_title = label_field(above[-1][-1].text) == "title"  # "Subject:" above "Report of the Harbour Panel"
         is_wrapped = wraps_before_report(above[-1][-1].text, block.text)
-        return above[-1] if is_title or is_wrapped or not starts_field(block.text) else None
+        if is_title or is_wrapped or not starts_field(block.text) or _is_further_date(label, block):
+            return above[-1]
+        return None
     if not block.lines and _names_another_person(label, block):
         return above[-1]
     if len(row) > 1:
