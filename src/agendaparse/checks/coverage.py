@@ -20,6 +20,7 @@ from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.text import lower_case_words, words_in
 from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
 
@@ -29,8 +30,7 @@ MAX_LABEL_WORDS = 2  # a longer label may include names
 # Coverage below these shares is low. A front sheet has notes for the public, and a letter its greetings, that are no
 # records. The same allowance is made wherever few words are lost.
 MIN_COVERAGE, MIN_COVERAGE_WITH_NOTES = 0.5, 0.3
-_FRONT_KINDS = ("front_sheet", "supplement_letter")
-MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(_FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
+MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 QUOTED_WORDS = 8
 
@@ -104,9 +104,7 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
         message = f"{coverage.unclaimed} words of the {name} are in no typed record: “{start} …”"
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
-        is_serious = (lowers_pack or counted.is_low(paper.kind)) and (
-            paper.kind not in _FRONT_KINDS or _has_items(lost)
-        )
+        is_serious = (lowers_pack or counted.is_low(paper.kind)) and (paper.kind not in FRONT_KINDS or _has_items(lost))
         ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts, severity="warning" if is_serious else "info")
     return coverages
 

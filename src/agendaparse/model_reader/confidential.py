@@ -14,8 +14,8 @@ from agendaparse.grammar.reports.markings import (
     mentions_exemption,
     read_markings,
 )
-from agendaparse.model_reader.merge import FRONT_KINDS
 from agendaparse.models import AgendaPack
+from agendaparse.models.section import FRONT_KINDS
 
 TOP_BLOCKS = 3  # of any page, which can be a protective marking
 MAX_TITLE_WORDS = 12

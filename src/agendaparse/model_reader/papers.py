@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any, TypeVar
 
-from agendaparse.model_reader.merge import FRONT_KINDS
 from agendaparse.models import AgendaPack, Minutes, Report
 from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.section import FRONT_KINDS
 
 R = TypeVar("R", Minutes, Report)
 

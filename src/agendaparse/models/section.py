@@ -23,6 +23,9 @@ SectionKind = Literal[
 ]
 """The kind of a section. `blank` is a page inserted by the publishing system."""
 
+FRONT_KINDS: tuple[SectionKind, ...] = ("front_sheet", "supplement_letter")
+"""The kinds of section that announce a meeting and list its business."""
+
 SectionBlockKind = Literal["heading", "paragraph", "list_item", "table"]
 """The kind of a block of text."""
 

@@ -12,6 +12,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.kinds import KindEvidence
 from agendaparse.split import Listing, Paper, Start, first_listed_page, front_paper, last_list_page
 
@@ -88,5 +89,5 @@ def _index(front: Paper | None, ctx: Context) -> AgendaIndex:
     if front is None:
         return AgendaIndex()
     evidence = KindEvidence(front, ctx)
-    is_front_sheet = evidence.likeliest_kind in ("front_sheet", "supplement_letter")
+    is_front_sheet = evidence.likeliest_kind in FRONT_KINDS
     return AgendaIndex((ctx.guarded(label_agenda, [front]) if is_front_sheet else None) or Agenda(), evidence)

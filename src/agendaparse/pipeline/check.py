@@ -15,17 +15,19 @@ from agendaparse.checks.readings import check_attendance, check_minute_headings,
 from agendaparse.checks.statuses import check_statuses
 from agendaparse.extractors.common.context import Context
 from agendaparse.models import AgendaPack, Diagnostic
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.extract import with_front_sheet
 from agendaparse.pipeline.label import LabelledPack
 
 
-def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPack:
+def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerpt: bool) -> AgendaPack:
     """Return the pack with its diagnostics and quality.
 
     Args:
         pack: The pack as extracted, with the diagnostics of the earlier stages.
         labelled: The structure it was extracted from.
         ctx: Collects the diagnostics.
+        is_excerpt: Whether only some pages were requested, so that the others are not missing.
     """
     papers = labelled.papers
     roles = labelled.source_roles(reports=False)  # a report has no boilerplate
@@ -33,7 +35,6 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> AgendaPac
     ctx.guarded(check_rag_tables, pack, ctx)
     if pack.parts is None or "rag_tables" in pack.parts:
         ctx.guarded(check_statuses, pack, papers, ctx)
-    is_excerpt = any(diagnostic.code == "pages-skipped" for diagnostic in pack.diagnostics)
     if pack.sections and not is_excerpt:
         ctx.guarded(check_counted_pages, papers, ctx)
     found = [
@@ -55,7 +56,7 @@ def _check_front_parts(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -
 
 def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:
     """Report the decisions of labelling that were close. Unlike the other checks, this is about the rules alone."""
-    front = next((paper for paper in labelled.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
+    front = next((paper for paper in labelled.papers if paper.kind in FRONT_KINDS), None)
     found: list[Diagnostic] = []
     if front and "agenda" in (pack.parts or ("agenda",)):
         found += about("agenda", check_outline(labelled.agenda.choice, front, ctx))

@@ -15,6 +15,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.extractors.source_roles import SourceRoles
 from agendaparse.models.pack import PartName
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.front import PackFront
 from agendaparse.split import Paper, cases_in, whole_paper
 from agendaparse.utils.grouping import group_pairs
@@ -67,7 +68,7 @@ class LabelledPack:
 
     def _choices(self) -> Iterator[tuple[Paper, str, Choice[object] | None]]:
         yield from ((paper, "kind", paper.kind_choice) for paper in self.papers)
-        front = next((paper for paper in self.papers if paper.kind in ("front_sheet", "supplement_letter")), None)
+        front = next((paper for paper in self.papers if paper.kind in FRONT_KINDS), None)
         if front is not None:
             yield front, "agenda", self.agenda.choice
         for paper, outline in self.minutes:

@@ -19,6 +19,7 @@ from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import parse_int
 from agendaparse.models import Meeting
 from agendaparse.models.common import line_span
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.split import Listing, Paper, Place
 from agendaparse.split.candidates import TITLE_LINES
 from agendaparse.split.pages.first_pages import is_appendix
@@ -26,7 +27,6 @@ from agendaparse.split.paging import read_paging
 
 MAX_COVER_BLOCKS = 2  # "Appendix A" and its title
 
-_FRONT_KINDS = ("front_sheet", "supplement_letter")
 _AGENDA = regex.compile(r"\bagenda\b(?! item)", regex.I)
 _SAYS_ATTACHED = regex.compile(r"\b(?:attached|appended|enclosed)\b", regex.I)
 _ABOUT_AN_AGENDA = regex.compile(r"\b(?:draft agenda|agenda (?:for|of) (?!this\b))", regex.I)
@@ -35,7 +35,7 @@ _ABOUT_AN_AGENDA = regex.compile(r"\b(?:draft agenda|agenda (?:for|of) (?!this\b
 def find_second_pack(papers: Sequence[Paper], agenda: Listing, ctx: Context) -> Place | None:
     """The start of the first front sheet that is for another meeting and is not attached, which is also reported."""
     printed = [paper for paper in papers if paper.kind != "blank"]
-    sheets = [index for index, paper in enumerate(printed) if paper.kind in _FRONT_KINDS]
+    sheets = [index for index, paper in enumerate(printed) if paper.kind in FRONT_KINDS]
     if len(sheets) < 2 or (first := announced_meeting(printed[sheets[0]], ctx)) is None:
         return None
     for index in sheets[1:]:
@@ -58,7 +58,7 @@ def announced_meeting(sheet: Paper, ctx: Context) -> Meeting | None:
 
 def later_meeting(paper: Paper, papers: Sequence[Paper], ctx: Context) -> Meeting | None:
     """The meeting of the last front sheet before a paper."""
-    sheets = [other for other in papers if other.kind in _FRONT_KINDS and other.place < paper.place]
+    sheets = [other for other in papers if other.kind in FRONT_KINDS and other.place < paper.place]
     return announced_meeting(sheets[-1], ctx) if sheets and sheets[-1].in_later_pack else None
 
 

@@ -17,7 +17,7 @@ from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.model_reader.confidential import is_withheld
 from agendaparse.model_reader.earlier import Answers, stray_answers
 from agendaparse.model_reader.ground import Reading, Start, ground_paper, ground_starts, recut_pages
-from agendaparse.model_reader.merge import FRONT_KINDS, is_other_kind, merge_paper, merge_starts, rejection_of
+from agendaparse.model_reader.merge import is_other_kind, merge_paper, merge_starts, rejection_of
 from agendaparse.model_reader.merge.disagreements import on_field
 from agendaparse.model_reader.papers import by_paper, front_index, joined
 from agendaparse.model_reader.reader import ModelReader
@@ -31,6 +31,7 @@ from agendaparse.model_reader.requests import (
 )
 from agendaparse.model_reader.text import NumberedText, entries_of
 from agendaparse.models import AgendaPack, Diagnostic, ModelUse, PartName, Section, SectionKind
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, context_of, read_papers, split_at
 from agendaparse.split import Paper, Place, whole_paper
 

@@ -16,6 +16,7 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.attached_reports import attach_earlier_reports
 from agendaparse.pipeline.check import check_readings, checked
@@ -127,7 +128,7 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     papers = list(with_profile_kind(papers, ctx))
     for paper in papers:
         logger.debug("PDF pages %d to %d: %s", paper.first_page, paper.last_page, paper.kind)
-    has_agenda = starts is None or any(paper.kind in ("front_sheet", "supplement_letter") for paper in papers)
+    has_agenda = starts is None or any(paper.kind in FRONT_KINDS for paper in papers)
     agenda = index.agenda if has_agenda else Agenda()
     notes = [_diagnostic(note, ctx) for note in linked.notes if "sections" in (pack.parts or ALL_PARTS)]
     labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, matches.reports)
@@ -164,7 +165,8 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
 def check_pack(stages: Stages) -> Stages:
     """Apply the profile's names and run the checks, which give the pack its quality."""
     ctx = context_of(stages.layout)
-    return stages._replace(pack=checked(with_profile_names(stages.pack, ctx), stages.labelled, ctx))
+    pack = with_profile_names(stages.pack, ctx)
+    return stages._replace(pack=checked(pack, stages.labelled, ctx, is_excerpt=stages.layout.source.is_excerpt))
 
 
 def context_of(layout: DocumentLayout) -> Context:

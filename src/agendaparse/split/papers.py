@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.reports.headings import heading_kind
-from agendaparse.models.section import SectionKind
+from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.split.assignment import Listing, assign_by_ranges, assign_items
 from agendaparse.split.bound_minutes import resume_minutes
 from agendaparse.split.pages.agenda_pages import last_agenda_page
@@ -45,7 +45,6 @@ _MINUTES_HEADING = regex.compile(
     r"(?:(?:draft|unconfirmed|unapproved|approved|printed|public)\s+)*minutes(?:\s+\(draft\))?|cofnodion(?:\s+drafft)?",
     regex.IGNORECASE,
 )
-_FRONT_KINDS: tuple[SectionKind, ...] = ("front_sheet", "supplement_letter")
 
 
 class Cut(NamedTuple):
@@ -86,7 +85,7 @@ def front_paper(
         {"front_sheet": 1.0} if is_stated else likely_kinds(_pages_to_classify(pages, layout.paged), first=True)
     )
     kinds = _as_front_sheet(kinds) if list_end else kinds
-    if kinds.keys().isdisjoint(_FRONT_KINDS):
+    if kinds.keys().isdisjoint(FRONT_KINDS):
         return None
     return Paper(next(iter(kinds)), None, None, [], kind_probabilities=kinds).on_pages(pages)
 
@@ -221,7 +220,7 @@ def _paper(
     return Paper(
         kind,
         bookmark or main_heading(sample, kind, ranked=paged),
-        None if first and kind in _FRONT_KINDS else _marked_item(pages, starts),
+        None if first and kind in FRONT_KINDS else _marked_item(pages, starts),
         pages,
         bookmarked=bookmark is not None,
         kind_probabilities={kind: 1.0} if is_certain_report else kinds,
@@ -303,7 +302,7 @@ def _kind_in_context(
         kind = "report"
     if kind == "other" and not follows_first_paper and _starts_as_report(pages[0]):
         kind = "report"  # its long body and enclosures outweighed its title block
-    if first and kind in (*_FRONT_KINDS, "report"):
+    if first and kind in (*FRONT_KINDS, "report"):
         return kind  # an appendix in the form of a report is a report when it is published alone
     if (follows_first_paper or kind in ("report", "other")) and is_appendix(pages, title):
         return "appendix"
@@ -333,7 +332,7 @@ def _link_appendices(papers: Sequence[Paper], *, paged: bool) -> None:
     """
     reports: dict[str | None, Paper | None] = {}
     for paper in (paper for paper in papers if paper.kind != "blank"):
-        if paper.in_later_pack and paper.kind in _FRONT_KINDS:
+        if paper.in_later_pack and paper.kind in FRONT_KINDS:
             reports.clear()
         item = paper.agenda_item
         if item is not None and item not in reports and _is_report_of_item(paper, paged):

@@ -10,10 +10,9 @@ from itertools import pairwise
 from agendaparse.models import AgendaPack, Minutes, Report, Section, SectionBlock, Where
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import SectionIndex, file_of
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.text.item_starts import TextPosition, agenda_end, item_starts
 from agendaparse.utils.grouping import group_pairs
-
-_AGENDA_KINDS = ("front_sheet", "supplement_letter")
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,7 +64,7 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
     for index, section in enumerate(pack.sections):
         if not section.blocks:
             continue
-        if section.in_later_pack and section.kind in _AGENDA_KINDS:
+        if section.in_later_pack and section.kind in FRONT_KINDS:
             last_report = None
         elif id(section) in reports:
             last_report = pack.reports[reports[id(section)][0]]
@@ -73,7 +72,7 @@ def passages_of(pack: AgendaPack) -> Iterator[Passage]:
         if numbers := minutes.get(id(section)) or _resumed_in(section, pack):
             number = numbers[0]
             passages = _minute_passages(base, pack.minutes[number], f"minutes/{number}")
-        elif section.kind in _AGENDA_KINDS and not section.in_later_pack:
+        elif section.kind in FRONT_KINDS and not section.in_later_pack:
             passages = _agenda_passages(base, pack)
         elif id(section) in reports:
             passages = iter([replace(base, record=f"reports/{reports[id(section)][0]}")])

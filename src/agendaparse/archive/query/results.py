@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from agendaparse.display.view import DisplayPart
 from agendaparse.models.lists import RecordList, Result
-
-T = TypeVar("T")
 
 
 class ArchiveResult(Result):

@@ -22,6 +22,7 @@ from agendaparse.matching.interests import link_declarations
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import Paper, SectionIndex
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.utils.grouping import group_pairs
 
 
@@ -145,7 +146,7 @@ def _add_sections(paper: RowNode, pack: models.AgendaPack, sections: SectionInde
 
 def _record_sections(pack: models.AgendaPack, sections: SectionIndex) -> Iterator[tuple[str, models.Section | None]]:
     """The path of each top-level record that a view may cite, with the section that it was read from."""
-    front = next((section for section in pack.sections if section.kind in ("front_sheet", "supplement_letter")), None)
+    front = next((section for section in pack.sections if section.kind in FRONT_KINDS), None)
     for index in range(len(pack.agenda)):
         yield f"agenda/{index}", front
     for name in ("minutes", "reports", "work_plans"):

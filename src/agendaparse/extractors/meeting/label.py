@@ -18,6 +18,7 @@ from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.members import mentions_committee
+from agendaparse.models.section import FRONT_KINDS
 from agendaparse.split import Paper
 
 MAX_TITLE_BLOCKS = 4  # down to the label of a list of members that is published alone
@@ -93,7 +94,7 @@ def label_front_sheet(
 def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:
     """Each run of front sheets and letters."""
     printed = (paper for paper in papers if paper.kind != "blank")
-    runs = groupby(printed, lambda paper: paper.kind in ("front_sheet", "supplement_letter"))
+    runs = groupby(printed, lambda paper: paper.kind in FRONT_KINDS)
     return (list(run) for is_front, run in runs if is_front)
 
 

@@ -235,7 +235,7 @@ def latest(columns: Sequence[RagColumn]) -> tuple[RagColumn, RagColumn | None]:
 
 
 def in_sequence(columns: Sequence[RagColumn]) -> list[RagColumn]:
-    """Columns that are told apart only by days, seasons or numbered reviews, oldest first; else empty."""
+    """Columns that are distinguished only by days, seasons or numbered reviews, oldest first; else empty."""
     if len({c.period and c.period.key for c in columns}) == len(columns):
         return []
     places = {place: c for c in columns if (place := _place_in_sequence(c))}

@@ -34,6 +34,7 @@ from agendaparse.model_reader.merge.records import (
     text_key,
 )
 from agendaparse.model_reader.text import NumberedText, words_of
+from agendaparse.models.section import FRONT_KINDS
 
 MIN_SHARE_OF_RULES = 0.5  # of the rules' records, below which a part omits most of the paper
 MIN_REACH = 0.5  # share of the paper that an outline spans
@@ -46,7 +47,6 @@ SECTION_KINDS: dict[str, models.SectionKind] = {
     "agenda": "front_sheet",
     "report": "report",
 }
-FRONT_KINDS = ("front_sheet", "supplement_letter")
 
 _FIELDS = {  # the record that owns each part, and its field there
     "agenda": ("pack", "agenda"),
