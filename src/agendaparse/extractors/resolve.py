@@ -21,21 +21,8 @@ def resolve_meeting(meeting: Meeting | None) -> Meeting | None:
     return meeting.model_copy(update=_in_name_case(meeting, "council", "committee", "venue"))
 
 
-def resolve_minutes(minutes: Sequence[Minutes], meeting: Meeting | None) -> tuple[Minutes, ...]:
+def resolve_minutes(minutes: Minutes, meeting: Meeting | None) -> Minutes:
     """Convert names from display capitals, and take a missing council or committee from the pack."""
-    return tuple(_resolved(one, meeting) for one in minutes)
-
-
-def resolve_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
-    """Give each RAG table the title of its report, if its item has only one report."""
-    titles = group_pairs((one.agenda_item, one.title) for one in reports if one.agenda_item and one.title)
-    unique = {item: found[0] for item, found in titles.items() if len(found) == 1}
-    return tuple(
-        table.model_copy(update={"report": unique.get(table.agenda_item or "", table.report)}) for table in tables
-    )
-
-
-def _resolved(minutes: Minutes, meeting: Meeting | None) -> Minutes:
     changes = _in_name_case(minutes, "council", "committee", "venue")
     if meeting is not None:
         if minutes.date is not None and minutes.date == meeting.date:
@@ -45,6 +32,15 @@ def _resolved(minutes: Minutes, meeting: Meeting | None) -> Minutes:
         if meeting.committee and (minutes.committee is None or _is_short_for(minutes.committee, meeting.committee)):
             changes["committee"] = meeting.committee
     return minutes.model_copy(update=changes)
+
+
+def resolve_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
+    """Give each RAG table the title of its report, if its item has only one report."""
+    titles = group_pairs((one.agenda_item, one.title) for one in reports if one.agenda_item and one.title)
+    unique = {item: found[0] for item, found in titles.items() if len(found) == 1}
+    return tuple(
+        table.model_copy(update={"report": unique.get(table.agenda_item or "", table.report)}) for table in tables
+    )
 
 
 def _is_short_for(name: str, committee: str) -> bool:

@@ -78,7 +78,7 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
 def _resolved_minutes(merged: AgendaPack, meeting: Meeting | None) -> Iterator[Minutes]:
     sections = SectionIndex(merged)
     for minutes in merged.minutes:
-        yield from resolve_minutes([minutes], None if sections.is_in_later_pack(minutes) else meeting)
+        yield resolve_minutes(minutes, None if sections.is_in_later_pack(minutes) else meeting)
 
 
 def _distinct_files(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> list[MeetingFile]:

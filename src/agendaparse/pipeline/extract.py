@@ -22,7 +22,7 @@ from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
-from agendaparse.pipeline.later_packs import later_meeting
+from agendaparse.pipeline.later_packs import later_meetings
 from agendaparse.split import Paper, revise_papers
 
 
@@ -67,11 +67,13 @@ def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Contex
     from agendaparse.extractors.minutes.records import extract_minutes
     from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals
 
+    later = later_meetings(labelled.papers, ctx)
     for paper, outline in labelled.minutes:
         minutes = ctx.guarded(extract_minutes, outline, paper, ctx)
-        if minutes is not None:
-            presented_at = ctx.guarded(later_meeting, paper, labelled.papers, ctx) if paper.in_later_pack else meeting
-            yield from resolve_minutes([ctx.guarded(with_later_withdrawals, minutes) or minutes], presented_at)
+        if minutes is None:
+            continue
+        minutes = ctx.guarded(with_later_withdrawals, minutes) or minutes
+        yield resolve_minutes(minutes, later.get(paper.place) if paper.in_later_pack else meeting)
 
 
 def _reports(

@@ -24,6 +24,7 @@ from agendaparse.split import Listing, Paper, Place
 from agendaparse.split.candidates import TITLE_LINES
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.paging import read_paging
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_COVER_BLOCKS = 2  # "Appendix A" and its title
 
@@ -56,10 +57,15 @@ def announced_meeting(sheet: Paper, ctx: Context) -> Meeting | None:
     return resolve_meeting(extract_meeting(label_front_sheet([sheet], {}), ctx.fresh()))
 
 
-def later_meeting(paper: Paper, papers: Sequence[Paper], ctx: Context) -> Meeting | None:
-    """The meeting of the last front sheet before a paper."""
-    sheets = [other for other in papers if other.kind in FRONT_KINDS and other.place < paper.place]
-    return announced_meeting(sheets[-1], ctx) if sheets and sheets[-1].in_later_pack else None
+def later_meetings(papers: Sequence[Paper], ctx: Context) -> dict[Place, Meeting | None]:
+    """The meeting that each set of minutes in a later pack goes to, which is that of the last front sheet before it."""
+    later = [paper for paper in papers if paper.in_later_pack]
+    meetings: dict[Place, Meeting | None] = {}
+    for pack in group_consecutive(later, lambda _, paper: paper.kind not in FRONT_KINDS):
+        places = [paper.place for paper in pack if paper.kind == "minutes"]
+        if places and pack[0].kind in FRONT_KINDS:
+            meetings |= dict.fromkeys(places, ctx.guarded(announced_meeting, pack[0], ctx))
+    return meetings
 
 
 def _is_marked_as_attached(sheet: Paper, before: Sequence[Paper], agenda: Listing) -> bool:
