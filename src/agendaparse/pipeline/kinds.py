@@ -24,18 +24,23 @@ from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
+from agendaparse.pipeline.report_evidence import (
+    TITLE_BLOCKS,
+    has_full_title_block,
+    has_report_structure,
+    is_addressed_as_report,
+    is_headed_as_report,
+    is_officer_report,
+)
 from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.pages.first_pages import (
-    has_prose,
     has_report_title_block,
     is_appendix,
     is_briefing,
     is_enclosed_letter,
-    is_report_title,
     is_slide_deck,
     is_standing_notice,
-    running_heads,
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 from agendaparse.split.pages.other_papers import has_opening_heading, has_other_title, is_email, opens_with_objection
@@ -49,7 +54,6 @@ if TYPE_CHECKING:
 
 BASE_SUPPORT = 0.4  # the support of a kind that has no structure to find, such as `other`
 CLOSE_SCORE_RATIO = 0.5  # of the runner-up to the winner, from which a paper's kind is reported as uncertain
-TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
 MAX_CAPTION_WORDS = 40  # of the heading, the key and the notes of a table
 MIN_LIST_LENGTH = 2  # people or items
 MAIN_LIST_POINTS = 2  # for such a list, where a detail such as the date has one
@@ -120,39 +124,9 @@ class KindEvidence:
         paper = self.paper
         if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
             return False
-        is_addressed = any(head.lower().startswith("report to ") for head in running_heads(paper.pages))
-        if is_addressed or self._has_report_structure:
+        if is_addressed_as_report(paper) or has_report_structure(self._report):
             return True
-        return "report" in paper.kind_probabilities and self._is_headed_as_report
-
-    @property
-    def _is_headed_as_report(self) -> bool:
-        """Whether prose is titled as a report, or is addressed to a committee. This only settles a close choice."""
-        if self._report is None or not any(map(has_prose, self.paper.pages)):
-            return False
-        if any(map(is_report_title, opening_texts(self.paper.pages[0])[:TITLE_BLOCKS])):
-            return True
-        block = self._report.title_block
-        return bool(block.title and block.committee and (block.author or block.date))
-
-    @property
-    def _has_report_structure(self) -> bool:
-        """Whether the paper has a title and recommendations, or a full title block."""
-        if self._report is None:
-            return False
-        block = self._report.title_block
-        if (block.title or block.site) and self._report.recommendations:
-            return True
-        return self._has_full_title_block
-
-    @property
-    def _has_full_title_block(self) -> bool:
-        """Whether the paper has a title block with its author, committee and date."""
-        if self._report is None:
-            return False
-        block = self._report.title_block
-        is_document_control = "version" in map(str.lower, block.header)  # a policy names its author and committee too
-        return bool(block.author and block.committee and block.date) and not is_document_control
+        return "report" in paper.kind_probabilities and is_headed_as_report(paper, self._report)
 
     @property
     def _only_resembles_minutes(self) -> bool:
@@ -162,7 +136,7 @@ class KindEvidence:
             return False
         if claims_to_be_minutes(paper.pages, paper.title) or (self.minutes and self.minutes.attendance.entries):
             return False
-        return self._has_full_title_block
+        return has_full_title_block(self._report)
 
     @property
     def only_resembles_report(self) -> bool:
@@ -171,18 +145,10 @@ class KindEvidence:
         if self._is_bare_rag_table:
             return True
         if is_email(first):
-            return not (has_opening_heading(first) and self._is_officer_report)  # a memo may have "Sent:" too
+            return not (has_opening_heading(first) and is_officer_report(self._report))  # a memo may have "Sent:" too
         if opens_with_objection(first):
-            return not self._is_officer_report
-        return has_other_title(first) and not self._has_report_structure
-
-    @property
-    def _is_officer_report(self) -> bool:
-        """Whether the paper has recommendations, and a title block that names a committee or an application's site."""
-        if self._report is None or not self._report.recommendations:
-            return False
-        block = self._report.title_block
-        return bool(block.committee or block.site)
+            return not is_officer_report(self._report)
+        return has_other_title(first) and not has_report_structure(self._report)
 
     @property
     def needs_minutes_structure(self) -> bool:

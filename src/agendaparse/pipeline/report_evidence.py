@@ -1,0 +1,58 @@
+"""What shows that a paper is a report, whatever the classifier says. `kinds` decides when each test applies.
+
+`report` is the paper's structure when it is read as a report, or None if that failed.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from agendaparse.document.texts import opening_texts
+from agendaparse.split import Paper
+from agendaparse.split.pages.first_pages import has_prose, is_report_title, running_heads
+
+if TYPE_CHECKING:
+    from agendaparse.extractors.reports import ReportStructure
+
+TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
+
+
+def has_report_structure(report: ReportStructure | None) -> bool:
+    """Whether a paper has a title and recommendations, or a full title block."""
+    if report is None:
+        return False
+    block = report.title_block
+    if (block.title or block.site) and report.recommendations:
+        return True
+    return has_full_title_block(report)
+
+
+def has_full_title_block(report: ReportStructure | None) -> bool:
+    """Whether a paper has a title block with its author, committee and date."""
+    if report is None:
+        return False
+    block = report.title_block
+    is_document_control = "version" in map(str.lower, block.header)  # a policy names its author and committee too
+    return bool(block.author and block.committee and block.date) and not is_document_control
+
+
+def is_officer_report(report: ReportStructure | None) -> bool:
+    """Whether a paper has recommendations, and a title block that names a committee or an application's site."""
+    if report is None or not report.recommendations:
+        return False
+    return bool(report.title_block.committee or report.title_block.site)
+
+
+def is_addressed_as_report(paper: Paper) -> bool:
+    """Whether a paper has a running head such as "Report to Cabinet"."""
+    return any(head.lower().startswith("report to ") for head in running_heads(paper.pages))
+
+
+def is_headed_as_report(paper: Paper, report: ReportStructure | None) -> bool:
+    """Whether prose is titled as a report, or is addressed to a committee. This only settles a close choice."""
+    if report is None or not any(map(has_prose, paper.pages)):
+        return False
+    if any(map(is_report_title, opening_texts(paper.pages[0])[:TITLE_BLOCKS])):
+        return True
+    block = report.title_block
+    return bool(block.title and block.committee and (block.author or block.date))
