@@ -202,3 +202,22 @@ def test_unruled_tagged_tables_are_joined_only_if_they_hold_numbers(texts, count
         return Table(cells, "tagged", False, (page,), Box.around(boxes))
 
     assert len(stitch([part(1), part(2)])) == count
+
+
+@pytest.mark.parametrize(("ruled_above", "ruled_below"), [(True, True), (True, False), (False, True)])
+def test_tagged_tables_of_text_are_joined_if_either_part_is_ruled(ruled_above, ruled_below):
+    last_row = ["1.3", "Bins", "Amber"]
+    first = replace(part(1, ROWS), method="tagged", ruled=ruled_above)
+    second = replace(part(2, [last_row]), method="tagged", ruled=ruled_below)
+    assert [texts_of(table) for table in stitch([first, second])] == [[*ROWS, last_row]]
+
+
+def test_tables_with_the_same_header_and_different_captions_are_not_joined():
+    second = part(2, [ROWS[0], ["2.1", "Bins", "Amber"]])
+    items = [paragraph(1, "Housing"), part(1, ROWS), paragraph(2, "Waste"), second]
+    assert [item.text for item in stitch(items)] == [item.text for item in items]
+
+
+def test_one_value_repeated_in_the_first_column_does_not_make_a_form():
+    rows = [["Parks", "Trees planted", "Green"], ["Parks", "Paths mended", "Red"]]
+    assert [texts_of(table) for table in stitch([part(1, rows[:1]), part(2, rows[1:])])] == [rows]

@@ -244,3 +244,21 @@ def test_an_excerpt_is_a_resolution_only_if_the_full_text_is_missing():
     excerpt = "Therefore, it was RESOLVED that the hall be ...\n"
     assert resolutions_of(excerpt, "RESOLVED that the hall be let.\n") == ["that the hall be let."]
     assert resolutions_of(excerpt) == ["that the hall be ..."]
+
+
+def test_a_plain_bullet_after_a_complete_bold_resolution_is_not_part_of_it():
+    bullet = "- The kiosks remain closed."
+    assert resolutions_of("RESOLVED:", "**That the pier be let.**", bullet) == ["That the pier be let."]
+
+
+def test_plain_bullets_complete_an_unfinished_bold_resolution():
+    assert resolutions_of("RESOLVED:", "**That the pier be let with:**", "- its kiosks") == [
+        "That the pier be let with: • its kiosks"
+    ]
+
+
+def test_a_table_that_a_complete_resolution_refers_to_is_part_of_it():
+    fees = table(["Berth", "Fee"], ["Small", "£40"], ["Large", "£90"])
+    assert resolutions_of("RESOLVED that the fees below be charged.", fees) == [
+        "that the fees below be charged. Berth Fee Small £40 Large £90"
+    ]

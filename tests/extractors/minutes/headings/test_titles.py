@@ -28,6 +28,11 @@ def test_a_bold_cue_is_not_part_of_the_title_before_it():
     assert ends == [7, 8, 7]
 
 
+@pytest.mark.parametrize("lead", ["Moorings;", "Moorings:", "Moorings (north quay)"])
+def test_a_bold_title_that_ends_in_punctuation_may_have_lower_case_text_after_it(lead):
+    assert title_end(Block(text=f"{lead} two berths still free", lead=lead)) == len(lead)
+
+
 def test_an_upper_case_title_may_start_a_sentence() -> None:
     text = "APOLOGIES FOR ABSENCE were received.\nTHE MINUTES of the last one were signed.\nFINANCE. A bill was £5.00"
     assert [item.title for item in minutes_of(PREAMBLE + text).items] == [
