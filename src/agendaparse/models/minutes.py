@@ -60,7 +60,8 @@ class Declaration(Record):
         default=(), description="Numbers of the items that it concerns, as printed but without the word ('7a')."
     )
     withdrew: bool | None = Field(
-        default=None, description="True if the member left or would leave, false if they stayed, null if not minuted."
+        default=None,
+        description="True if the member left or would leave, false if they stayed, null if neither was read.",
     )
     where: Evidence = ()
 
