@@ -178,3 +178,41 @@ def test_what_a_seconder_accepts_is_no_outcome():
 def test_the_end_of_a_sentence_gives_no_start_time():
     paper = sheet("Venue: Mill Hall\n{}").replace(" at 7.00 pm", "")
     assert parse_with(paper, "The Mayor will leave the earlier  \nmeeting at 6.30 pm.").meeting.time is None
+
+
+@pytest.mark.parametrize("put", ["", "A vote was taken."])
+@pytest.mark.parametrize(
+    ("verb", "result", "expected"),
+    [
+        ("refused", "The request was turned down by 5 votes to 2.", ("carried", 5, 2)),
+        ("declined", "The application was rejected 5-2.", ("carried", 5, 2)),
+        ("turned down", "The request was turned down, with 5 votes for and 2 against.", ("carried", 5, 2)),
+        ("granted", "The request was turned down by 5 votes to 2.", ("lost", 2, 5)),
+        ("refused", "The motion was rejected by 5 votes to 2.", ("lost", 2, 5)),
+        ("refused", "This was rejected by 5 votes to 2.", ("lost", 2, 5)),
+    ],
+)
+def test_a_rejected_request_carries_a_motion_to_refuse(verb, put, result, expected):
+    text = f"Cllr Ash proposed, seconded by Cllr Elm, that the licence be {verb}. {put} {result}"
+    (motion,) = parse(minutes(text)).minutes[0].items[0].motions
+    assert (motion.outcome, motion.vote.ayes.count, motion.vote.noes.count) == expected
+
+
+def test_the_surname_fell_is_no_outcome():
+    (motion,) = parse(minutes("Proposed and seconded (Ash, Fell) that fees rise.")).minutes[0].items[0].motions
+    assert motion.outcome is None
+
+
+@pytest.mark.parametrize(
+    ("ending", "is_exempt"),
+    [
+        (" for business which fell within paragraph 3.", True),
+        (", as this fell under paragraph 1.", True),
+        (" to discuss the tender which was rejected.", True),
+        (", but this was rejected.", False),
+        (", but the motion fell.", False),
+    ],
+)
+def test_only_its_own_defeat_cancels_an_exclusion(ending, is_exempt):
+    text = f"It was moved that the press and public be excluded{ending}"
+    assert parse(minutes(text, title="Exclusion of the Public")).minutes[0].items[1].exempt == is_exempt

@@ -76,7 +76,8 @@ _PURPOSE = regex.compile(r"\b(?:motion|proposal|recommendation)\s+(?:to|for|of)\
 _AIM = regex.compile(
     r"""
     \b(?: (?P<grant> no\s+objection | approv | grant | permit | support )
-        | (?P<refuse> not\s+(?:be\s+|to\s+)?(?:approv|grant|support) | refus | reject | object(?!ive|or) | oppose\b )
+        | (?P<refuse> not\s+(?:be\s+|to\s+)?(?:approv|grant|support) | refus | reject | object(?!ive|or) | oppose\b
+                      | (?:to|be)\s+(?:declined?|turn(?:ed)?\s+down)\b )
         | (?P<defer> defer ) )""",
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -12,7 +12,15 @@ from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.move_cues import NO_SECONDER, find_move_cues
-from agendaparse.grammar.debates.outcome_words import CARRIED, CARRIED_WORDS, LOST, LOST_WORDS, OUTCOME, PLAIN_OUTCOME
+from agendaparse.grammar.debates.outcome_words import (
+    CARRIED,
+    CARRIED_WORDS,
+    LOST,
+    LOST_WORDS,
+    OUTCOME,
+    PLAIN_OUTCOME,
+    REJECTED_WORDS,
+)
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, is_dated
 from agendaparse.grammar.debates.questions import (
@@ -149,7 +157,8 @@ _AFTER_SECONDER = regex.compile(  # "Proposed by Cllr Ash, seconded by Cllr Elm 
       (?:(?:(?:it|this|which)\s+)?was\s+|(?:members|the\s+council|the\s+committee)\s+)?
       (?:\w+ly\s+|by\s(?:a\s)?majority\s(?:\w+\s)?)?
       (?: {PLAIN_OUTCOME} | agreed | approved | confirmed\s+by\s+all | withdrawn | not\s+supported
-        | {OUTCOME} (?= \s*(?:[^\p{{L}}\s]|$) | \s(?:by|with|on\sa|\w+ly)\b ) )\b  # not "but accepted that it was dear"
+        | (?!(?-i:Fell))                                                           # a surname
+          {OUTCOME} (?= \s*(?:[^\p{{L}}\s]|$) | \s(?:by|with|on\sa|\w+ly)\b ) )\b  # not "but accepted that it was dear"
     """,
     regex.IX,
 )
@@ -203,6 +212,10 @@ _UNANIMOUS_NO = regex.compile(
 _PLAIN_OUTCOME = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell)\b", regex.IGNORECASE)
 _QUOTED_OUTCOME = regex.compile(
     rf"[“\"‘'](?P<outcome>(?i:(?:{PLAIN_OUTCOME}|(?<=declared\s.){OUTCOME})(?: unanimously)?))[”\"’']"
+)
+_REQUEST_REJECTED = regex.compile(
+    rf"\b(?:application|request|offer)\swas\s(?:\w+ly\s|then\s|therefore\s)?(?:{regex.any_of(REJECTED_WORDS)})\b",
+    regex.I,
 )
 _WITHDREW_FROM = regex.compile(r"\bwithdr\w+\s+(?:from|during|for|whil)", regex.IGNORECASE)
 _OUTCOME_NEXT = regex.compile(
@@ -312,6 +325,11 @@ def outcome_in_decision(decision: str) -> tuple[QuestionKind | None, Outcome] | 
         return None
     outcome = "lost" if match["lost"] else outcome_of(match["verb"])
     return (question_named(match["question"]), outcome) if outcome is not None else None
+
+
+def rejects_request(result: VoteResult, text: str) -> bool:
+    """Return whether a result in a text rejects what somebody asked of the meeting, and not a motion."""
+    return result.reference.kind is None and _REQUEST_REJECTED.search(text, result.start, result.end) is not None
 
 
 def _is_announced(text: str) -> bool:

@@ -11,7 +11,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.outcome_words import LOST
+from agendaparse.grammar.debates.outcome_words import DEFEATED, LOST
 from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.meetings.exempt import find_ground, group_heading
 from agendaparse.grammar.sentences import sentences
@@ -53,7 +53,9 @@ _NO_CERTAIN_ITEM = regex.compile(
 _NOT_PASSED = regex.compile(
     rf"""
       \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){{0,6}} \s exclu    # no need to exclude
-    | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{LOST}|withdrawn|not\sseconded)\b
+    | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
+    | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\bbut\s)(?:it|which) ) \s (?:was\s)? {LOST}
+      (?= \s*(?:[^\p{{L}}\s]|$) | \s(?:by|with|on\sa|and|\w+ly)\b )                        # not "this fell under"
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
     regex.IX,

@@ -111,6 +111,7 @@ def _merge_into(first: Ballot, second: Ballot) -> None:
     first.reference = _most_specific(first.reference, second.reference)
     first.put = first.put or second.put
     first.tally.update(second.tally)
+    first.rejects_request = first.rejects_request or (second.rejects_request and first.outcome is None)
     first.outcome = first.outcome or second.outcome
     first.decided = first.decided or second.decided
     first.sources += second.sources

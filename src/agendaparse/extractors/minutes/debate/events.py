@@ -108,6 +108,7 @@ class Ballot:
         reference: What the minutes call the question.
         put: Whether they say that it was put to the vote.
         decided: What was done with an application, if they say that instead of the outcome.
+        rejects_request: Whether a request "was rejected", which defeats a motion unless that is one to refuse.
         with_movers: Whether it is in the sentence that names the movers, and so about their question.
         on_division: Whether it may be a single vote between a motion and an amendment.
         label: The number of the paragraph that it starts in.
@@ -121,6 +122,7 @@ class Ballot:
     tally: Tally = field(default_factory=Tally)
     outcome: Outcome | None = None
     decided: Aim | None = None
+    rejects_request: bool = False
     with_movers: bool = False
     on_division: bool = False
     label: str | None = None

@@ -145,6 +145,9 @@ class Debate:
         question.sources += ballot.sources
         if ballot.outcome is None and ballot.result == "carried" and _rejects(ballot.resolution, question):
             ballot = replace(ballot, tally=ballot.tally.reversed())
+        if ballot.rejects_request and question.aim == "refuse":
+            tally = ballot.tally.reversed() if ballot.tally.majority == "lost" else ballot.tally
+            ballot = replace(ballot, tally=tally, outcome="carried")
         question.tally.update(ballot.tally)
         question.formal = question.formal or _shows_motion(ballot, question)
         outcome = ballot.outcome or _outcome_of_decision(question, ballot.decided)

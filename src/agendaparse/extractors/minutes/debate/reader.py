@@ -41,7 +41,7 @@ from agendaparse.grammar.debates.motion_lines import is_outcome_line
 from agendaparse.grammar.debates.motions import Move, find_moves, is_procedural, strip_quotes
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
-from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after
+from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after, rejects_request
 from agendaparse.grammar.debates.roll_calls import parse_division
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
@@ -337,6 +337,7 @@ class EventReader:
                     tally=Tally.from_text(result.vote, sources),
                     outcome=result.outcome,
                     decided=result.decided,
+                    rejects_request=rejects_request(result, text),
                     with_movers=with_movers,
                     on_division=result.on_division,
                     label=self._labels.get(id(block)),
