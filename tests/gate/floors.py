@@ -10,14 +10,15 @@ import argparse
 import hashlib
 import json
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ProcessPoolExecutor
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from agendaparse.readers.scan.availability import ocr_missing
 from tests.gate.papers import Paper, papers
-from tests.gate.scoring import Evaluation, evaluate
+from tests.gate.scoring import Evaluation, evaluate, needs_ocr
 from tests.run_cache import shared
 
 FLOORS = Path(__file__).with_name("floors.json")
@@ -95,6 +96,15 @@ def raised(floors: Mapping[str, float], found: Mapping[str, float]) -> dict[str,
     return {name: max(round(value, 2), floors.get(name, value - 1)) for name, value in found.items()}
 
 
+def reason_to_keep(members: Sequence[Paper], expected: Iterable[str]) -> str | None:
+    """Why a suite cannot be scored in full here, so that its points must not become its floors."""
+    if absent := set(expected) - {paper.name for paper in members}:
+        return f"{min(absent)} is absent; if you removed it on purpose, use --lower"
+    if (missing := ocr_missing()) and any(map(needs_ocr, members)):
+        return f"a paper is a scan, and {missing} is not installed"
+    return None
+
+
 def main() -> None:
     """Rewrite floors.json. A suite whose gold facts changed starts again from its current points."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
@@ -106,6 +116,10 @@ def main() -> None:
     new = dict(read_floors())  # a suite that is absent keeps its floors
     for suite, members in by_suite(found).items():
         gold, old = gold_hash(members), read_floors().get(suite, {})
+        expected = () if suite in lowered else old.get("papers", ())
+        if reason := reason_to_keep(members, expected):
+            print(f"{suite} keeps its floors, because {reason}.")
+            continue
         kept = old if old.get("gold") == gold and suite not in lowered else {}
         kinds = raised(kept.get("kinds", {}), total(reached[paper] for paper in members))
         totals = {paper.name: reached[paper].total() for paper in members if not paper.wide}

@@ -87,3 +87,12 @@ def test_floors_are_only_raised():
         "vote": 6,
         "chair": -1,
     }
+
+
+def test_a_suite_that_cannot_be_scored_in_full_keeps_its_floors(monkeypatch):
+    scan = next(paper for paper in PAPERS if "_needs_ocr" in paper.gold)
+    monkeypatch.setattr(floors, "ocr_missing", lambda: None)
+    assert floors.reason_to_keep([scan], [scan.name]) is None
+    assert "pier/paper.pdf is absent" in floors.reason_to_keep([scan], [scan.name, "pier/paper.pdf"])
+    monkeypatch.setattr(floors, "ocr_missing", lambda: "tesseract")
+    assert "tesseract is not installed" in floors.reason_to_keep([scan], [scan.name])
