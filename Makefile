@@ -64,7 +64,9 @@ constraints:
 		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 # The model reader against llama.cpp with a tiny model, which tests the protocol and that every value is printed.
-test-model: $(VENV)/installed-test build/model/tiny.gguf
+test-model: $(VENV)/installed-test
+	$(if $(shell command -v llama-server),,$(error This needs llama-server on the PATH. Install llama.cpp))
+	$(MAKE) build/model/tiny.gguf
 	$(BIN)/python -m tests.model_reader.real_server llama-server build/model/tiny.gguf
 
 build/model/tiny.gguf:
@@ -101,7 +103,7 @@ lowest:
 	$(PYTHON) -m venv --clear build/lowest
 	build/lowest/bin/pip install --quiet uv
 	build/lowest/bin/uv pip install --quiet --python build/lowest/bin/python --resolution lowest-direct \
-		--editable '.[all,fixtures,polars]' 'hypothesis>=6.100' 'jsonschema>=4.20' 'pytest>=8'
+		--editable '.[all,fixtures,polars]' 'hypothesis>=6.131' 'jsonschema>=4.20' 'pytest>=8'
 	build/lowest/bin/python -m pytest -q tests/models tests/versions tests/exporters tests/archive tests/readers/scan \
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
 

@@ -32,6 +32,8 @@ def main() -> None:
     args = _arguments()
     available = papers() if REAL_PAPERS.is_dir() else [*fixture_papers(), *papers()]
     chosen = [paper for paper in available if _is_chosen(paper, args)]
+    if not chosen:
+        raise SystemExit("No paper matches. A new paper needs a cases.json: see docs/contributing/gate.md.")
     with ProcessPoolExecutor(args.jobs) as pool:
         results = dict(zip(chosen, pool.map(evaluate, chosen), strict=True))
     counted = {

@@ -8,7 +8,8 @@ from collections import Counter
 import pytest
 
 from tests.corpus import all_pdfs, name_of
-from tools.benchmark.text_coverage import compare, measure, words
+from tests.gate.papers import papers
+from tools.benchmark.text_coverage import HIDDEN_TEXT, compare, measure, words
 
 
 @pytest.mark.extended
@@ -25,3 +26,9 @@ def test_the_measure_notices_lost_and_repeated_text():
     assert compare(counts, counts, Counter(), printed).passes
     assert compare(counts, counts, Counter(), printed[:-1]).missing == {"winter": 1}
     assert compare(counts, counts, Counter(), printed * 2).repeated
+
+
+@pytest.mark.real_papers
+def test_the_papers_that_are_left_out_exist():
+    names = " ".join(paper.name for paper in papers())
+    assert [name for name in HIDDEN_TEXT if name not in names] == []

@@ -9,6 +9,7 @@ more than half as fast again as the number of files.
 
 from __future__ import annotations
 
+import argparse
 import datetime as dt
 import hashlib
 import random
@@ -103,8 +104,10 @@ def timed_linking(store: Store) -> tuple[float, int]:
 
 
 def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("files", type=int, nargs="*", default=[1_000, 10_000], help="the size of each archive")
     per_file, wrong = [], 0
-    for files in [int(argument) for argument in sys.argv[1:]] or [1_000, 10_000]:
+    for files in parser.parse_args().files:
         meetings = files // FILES_PER_MEETING
         with tempfile.TemporaryDirectory() as folder:
             store = open_store(folder, create=True)

@@ -30,8 +30,8 @@ MIN_COVERAGE = 0.98
 PASSAGE_WORDS = 12  # a run of this many words is a passage
 FRAGMENT_CHARS = 2  # Poppler gives slanted text in pieces of up to this length
 HIDDEN_TEXT = {  # papers in which Poppler reads text that the parser leaves out on purpose
-    "53-white-words": "white text on a white page",
-    "57-line-numbers-in-the-margin": "line numbers",
+    "white-words": "white text on a white page",
+    "line-numbers-in-the-margin": "line numbers",
     "garelochhead-minutes-2020-06-16": "a table is drawn whole on each of three pages, and clipped to a third",
 }
 _WORD = re.compile(r"[^\W_]+")

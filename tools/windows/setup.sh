@@ -3,6 +3,9 @@
 # Usage, in the project's root on x86-64 Linux:  sh tools/windows/setup.sh FOLDER
 # Needs python3, micromamba and: apt-get install --no-install-recommends wine wine64 binutils
 set -eu
+for program in micromamba wine; do
+    command -v $program > /dev/null || { echo "$program is not installed. The top of $0 lists what is needed." >&2; exit 1; }
+done
 mkdir -p "${1:?usage: setup.sh FOLDER}"
 target=$(cd "$1" && pwd)
 site=$target/windows/Lib/site-packages
