@@ -20,17 +20,19 @@ from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import Labelled, line_features
-from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
 from agendaparse.pipeline.report_evidence import (
     TITLE_BLOCKS,
     has_full_title_block,
+    has_mark,
     has_report_structure,
     is_addressed_as_report,
     is_headed_as_report,
     is_officer_report,
+    may_have_report_structure,
 )
 from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Paper, revise_papers
@@ -44,7 +46,6 @@ from agendaparse.split.pages.first_pages import (
 )
 from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
 from agendaparse.split.pages.other_papers import has_opening_heading, has_other_title, is_email, opens_with_objection
-from agendaparse.split.second_pass.marks import texts_of
 from agendaparse.utils.readings import Choice, Reading, choose
 
 if TYPE_CHECKING:
@@ -124,9 +125,11 @@ class KindEvidence:
         paper = self.paper
         if _is_routine(paper) or is_appendix(paper.pages, paper.title) or is_enclosed_letter(paper.pages[0]):
             return False
-        if is_addressed_as_report(paper) or has_report_structure(self._report):
+        if is_addressed_as_report(paper):
             return True
-        return "report" in paper.kind_probabilities and is_headed_as_report(paper, self._report)
+        if "report" in paper.kind_probabilities:
+            return has_report_structure(self._report) or is_headed_as_report(paper, self._report)
+        return may_have_report_structure(paper) and has_report_structure(self._report)
 
     @property
     def _only_resembles_minutes(self) -> bool:
@@ -161,8 +164,7 @@ class KindEvidence:
         rest = [item for item in self.paper.items if not isinstance(item, Table)]
         if len(rest) > MAX_CAPTION_WORDS or sum(block.word_count for block in rest) > MAX_CAPTION_WORDS:
             return False
-        marks = (marks_in(text) for item in self.paper.items for text in texts_of(item))
-        if any(found & {Mark.AUTHOR, Mark.RECOMMENDATION} for found in marks):
+        if has_mark(self.paper, Mark.AUTHOR, Mark.RECOMMENDATION):
             return False
         labels = {feature for block in rest for feature in line_features(block.text)}
         has_title_block = Labelled.COMMITTEE in labels and not labels.isdisjoint((Labelled.TITLE, Labelled.DATE))

@@ -8,13 +8,26 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.split import Paper
-from agendaparse.split.pages.first_pages import has_prose, is_report_title, running_heads
+from agendaparse.split.pages.first_pages import has_prose, is_report_title, names_report, running_heads
+from agendaparse.split.second_pass.marks import texts_of
 
 if TYPE_CHECKING:
     from agendaparse.extractors.reports import ReportStructure
 
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
+LONG_PAPER_PAGES = 20
+
+
+def may_have_report_structure(paper: Paper) -> bool:
+    """A cheap test before a long paper, such as a strategy, is labelled as a report."""
+    return len(paper.pages) < LONG_PAPER_PAGES or names_report(paper.pages[0]) or has_mark(paper, Mark.RECOMMENDATION)
+
+
+def has_mark(paper: Paper, *marks: Mark) -> bool:
+    """Whether any line of a paper has one of some marks."""
+    return any(marks_in(text).intersection(marks) for item in paper.items for text in texts_of(item))
 
 
 def has_report_structure(report: ReportStructure | None) -> bool:

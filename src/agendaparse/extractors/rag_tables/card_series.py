@@ -24,7 +24,7 @@ from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labe
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.stated import suggests_rating
 from agendaparse.grammar.tables.status import has_words, read_status
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.text import lower_case_words
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
 
@@ -36,6 +36,7 @@ _NAME = regex.compile(  # unlike "Description" or "Further actions"
 _RED_OR_AMBER = regex.compile(r"(?i)\b(?:red|amber)\b")
 _LEVEL = regex.compile(r"(?i)(?:\w+ )?(?:level|tier|band|category) \w")  # of a scale: "Alert level 2"
 DETAIL_ROLES = ("status", "lead", "due", "target", "actual", "commentary")
+MAX_BANNER_CELLS = 6  # a wider row in one colour is the header of a list
 ALIKE_SHARE = 0.65  # of the usual labels are on a card that has no grade
 NAMED_SHARE = 0.6  # of the ratings must have a name of one kind
 
@@ -106,11 +107,12 @@ def _fields(items: Sequence[Item]) -> list[Placed]:
 def _has_grade(table: Table) -> bool:
     """Whether a table has a grade, and either a label for one or a grade in its banner."""
     banner = table.rows[0] if table.rows else []
-    if any(is_graded(cell) or _RED_OR_AMBER.search(cell.text) for cell in banner):
+    is_header = sum(bool(cell.text) for cell in banner) > MAX_BANNER_CELLS and len({cell.fill for cell in banner}) == 1
+    if not is_header and any(is_graded(cell) or _RED_OR_AMBER.search(cell.text) for cell in banner):
         return True
     labels = " ".join([cell.text[:MAX_LABEL] for cell in table.cells]).lower()
-    may_have_label = contains_any(labels, (*RATING_WORDS, "risk level")) or bool(ADDED_HEADERS.added)
-    return may_have_label and any(map(shows_grade, table.cells))
+    may_have_label = not RATING_WORDS.isdisjoint(lower_case_words(labels)) or "risk level" in labels
+    return (may_have_label or bool(ADDED_HEADERS.added)) and any(map(shows_grade, table.cells))
 
 
 def _table_fields(table: Table, forms: FormReader) -> Iterator[Field]:
