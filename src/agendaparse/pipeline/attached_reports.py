@@ -2,18 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from agendaparse.document import PageLayout
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.text import fold
+from agendaparse.pipeline.label import LabelledReport, label_reports
 from agendaparse.split import Paper
-from agendaparse.split.pages.page_cache import cached_on_page
 
 if TYPE_CHECKING:
     from agendaparse.extractors.reports.structure import TitleBlock
@@ -22,8 +21,22 @@ _ATTACHED = regex.compile(rf"\b(?:{APPENDIX}|attached|appended|enclosed)\b", reg
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
 
 
-def attach_earlier_reports(papers: Sequence[Paper], ctx: Context) -> list[Paper]:
-    """Make each such report, and its own appendices, an appendix of the report before it under the same item."""
+def attach_earlier_reports(
+    papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context
+) -> tuple[list[Paper], list[LabelledReport]]:
+    """Make each such report, and its own appendices, an appendix of the report before it under the same item.
+
+    `reports` are labelled already. They are returned with those that had to be labelled for this.
+    """
+    labelled = list(reports)
+
+    def title_block(paper: Paper) -> TitleBlock | None:
+        own = [report for report in labelled if report.paper.items is paper.items]
+        if not own:
+            own = label_reports([paper], (), ctx.fresh())  # a failure is reported when the pack is labelled
+            labelled.extend(own)
+        return own[0].structure.title_block if own else None
+
     found: list[Paper] = []
     cover: Paper | None = None
     attached: set[int] = set()
@@ -31,25 +44,26 @@ def attach_earlier_reports(papers: Sequence[Paper], ctx: Context) -> list[Paper]
         if cover and cover.in_later_pack != paper.in_later_pack:
             cover = None
         if paper.kind == "report":
-            if cover and cover.agenda_item == paper.agenda_item and ctx.fresh().guarded(_attaches, cover, paper):
+            is_same_item = cover is not None and cover.agenda_item == paper.agenda_item
+            if cover and is_same_item and ctx.fresh().guarded(_attaches, cover, paper, title_block):
                 attached.add(id(paper))
             else:
                 cover = paper
         is_appendix = id(paper) in attached or id(paper.parent) in attached
         found.append(replace(paper, kind="appendix", parent=cover) if is_appendix else paper)
-    return found
+    return found, labelled
 
 
-def _attaches(cover: Paper, paper: Paper) -> bool:
+def _attaches(cover: Paper, paper: Paper, title_block: Callable[[Paper], TitleBlock | None]) -> bool:
     """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee."""
     mentions = [fold(item.text) for item in cover.items if _ATTACHED.search(item.text)]
     if not mentions:
         return False
-    old = _title_block(paper.pages[0])
-    if old.date is None:
+    old = title_block(paper)
+    if old is None or old.date is None:
         return False
-    new = _title_block(cover.pages[0])
-    if new.date is None or old.date >= new.date:
+    new = title_block(cover)
+    if new is None or new.date is None or old.date >= new.date:
         return False
     other_body = fold(old.committee) if old.committee and old.committee != new.committee else None
     return any(
@@ -59,11 +73,3 @@ def _attaches(cover: Paper, paper: Paper) -> bool:
         or _EARLIER_REPORT.search(text)
         for text in mentions
     )
-
-
-@cached_on_page
-def _title_block(page: PageLayout) -> TitleBlock:
-    """The title block on a report's first page. A report is compared with the one before it and with those after."""
-    from agendaparse.extractors.reports import label_report  # slow to import
-
-    return label_report(page.items, [furniture.text for furniture in page.furniture]).title_block

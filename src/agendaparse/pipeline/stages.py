@@ -37,6 +37,7 @@ from agendaparse.split import (
     first_pack,
     infer_printed_pages,
     link_papers,
+    paging_before,
     papers_to_match,
     revise_papers,
     unmarked_starts,
@@ -116,13 +117,16 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     listing = index.listing
     cut = cut_papers(pack.layout, pack.unmarked, listing, starts)
     if second_pack := ctx.guarded(find_second_pack, cut.papers, listing, ctx):
-        cut = cut_papers(pack.layout, pack.unmarked, listing, starts, second_pack)
+        paging = paging_before(second_pack, pack.layout, listing)
+        if not cut.fits(paging, listing):
+            cut = cut_papers(pack.layout, pack.unmarked, listing, starts, paging)
+        cut = cut.with_second_pack(second_pack, paging)
     matches = match_pack(first_pack(cut.papers), index.agenda, ctx)
     linked = link_papers(cut, listing, matches.items, paged=pack.layout.paged)
     papers, minutes = resolve_kinds(
         linked.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front, reports=matches.reports
     )
-    papers = attach_earlier_reports(papers, ctx)
+    papers, reports = attach_earlier_reports(papers, matches.reports, ctx)
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
     papers = list(with_profile_kind(papers, ctx))
@@ -131,7 +135,7 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     has_agenda = starts is None or any(paper.kind in FRONT_KINDS for paper in papers)
     agenda = index.agenda if has_agenda else Agenda()
     notes = [_diagnostic(note, ctx) for note in linked.notes if "sections" in (pack.parts or ALL_PARTS)]
-    labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, matches.reports)
+    labelled = LabelledPack(papers, agenda, FrontSheet(), minutes, reports)
     has_same_front = starts is None and front_sources(papers) == front_sources(cut.papers)
     front = matches.front if has_same_front else None
     diagnostics = (*notes, *ctx.diagnostics)

@@ -26,6 +26,7 @@ from agendaparse.split.papers import (
     front_paper,
     last_list_page,
     link_papers,
+    paging_before,
     split,
 )
 from agendaparse.split.sources import rejected_starts, unmarked_starts
@@ -34,6 +35,7 @@ from agendaparse.split.unpaged import break_pages
 
 __all__ = [
     "Listing", "Paper", "Place", "Split", "Start", "break_pages", "cases_in", "cut_papers", "first_listed_page",
-    "first_pack", "front_paper", "infer_printed_pages", "last_list_page", "link_papers", "papers_to_match",
-    "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper", "without_own_numbers",
+    "first_pack", "front_paper", "infer_printed_pages", "last_list_page", "link_papers", "paging_before",
+    "papers_to_match", "rejected_starts", "revise_papers", "split", "unmarked_starts", "whole_paper",
+    "without_own_numbers",
 ]  # fmt: skip

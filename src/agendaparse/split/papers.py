@@ -54,6 +54,19 @@ class Cut(NamedTuple):
     paging: Paging
     is_excerpt: bool
 
+    def fits(self, paging: Paging, agenda: Listing) -> bool:
+        """Whether other page numbers would put the agenda's page ranges on the same pages."""
+        ends = (page for pages in agenda.ranges.values() for page in pages)
+        return all(paging.pdf_page(page) == self.paging.pdf_page(page) for page in ends)
+
+    def with_second_pack(self, start: Place, paging: Paging) -> Cut:
+        """A copy whose papers from `start` on are of another meeting. `paging` is that of the papers before."""
+        papers = [
+            replace(paper, in_later_pack=True, agenda_item=None) if paper.place >= start else paper
+            for paper in self.papers
+        ]
+        return Cut(papers, paging, self.is_excerpt)
+
 
 class Split(NamedTuple):
     """The papers in order, and diagnostics, such as a page range that disagrees with the stamps."""
@@ -112,7 +125,7 @@ def cut_papers(
     unmarked: Sequence[Start],
     agenda: Listing,
     given: Mapping[Place, SectionKind] | None = None,
-    second_pack: Place | None = None,
+    paging: Paging | None = None,
 ) -> Cut:
     """Cut a document into its papers, each with the item that its stamp, bookmark or page range gives it.
 
@@ -121,10 +134,9 @@ def cut_papers(
         unmarked: The result of `unmarked_starts`.
         agenda: What its agenda lists.
         given: The start and the kind of each paper, if a second reader has decided them.
-        second_pack: Where the pack of another meeting starts. Its page numbers and stamps are not of this agenda.
+        paging: The pack's page numbers, if they are not those of the whole document.
     """
-    own_pages = [page for page in layout.pages if second_pack is None or (page.number, 0) < second_pack]
-    paging = read_paging(own_pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
+    paging = paging or _paging_of(layout.pages, layout, agenda)
     if layout.interleaved:
         return Cut(list(_interleaved_papers(layout.interleaved)), paging, layout.source.is_excerpt)
     starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
@@ -138,11 +150,17 @@ def cut_papers(
     for paper in papers:
         if kind := (given or {}).get(paper.place):
             paper.set_kind(kind)
-        if second_pack is not None and paper.place >= second_pack:
-            paper.in_later_pack = True
-            paper.agenda_item = None
     assign_by_ranges(papers, paging, agenda.ranges)
     return Cut(papers, paging, layout.source.is_excerpt)
+
+
+def paging_before(second_pack: Place, layout: DocumentLayout, agenda: Listing) -> Paging:
+    """The page numbers of the first pack in a file. The numbers and stamps of the next are not of its agenda."""
+    return _paging_of([page for page in layout.pages if (page.number, 0) < second_pack], layout, agenda)
+
+
+def _paging_of(pages: Sequence[PageLayout], layout: DocumentLayout, agenda: Listing) -> Paging:
+    return read_paging(pages, agenda.ranges) if layout.paged else Paging(None, len(layout.pages))
 
 
 def link_papers(cut: Cut, agenda: Listing, matches: Mapping[Place, str], *, paged: bool) -> Split:

@@ -42,7 +42,7 @@ def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> N
 
 
 def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pack: AgendaPack, ctx: Context) -> None:
-    claimed = claims(lines, rows)
+    claimed = claims(lines, rows) if rows.may_cite(paper) else {}
     reasons = _reasons(lines, claimed)
     headings = headings_of_rows(lines, claimed)
     unclaimed = [line for line in _unclaimed(lines, claimed, reasons, rows) if line not in headings]

@@ -13,6 +13,7 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import folded_words
 from agendaparse.models import RagRow, Where
 from agendaparse.runtime.deadline import checkpoint
+from agendaparse.split import Paper
 
 TITLE_WORDS = 12  # at the start of a title, by which it is recognised
 MAX_LINES_BELOW_TITLE = 12  # to the first status of a card
@@ -39,6 +40,10 @@ class RowIndex:
 
         for boxes in self._by_page.values():  # the box of a row with a merged cell covers its neighbours
             boxes.sort(key=lambda pair: pair[0][3] - pair[0][1])
+
+    def may_cite(self, paper: Paper) -> bool:
+        """Whether any row may be in a paper. That is only known where rows cite pages."""
+        return not self._by_page or any(page.number in self._by_page for page in paper.pages)
 
     def owner(self, line: PrintedLine) -> RagRow | None:
         """The row that cites a line. Those of a Word file or a web page cite no place, so their titles decide."""
