@@ -20,7 +20,7 @@ from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.text import lower_case_words, words_in
 from agendaparse.grammar.values import has_digits, parse_int
 from agendaparse.models import AgendaPack
-from agendaparse.models.section import FRONT_KINDS
+from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.models.texts import texts_in
 from agendaparse.split import Paper
 
@@ -75,7 +75,7 @@ class Coverage(NamedTuple):
         """The share of the words that records hold; None if there are no words."""
         return round(1 - self.unclaimed / self.words, 3) if self.words else None
 
-    def is_low(self, kind: str = "") -> bool:
+    def is_low(self, kind: SectionKind = "other") -> bool:
         """Whether so much of a pack, or of a paper of some kind, is lost that a person should check the result."""
         usual = MIN_COVERAGE_WITH_NOTES if self.unclaimed < FEW_WORDS else MIN_COVERAGE
         return self.words - self.unclaimed < MIN_COVERAGE_BY_KIND.get(kind, usual) * self.words
