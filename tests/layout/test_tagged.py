@@ -171,3 +171,10 @@ def test_text_directly_in_a_grouping_tag_is_laid_out_by_its_position() -> None:
     runs = [marked("Mooring Fees", 0), marked("Pier Repairs", 1, 240)]
     (only,) = layout_pages(page(runs), tags=[tag("Document", 0, 1)])
     assert texts(only) == ["Mooring Fees", "Pier Repairs"]
+
+
+@pytest.mark.parametrize(("x", "y", "index"), [(72, 170, 0), (72, 260, 1), (400, 170, 1)])
+def test_a_title_tagged_after_its_table_comes_first_if_it_is_printed_above(x, y, index) -> None:
+    runs = [marked("Pier", 0), marked("Open", 1, x=200), marked("Harbour works", 2, y, x)]
+    (only,) = layout_pages(page(runs), tags=[tag("Table", tag("TR", tag("TD", 0), tag("TD", 1))), tag("P", 2)])
+    assert only.items[index].text == "Harbour works"
