@@ -447,3 +447,22 @@ def test_a_title_from_the_agenda_has_no_presenter(listed: str, title: str) -> No
 def test_a_list_of_values_does_not_end_the_title_block(first: str, second: str, label: str, wards: str | None) -> None:
     found = build.report(LABELLED.replace("Status:", f"{label}\n{first} Quay\n{second} Mill End\nStatus:"))
     assert (found.wards, found.status, len(found.also_considered_by)) == (wards, "For Decision", 1)
+
+
+def test_the_answers_of_a_form_below_the_title_block_are_in_the_body() -> None:
+    found = build.report("""
+        | Subject | Pier lease |
+        | Date | 4 May 2031 |
+        # 1. Screening
+        The lease was screened in April.
+        | Directorate | Place |
+        | Lead officer | Ann Ash |
+        | Will anglers lose access? | no |
+    """)
+    assert "Will anglers lose access? no" in [one.text for part in found.content for one in part.paragraphs]
+
+
+@pytest.mark.parametrize(("bullets", "title"), [(2, "Geography"), (12, "Examination Results")])
+def test_a_subject_deep_in_the_body_is_not_the_title(bullets: int, title: str) -> None:
+    text = "• More pupils passed this year.\n" * bullets
+    assert build.report(f"# Examination Results\n{text}Subject: Geography\nMost pupils passed.").title == title

@@ -98,6 +98,8 @@ def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
     usual_kinds = 0
     in_list = section.kind == "implications"
     for row in rows_of(section.blocks):
+        if row[0].field_label is not None:  # a field of a form, which stays in the body
+            continue
         first, beside = row[0], " ".join(block.full_text for block in row[1:])
         in_cell = first.position.grid is not None and first.word_count <= MIN_PROSE_WORDS
         split = (first.text, beside) if beside or in_cell else run_in_topic(first)

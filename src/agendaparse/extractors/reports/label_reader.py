@@ -47,6 +47,7 @@ _MAX_WORDS_AT_END: dict[Field, int] = {
 }  # fmt: skip
 """The fields that may be printed after the title block, with the longest value that each can have there."""
 _CONTACT_FIELDS = END_FIELDS.difference(_MAX_WORDS_AT_END)
+_BODY_SECTIONS = ("body", "implications")
 
 
 class LabelReader:
@@ -72,13 +73,21 @@ class LabelReader:
             entry = self.entries.get(id(block.value_of))
             if entry is not None:
                 entry.add(block, block.full_text)
+                self._keep_in_body(entry, block)
             return entry is not None
         if block.field_label is None:
             return False
         about_people = self.in_contacts or (self.section is not None and names_other_people(self.section.title or ""))
         if about_people and not self.in_title_block and block.field_label.field != "key_decision":
             return False
-        return self._add_entry(block, block.field_label)
+        self._add_entry(block, block.field_label)
+        self._keep_in_body(self.entries[id(block)], block)
+        return True
+
+    def _keep_in_body(self, entry: LabelledValue, block: Block) -> None:
+        """Keep as text a question or answer of a form below the title block, which no field would hold."""
+        if entry.kind == "other" and block.text and self.section is not None and self.section.kind in _BODY_SECTIONS:
+            self.add_to_section(block)
 
     def read_proposal(self, index: int, block: Block) -> bool:
         """Start the recommendations at a label such as "Proposal" whose value is "Cabinet is asked to: ..."."""

@@ -12,6 +12,7 @@ from agendaparse.grammar.tables.columns import FIGURE
 
 MAX_BLOCKS = 70
 _MAX_TRAILING_LINES = 4  # after the last label, date or committee
+_MAX_NOTICE_PARAGRAPHS = 8  # or bullets, above the label of the title
 _MAX_GRID_ROWS = 16
 _MAX_HEADED_GRID_ROWS = 4  # if all its labels are in one row
 _LABEL_LOOKAHEAD = 5  # blocks
@@ -33,7 +34,7 @@ def find_extent(flow: Flow) -> tuple[int, int]:
         How many certainly do (up to the last label, value, date or committee), and how many may.
     """
     margin = min((item.left for item in flow[:MAX_BLOCKS] if isinstance(item, Block)), default=0.0)
-    title_label = next((i for i, item in enumerate(flow[:MAX_BLOCKS]) if _label_field(item) == "title"), 0)
+    title_label = _title_label_index(flow, margin)
     certain = end = 0
     for index, item in enumerate(flow[:MAX_BLOCKS]):
         if isinstance(item, Table):
@@ -50,6 +51,13 @@ def find_extent(flow: Flow) -> tuple[int, int]:
     if 0 < certain < end and _is_text_below_field(flow[certain - 1], flow[certain]):
         return certain, certain
     return certain, min(end, certain + _MAX_TRAILING_LINES)
+
+
+def _title_label_index(flow: Flow, margin: float) -> int:
+    """The index of the title's label, which may be below a notice. 0 if there is none, or it is deep in the body."""
+    index = next((i for i, item in enumerate(flow[:MAX_BLOCKS]) if _label_field(item) == "title"), 0)
+    paragraphs = sum(isinstance(flow[i], Block) and _starts_body(flow, i, margin) for i in range(index))
+    return index if paragraphs <= _MAX_NOTICE_PARAGRAPHS else 0
 
 
 def _is_text_below_field(field: Block | Table, item: Block | Table) -> bool:
