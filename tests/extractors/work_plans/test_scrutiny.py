@@ -236,3 +236,8 @@ def test_lettered_points_belong_to_the_item_above_them():
 def test_the_title_at_the_top_of_an_appendix_needs_no_emphasis():
     items = [paragraph("Appendix 1"), paragraph(TITLE), *LAYOUTS["a table for each meeting"]]
     assert entries(*items, kind="appendix") == EXPECTED
+
+
+def test_an_item_typed_as_two_paragraphs_is_one():
+    plan = rows("Meeting ; Agenda items", "15 July ; Damp|Rents for|new tenants", "3 February ; Repairs")
+    assert entries(heading(TITLE), plan)[0] == ("2031-07-15", ("Damp", "Rents for new tenants"))

@@ -10,6 +10,7 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import cells_by_column, is_heading_row
 from agendaparse.extractors.work_plans.header import MEETING_NUMBER, PlanHeader, header_by_content, is_dated_header
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.tables.plan_columns import PlanRole
 from agendaparse.grammar.tables.plan_dates import (
@@ -273,7 +274,9 @@ def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
         broken = [cell.box is not None and next_word_fitted(*two, cell.box.x1) for two in pairwise(printed)]
         starts = [0, *(n for n, is_break in enumerate(broken, 1) if is_break or len(printed) == lines)]
         starts = [n for n in starts if n == 0 or not printed[n].text[:1].islower()]
-        if len(starts) == 1:
+        if parts and block.label is None and block.text[0].islower() and ends_mid_phrase(parts[-1].text):
+            parts[-1] = replace(parts[-1], text=f"{parts[-1].text} {block.text}", lines=[*parts[-1].lines, *printed])
+        elif len(starts) == 1:
             parts.append(replace(block, label=None))
         else:
             groups = (printed[start:end] for start, end in pairwise([*starts, len(printed)]))
