@@ -93,12 +93,13 @@ def column_actions(text: str) -> list[ActionText] | None:
     if is_nil_value(text):
         return []
     lines = text.split("\n")
-    if len(text.split()) <= MAX_OWNER_WORDS or all(map(_is_owner, lines)):
+    if len(text.split()) <= MAX_OWNER_WORDS or all(map(is_owner, lines)):
         return None
     return [_action(line, None, "") for line in lines]
 
 
-def _is_owner(text: str) -> bool:
+def is_owner(text: str) -> bool:
+    """Whether a text only names people or posts: "Clerk", "Ann Ash/BE"."""
     return len(text.split()) <= MAX_OWNER_WORDS and _NAMES_ONLY.fullmatch(text) is not None
 
 
@@ -115,6 +116,6 @@ def _action(text: str, owner: str | None, preceding: str) -> ActionText:
     due = _DUE.search(text)
     if owner is None and (subject := _OWNER_FIRST.match(text)):
         owner = subject["owner"].strip()
-    elif owner is None and _is_owner(text):
+    elif owner is None and is_owner(text):
         owner, text = text.strip(" ."), preceding or text
     return ActionText(text, owner, due["due"] if due else None, text)

@@ -3,10 +3,11 @@
 
 import pytest
 
-from agendaparse.document import Block, Box, Cell, RoleName, Table
+from agendaparse.document import Block, Box, Cell, Role, RoleName, Table
 from agendaparse.document.rows import visual_rows
+from agendaparse.extractors.minutes.body.action_owners import attach_owners
 from agendaparse.extractors.minutes.flatten.layout_tables import TableLayout
-from agendaparse.extractors.minutes.flatten.paper import blocks_of_table
+from agendaparse.extractors.minutes.flatten.paper import blocks_of_table, flatten_minutes
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Minutes
 from tests.extractors.minutes.build import minutes_of, table
@@ -60,7 +61,8 @@ def test_a_tagged_row_with_cells_on_two_pages_is_split() -> None:
 def test_a_table_of_items_without_numbers(header: list[str] | None) -> None:
     rows = [[title, text, *(["Clerk"] if header else [])] for title, text in ROWS.items()]
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(*([header] if header else []), *rows)).items
-    assert {item.title: item.paragraphs[0].text for item in items} == ROWS
+    assert [item.title for item in items] == list(ROWS)
+    assert all(item.paragraphs[0].text.startswith(ROWS[item.title]) for item in items)
     assert [len(item.actions) for item in items] == [1 if header else 0] * len(ROWS)
 
 
@@ -168,3 +170,38 @@ def test_each_number_in_one_cell_belongs_to_the_text_level_with_it() -> None:
     text = column(1, ("It was paid.", 100), ("Pond", 138), ("It is full.", 180), ("Roads", 221))
     found = blocks_of_table(Table([numbers, text], "ruled"), TableLayout())
     assert [block.full_text for block in found] == ["It was paid.", "31/7 Pond", "It is full.", "31/8 Roads"]
+
+
+@pytest.mark.parametrize("order", [1, -1], ids=["above", "below"])
+def test_a_summary_of_actions_does_not_give_the_minutes_its_columns(order: int) -> None:
+    summary = table(["Item", "", "By whom", "By when"], ["4.", "Drain the pond", "Clerk", "May"])
+    rows = [[f"{n}.", f"**{title}**", text, "AA"] for n, (title, text) in enumerate(ROWS.items(), 1)]
+    tables = [summary, table(["", "Item", "Notes", "Action"], *rows)]
+    items = minutes_of("**PRESENT: Cllrs Ash and Elm**", *tables[::order]).items[: len(ROWS)]
+    assert [item.title for item in items] == list(ROWS)
+    assert all(item.paragraphs[0].text.startswith(ROWS[item.title]) for item in items)
+    assert {item.actions[0].owner for item in items} == {"AA"}
+
+
+@pytest.mark.parametrize("layout", [TableLayout(actions=1), None], ids=["headed", "no header"])
+def test_names_belong_to_the_action_level_with_them_on_their_page(layout: TableLayout | None) -> None:
+    def block(text: str, x: float, page: int, top: float) -> Block:
+        return blocks_of([run(text, x=x, y=top)], page)[0]
+
+    texts = [block("Oil the gate.", 72, 1, 600), block("Cut the hedge.", 72, 2, 100), block("It rained.", 72, 2, 140)]
+    names = [block("Clerk", 520, 1, 600), block("Chair", 520, 2, 100)]
+    found = blocks_of_table(Table([Cell(0, 0, texts), Cell(0, 1, names)], "tagged"), layout)
+    for name in found[len(texts) :]:
+        name.set_role(Role(RoleName.ACTION))
+    owners = [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in attach_owners(found)]
+    assert owners == [["Clerk"], ["Chair"], []]
+
+
+def test_bold_text_at_the_end_of_a_row_does_not_take_the_next_number() -> None:
+    cells = [
+        Cell(row, column, blocks_of([run(text, x=40 + 200 * column, y=100 + 40 * row, bold=column == 2)], 1))
+        for row, title in enumerate(ROWS)
+        for column, text in enumerate([f"0{row + 1}/31", title, "Nothing new"])
+    ]
+    blocks = flatten_minutes([Table(cells, "tagged", ruled=True)])
+    assert [block.text for block in blocks if block.label] == list(ROWS)

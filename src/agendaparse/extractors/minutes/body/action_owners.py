@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from agendaparse.document import Block, RoleName
+from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
 from agendaparse.grammar.line_breaks import Break, judge_break
 
 
 def attach_owners(body: Sequence[Block]) -> list[Block]:
-    """Attach each name at the right margin to the paragraph before it, and rejoin that paragraph if it was split."""
+    """Attach each name at the right margin to the paragraph beside it, and rejoin that paragraph if it was split."""
     found: list[Block] = []
     interrupted: Block | None = None
     for block in body:
@@ -25,13 +25,23 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
             else None
         )
         above = found[-1] if found else None
+        if match is not None and above is not None and above.lines and block.lines:
+            above = block_beside(found, block.lines[0])  # the names of a column may follow all its paragraphs
         if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
             found.append(block)
         else:
             above.attach(RoleName.ACTION, Block(text=match["owner"], sources=block.sources))
             above.sources += block.sources
-            interrupted = above
+            interrupted = above if above is found[-1] else None
     return found
+
+
+def block_beside(blocks: Sequence[Block], owner: Line) -> Block:
+    """The last block that starts no lower than an owner's name, or else the first."""
+    for block in reversed(blocks):
+        if block.lines and (block.lines[0].page, block.lines[0].box.top) <= (owner.page, owner.box.mid_y):
+            return block
+    return blocks[0]
 
 
 def _continues(interrupted: Block, block: Block) -> bool:

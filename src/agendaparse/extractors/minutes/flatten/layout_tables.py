@@ -8,14 +8,16 @@ from collections.abc import Container, Sequence
 from dataclasses import dataclass, replace
 from itertools import pairwise
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Block, Cell, Item, Line, Table
 from agendaparse.document.rows import filled_rows
 from agendaparse.extractors.applications.lines import schedule_columns
 from agendaparse.extractors.common.outlines.styles import BlockStyle, style_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.actions import is_owner
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, step_between
 from agendaparse.grammar.numbers.labels import Label, parse_label
+from agendaparse.utils.grouping import group_consecutive
 
 MIN_TEXT_SHARE = 0.4  # share of a paper's characters that a ruled table must hold to be the minutes themselves
 MAX_COLUMNS = 4
@@ -61,13 +63,22 @@ def find_layout_tables(tables: Sequence[Table], total: int) -> dict[int, TableLa
     tables = [table for table in tables if not _lists_sites(table)]
     found: dict[int, TableLayout] = {}
     for width in {table.width for table in tables if 1 < table.width <= MAX_COLUMNS}:
-        same_width = [table for table in tables if table.width == width]
+        same_width = _without_action_summary([table for table in tables if table.width == width])
         numbered = [table for table in same_width if _may_hold_minutes(table)]
         if _hold_much_text(same_width, total) and names_items([row for table in same_width for row in table.rows]):
             found |= dict.fromkeys(map(id, same_width), TableLayout(_actions_of(same_width), titled=True))
         elif _hold_much_text(numbered, total) and _most_rows_are_numbered(numbered):
             found |= dict.fromkeys(map(id, numbered), TableLayout(_actions_of(numbered)))
     return found
+
+
+def _without_action_summary(tables: list[Table]) -> list[Table]:
+    """Drop a list of actions above the minutes. It is shorter than they are, and has its actions in another column."""
+    first = _actions_of(tables)
+    start = next((index for index, table in enumerate(tables) if action_column(table) not in (None, first)), 0)
+    if start and sum(len(one.text) for one in tables[:start]) < sum(len(one.text) for one in tables[start:]):
+        return tables[start:]
+    return tables
 
 
 def _hold_much_text(tables: Sequence[Table], total: int) -> bool:
@@ -219,29 +230,37 @@ def _split_above_number(row: list[Cell]) -> list[list[Cell]]:
     return [above, [number, replace(text, blocks=text.blocks[start:]), *others]]
 
 
-def owners_by_height(cell: Cell) -> list[tuple[float, str]]:
-    """The initials in an action cell, each with its height, if they are spaced out to be level with their actions."""
-    lines = [line for block in cell.blocks for line in block.lines]
-    entries = [(line.box.top, line.text.strip(" ,;/")) for line in lines if line.text.strip()]
-    spaced = any(below - above > MIN_OWNER_GAP for (above, _), (below, _) in pairwise(entries))
-    return entries if spaced and all(_INITIALS.fullmatch(owner) for _, owner in entries) else []
+def owners_by_height(cell: Cell) -> list[tuple[Line, str]]:
+    """The owners in an action cell, each with its first line, if they are spaced out to be level with their actions."""
+    lines = [line for block in cell.blocks for line in block.lines if line.text.strip()]
+    tops = [box.top for box in (cell.box, *(line.box for line in lines)) if box is not None]
+    if not any(abs(below - above) > MIN_OWNER_GAP for above, below in pairwise(tops)):
+        return []
+    initials = [(line, line.text.strip(" ,;/")) for line in lines]
+    if all(_INITIALS.fullmatch(owner) for _, owner in initials):
+        return initials
+    names = [(entry[0], _text_of(entry)) for block in cell.blocks for entry in _entries(block)]  # a name may wrap
+    return names if all(is_owner(name.strip(" ,;/")) for _, name in names) else []
 
 
 def separate_lines(cell: Cell) -> str:
     """The text of an action cell, one line for each block and after each empty line."""
     entries: list[str] = []
     for block in cell.blocks:
-        tops = [line.box.top for line in block.lines]
-        gaps = [b - a for a, b in pairwise(tops) if b > a]
-        pitch = min(gaps, default=0.0)
-        text = ""
-        for index, line in enumerate(block.lines):
-            if index and text and tops[index] - tops[index - 1] > BLANK_LINE_PITCH * pitch:
-                entries.append(text)
-                text = ""
-            text = f"{text} {line.text}".strip()
-        entries.append(text if block.lines else block.text)
-    return "\n".join(" ".join(entry.split()) for entry in entries if entry.strip())
+        entries += map(_text_of, _entries(block)) if block.lines else [" ".join(block.text.split())]
+    return "\n".join(filter(None, entries))
+
+
+def _entries(block: Block) -> list[list[Line]]:
+    """The lines of a block, split at empty lines."""
+    tops = [line.box.top for line in block.lines]
+    pitch = min((below - above for above, below in pairwise(tops) if below > above), default=0.0)
+    limit = BLANK_LINE_PITCH * pitch
+    return group_consecutive(block.lines, lambda entry, line: line.box.top - entry[-1].box.top <= limit)
+
+
+def _text_of(lines: Sequence[Line]) -> str:
+    return " ".join(word for line in lines for word in line.text.split())
 
 
 def _may_hold_minutes(table: Table) -> bool:

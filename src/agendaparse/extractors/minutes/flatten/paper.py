@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import takewhile
-from math import inf
 
 from agendaparse.document import Block, Cell, Item, RoleName, Table
 from agendaparse.document.position import HANGING
-from agendaparse.document.rows import entry_beside, visual_rows
+from agendaparse.document.rows import visual_rows
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.outlines.styles import BlockStyle, body_style
 from agendaparse.extractors.common.repair import (
@@ -19,6 +18,7 @@ from agendaparse.extractors.common.repair import (
     with_number,
 )
 from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, unlabel_title, working_copy
+from agendaparse.extractors.minutes.body.action_owners import block_beside
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
@@ -54,7 +54,6 @@ from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.tables.headers import is_decision_log
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
 
-SAME_TOP_PT = 3.0  # by which the tops of an action and its owner may differ
 NOTICE_SHARE = 0.6  # of a paper's characters that the table of a decision notice holds, at least
 
 
@@ -212,7 +211,5 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     owners = owners_by_height(cell) if len(blocks) > 1 else []
     if not owners:
         blocks[-1].attach(RoleName.ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
-    tops = [block.lines[0].box.top if block.lines else inf for block in blocks]
-    for top, owner in owners:
-        beside = blocks[entry_beside(tops, top + SAME_TOP_PT)]
-        beside.attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))
+    for line, owner in owners:
+        block_beside(blocks, line).attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))

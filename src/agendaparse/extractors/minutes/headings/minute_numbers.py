@@ -122,6 +122,8 @@ def number_titles(blocks: Sequence[Block]) -> None:
             continue
         if index + 1 in serials or is_outcome(title):
             continue
+        if index and blocks[index - 1].is_left_of(title):  # it ends a row of a table
+            continue
         if not _is_subdivision(below) and (not below.emphasised or states_decision(below.text)):
             by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))
     for sequence, _ in (find_series(titles, ascending=True) for titles in by_style.values()):
