@@ -71,3 +71,8 @@ def test_paragraphs(text: str, starts: list[str]) -> None:
 def test_capitals_centred_under_a_full_line_are_another_block() -> None:
     text = f"{PROSE.rstrip()[:-1]}\n                                   OPEN ITEMS\n\n1.   Apologies\n"
     assert blocks(text)[1] == "OPEN ITEMS"
+
+
+def test_a_title_wraps_after_its_colon():
+    title = "Harbour and Foreshore Committee Standing Orders and Scheme of Delegation to the Officers:"
+    assert blocks(f"{PROSE}\n{title}\nReview\n")[-1] == f"{title} Review"

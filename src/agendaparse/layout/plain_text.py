@@ -63,6 +63,8 @@ def is_manual_break(last: Segment, segment: Segment, limit: float) -> bool:
 def _borders_heading(last: Segment, segment: Segment, verdict: Break) -> bool:
     """Whether a break is at a heading, however full the line is: "was noted. / Grants", "Small Grants / It was"."""
     if verdict is Break.END:
+        if last.text.endswith(":") and not _PROSE_WORD.search(last.text):
+            return False  # a title may wrap before its subtitle
         is_short = segment.box.width < SHORT_LINE_SHARE * last.box.width
         return is_short and _HEADING.fullmatch(segment.text) is not None and not ends_in_abbreviation(last.text)
     if segment.text.startswith("To ") and not last.text[0].isdecimal() and _PROSE_WORD.search(last.text):

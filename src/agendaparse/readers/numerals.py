@@ -42,7 +42,8 @@ def _roman(count: int) -> str:
     return text
 
 
-def _ordinal(count: int) -> str:
+def ordinal(count: int) -> str:
+    """A number as "1st", "2nd" or "11th"."""
     last = "th" if count % 100 in (11, 12, 13) else {1: "st", 2: "nd", 3: "rd"}.get(count % 10, "th")
     return f"{count}{last}"
 
@@ -69,7 +70,7 @@ _FORMATS: dict[str, Callable[[int], str]] = {
     "lowerRoman": _roman,
     "upperRoman": lambda count: _roman(count).upper(),
     "decimalZero": lambda count: f"{count:02}",
-    "ordinal": _ordinal,
+    "ordinal": ordinal,
     "cardinalText": lambda count: _cardinal_words(count).capitalize(),
     "ordinalText": lambda count: _ordinal_words(count).capitalize(),
 }

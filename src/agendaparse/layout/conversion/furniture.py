@@ -31,6 +31,7 @@ _BEFORE_REFERENCE = regex.compile(  # "see Page 4"
     r"\b(?:see|on|at|to|from|of|and|or|the|in|under|with|refer|item|per|by|is|for|this|as|lines?)$", regex.IGNORECASE
 )
 _NUMBER = regex.compile(r"\d+")
+_YEAR_AND_COUNT = regex.compile(r"(?P<year>\d\d)/(?P<count>\d{1,4})")
 _WATERMARK = regex.compile(r"DRAFT(?: (?:MINUTES|COPY))?")
 
 
@@ -49,9 +50,10 @@ def _take_standalone(found: FoundFurniture) -> None:
     item_stamps: list[tuple[int, Remnant]] = []
     plain_numbers: list[tuple[int, int]] = []
     has_page_stamps = False
+    minute_numbers = _minute_numbers(found)
     for index, block in found.blocks():
         remnant = _classify(block)
-        if remnant is None:
+        if remnant is None or index in minute_numbers:
             continue
         if remnant.kind == "item_stamp":
             item_stamps.append((index, remnant))
@@ -68,6 +70,16 @@ def _take_standalone(found: FoundFurniture) -> None:
     }
     for index, number in sorted(consecutive):
         found.take(index, Remnant("page_number", str(number), str(number)))
+
+
+def _minute_numbers(found: FoundFurniture) -> set[int]:
+    """The blocks such as "31/75" and "31/76". In page numbers it is the part before the slash that counts up."""
+    numbers = [(index, match) for index, block in found.blocks() if (match := _YEAR_AND_COUNT.fullmatch(block.text))]
+    indices: set[int] = set()
+    for (above, first), (below, second) in pairwise(numbers):
+        if first["year"] == second["year"] and int(first["count"]) < int(second["count"]):
+            indices |= {above, below}
+    return indices
 
 
 def _classify(block: Block) -> Remnant | None:

@@ -1,4 +1,4 @@
-"""Recognise a number or label that is alone on its line, and join it to a text that is directly below it."""
+"""Recognise a number or label that is alone on its line, and join it to its text."""
 
 from __future__ import annotations
 
@@ -21,6 +21,12 @@ MAX_STEP = 10  # between two numbers of a series: the items between may be exemp
 MAX_CHANCE_SERIES = 3  # amounts that count up by chance
 
 _TAKES_NUMBER = regex.compile(r"\b(?:item|number of|the public)\b|\b(?:for|favour|against|abst\w+):", regex.IGNORECASE)
+_NUMBER_BELOW_TITLE = regex.compile(
+    r"""(?P<gap> \n (?:\ {40,}+\S++)? \n )                    # an empty line, or one with a name in the right margin
+        (?P<indent> \ {7,16}+ ) (?P<title> \p{Lu}{3}.*+ ) \n
+        (?P<number> \d\d/\d{1,3} ) \ *+ (?= \n (?P=indent) \S )""",
+    regex.VERBOSE,
+)
 
 
 def is_lone_label(line: str) -> bool:
@@ -31,6 +37,15 @@ def is_lone_label(line: str) -> bool:
 def is_number_of(label: str, line: str) -> bool:
     """Whether a line is the number of an item or a count, under its label: "Against:", then "2"."""
     return line.isdecimal() and FIELD_LABEL.fullmatch(label) is not None and _TAKES_NUMBER.search(label) is not None
+
+
+def with_numbers_raised(text: str) -> str:
+    """Put "31/84" beside its title in capitals, where it was printed a little lower and so has the next line."""
+
+    def raised(found: regex.Match[str]) -> str:
+        return found["gap"] + found["number"].ljust(len(found["indent"])) + found["title"]
+
+    return _NUMBER_BELOW_TITLE.sub(raised, text)
 
 
 def with_labels_joined(text: str) -> str:

@@ -23,6 +23,7 @@ from agendaparse.utils.grouping import group_pairs
 MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
 MAX_EDGE_LINES = 3  # of a header or footer, with its page number
 MAX_RUNNING_LINES = 4  # between a page number and a form feed
+MAX_HEAD_COLUMNS = 3  # left, centre and right
 MIN_PAGE_LINES = 6
 FULL_PAGE_LINES = 20
 
@@ -33,10 +34,17 @@ def with_furniture_apart(text: str) -> str:
     rows = [row for row, line in enumerate(lines) if line.strip()]
     texts = [" ".join(lines[row].split()) for row in rows]
     numbers = _page_numbers(texts)
-    for at in {*numbers, *_running_lines(texts, numbers)}:
+    running = {at for at in _running_lines(texts, numbers) if not _is_table_header(lines[rows[at]])}
+    for at in {*numbers, *running}:
         furniture = f"- {texts[at]} -" if texts[at].isdecimal() else texts[at]  # so that it is no item's number
         lines[rows[at]] = f"\n\n{furniture}\n\n"
     return "\n".join(lines)
+
+
+def _is_table_header(line: str) -> bool:
+    """Whether a line that recurs on each page has more columns than a running head has."""
+    cells = [cell for cell in line.split(" " * COLUMN_GAP_CHARS) if cell.strip()]
+    return len(cells) > MAX_HEAD_COLUMNS
 
 
 class PageParts(NamedTuple):

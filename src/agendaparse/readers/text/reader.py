@@ -22,7 +22,7 @@ from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tabl
 from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.headings import heading_rows, right_margins
 from agendaparse.readers.text.items import BOLD, PLAIN, text_table
-from agendaparse.readers.text.lone_labels import with_labels_joined
+from agendaparse.readers.text.lone_labels import with_labels_joined, with_numbers_raised
 from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.narrow_columns import with_whole_titles
 from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
@@ -76,7 +76,7 @@ def read_text(text: str) -> Document:
     if lacks_layout(text.replace(_TABLE, "\f")):
         text = _with_bodies_restored(text)
     else:
-        text = _with_breaks_of(text, text.replace(_TABLE, "\f"))
+        text = _with_breaks_of(text, with_numbers_raised(text).replace(_TABLE, "\f"))
     page_texts = with_rows_of_amounts(text).split("\f")
     while len(page_texts) > 1 and not page_texts[-1].strip():
         page_texts.pop()

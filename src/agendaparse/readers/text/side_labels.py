@@ -123,6 +123,8 @@ class _Page:
         values = [parse_int(label.strip("().")) for label in self.waiting]
         if len(values) != 2 or values[0] is None or values[1] is None:
             return False
+        if self.waiting[1].isdecimal() and not self.waiting[0].isdecimal():
+            return False  # "41.", then the number of the page
         is_sentence = ends_clause(group[-1]) and (len(group) == 1 or len(group[0]) > MIN_PROSE_CHARS)
         return values[1] < values[0] and not group[0].isupper() and is_sentence
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import fold, folded_words
+from agendaparse.readers.numerals import ordinal
 
 MIN_SPLIT_CAPITALS = 2
 
@@ -14,7 +15,7 @@ _WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+(?=(?
 _RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
 _RAISED_ABOVE = regex.compile(
     r"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
-        (?P<day> .{0,200}? \b\d{1,2} ) \ {1,4}+ (?=Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"""
+        (?P<start> .{0,200}? ) \b(?P<day>\d{1,2}) \ {1,4}+ (?=Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"""
 )
 _RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
 _SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=(?P<rest>\p{Ll}{2,}+))")
@@ -28,12 +29,20 @@ def with_plain_spaces(text: str) -> str:
     lines = text.split("\n")
     if not any(_TABBED_PROSE.search(line) for line in lines if " " not in line.strip()):
         return text
+    if text.count("\t") > text.count(" "):  # PDFium adds a real space where the font changes
+        return text.replace("\t", " ")
     return "\n".join(line if " " in line.strip() else _TAB_BETWEEN_WORDS.sub(" ", line) for line in lines)
 
 
 def with_whole_ordinals(text: str) -> str:
     """Rejoin the raised letters of "4th May", which pdftotext writes on the line above and pypdf after a space."""
-    return _RAISED_AFTER.sub("", _RAISED_ABOVE.sub(r"\g<day>\g<suffix> ", text))
+
+    def joined(found: regex.Match[str]) -> str:
+        if not ordinal(int(found["day"])).endswith(found["suffix"]):  # the letters of a later day in the line
+            return found[0]
+        return f"{found['start']}{found['day']}{found['suffix']} "
+
+    return _RAISED_AFTER.sub("", _RAISED_ABOVE.sub(joined, text))
 
 
 def with_justified_lines(text: str) -> str:
