@@ -25,6 +25,9 @@ BODY_FOR: str = rf"{BODY}(?:\s+for\s+\p{{Lu}}\p{{L}}+(?:,?\s+(?:and\s+|&\s+)?\p{
 BODY_ALONE = regex.compile(rf"(?:the\s+)?(?:[\p{{L}}'’,&\-]+\s+){{0,12}}?{NAME_ENDING}", regex.IGNORECASE)
 """The name of a body in upper or lower case."""
 
+OPENING_TITLE = regex.compile(r"(?:welcome(?!\s+to\b)|introductions?|call\s+to\s+order)\b", regex.IGNORECASE)
+"""The start of the title of an item that opens a meeting."""
+
 _STANDING_ITEMS = re.compile(  # in lower case, for which `re` is three times as fast as `regex` ignoring case
     r"""
     # Opening business

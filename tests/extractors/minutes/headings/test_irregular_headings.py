@@ -2,6 +2,7 @@
 
 import pytest
 
+from agendaparse import parse_text
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.headings.titles import split_heading
 from tests.extractors.minutes.build import minutes_of
@@ -44,3 +45,12 @@ def test_a_house_number_is_no_minute():
 
 def test_an_item_that_is_taken_first_has_no_sub_items():
     assert outline("3. Police", "1. Apologies", "2. Minutes", "4. Finance") == [(number, 0) for number in "3124"]
+
+
+@pytest.mark.parametrize(("title", "numbers"), [("Next meeting", "1234"), ("Mill Row", "123")])
+def test_a_usual_item_that_a_converter_made_a_bullet(title, numbers):
+    text = "# Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n"
+    for heading in ("1. Minutes", "2. Finance", "3. Planning"):
+        text += f"# **{heading}:**\n\nRESOLVED that the report be noted.\n\n"
+    text += f"- 4 **{title}:** The Clerk will write to members.\n"
+    assert [item.number for item in parse_text(text).minutes[0].items] == list(numbers)

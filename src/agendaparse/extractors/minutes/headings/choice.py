@@ -26,9 +26,10 @@ from agendaparse.extractors.minutes.headings.plain_outlines import with_plain_ou
 from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
 from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
-from agendaparse.grammar.meetings.minutes_words import has_standing_words
+from agendaparse.grammar.meetings.minutes_words import OPENING_TITLE, has_standing_words
 from agendaparse.grammar.numbers.references import find_reference
 
+POSSIBLE = LIKELY / 2  # the probability that is enough where the place of a title supports it
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
 MAX_QUANTITIES = 4  # lines that start with one, between two minutes
 MIN_FOR_SECOND_PASS = 0.006  # the probability in the first pass from which the second is worth running
@@ -130,15 +131,37 @@ def _choose(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> lis
     likely = [index for index in series if chance[index] >= LIKELY]
     between = {index for index in series if likely[0] < index < likely[-1]} if likely else set()
     chosen = {index for index, value in chance.items() if value >= LIKELY} | between
+    chosen |= {*_opening_items(candidates, chance), *_repeated_numbers(candidates, chance)}
     chosen = chosen.union(_shared_headings(candidates, chance)).difference(_stray_paragraphs(candidates, chosen))
     return [one.heading for one in candidates if one.heading.index in chosen]
+
+
+def _opening_items(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
+    """A title such as "Welcome" above the first likely item, if neither has a number."""
+    possible = (one.heading for one in candidates if chance[one.heading.index] >= POSSIBLE)
+    for above, below in pairwise(possible):
+        if chance[above.index] >= LIKELY:
+            return
+        are_unnumbered = above.number is None and below.number is None
+        if are_unnumbered and chance[below.index] >= LIKELY and OPENING_TITLE.match(above.title):
+            yield above.index
+
+
+def _repeated_numbers(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
+    """The titles that were given the number of the item above by mistake: the second 3 in "3, 3, 4"."""
+    numbered = [one.heading for one in candidates if one.heading.number and one.heading.value.isdecimal()]
+    for before, heading, after in zip(numbered, numbered[1:], numbered[2:], strict=False):
+        is_repeated = heading.value == before.value != "1" and _is_next(heading, after)
+        is_between_items = min(chance[before.index], chance[after.index]) >= LIKELY
+        if is_repeated and is_between_items and heading.title and chance[heading.index] >= POSSIBLE:
+            yield heading.index
 
 
 def _shared_headings(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
     """The likelier of a title and the plainer one below it, where either may head the item and neither is likely."""
     for above, below in pairwise(one.heading for one in candidates):
         is_pair = below.index == above.index + 1 and below.number is None and below.emphasis < above.emphasis
-        if is_pair and all(LIKELY / 2 <= chance[one.index] < LIKELY for one in (above, below)):
+        if is_pair and all(POSSIBLE <= chance[one.index] < LIKELY for one in (above, below)):
             yield max(above.index, below.index, key=chance.__getitem__)
 
 
@@ -173,8 +196,8 @@ def _is_quantity(
     """Whether a plain number interrupts a series, and is set differently from it."""
     if heading.number is None or before.number is None or heading.number.style or not heading.value.isdecimal():
         return False
-    if blocks[heading.index].bullet and not blocks[before.index].bullet:
-        return True
+    if blocks[heading.index].bullet and not blocks[before.index].bullet:  # a converter may have added the bullet
+        return not (_counts_on(before, heading) and has_standing_words(heading.title))
     if heading.value in ("1", before.value) or _counts_on(before, heading) or has_standing_words(heading.title):
         return False
     is_set_alike = not before.number.style and (heading.column, heading.emphasis) == (before.column, before.emphasis)
