@@ -3,9 +3,13 @@
 import pytest
 
 import agendaparse
+from agendaparse.document import Table
+from agendaparse.layout import lay_out
+from agendaparse.pipeline.layout import MEETING_WORDING
 from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.lone_labels import with_labels_joined
 from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
+from agendaparse.readers.text.reader import read_text
 from agendaparse.readers.text.side_labels import with_side_labels
 from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
 
@@ -358,3 +362,47 @@ def test_few_items_after_a_numbered_list_are_no_amounts(first):
 )
 def test_numbers_near_the_top_that_are_in_no_running_head(pages):
     assert [page.body for page in page_parts("\f".join(pages))] == pages
+
+
+def test_raised_letters_join_only_a_day_that_takes_them():
+    assert "22th" not in with_whole_ordinals("nd\nth\nOpen on 22 May and 26 May")
+
+
+def test_tabs_between_words_beside_a_few_spaces():
+    text = "1. Pier\tand\tpond\nIt\twas\tagreed\tthat\tthe\tpier\tbe\tlet."
+    assert with_plain_spaces(text) == "1. Pier and pond\nIt was agreed that the pier be let."
+
+
+def test_a_page_number_does_not_take_the_title_of_an_item():
+    text = with_side_labels("8.\n\nPier. It is open.\n\n9.\n\n2\n\nPond. It is full.\n\nClerk\n")
+    assert "9. Pond." in " ".join(text.split())
+
+
+def test_a_repeated_table_header_keeps_its_columns():
+    header = "Subject     Date     Officer     Ward\n"
+    text = "".join(f"{header}{PROSE * 3}Page {page}\n" for page in (1, 2, 3))
+    assert with_furniture_apart(text).count(header) == 3
+
+
+def test_a_table_ends_where_the_next_page_has_other_columns():
+    rows = [("Title", "Lead Officer", "Date"), ("Pier", "Ann Ash", "May"), ("Pond", "Bob Elm", "June")]
+    table = "".join(f"{subject:40}{officer:20}{date}\n" for subject, officer, date in rows)
+    text = f"{table}\nPage 1 of 2\nHall    Cy Oak\nGreen   Di Fir                          July\n"
+    layout = lay_out(read_text(text), MEETING_WORDING)
+    tables = [item for page in layout.pages for item in page.items if isinstance(item, Table)]
+    assert [tuple(cell.text for cell in row) for row in tables[0].rows] == rows
+
+
+def test_minute_numbers_with_a_year_are_no_page_numbers():
+    body = "        It was agreed that the work be done in the spring.\n\n"
+    text = "Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n"
+    text += f"31/75   PIER\n{body}        POND\n31/76\n{body}31/77   HALL\n{body}"
+    items = agendaparse.parse_text(text).minutes[0].items
+    assert [(item.number, item.title) for item in items] == [("31/75", "PIER"), ("31/76", "POND"), ("31/77", "HALL")]
+
+
+def test_the_header_of_a_column_is_not_the_title_of_a_lone_table():
+    title = "APPENDIX B - HARBOUR WORKS"
+    table = "Scheme\tBudget\tSpent\n" + "".join(f"Repairs to berth {n}\t{n}00\t{n}0\n" for n in range(1, 9))
+    pack = agendaparse.parse_text(f"{title}\n\n\n£000s\n\n{table}\f" + f"{title}\n\n\n{table}\f" * 2)
+    assert [report.title for report in pack.reports] == [title]

@@ -107,3 +107,8 @@ def test_a_letterhead_is_not_the_subject_of_an_appendix(letterhead: list[str], s
     items.append(block(subject, heading=True) if subject else block("The holder may trade on the pier."))
     title = main_heading([PageLayout(1, 595, 842, [*items])], "appendix")
     assert title == (f"Appendix A: {subject}" if subject else "Appendix A")
+
+
+def test_a_sentence_in_bold_is_not_the_title_of_minutes() -> None:
+    lines = [block("Minutes of the Annual Meeting"), block("There followed an ordinary meeting", heading=True)]
+    assert main_heading([PageLayout(1, 595, 842, [*lines])], "minutes") == "Minutes of the Annual Meeting"

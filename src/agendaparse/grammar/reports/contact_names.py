@@ -19,7 +19,13 @@ _CLAUSE_BREAK = regex.compile(  # between a name and how to reach the person
 )
 _FIELD_BREAK = regex.compile(r"\s*[,:()]\s*|\s+[-–—/]\s+|/\s+")
 # Nouns that pass for names
-_SERVICE = regex.compile(r"(?:\w{4}ing|tion|ment|(?:it|enc)(?:y|ies)|\b(?:Change|Space))s?\b")
+_SERVICE = regex.compile(
+    r"""(?: \w{4}ing | tion | ment | (?:it|enc|tanc)(?:y|ies)
+          | \b(?:Asset|Change|Design|Energy|Fraud|Space|Water(?!s))
+          | \b(?:Accountant|Architect|Associate|Consultant|Contractor|Engineer|Solicitor|Surveyor)
+        ) s?\b""",
+    regex.VERBOSE,
+)
 _OF = regex.compile(r"\s+of\s+(?:the\s+)?")
 _BETWEEN_NAMES = regex.compile(r" (?:or|and|&) | ?/ ?|, (?=[^,]{3,40} or )")
 
@@ -52,7 +58,7 @@ def _are_all_people(names: Sequence[str]) -> bool:
 
 
 def may_be_service(name: str) -> bool:
-    """Whether words with the shape of a name may be a service or a place."""
+    """Whether words with the shape of a name may be a service, a firm or a place."""
     return is_place(name) or _SERVICE.search(name) is not None
 
 

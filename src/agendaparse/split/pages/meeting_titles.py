@@ -34,7 +34,7 @@ _NAMES_PAPER = regex.compile(
 )
 _NOT_A_TITLE = regex.compile(
     r"""
-      ^(?:to|that|this|these|please|dear|if|for|date|apologies|matters)\b   # To approve the minutes
+      ^(?:to|that|this|these|there|please|dear|if|for|date|apologies|matters)\b   # To approve the minutes
     | \b(?:is|are|had|will|may\ be|you|next\ meeting|subject\ to)\b         # The public are welcome at the meeting
     | \b(?:agenda\ item|meeting\ (?:id|room|date|time)|minutes?\ (?:taker|taken|secretary))\b
     """,

@@ -24,6 +24,7 @@ from agendaparse.grammar.reports.labels import is_generic_title, starts_with_rep
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.values import has_digits
 from agendaparse.models.common import Clause, Signatory
 from agendaparse.models.report import (
     BackgroundPaper,
@@ -37,6 +38,7 @@ from agendaparse.models.report import (
 )
 from agendaparse.split.paper import Paper
 
+_MAX_COLUMN_HEADER_WORDS = 2
 _SAME_TEXT = 0.9  # similarity from which two recommendations are one, printed twice
 
 
@@ -105,6 +107,8 @@ def extract_report(
 
 def report_title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
+    if _is_titled_by_running_head(block, paper):
+        return paper.title
     if block.title or (block.site and not paper.bookmarked):
         return block.title or block.site
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
@@ -113,6 +117,14 @@ def report_title(block: TitleBlock, paper: Paper) -> str | None:
     is_taken = not paper.bookmarked and fold(title).rstrip(":") in map(fold, filter(None, others))
     is_heading = heading_kind(title) or is_opening_heading(title)
     return None if names_form or is_taken or is_heading or not is_plausible_title(title) else title
+
+
+def _is_titled_by_running_head(block: TitleBlock, paper: Paper) -> bool:
+    """Whether the paper's title is its running head, and the other choice heads a column: "£000s", "Year 1"."""
+    if block.header or len(block.title_lines) != 1 or paper.title not in paper.running_heads:
+        return False
+    (line,) = block.title_lines
+    return not line.emphasised and line.word_count <= _MAX_COLUMN_HEADER_WORDS and has_digits(line.text)
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:
