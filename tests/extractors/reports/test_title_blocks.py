@@ -466,3 +466,8 @@ def test_the_answers_of_a_form_below_the_title_block_are_in_the_body() -> None:
 def test_a_subject_deep_in_the_body_is_not_the_title(bullets: int, title: str) -> None:
     text = "• More pupils passed this year.\n" * bullets
     assert build.report(f"# Examination Results\n{text}Subject: Geography\nMost pupils passed.").title == title
+
+
+def test_a_date_in_a_closing_form_is_not_that_of_the_meeting() -> None:
+    form = "| Directorate | Place |\n| Lead officer | Ann Ash |\n| Checked | 4 May 2031 |"
+    assert build.report(f"Subject: Pier lease\n# 1. Screening\nThe lease was screened.\n{form}").date is None

@@ -267,7 +267,9 @@ def with_fallbacks(
 
 def _signing_date(sections: Sequence[ReportSection]) -> dt.date | None:
     """The date on a line of its own at the end, where a decision is signed, or after "Decision made:"."""
-    last = sections[-1].blocks[-_SIGNATURE_LINES:] if sections else []
+    blocks = sections[-1].blocks if sections else []
+    unlabelled = [block for block in blocks if not (block.value_of or block).has_role(RoleName.REPORT_LABEL)]
+    last = unlabelled[-_SIGNATURE_LINES:]
     last += [block for section in sections[:1] if section.kind == "recommendations" for block in section.blocks[:1]]
     dates = {parse_date(block.text) for block in last if is_date_line(block.text)}
     return dates.pop() if len(dates) == 1 else None
