@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from pathlib import Path
 
 import pytest
@@ -14,7 +15,8 @@ PUBLISHED = Path(__file__).resolve().parents[2] / "docs" / "schema.json"
 
 
 def test_published_schema_is_current() -> None:
-    assert PUBLISHED.read_text(encoding="utf-8") == schema_text(), (
+    """The texts are not compared, because some versions of pydantic write 1.0 for 1."""
+    assert json.loads(PUBLISHED.read_text(encoding="utf-8")) == json.loads(schema_text()), (
         "the models have changed; regenerate the schema with `python -m agendaparse.schema` and commit it"
     )
 

@@ -406,7 +406,7 @@ def with_new_fields(model: type[BaseModel], state: dict[Any, Any]) -> dict[Any, 
     if stored.keys() >= model.model_fields.keys():
         return state
     values = {
-        name: stored[name] if name in stored else field.get_default(call_default_factory=True)
+        name: stored[name] if name in stored else field.get_default(call_default_factory=True, validated_data=stored)
         for name, field in model.model_fields.items()
     }
     return state | {"__dict__": values | stored}
