@@ -21,6 +21,11 @@ def resolve_meeting(meeting: Meeting | None) -> Meeting | None:
     return meeting.model_copy(update=_in_name_case(meeting, "council", "committee", "venue"))
 
 
+def lacks_names(minutes: Minutes) -> bool:
+    """Whether minutes leave the name of their council or committee to the pack."""
+    return minutes.council is None or minutes.committee is None or fold(minutes.committee) in _GENERIC_BODIES
+
+
 def resolve_minutes(minutes: Minutes, meeting: Meeting | None) -> Minutes:
     """Convert names from display capitals, and take a missing council or committee from the pack."""
     changes = _in_name_case(minutes, "council", "committee", "venue")

@@ -14,7 +14,7 @@ from agendaparse.extractors.meeting.records import extract_meeting
 from agendaparse.extractors.membership.records import extract_membership
 from agendaparse.extractors.rag_tables import label_rag_tables, status_test
 from agendaparse.extractors.rag_tables.records import extract_rag_tables
-from agendaparse.extractors.resolve import resolve_meeting, resolve_minutes, resolve_tables
+from agendaparse.extractors.resolve import lacks_names, resolve_meeting, resolve_minutes, resolve_tables
 from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
 from agendaparse.extractors.work_plans.records import extract_work_plans
@@ -67,12 +67,13 @@ def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Contex
     from agendaparse.extractors.minutes.records import extract_minutes
     from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals
 
-    later = later_meetings(labelled.papers, ctx)
+    extracted = []
     for paper, outline in labelled.minutes:
-        minutes = ctx.guarded(extract_minutes, outline, paper, ctx)
-        if minutes is None:
-            continue
-        minutes = ctx.guarded(with_later_withdrawals, minutes) or minutes
+        if (minutes := ctx.guarded(extract_minutes, outline, paper, ctx)) is not None:
+            extracted.append((paper, ctx.guarded(with_later_withdrawals, minutes) or minutes))
+    unnamed = {paper.place for paper, minutes in extracted if lacks_names(minutes)}
+    later = later_meetings(unnamed, labelled.papers, ctx)
+    for paper, minutes in extracted:
         yield resolve_minutes(minutes, later.get(paper.place) if paper.in_later_pack else meeting)
 
 

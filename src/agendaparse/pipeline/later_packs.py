@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import islice
 
 from agendaparse.document.texts import opening_texts
@@ -57,14 +57,14 @@ def announced_meeting(sheet: Paper, ctx: Context) -> Meeting | None:
     return resolve_meeting(extract_meeting(label_front_sheet([sheet], {}), ctx.fresh()))
 
 
-def later_meetings(papers: Sequence[Paper], ctx: Context) -> dict[Place, Meeting | None]:
-    """The meeting that each set of minutes in a later pack goes to, which is that of the last front sheet before it."""
+def later_meetings(places: Collection[Place], papers: Sequence[Paper], ctx: Context) -> dict[Place, Meeting | None]:
+    """The meeting of the papers at some places in later packs, which is that of the last front sheet before each."""
     later = [paper for paper in papers if paper.in_later_pack]
     meetings: dict[Place, Meeting | None] = {}
     for pack in group_consecutive(later, lambda _, paper: paper.kind not in FRONT_KINDS):
-        places = [paper.place for paper in pack if paper.kind == "minutes"]
-        if places and pack[0].kind in FRONT_KINDS:
-            meetings |= dict.fromkeys(places, ctx.guarded(announced_meeting, pack[0], ctx))
+        wanted = [paper.place for paper in pack if paper.place in places]
+        if wanted and pack[0].kind in FRONT_KINDS:
+            meetings |= dict.fromkeys(wanted, ctx.guarded(announced_meeting, pack[0], ctx))
     return meetings
 
 
