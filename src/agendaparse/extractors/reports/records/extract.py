@@ -19,12 +19,12 @@ from agendaparse.extractors.reports.structure import (
     TitleBlock,
 )
 from agendaparse.grammar.field_types import is_plausible_title
+from agendaparse.grammar.numbers.units import names_unit
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import is_generic_title, starts_with_report_of
 from agendaparse.grammar.reports.meeting_lines import bodies_with_dates
 from agendaparse.grammar.reports.title_lines import without_presenter
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.values import has_digits
 from agendaparse.models.common import Clause, Signatory
 from agendaparse.models.report import (
     BackgroundPaper,
@@ -38,7 +38,6 @@ from agendaparse.models.report import (
 )
 from agendaparse.split.paper import Paper
 
-_MAX_COLUMN_HEADER_WORDS = 2
 _SAME_TEXT = 0.9  # similarity from which two recommendations are one, printed twice
 
 
@@ -107,24 +106,16 @@ def extract_report(
 
 def report_title(block: TitleBlock, paper: Paper) -> str | None:
     """The printed title; failing that the bookmark, the site of an application, or the paper's first heading."""
-    if _is_titled_by_running_head(block, paper):
-        return paper.title
-    if block.title or (block.site and not paper.bookmarked):
-        return block.title or block.site
+    if block.title and not names_unit(block.title):  # "£000s" above a lone table
+        return block.title
+    if block.site and not paper.bookmarked:
+        return block.site
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
     names_form = is_generic_title(title) and not (paper.bookmarked and starts_with_report_of(title))
     others = (block.committee, block.author, block.wards, *block.header)
     is_taken = not paper.bookmarked and fold(title).rstrip(":") in map(fold, filter(None, others))
     is_heading = heading_kind(title) or is_opening_heading(title)
     return None if names_form or is_taken or is_heading or not is_plausible_title(title) else title
-
-
-def _is_titled_by_running_head(block: TitleBlock, paper: Paper) -> bool:
-    """Whether the paper's title is its running head, and the other choice heads a column: "£000s", "Year 1"."""
-    if block.header or len(block.title_lines) != 1 or paper.title not in paper.running_heads:
-        return False
-    (line,) = block.title_lines
-    return not line.emphasised and line.word_count <= _MAX_COLUMN_HEADER_WORDS and has_digits(line.text)
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:
