@@ -64,7 +64,8 @@ def specific_label(text: str) -> Label | None:
 
 def without_number(text: str) -> str:
     """A line without the number of its section or paragraph: "2.1 Purpose" gives "Purpose"."""
-    number = parse_label(text) if text[:1].isdecimal() else None
+    may_be_numbered = text[:1].isdecimal() and any(map(str.isalpha, text))  # a figure in a table is not
+    number = parse_label(text) if may_be_numbered else None
     return text[number.end :] if number else text
 
 
