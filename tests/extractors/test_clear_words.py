@@ -211,6 +211,10 @@ def test_the_surname_fell_is_no_outcome():
         (" to discuss the tender which was rejected.", True),
         (", but this was rejected.", False),
         (", but the motion fell.", False),
+        (", as this fell squarely within paragraph 1.", True),
+        (". The motion fell for want of a seconder.", False),
+        (". This was rejected after a debate.", False),
+        (". On a vote it was rejected.", False),
     ],
 )
 def test_only_its_own_defeat_cancels_an_exclusion(ending, is_exempt):

@@ -54,8 +54,8 @@ _NOT_PASSED = regex.compile(
     rf"""
       \b (?:not|no|unnecessary|whether|why|would|might|could)\b (?:\s\w+){{0,6}} \s exclu    # no need to exclude
     | \b (?:motion|proposal|this|it|which) \s (?:was\s)? (?:{DEFEATED}|withdrawn|not\sseconded)\b
-    | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\bbut\s)(?:it|which) ) \s (?:was\s)? {LOST}
-      (?= \s*(?:[^\p{{L}}\s]|$) | \s(?:by|with|on\sa|and|\w+ly)\b )                        # not "this fell under"
+    | (?: \b(?:motion|proposal|this) | (?:^|[,.;]\s|\b(?:but|vote|hands)\s)(?:it|which) ) \s (?:was\s)? {LOST} \b
+      (?! \s (?:\w+ly\s)? (?:under|within|in(?:to)?|outside|due(?!\sto)|to\sbe) \b )         # not "this fell under"
     | \b excluded \s if\b | \b not \s (?:required|necessary|needed) \W* $
     """,
     regex.IX,
