@@ -406,3 +406,10 @@ def test_the_header_of_a_column_is_not_the_title_of_a_lone_table():
     table = "Scheme\tBudget\tSpent\n" + "".join(f"Repairs to berth {n}\t{n}00\t{n}0\n" for n in range(1, 9))
     pack = agendaparse.parse_text(f"{title}\n\n\n£000s\n\n{table}\f" + f"{title}\n\n\n{table}\f" * 2)
     assert [report.title for report in pack.reports] == [title]
+
+
+def test_the_pages_of_a_minute_book_are_no_minute_numbers():
+    text = "Minutes of the Parks Committee held on 4 May 2031\n\nPresent: Councillors Ash and Elm\n\n"
+    for number, title in enumerate(("Apologies", "Pier", "Pond"), 1):
+        text += f"{number}. {title}\n\nIt was noted.\n\n31/4{number}\n\n"
+    assert [item.number for item in agendaparse.parse_text(text).minutes[0].items] == ["1", "2", "3"]

@@ -73,13 +73,24 @@ def _take_standalone(found: FoundFurniture) -> None:
 
 
 def _minute_numbers(found: FoundFurniture) -> set[int]:
-    """The blocks such as "31/75" and "31/76". In page numbers it is the part before the slash that counts up."""
-    numbers = [(index, match) for index, block in found.blocks() if (match := _YEAR_AND_COUNT.fullmatch(block.text))]
+    """The blocks such as "31/75" and "31/76" that are beside text. Alone, they number the pages of a minute book."""
+    numbers = [
+        (index, match)
+        for (index, block), (_, following) in pairwise(found.blocks())
+        if (match := _YEAR_AND_COUNT.fullmatch(block.text)) and _is_beside(block, following)
+    ]
     indices: set[int] = set()
     for (above, first), (below, second) in pairwise(numbers):
         if first["year"] == second["year"] and int(first["count"]) < int(second["count"]):
             indices |= {above, below}
     return indices
+
+
+def _is_beside(number: Block, following: Block) -> bool:
+    """Whether the block after a number starts no lower than it in the text."""
+    if not (number.source_lines and following.source_lines):
+        return False
+    return following.source_lines[0].number <= number.source_lines[0].number
 
 
 def _classify(block: Block) -> Remnant | None:
