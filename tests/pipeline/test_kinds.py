@@ -153,3 +153,9 @@ def test_a_memo_to_a_committee_with_the_sections_of_a_report() -> None:
     header = "To: Finance Committee\nFrom: Di Yew, Town Clerk\nSent: 4 June 2030\nSubject: Pier"
     body = "Background\n\nThe pier needs repair.\n\nRecommendation\n\nThat the lowest quote be accepted."
     assert [one.kind for one in agendaparse.parse_text(f"{header}\n\n{body}").sections] == ["report"]
+
+
+@pytest.mark.parametrize(("advice", "kind"), [("staff wear boots", "other"), ("the policy be adopted", "report")])
+def test_advice_does_not_make_a_policy_a_report(advice: str, kind: str) -> None:
+    text = f"# Pier Safety Policy\nThe deck is often wet.\nIt is recommended that {advice}."
+    assert resolved_kind(text, 0, is_alone=True) == kind

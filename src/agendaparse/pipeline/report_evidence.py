@@ -8,6 +8,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from agendaparse.document.texts import opening_texts
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.split import Paper
 from agendaparse.split.pages.first_pages import has_prose, is_report_title, names_report, running_heads
@@ -18,6 +19,9 @@ if TYPE_CHECKING:
 
 TITLE_BLOCKS = 3  # "Appendix 1", the council and the title
 LONG_PAPER_PAGES = 20
+
+_POLICY_TITLE = regex.compile(r"(?i)\b(?:policy|procedure|protocol|guidance|code of \w+|terms of reference)$")
+_ASKS_FOR_DECISION = regex.compile(r"(?i)\b(?:adopt|agree|amend|approv|consider|endors|note|review|revis|updat)")
 
 
 def may_have_report_structure(paper: Paper) -> bool:
@@ -35,9 +39,17 @@ def has_report_structure(report: ReportStructure | None) -> bool:
     if report is None:
         return False
     block = report.title_block
-    if (block.title or block.site) and report.recommendations:
+    if (block.title or block.site) and report.recommendations and not _is_policy_with_advice(report):
         return True
     return has_full_title_block(report)
+
+
+def _is_policy_with_advice(report: ReportStructure) -> bool:
+    """Whether a paper is titled as a policy, and only advises its readers: "It is recommended that staff ..."."""
+    block = report.title_block
+    if block.committee or block.author or not _POLICY_TITLE.search(block.title or ""):
+        return False
+    return not any(one.to or _ASKS_FOR_DECISION.search(one.text) for one in report.recommendations)
 
 
 def has_full_title_block(report: ReportStructure | None) -> bool:
