@@ -61,8 +61,7 @@ def test_a_tagged_row_with_cells_on_two_pages_is_split() -> None:
 def test_a_table_of_items_without_numbers(header: list[str] | None) -> None:
     rows = [[title, text, *(["Clerk"] if header else [])] for title, text in ROWS.items()]
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(*([header] if header else []), *rows)).items
-    assert [item.title for item in items] == list(ROWS)
-    assert all(item.paragraphs[0].text.startswith(ROWS[item.title]) for item in items)
+    assert {item.title: item.paragraphs[0].text for item in items} == ROWS
     assert [len(item.actions) for item in items] == [1 if header else 0] * len(ROWS)
 
 
