@@ -112,3 +112,16 @@ def test_a_letterhead_is_not_the_subject_of_an_appendix(letterhead: list[str], s
 def test_a_sentence_in_bold_is_not_the_title_of_minutes() -> None:
     lines = [block("Minutes of the Annual Meeting"), block("There followed an ordinary meeting", heading=True)]
     assert main_heading([PageLayout(1, 595, 842, [*lines])], "minutes") == "Minutes of the Annual Meeting"
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["Draft minutes Page 1 of 6", "Minutes of the Annual Meeting"],
+        ["Draft minutes Page 1 of 6 Minutes of the Annual Meeting"],
+        ["Minutes of the Annual Meeting (page 1 of 6)"],
+    ],
+)
+def test_a_running_head_is_the_last_choice_of_title(lines: list[str]) -> None:
+    page = PageLayout(1, 595, 842, [*map(block, lines)])
+    assert main_heading([page], "minutes") == "Minutes of the Annual Meeting"

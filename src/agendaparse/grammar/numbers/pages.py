@@ -194,6 +194,12 @@ def counted_page(text: str) -> tuple[int, int] | None:
     return (number, of) if number is not None and of is not None and 0 < number <= of else None
 
 
+def split_at_page_count(text: str) -> tuple[str, str]:
+    """The text before and after "Page 3 of 12". Without those words, all of it is before."""
+    match = _COUNTED.search(text)
+    return (text[: match.start()].strip(), text[match.end() :].strip()) if match else (text, "")
+
+
 def is_blank_notice(text: str) -> bool:
     """Whether a text is the notice on a page left blank, in English, Welsh or both."""
     if len(text) > _MAX_NOTICE_CHARS or not contains_any(text.lower(), ("blank", "wag")):

@@ -14,6 +14,7 @@ from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.grammar.numbers.pages import counted_page, split_at_page_count
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.labels import line_field
 from agendaparse.grammar.reports.title_lines import is_department_name, line_kind
@@ -62,15 +63,17 @@ def meeting_title(page: PageLayout, *, is_minutes: bool, ranked: bool) -> str | 
     return council or _title_elsewhere(page, blocks)
 
 
-def _prominence(block: Block, *, ranked: bool) -> tuple[bool, int]:
-    """A key that sorts headings before plain lines, and higher levels first."""
-    return block.kind != "heading", (block.level or NO_LEVEL) if ranked else 0
+def _prominence(block: Block, *, ranked: bool) -> tuple[bool, bool, int]:
+    """A key that sorts headings before plain lines, and higher levels first. A running head is last."""
+    is_running_head = counted_page(block.text) is not None
+    return is_running_head, block.kind != "heading", (block.level or NO_LEVEL) if ranked else 0
 
 
 def _title_at(blocks: Sequence[Block], index: int) -> str:
     if index and _are_council_name(blocks[index - 1], blocks[index]):
         index -= 1
-    return _first_sentence(whole_heading(blocks[index:]))
+    before, after = map(_first_sentence, split_at_page_count(whole_heading(blocks[index:])))
+    return after if after and _names_meeting(after) else before or after
 
 
 def _title_elsewhere(page: PageLayout, blocks: Sequence[Block]) -> str | None:
@@ -138,7 +141,7 @@ def _first_sentence(text: str) -> str:
     text = _AFTER_TITLE.split(text, maxsplit=1)[0]
     if ". " in text:
         text = text[: sentence_end(text.replace(" ST. ", " St. "), 0)]  # "HELD AT ST. ANNE'S HALL"
-    return text.rstrip(" ,:-–")
+    return text.rstrip(" ,:-–(|")
 
 
 def _names_meeting(text: str) -> bool:
