@@ -413,3 +413,8 @@ def test_the_pages_of_a_minute_book_are_no_minute_numbers():
     for number, title in enumerate(("Apologies", "Pier", "Pond"), 1):
         text += f"{number}. {title}\n\nIt was noted.\n\n31/4{number}\n\n"
     assert [item.number for item in agendaparse.parse_text(text).minutes[0].items] == ["1", "2", "3"]
+
+
+def test_one_row_that_resembles_prose_does_not_flatten_a_table():
+    rows = "Mend the pier\tMay\tto\tJune\topen\n" * 3
+    assert with_plain_spaces(f"{rows}Pond\tMay\tto\tJuly\topen").startswith(rows)

@@ -29,7 +29,8 @@ def with_plain_spaces(text: str) -> str:
     lines = text.split("\n")
     if not any(_TABBED_PROSE.search(line) for line in lines if " " not in line.strip()):
         return text
-    if text.count("\t") > text.count(" "):  # PDFium adds a real space where the font changes
+    is_tabbed_prose = text.count("\tthe\t") > text.count(" the ")  # a wide table has more tabs than spaces too
+    if is_tabbed_prose and text.count("\t") > text.count(" "):  # PDFium adds a real space where the font changes
         return text.replace("\t", " ")
     return "\n".join(line if " " in line.strip() else _TAB_BETWEEN_WORDS.sub(" ", line) for line in lines)
 
