@@ -43,6 +43,7 @@ MAX_OWNER_CHARS = 24
 OWNER: regex.Pattern[str] = regex.compile(
     r"(?:(?i:action)\s*:?\s+)?"
     r"(?P<owner>\p{Lu}[\p{L}.'’-]*(?:(?:\s*[/,&+]\s*|\s+and\s+|\s+)\p{Lu}[\p{L}.'’-]*){0,3})"
+    r"(?:\s?/)?"  # another owner is on the next line
 )
 """The owner of an action, at the right margin: "GD", "RB/IL", "Action Ned"."""
 _TITLE = regex.compile(

@@ -204,3 +204,13 @@ def test_bold_text_at_the_end_of_a_row_does_not_take_the_next_number() -> None:
     ]
     blocks = flatten_minutes([Table(cells, "tagged", ruled=True)])
     assert [block.text for block in blocks if block.label] == list(ROWS)
+
+
+def test_owners_that_wrap_after_a_slash_do_not_hide_later_ones() -> None:
+    lines = [("Oil the gate.", 72, 100), ("Cut the hedge.", 72, 140), ("AA/", 520, 100), ("BE", 520, 112)]
+    blocks = [blocks_of([run(text, x=x, y=top)], 1)[0] for text, x, top in (*lines, ("Clerk", 520, 140))]
+    found = blocks_of_table(Table([Cell(0, 0, blocks[:2]), Cell(0, 1, blocks[2:])], "tagged"), None)
+    for name in found[2:]:
+        name.set_role(Role(RoleName.ACTION))
+    owners = [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in attach_owners(found)]
+    assert owners == [["AA", "BE"], ["Clerk"]]

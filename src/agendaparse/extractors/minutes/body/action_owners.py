@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
 from agendaparse.grammar.line_breaks import Break, judge_break
+from agendaparse.runtime.deadline import checkpoint
 
 
 def attach_owners(body: Sequence[Block]) -> list[Block]:
@@ -38,6 +39,7 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
 
 def block_beside(blocks: Sequence[Block], owner: Line) -> Block:
     """The last block that starts no lower than an owner's name, or else the first."""
+    checkpoint()
     for block in reversed(blocks):
         if block.lines and (block.lines[0].page, block.lines[0].box.top) <= (owner.page, owner.box.mid_y):
             return block
