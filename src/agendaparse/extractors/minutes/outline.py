@@ -16,7 +16,7 @@ from agendaparse.extractors.minutes.block_roles import (
     business_role,
     starts_attendance,
 )
-from agendaparse.extractors.minutes.body.action_owners import attach_owners
+from agendaparse.extractors.minutes.body.action_owners import attach_owners, is_owner_above
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines, right_edge_of_prose
@@ -135,11 +135,24 @@ def find_outline(items: Sequence[Item]) -> Outline:
         _split_off_closing(outline)
     outline.preamble = split_lines(outline.preamble, margins_of(blocks))
     note_rows(outline.preamble)
+    _move_owners_up(outline.items)
     right_edge = right_edge_of_prose(blocks)
     for heading in outline.items:
         heading.body = join_wrapped_lines(attach_owners(heading.body), right_edge)
         _attach_captions(heading.body)
     return outline
+
+
+def _move_owners_up(items: Sequence[OutlineItem]) -> None:
+    """Give each name at the margin to the item beside it. A table row may hold several items, and then their owners."""
+    for item, earlier in pairwise(reversed(items)):
+        own: list[Block] = []
+        for block in item.body:
+            if item.sources and is_owner_above(block, item.sources[0]):
+                earlier.body.append(block)
+            else:
+                own.append(block)
+        item.body = own
 
 
 def _group_blocks(blocks: Sequence[Block]) -> Outline:

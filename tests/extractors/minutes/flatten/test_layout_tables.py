@@ -214,3 +214,15 @@ def test_owners_that_wrap_after_a_slash_do_not_hide_later_ones() -> None:
         name.set_role(Role(RoleName.ACTION))
     owners = [[one.text for one in paragraph.attached(RoleName.ACTION)] for paragraph in attach_owners(found)]
     assert owners == [["AA", "BE"], ["Clerk"]]
+
+
+@pytest.mark.parametrize("numbers", [("1.", "2.", "3."), ("1.", "1.1", "1.2")])
+def test_owners_after_several_items_belong_to_those_beside_them(numbers: tuple[str, ...]) -> None:
+    texts, names = [], []
+    for top, number, title, owner in zip((100, 200, 300), numbers, ROWS, ("AA", "BE", "CO"), strict=False):
+        texts += blocks_of([run(f"{number} {title}", x=72, y=top, bold=True)], 1)
+        texts += blocks_of([run("It was agreed to ask for a price.", x=72, y=top + 30)], 1)
+        names += blocks_of([run(owner, x=520, y=top + 30)], 1)
+    row = Table([Cell(0, 0, texts), Cell(0, 1, names)], "tagged")
+    items = minutes_of("**PRESENT: Cllrs Ash and Elm**", row).items
+    assert [[action.owner for action in item.actions] for item in items] == [["AA"], ["BE"], ["CO"]]

@@ -20,11 +20,7 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
             interrupted.sources += block.sources
             continue
         interrupted = None
-        match = (
-            OWNER.fullmatch(block.text)
-            if block.has_role(RoleName.ACTION) and block.indent > RIGHT_MARGIN_START
-            else None
-        )
+        match = OWNER.fullmatch(block.text) if _is_at_margin(block) else None
         above = found[-1] if found else None
         if match is not None and above is not None and above.lines and block.lines:
             above = block_beside(found, block.lines[0])  # the names of a column may follow all its paragraphs
@@ -44,6 +40,18 @@ def block_beside(blocks: Sequence[Block], owner: Line) -> Block:
         if block.lines and (block.lines[0].page, block.lines[0].box.top) <= (owner.page, owner.box.mid_y):
             return block
     return blocks[0]
+
+
+def is_owner_above(block: Block, heading: Block) -> bool:
+    """Whether a block is a name at the margin that is printed higher than a heading, and so beside an earlier item."""
+    if not (_is_at_margin(block) and block.lines and heading.lines):
+        return False
+    name, title = block.lines[-1], heading.lines[0]
+    return (name.page, name.box.bottom) < (title.page, title.box.top)
+
+
+def _is_at_margin(block: Block) -> bool:
+    return block.indent > RIGHT_MARGIN_START and block.has_role(RoleName.ACTION)
 
 
 def _continues(interrupted: Block, block: Block) -> bool:
