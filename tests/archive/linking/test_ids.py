@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import tarfile
 from functools import cache
 
 import pytest
@@ -21,6 +20,7 @@ from tests.batch.archives import assert_same
 from tests.cli.commands import run
 from tests.conftest import ROOT
 from tests.text.papers import AGENDA, APPENDIX, REPORT
+from tests.versions.saved_work import unpack
 from tools.benchmark import linking as generated
 
 MINUTES = """# Elmbury District Council
@@ -223,9 +223,7 @@ def test_adding_a_meeting_loads_only_the_files_of_its_meetings(tmp_path, monkeyp
 
 @pytest.mark.extended
 def test_an_archive_of_the_first_release_is_linked_without_its_files(tmp_path):
-    with tarfile.open(ROOT / "tests/versions/format-1.tar.xz") as packed:
-        packed.extraction_filter = getattr(tarfile, "data_filter", None)
-        packed.extractall(tmp_path)
+    unpack(ROOT / "tests/versions/format-1.tar.xz", tmp_path)
     update_links(open_store(tmp_path))
     with agendaparse.open_archive(tmp_path) as archive:
         for table, name in (("agenda_items", "item_id"), ("minutes", "item_id"), ("attendance", "person_id")):

@@ -1,7 +1,6 @@
 """The timeline of a search has every item that matches."""
 
 import json
-import tarfile
 
 import pytest
 
@@ -11,6 +10,7 @@ from tests.archive.papers import archive_of, minutes
 from tests.archive.small import ELMBURY
 from tests.cli.commands import run
 from tests.conftest import ROOT
+from tests.versions.saved_work import unpack
 
 MINUTES = """# Elmbury Parish Council
 
@@ -76,8 +76,7 @@ def test_the_command_numbers_the_matters_and_can_follow_one(archive):
 
 
 def test_an_archive_that_is_not_linked_says_so(tmp_path):
-    with tarfile.open(ROOT / "tests/versions/format-1.tar.xz") as packed:
-        packed.extractall(tmp_path, filter="data")
+    unpack(ROOT / "tests/versions/format-1.tar.xz", tmp_path)
     folder = next(tmp_path.rglob("manifests")).parent
     with agendaparse.open_archive(folder) as old, pytest.raises(agendaparse.UsageError, match="not linked"):
         old.timeline("minutes")
