@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 VERSION = "0.10.0"
-PARSER_REVISION = 21
+PARSER_REVISION = 22
 """Raised whenever a change alters what `parse` returns. `tests/versions/test_parser_identity.py` enforces this."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
