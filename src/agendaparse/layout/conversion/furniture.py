@@ -81,7 +81,8 @@ def _minute_numbers(found: FoundFurniture) -> set[int]:
     ]
     indices: set[int] = set()
     for (above, first), (below, second) in pairwise(numbers):
-        if first["year"] == second["year"] and int(first["count"]) < int(second["count"]):
+        count, next_count = parse_int(first["count"]), parse_int(second["count"])
+        if first["year"] == second["year"] and count and next_count and count < next_count:
             indices |= {above, below}
     return indices
 
