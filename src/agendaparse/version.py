@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-VERSION = "0.10.0"
-PARSER_REVISION = 22
+VERSION = "0.11.0"
+PARSER_REVISION = 23
 """Raised whenever a change alters what `parse` returns. `tests/versions/test_parser_identity.py` enforces this."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"

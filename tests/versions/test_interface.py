@@ -7,7 +7,6 @@ import pytest
 from tests.versions.interface import RECORDS, arguments, breaks, current_interface
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("record", sorted(RECORDS.glob("*.json")), ids=lambda path: path.stem)
 def test_a_released_interface_still_works(record):
     assert list(breaks(json.loads(record.read_text("utf8")), current_interface())) == []
