@@ -12,6 +12,7 @@ from typing import Annotated, Any, NamedTuple, Union, get_args, get_origin
 from agendaparse.models import Model, Person, ReportParagraph, Vote, VoteSide
 from agendaparse.models.displayed import Displayed
 from agendaparse.models.lists import field_types
+from agendaparse.models.parents import InMinute
 
 _INTERNAL = frozenset({"id", "pack", "sha256", "record", "record_table", "declaration", "other_items", "motion_index"})
 _INTERNAL_SUFFIXES = ("_id", "_key")
@@ -56,6 +57,13 @@ def columns_of(kind: type) -> tuple[Column, ...]:
         if hasattr(kind, name):
             columns.setdefault(name, Column(name, (name,), value_type))
     return tuple(columns.values())
+
+
+def minute_columns(kind: type) -> list[Column]:
+    """The columns that name a record's minute, if its type has one."""
+    if not issubclass(kind, InMinute):
+        return []
+    return [Column(name, (name,), str) for name in ("minute_number", "minute_title")]
 
 
 def _spread(field: Column) -> Iterator[Column]:

@@ -6,7 +6,9 @@ import datetime as dt
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
-from agendaparse.display.columns import Column, columns_of, is_internal, one_line
+from agendaparse.display.columns import Column, columns_of, is_internal, minute_columns, one_line
+from agendaparse.display.rag_frames import rag_rows_frame
+from agendaparse.errors import UsageError
 from agendaparse.models import RagRow, RagTable, TextChunk, Where
 from agendaparse.models.chunk import METADATA_KEYS
 from agendaparse.models.common import line_columns
@@ -20,17 +22,23 @@ if TYPE_CHECKING:
 _DTYPES = {dt.date: "datetime64[ms]", int: "Int64", float: "float64", bool: "boolean"}
 _PLACE = {"page": int, "label": str, "first_line": int, "last_line": int, "page_file": str}
 _CITATION = {"citation": str, "file": str, "url": str, **_PLACE}
+_TABLE_FIELDS = {"table": "title", "agenda_item": "agenda_item", "period": "period"}
 
 
-def records_frame(kind: type | None, records: Sequence[Any], *, tidy: bool = False) -> pd.DataFrame:
+def records_frame(
+    kind: type | None, records: Sequence[Any], *, tidy: bool = False, repeats: bool | None = None
+) -> pd.DataFrame:
     """See `RecordTuple.to_frame`. `kind` is the type of the records, if it is known."""
     pandas = import_pandas()
     if kind is None:
         return pandas.DataFrame()
+    if repeats is not None and kind is not RagTable:
+        raise UsageError("`repeats` applies only to a list of RAG tables.", remedy="Leave it out.")
     if kind is RagRow:
         return RagTable(rows=records).to_frame(tidy=tidy)
     if kind is RagTable:
-        return _rows_of_tables(records, tidy=tidy)
+        context = {column: [getattr(table, field) for table in records] for column, field in _TABLE_FIELDS.items()}
+        return rag_rows_frame(records, context, tidy=tidy, repeats=repeats)
     if kind is TextChunk:
         rows = [{"text": chunk.text, **chunk.metadata} for chunk in records]
         return pandas.DataFrame(rows, columns=["text", *METADATA_KEYS])
@@ -38,15 +46,9 @@ def records_frame(kind: type | None, records: Sequence[Any], *, tidy: bool = Fal
     series = {column.name: _series([_scalar(column, record) for record in records], column.kind) for column in columns}
     for name, values in _evidence(kind, records).items():
         series[f"page_{name}" if name in series else name] = values  # a clause has a `label` of its own
+    for column in minute_columns(kind):
+        series[column.name] = _series([column.value(record) for record in records], column.kind)
     return pandas.DataFrame(series)
-
-
-def _rows_of_tables(tables: Sequence[RagTable], *, tidy: bool) -> pd.DataFrame:
-    frames = [
-        table.to_frame(tidy=tidy).assign(table=table.title, agenda_item=table.agenda_item, period=table.period)
-        for table in tables or [RagTable()]
-    ]
-    return import_pandas().concat(frames, ignore_index=True)
 
 
 def _scalar(column: Column, record: object) -> object:

@@ -14,11 +14,12 @@ from operator import itemgetter
 from typing import TYPE_CHECKING, Any
 
 from agendaparse.display.indicator_series import indicator_series
-from agendaparse.display.status import COLOURS, DARK, status_word
+from agendaparse.display.status import COLOURS, DARK, repeats_note, status_word
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ReportedRow, identify
+from agendaparse.matching.repeats import distinct_rows, find_repeats
 from agendaparse.models import AgendaPack, Model, RagTable
-from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.navigation import SectionIndex, meeting_date
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import how_to_install
@@ -48,6 +49,8 @@ def plot_rag_bars(
 ) -> Axes:
     """Draw a stacked bar for each table, its length the number of rows of each status.
 
+    An indicator that is printed twice, in a summary and in detail, is counted once.
+
     Args:
         tables: A pack, one RAG table, or several, which are drawn from the top in this order.
         ax: The axes to draw on; a new figure if None.
@@ -62,7 +65,7 @@ def plot_rag_bars(
         ImportError: matplotlib is not installed.
         UsageError: Something other than RAG tables was given, or the rows have no such field or column.
     """
-    tables = _rag_tables(tables)
+    tables, repeats = _counted_once(_rag_tables(tables))
     if by is not None:
         tables = _regrouped(tables, by)
     axes = _axes(ax, 1.1 + 0.45 * max(len(tables), 1))
@@ -92,7 +95,7 @@ def plot_rag_bars(
             left[position] += width
     axes.set_yticks(list(positions), [_on_two_lines(table.title or "untitled") for table in tables], parse_math=False)
     axes.invert_yaxis()
-    axes.set_xlabel("share of rows" if share else "rows")
+    axes.set_xlabel(("share of rows" if share else "rows") + repeats_note(repeats))
     axes.set_xlim(0, _longest(tables, share))
     if not share:
         axes.locator_params(axis="x", integer=True)
@@ -123,7 +126,11 @@ def plot_status_timeline(
         UsageError: A table has no date, or a pack has no meeting date.
     """
     by_date = groupby(sorted(_dated_tables(history), key=itemgetter(0)), key=itemgetter(0))
-    pairs = [(date, RagTable(rows=tuple(row for _, one in same for row in one.rows))) for date, same in by_date]
+    pairs, repeats = [], 0
+    for date, dated_tables in by_date:
+        tables, left_out = _counted_once([table for _, table in dated_tables])
+        pairs.append((date, RagTable(rows=tuple(row for table in tables for row in table.rows))))
+        repeats += left_out
     names: dict[int, str] = {}
     identities = identify(
         [ReportedRow(row.ref, row.title, group=row.group) for row in table.rows] for _, table in pairs
@@ -142,6 +149,7 @@ def plot_status_timeline(
             axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(row.status))
     axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()], parse_math=False)
     axes.set_xticks(range(len(pairs)), [f"{day.day} {day:%b %Y}" for day, _ in pairs], rotation=35, ha="right")
+    axes.set_xlabel(repeats_note(repeats).strip())
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
     axes.invert_yaxis()
     _hide_frame(axes)
@@ -205,6 +213,22 @@ def _rag_tables(given: object) -> list[RagTable]:
     return tables
 
 
+def _counted_once(tables: Sequence[RagTable]) -> tuple[list[RagTable], int]:
+    """The tables with each indicator in only one of them, and the number of rows that this leaves out."""
+    repeats = find_repeats(tables)
+    rows = distinct_rows(tables, repeats)
+    for (detail, detail_index), (summary, summary_index) in repeats.items():
+        # The longer table keeps the row. Otherwise an overview would lose its reds to the list of exceptions.
+        if len(tables[summary].rows) >= len(tables[detail].rows):
+            rows[summary][summary_index] = rows[detail].pop(detail_index)
+    counted = [
+        RagTable(title=table.title, rows=tuple(kept[index] for index in sorted(kept)))
+        for table, kept in zip(tables, rows, strict=True)
+        if kept or not table.rows  # a table that only repeats others gets no bar
+    ]
+    return counted, len(repeats)
+
+
 def _regrouped(tables: Sequence[RagTable], by: str) -> list[RagTable]:
     """A table for each value of a field or a printed column, in order of first appearance."""
     rows = [row for table in tables for row in table.rows]
@@ -221,20 +245,15 @@ def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
         match entry:
             case (datetime.date() as date, RagTable() as table):
                 pairs.append((date, table))
-            case AgendaPack() if date_of_pack := _meeting_date(entry):
-                tables = filterfalse(SectionIndex(entry).is_in_later_pack, entry.rag_tables)
-                rows = tuple(row for one in tables for row in one.rows)
-                pairs.append((date_of_pack, RagTable(rows=rows)))
+            case AgendaPack() if date_of_pack := meeting_date(entry):
+                tables = list(filterfalse(SectionIndex(entry).is_in_later_pack, entry.rag_tables))
+                pairs.extend((date_of_pack, table) for table in tables or [RagTable()])
             case _:
                 raise UsageError(
                     f"plot_status_timeline needs a date for each RAG table, and this {type(entry).__name__} has none.",
                     remedy="Pass packs that have a meeting date, or a dictionary of dates and tables: {date: table}.",
                 )
     return pairs
-
-
-def _meeting_date(pack: AgendaPack) -> datetime.date | None:
-    return next((record.date for record in (pack.meeting, *pack.reports) if record and record.date), None)
 
 
 def _axes(ax: Axes | None, height: float, width: float = 8.0) -> Axes:

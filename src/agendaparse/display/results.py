@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from agendaparse.display.columns import Column, fields_of, is_internal, one_line
+from agendaparse.display.columns import Column, fields_of, is_internal, minute_columns, one_line
 from agendaparse.display.parts import part_of
 from agendaparse.display.record_tables import table_of
 from agendaparse.display.view import (
@@ -24,6 +24,7 @@ from agendaparse.display.view import (
 from agendaparse.display.wording import cited, joined
 from agendaparse.models import Minutes, RagTable, Report, Table, WorkPlan
 from agendaparse.models.lists import RecordTuple
+from agendaparse.models.parents import InMinute
 from agendaparse.models.rag import RagStatus
 from agendaparse.profiles import Profile
 
@@ -49,6 +50,8 @@ def list_view(records: Sequence[Any]) -> DisplayPart:
         return parts_view(records, view_of)
     shown = records[:MAX_ROWS]
     table = table_of(shown) or _fields_table(shown)
+    if isinstance(shown[0], InMinute):
+        table = table._replace(groups=[joined((record.minute_number, record.minute_title)) or None for record in shown])
     return DisplayPart("", [table._replace(total=len(records))])
 
 
@@ -62,7 +65,7 @@ def fields_view(result: object) -> DisplayPart:
     """Each field that has a value, under the name that code uses. Its lists of records follow as tables."""
     rows: list[tuple[str, Cell]] = []
     lists = []
-    for field in _shown_fields(type(result)):
+    for field in (*_shown_fields(type(result)), *minute_columns(type(result))):
         value = field.value(result)
         if isinstance(value, RecordTuple) and value:
             lists.append(value._view()._replace(title=f"{field.name} ({len(value):,})"))

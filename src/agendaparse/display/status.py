@@ -40,3 +40,8 @@ def ordered_counts(table: RagTable) -> list[tuple[RagStatus | None, int]]:
     """Count a table's rows by status, in the order of `COLOURS`."""
     counts = table.counts()
     return [(status, counts[status]) for status in COLOURS if status in counts]
+
+
+def repeats_note(repeats: int) -> str:
+    """What to add to a total of rows that leaves out some repeats."""
+    return f" ({repeats:,} printed twice, counted once)" if repeats else ""

@@ -7,10 +7,12 @@ from typing import TYPE_CHECKING, get_args
 
 from agendaparse.archive.open import archive_needed
 from agendaparse.display.cells import flat
+from agendaparse.display.rag_frames import rag_rows_frame
 from agendaparse.display.tidy import readable, tidy_frame
 from agendaparse.errors import UsageError
-from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, RagTable, Source
-from agendaparse.models.navigation import SectionIndex
+from agendaparse.models import AgendaPack, Correction, Meeting, Model, Quality, Source
+from agendaparse.models.navigation import meeting_date
+from agendaparse.models.parents import parent_pack
 from agendaparse.models.rag import MAIN_FIELDS
 from agendaparse.utils.extras import import_pandas
 
@@ -85,38 +87,44 @@ def _field_frame(pack: AgendaPack, name: str, *, tidy: bool) -> pd.DataFrame:
     return tidy_frame(frame, without=["where", "sha256", "files"], dates=dates)
 
 
-def rag_frame(pack: AgendaPack, *, tidy: bool = False) -> pd.DataFrame:
-    """Return the rows of all RAG tables of a pack as one data frame.
+def rag_frame(pack: AgendaPack, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
+    """Return the rows of all RAG tables of a pack as one data frame; see `AgendaPack.rag_frame`.
 
-    The columns are `CONTEXT_COLUMNS`, followed by those of `RagTable.to_frame`. A pack without RAG tables gives an
-    empty frame.
+    The columns are `CONTEXT_COLUMNS`, those of `RagTable.to_frame`, `is_repeat` and `summary_table`. A pack without
+    RAG tables gives an empty frame.
 
     Raises:
         ImportError: pandas is not installed.
     """
-    if tidy:
-        return tidy_frame(rag_frame(pack), first=MAIN_FIELDS, dates=["date"])
-    frames = []
-    sections = SectionIndex(pack)
+    context: dict[str, list[object]] = {name: [] for name in CONTEXT_COLUMNS}
+    own_meeting = _meeting_of(pack)
     for table in pack.rag_tables:
-        meeting = None if sections.is_in_later_pack(table) else pack.meeting
-        frame = table.to_frame()
+        meeting = Meeting() if parent_pack(table).is_later_pack else own_meeting
         item = pack.item(table.agenda_item) if table.agenda_item is not None else None
-        context = (
-            meeting.council if meeting else None,
-            meeting.committee if meeting else None,
-            meeting.date if meeting else None,
+        values = (
+            meeting.council,
+            meeting.committee,
+            meeting.date,
             table.agenda_item,
             item.title if item else None,
             table.title,
             table.period,
         )
-        for position, (name, value) in enumerate(zip(CONTEXT_COLUMNS, context, strict=True)):
-            frame.insert(position, name, [value] * len(frame))
-        frames.append(frame)
-    if not frames:
-        empty = RagTable().to_frame()
-        return empty.reindex(columns=[*CONTEXT_COLUMNS, *empty.columns])
-    import pandas as pd
+        for name, value in zip(CONTEXT_COLUMNS, values, strict=True):
+            context[name].append(value)
+    frame = rag_rows_frame(pack.rag_tables, context, tidy=False, repeats=repeats)
+    if tidy:
+        return tidy_frame(frame, first=(*MAIN_FIELDS, *CONTEXT_COLUMNS), dates=["date"])
+    return tidy_frame(frame, first=CONTEXT_COLUMNS)
 
-    return pd.concat(frames, ignore_index=True)
+
+def _meeting_of(pack: AgendaPack) -> Meeting:
+    """The meeting on a pack's front sheet. What that lacks comes from the papers, as it does in an archive."""
+    printed = pack.meeting or Meeting()
+    try:
+        from agendaparse.archive.writing.meeting_context import context_of
+    except ImportError:  # pandas was installed without the extra `archive`
+        return printed.model_copy(update={"date": meeting_date(pack)})
+    inferred = context_of(pack, source=pack.source.name)
+    names = ("council", "committee", "date")
+    return printed.model_copy(update={name: getattr(printed, name) or getattr(inferred, name) for name in names})

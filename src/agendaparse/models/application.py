@@ -7,12 +7,13 @@ from typing import Literal
 from pydantic import Field
 
 from agendaparse.models.common import Evidence, Record
+from agendaparse.models.parents import InMinute
 
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 """The decision on an application, normalised."""
 
 
-class Application(Record):
+class Application(InMinute, Record):
     """A planning or licensing application, as decided in minutes or as recommended in a report."""
 
     reference: str | None = Field(default=None, description="Application number as printed ('31/00412/FUL'), or null.")

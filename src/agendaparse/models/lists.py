@@ -70,7 +70,7 @@ class RecordSequence(Displayed):
         kind = self._checked_type()
         return kind._list_view(list(self)) if self and kind else self._list_view(())
 
-    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
         """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
 
         The columns are the records' fields, followed by where each is printed. Dates have pandas' own type, and a
@@ -78,11 +78,12 @@ class RecordSequence(Displayed):
 
         Args:
             tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
+            repeats: Only for RAG tables; see `AgendaPack.rag_frame`.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy)
+        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy, repeats=repeats)
         return frame
 
 
@@ -190,17 +191,21 @@ class WithRecordTuples(Model):
 
     def model_post_init(self, context: Any, /) -> None:
         """Convert the tuples."""
-        _convert_tuples(self)
+        self._prepare_records()
 
     def model_copy(self, *, update: Mapping[str, Any] | None = None, deep: bool = False) -> Self:
         """Copy the model. Pydantic does not validate a copy, so its new tuples are converted here."""
         copy = super().model_copy(update=update, deep=deep)
-        _convert_tuples(copy)
+        copy._prepare_records()
         return copy
 
     def __setstate__(self, state: dict[Any, Any]) -> None:
         """Unpickle the model. An earlier version's pickle has plain tuples."""
         super().__setstate__(state)
+        self._prepare_records()
+
+    def _prepare_records(self) -> None:
+        """Convert the tuples. A subclass may also give its records their parent."""
         _convert_tuples(self)
 
 

@@ -10,6 +10,7 @@ from pydantic import Field
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.lists import EMPTY, RecordGroups, Records, RecordTuple, WithRecordTuples
+from agendaparse.models.parents import InMinute, ParentMinute, with_parent
 from agendaparse.models.table import Table
 from agendaparse.models.values import end_date
 from agendaparse.utils.deferred import deferred
@@ -49,7 +50,7 @@ class Attendance(Record):
     where: Evidence = ()
 
 
-class Declaration(Record):
+class Declaration(InMinute, Record):
     """A declared interest. A member who declares different interests in different items has one for each."""
 
     person: Person | None = Field(default=None, description="Who declared it; null for a collective declaration.")
@@ -86,7 +87,7 @@ class Vote(Record):
     where: Evidence = ()
 
 
-class Motion(Record):
+class Motion(InMinute, Record):
     """A motion put to the meeting.
 
     A motion that was amended and then put has two records: the original, with no outcome, and the substantive motion.
@@ -113,7 +114,7 @@ class ResolutionClause(Record):
     where: Evidence = ()
 
 
-class Resolution(Record, WithRecordTuples):
+class Resolution(InMinute, Record, WithRecordTuples):
     """A decision of the meeting, however the minutes record it."""
 
     kind: ResolutionKind = Field(default="resolved", description="Kind of decision.")
@@ -134,7 +135,7 @@ class Resolution(Record, WithRecordTuples):
     where: Evidence = ()
 
 
-class Action(Record):
+class Action(InMinute, Record):
     """A task assigned by the meeting, from an action column or an "Action:" line."""
 
     text: str = Field(description="What is to be done, verbatim.")
@@ -178,6 +179,13 @@ class MinuteItem(MarkdownMixin, Record, WithRecordTuples):
     tables: Records[Table] = Field(default=EMPTY, description="Tables printed in it.")
     where: Evidence = ()
 
+    def _prepare_records(self) -> None:
+        super()._prepare_records()
+        parent = ParentMinute(self.number, self.title)
+        for name in ("declarations", "motions", "resolutions", "applications", "actions"):
+            if records := getattr(self, name):
+                object.__setattr__(self, name, RecordTuple(with_parent(record, parent) for record in records))
+
 
 class Minutes(MarkdownMixin, Record, WithRecordTuples):
     """The minutes of one meeting."""
@@ -209,7 +217,7 @@ class Minutes(MarkdownMixin, Record, WithRecordTuples):
         return next((item for item in self.items if same_number(item.number, number)), None)
 
     def decisions(self) -> RecordTuple[Resolution]:
-        """Return the resolutions of all items, in printed order."""
+        """Return the resolutions of all items, in printed order. Each has its `minute_number` and `minute_title`."""
         return RecordTuple.of(Resolution, (resolution for item in self.items for resolution in item.resolutions))
 
     def declarations_for(self, item: MinuteItem | str | int) -> RecordTuple[Declaration]:

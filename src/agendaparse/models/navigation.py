@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import datetime as dt
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
@@ -229,6 +230,11 @@ def _best_section(record: Paper, sections: Sequence[Section]) -> Section | None:
 def appendices_of(pack: AgendaPack, report: Report) -> tuple[Section, ...]:
     """Find the appendices of a report; see `AgendaPack.appendices_of`."""
     return SectionIndex(pack).appendices_of(report)
+
+
+def meeting_date(pack: AgendaPack) -> dt.date | None:
+    """The date of a pack's meeting, or else of its first dated report."""
+    return next((record.date for record in (pack.meeting, *pack.reports) if record and record.date), None)
 
 
 def file_of(record: Record) -> str | None:

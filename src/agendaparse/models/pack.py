@@ -17,6 +17,7 @@ from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.lists import EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
+from agendaparse.models.parents import ParentPack, with_parent
 from agendaparse.models.quality import Quality
 from agendaparse.models.rag import RagTable
 from agendaparse.models.report import Report
@@ -112,6 +113,16 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         default=None,
         description="The parts that were requested, or null for a full parse. Other parts are then empty.",
     )
+
+    def _prepare_records(self) -> None:
+        super()._prepare_records()
+        if not self.rag_tables:
+            return
+        own = ParentPack(self.source.sha256, navigation.meeting_date(self))
+        later = ParentPack(self.source.sha256, is_later_pack=True)
+        sections = navigation.SectionIndex(self)
+        tables = (with_parent(table, later if sections.is_in_later_pack(table) else own) for table in self.rag_tables)
+        object.__setattr__(self, "rag_tables", RecordTuple(tables))
 
     @property
     def needs_review(self) -> bool:
@@ -222,11 +233,14 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         frame: pd.DataFrame = deferred("table_frame")(self, name, tidy=tidy)
         return frame
 
-    def rag_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+    def rag_frame(self, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
         """Return the rows of all RAG tables as one pandas data frame.
 
         Args:
             tidy: Whether to put the content of the rows first, and give the date pandas' own type.
+            repeats: Whether to keep both rows of an indicator that is printed twice, in a summary and in detail. The
+                briefer row has `is_repeat`. With False, each indicator has one row, as in an archive. The default
+                keeps both, with an `AgendaParseWarning` if there are any.
 
         Returns:
             A frame with columns for the meeting, agenda item and table, followed by the fields of `RagRow`.
@@ -234,7 +248,7 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         Raises:
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = deferred("frame")(self, tidy=tidy)
+        frame: pd.DataFrame = deferred("frame")(self, tidy=tidy, repeats=repeats)
         return frame
 
     @checks_types()

@@ -11,6 +11,7 @@ from agendaparse.archive.definitions.columns import (
     INTEREST_KIND,
     ITEM_ID,
     MATTER_ID,
+    MORE_EVIDENCE,
     NOT_HELD,
     PAPER_NEEDS_REVIEW,
     PERSON_ID,
@@ -73,6 +74,8 @@ DECISIONS: Final = define_record_table(
         ("decided_by", TEXT, "The member or officer who took the decision of a `record`, as printed."),
         PAPER_NEEDS_REVIEW,
         ("number", TEXT, "Number of its minute, as printed."),
+        *MORE_EVIDENCE,
+        ("resolution_kind", TEXT, "`resolved`, `recommended` or `noted`, also where `kind` is `carried`."),
     ],
 )
 

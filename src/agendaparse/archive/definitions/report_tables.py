@@ -116,6 +116,7 @@ REPORT_TABLES: Final = (
             ("indicator_id", TEXT, "Shared by the rows of one indicator's history, even if renumbered or reworded."),
             *MORE_EVIDENCE,
             ("ratings", CELLS, "Each rated column, such as cost or time, and its normalised status."),
+            ("summary_table", TEXT, "If it is printed twice, the title of the briefer table, often its service."),
         ],
     ),
     define_record_table(

@@ -87,6 +87,7 @@ def recorded_decisions(tables: Readers, files: Mapping[str, PackFile]) -> list[R
                 "committee": None, "meeting_key": None, "meeting_date": report["report_date"], "kind": "resolved",
                 "text": report["decision"], "pounds": sums_in(report["decision"]), "file": file.name_for(report),
                 "url": file.url, "basis": "record", "decided_by": _decided_by(report), "editions": [report, *reprints],
+                "resolution_kind": "resolved",
             }
         )  # fmt: skip
     return rows
@@ -110,6 +111,7 @@ def is_business(decision: Row) -> bool:
 
 def _decision(resolution: Row | None, motion: Row | None) -> Row:
     row = {"basis": "motion", **(resolution or motion or {})}
+    row["resolution_kind"] = resolution["kind"] if resolution else None
     if row["basis"] == "motion":
         row["kind"] = "procedural" if motion and motion["kind"] == "procedural" else "carried"
     return row | {"resolution": resolution and resolution["id"], "motion": motion and motion["id"]}

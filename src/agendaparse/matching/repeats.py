@@ -1,0 +1,128 @@
+"""Find the indicators that a pack prints twice, in a summary and in detail, so that each is counted once."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import combinations, product
+from typing import NamedTuple
+
+from agendaparse.grammar.dates import parse_date
+from agendaparse.grammar.tables.periods import find_period, last_day
+from agendaparse.grammar.text import fold, words_in
+from agendaparse.models import FrozenMap, RagRow, RagTable
+from agendaparse.models.parents import parent_pack
+from agendaparse.models.values import end_date
+
+MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings of one indicator have in common
+_STOP_WORDS = frozenset(
+    "a an and are by for in number of percentage proportion that the to were which who with".split()
+)
+_OWN_FIELDS = {"ref_raw", "group", "title", "status", "status_raw", "status_source", "history", "cells", "where"}
+_FIELDS = tuple(name for name in RagRow.model_fields if name not in _OWN_FIELDS)
+"""The fields that a row takes from its repeat if it lacks them."""
+
+RowIndex = tuple[int, int]
+"""The index of a table in the pack, and of a row in the table."""
+
+
+class _ComparedRow(NamedTuple):
+    position: RowIndex
+    row: RagRow
+    columns: tuple[str, ...]
+    words: frozenset[str]
+
+
+def find_repeats(tables: Sequence[RagTable]) -> dict[RowIndex, RowIndex]:
+    """Pair the rows that report the same indicator in two tables of one agenda item.
+
+    Returns:
+        For the fuller row of each pair, the position of the row that repeats it.
+    """
+    pairs: list[tuple[_ComparedRow, _ComparedRow]] = []
+    paired: set[RowIndex] = set()
+    for _, first, second in sorted(_candidates(tables), key=lambda candidate: -candidate[0]):
+        if paired.isdisjoint((first.position, second.position)):
+            paired |= {first.position, second.position}
+            is_first_fuller = _filled_fields(first.row) > _filled_fields(second.row)
+            pairs.append((first, second) if is_first_fuller else (second, first))
+
+    # Two projects may each have the risk "Cost overrun", so most rows of one of the tables must be paired.
+    paired_rows = Counter(number for number, _ in paired)
+    mostly_paired = {number for number, count in paired_rows.items() if 2 * count > len(tables[number].rows)}
+    repeats = {}
+    for fuller, repeat in pairs:
+        is_summary = repeat.position[0] in mostly_paired
+        is_exception_report = fuller.position[0] in mostly_paired and fuller.words == repeat.words  # only the reds
+        if is_summary or is_exception_report:
+            repeats[fuller.position] = repeat.position
+    return repeats
+
+
+def merged_row(row: RagRow, repeat: RagRow) -> RagRow:
+    """Complete a row with what only its repeat prints, such as the direction of travel."""
+    fields = {name: getattr(row, name) or getattr(repeat, name) for name in _FIELDS}
+    return row.model_copy(update=fields | {"cells": FrozenMap({**repeat.cells, **row.cells})})
+
+
+def distinct_rows(tables: Sequence[RagTable], repeats: Mapping[RowIndex, RowIndex]) -> list[dict[int, RagRow]]:
+    """The rows of each table by their index, with each repeat merged into its fuller row."""
+    rows = [dict(enumerate(table.rows)) for table in tables]
+    for (number, index), (repeat_number, repeat_index) in repeats.items():
+        rows[number][index] = merged_row(rows[number][index], rows[repeat_number].pop(repeat_index))
+    return rows
+
+
+def table_date(table: RagTable, reported: dt.date | None) -> dt.date | None:
+    """The date that a table reports on: the end of its period, else the date of its report, else that in its title."""
+    return period_date(table.period, reported) or reported or parse_date(table.title or "")
+
+
+def period_date(period: str | None, reported: dt.date | None) -> dt.date | None:
+    """The last day of a period; for a year that has not ended, the date of the report."""
+    end = end_date(period) or last_day(period or "", reported=reported)
+    is_year = (found := find_period(period or "")) is not None and found.whole_year
+    return min(end, reported) if end and reported and is_year else end
+
+
+def _candidates(tables: Sequence[RagTable]) -> Iterator[tuple[float, _ComparedRow, _ComparedRow]]:
+    """The pairs of rows with one pack, item, period and status that may be one indicator, with their similarity."""
+    groups: dict[object, dict[int, list[_ComparedRow]]] = defaultdict(lambda: defaultdict(list))
+    for number, table in enumerate(tables):
+        pack = parent_pack(table)
+        if pack.sha256 is None:
+            continue  # tables that the caller built may be from different reports
+        date = table_date(table, pack.date)
+        for index, row in enumerate(table.rows):
+            words = frozenset(words_in(fold(row.title or ""))) - _STOP_WORDS
+            if words:
+                candidate = _ComparedRow((number, index), row, table.columns, words)
+                groups[pack, table.agenda_item, date, row.status][number].append(candidate)
+    for group in groups.values():
+        for first_rows, second_rows in combinations(group.values(), 2):
+            for first, second in product(first_rows, second_rows):
+                if _may_be_same(first, second):
+                    yield len(first.words & second.words) / len(first.words | second.words), first, second
+
+
+def _may_be_same(first: _ComparedRow, second: _ComparedRow) -> bool:
+    if len(first.words & second.words) < MIN_TITLE_OVERLAP * min(len(first.words), len(second.words)):
+        return False
+    if any(_differ(first.row, second.row, name) for name in ("ref", "actual", "target")):
+        return False
+    if first.columns[1:] != second.columns[1:]:
+        return True
+    # Tables with the same columns are usually for different services, which share indicators such as sickness.
+    if first.words != second.words or _differ(first.row, second.row, "lead"):
+        return False
+    return any(getattr(first.row, name) and getattr(second.row, name) for name in ("ref", "actual"))
+
+
+def _differ(first: RagRow, second: RagRow, field: str) -> bool:
+    """Whether both rows print a field, with different values."""
+    return len({fold(text) for row in (first, second) if (text := getattr(row, field))}) > 1
+
+
+def _filled_fields(row: RagRow) -> int:
+    return sum(getattr(row, name) not in (None, {}) for name in _FIELDS)

@@ -1,0 +1,108 @@
+"""An indicator that is printed twice is counted once by every route, and two services' rows stay two."""
+
+import datetime as dt
+import sys
+
+import pytest
+
+from agendaparse import AgendaPack, AgendaParseWarning, RagRow, RagTable, Report, Source, UsageError
+from agendaparse.display.plots import plot_rag_bars, plot_status_timeline
+from agendaparse.matching.repeats import find_repeats
+
+pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
+
+
+def table(title, risks, period=None, **fields):
+    """A table whose first row is red."""
+    rows = [
+        RagRow(ref=str(index + 1), title=risk, status="green" if index else "red", **fields)
+        for index, risk in enumerate(risks.split(", "))
+    ]
+    return RagTable(title=title, period=period, columns=("Risk", "RAG", *fields), rows=rows)
+
+
+def pack_of(*tables, digit="a"):
+    report = Report(committee="Cabinet", date=dt.date(2030, 11, 4))
+    return AgendaPack(source=Source(sha256=digit * 64), reports=[report], rag_tables=tables)
+
+
+RISKS = "Cost overrun, Storm damage, Late steel"
+OVERVIEW = table("Pier", RISKS, direction="worsening")
+EXCEPTIONS = table("Exceptions", "Cost overrun", actual="9", target="5")
+PACK = pack_of(OVERVIEW, EXCEPTIONS)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "count"),
+    [
+        (OVERVIEW, EXCEPTIONS, 1),
+        (OVERVIEW, table("Depot", "Cost overrun at the depot", actual="9", target="5"), 0),
+        (table("Reds", "Cost overrun so far"), OVERVIEW, 1),
+        (table("Pier", RISKS), table("Depot", "Cost overrun, Bats"), 0),
+        (table("Pier", "Cost overrun"), table("Depot", "Cost overrun at the depot"), 0),
+        (table("Pier", RISKS, lead="Ash"), table("Depot", RISKS, lead="Elm"), 0),
+        (table("Pier", RISKS, lead="Ash"), table("Appendix", RISKS, lead="ASH"), 3),
+        (table("Pier", RISKS, actual="8"), EXCEPTIONS, 0),
+        (table("Pier", RISKS, "Quarter 2"), table("Appendix", RISKS, "Q2 2030/31"), 3),
+        (table("Pier", RISKS, "Quarter 1"), table("Pier", RISKS, "Quarter 2"), 0),
+    ],
+)
+def test_rows_are_paired_only_if_one_table_repeats_the_other(first, second, count):
+    assert len(find_repeats(pack_of(first, second).rag_tables)) == count
+
+
+def test_the_tables_of_two_packs_do_not_repeat_each_other():
+    assert not find_repeats(pack_of(OVERVIEW).rag_tables + pack_of(OVERVIEW, digit="b").rag_tables)
+    assert not find_repeats([table("Pier", RISKS), table("Pier", RISKS)])
+
+
+@pytest.mark.parametrize("to_frame", [PACK.rag_frame, PACK.rag_tables.to_frame])
+def test_a_frame_marks_repeats_and_warns_until_the_caller_chooses(to_frame):
+    with pytest.warns(AgendaParseWarning, match="1 indicator printed twice.*repeats=False") as warned:
+        frame = to_frame()
+    assert warned[0].filename == __file__
+    assert frame.is_repeat.tolist() == [True, False, False, False]
+    assert list(frame)[-2:] == ["is_repeat", "summary_table"]
+    assert frame.equals(to_frame(repeats=True))
+
+
+def test_the_fuller_row_gains_what_only_the_summary_prints():
+    frames = PACK.rag_frame(repeats=False), PACK.rag_tables.to_frame(repeats=False), PACK.to_frame("rag_rows")
+    for frame in frames:
+        reds = frame.loc[frame.status == "red", ["actual_value", "direction", "summary_table"]]
+        assert reds.to_numpy().tolist() == [[9, "worsening", "Pier"]]
+
+
+def test_a_frame_without_repeats_does_not_warn():
+    assert not pack_of(OVERVIEW).rag_frame().is_repeat.any()
+
+
+def test_only_rag_tables_take_the_option():
+    with pytest.raises(UsageError, match="only to a list of RAG tables"):
+        PACK.reports.to_frame(repeats=False)
+
+
+def test_the_headline_says_what_it_counts():
+    assert "3 RAG rows (1 printed twice, counted once)" in str(PACK)
+    assert "twice" not in str(pack_of(OVERVIEW))
+
+
+@pytest.mark.parametrize("shorter", [EXCEPTIONS, table("Reds", "Cost overrun")])
+def test_a_plot_counts_an_indicator_in_the_longer_table(shorter):
+    axes = plot_rag_bars(pack_of(OVERVIEW, shorter, RagTable(title="Empty")))
+    assert [label.get_text() for label in axes.get_yticklabels()] == ["Pier", "Empty"]
+    assert {bars.get_label(): sum(bars.datavalues) for bars in axes.containers} == {"red": 1, "green": 2}
+    assert axes.get_xlabel() == "rows (1 printed twice, counted once)"
+
+
+def test_a_timeline_has_one_line_for_an_indicator():
+    axes = plot_status_timeline(PACK)
+    assert len(axes.patches) == 3
+    assert "counted once" in axes.get_xlabel()
+
+
+def test_the_rows_of_a_lone_report_have_its_meeting(monkeypatch):
+    pack = pack_of(EXCEPTIONS)
+    assert pack.rag_frame()[["committee", "date"]].to_numpy().tolist() == [["Cabinet", dt.date(2030, 11, 4)]]
+    monkeypatch.setitem(sys.modules, "agendaparse.archive.writing.meeting_context", None)  # without the extra
+    assert pack.rag_frame().date.tolist() == [dt.date(2030, 11, 4)]
