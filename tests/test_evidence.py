@@ -24,7 +24,7 @@ MARGIN_PT = 2.0  # points around a box
 # Fields that hold the document's own words; ISO dates, kinds and other normalised values are not re-read.
 VERBATIM = frozenset(
     "name raw title description reference exemption venue text interest who heading label question answer "
-    "explanation commentary status_raw due lead partners target actual previous telephone author".split()
+    "explanation commentary status_raw due lead partners target actual previous telephone author applicant".split()
 )
 # Fields that a record inherits from a heading above it. They must occur somewhere in the document.
 INHERITED = frozenset({"group"})

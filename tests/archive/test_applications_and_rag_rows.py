@@ -96,3 +96,10 @@ def test_periods_side_by_side():
     table = m.RagTable(period="Q1 2025/26", rows=(m.RagRow(title="Calls", history=history),))
     periods = rows_of(pack(rag_tables=(table,)))["rag_periods"]
     assert [(str(row["as_at"]), row["status"]) for row in periods] == [("2025-03-31", "red"), ("2025-06-30", "green")]
+
+
+def test_the_applicant_is_in_both_frames():
+    pytest.importorskip("pandas")
+    report = m.Report(title="4 Mill Lane", applications=(m.Application(reference="B", applicant="Ms A Roe"),))
+    for tidy in (False, True):
+        assert list(pack(reports=(report,)).to_frame("applications", tidy=tidy)["applicant"]) == ["Ms A Roe"]

@@ -68,6 +68,7 @@ def application() -> m.Application:
         proposal="Rear extension",
         outcome="granted",
         outcome_raw="approved subject to conditions",
+        applicant="Ms A Roe",
         where=HERE,
     )
 

@@ -148,3 +148,9 @@ def test_unknown_columns_and_tables_are_ignored_and_kept(tmp_path: Path) -> None
     kept = pq.read_table(tmp_path / "tables/rag_rows/c4.parquet")
     assert sorted(kept["weather"].to_pylist(), key=str) == [None, None, "rain", "rain", "rain", "rain"]
     assert pq.read_table(tmp_path / "tables/clouds/c4.parquet").num_rows == 4
+
+
+def test_json_versions_are_ordered_by_number_and_not_as_text() -> None:
+    data = example.pack().model_dump(mode="json")
+    assert AgendaPack.model_validate(data | {"schema_version": "1.9"}).schema_version == "1.9"
+    assert not agendaparse.check(AgendaPack.model_validate(data | {"schema_version": "1.10"})).papers[0].lacks_narrative

@@ -29,4 +29,7 @@ class Application(InMinute, Record):
     outcome_raw: str | None = Field(
         default=None, description="The decision, recommendation or comment as printed ('No objection'), or null."
     )
+    applicant: str | None = Field(
+        default=None, description="Who applies, as printed beside a label or under a header, or null. Not their agent."
+    )
     where: Evidence = ()

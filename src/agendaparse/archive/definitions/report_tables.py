@@ -150,6 +150,7 @@ REPORT_TABLES: Final = (
             ITEM_ID,
         ],
         label="site",
+        added=[*MORE_EVIDENCE, ("applicant", TEXT, "Who applies, as printed; not their agent.")],
     ),
     define_record_table(
         "table_cells",

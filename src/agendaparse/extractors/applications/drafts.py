@@ -77,6 +77,7 @@ class ApplicationText(NamedTuple):
     outcome_raw: str | None
     sources: list[Block | Cell]
     conflicts: bool = False  # whether it has no outcome because the paper both grants and refuses it
+    applicant: str | None = None
 
 
 def heading_references(line: FieldLine, *, is_title: bool = False) -> list[ApplicationNumber]:
@@ -108,6 +109,7 @@ class Draft:
     labelled: dict[str, str] = field(default_factory=dict)
     site: str | None = None
     proposal: str | None = None
+    applicant: str | None = None
     remarks: list[FieldLine] = field(default_factory=list)  # the lines, or parts of them, that give no detail
 
     def add(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> None:
@@ -127,6 +129,8 @@ class Draft:
             follows_reference = bool(references) or (bool(self.references) and len(self.lines) == 2)
             if not self._read_subject(line, text, named=follows_reference) and not references and not is_title:
                 self.remarks.append(line)
+        elif line.field == "applicant":
+            self.applicant = self.applicant or line.text
         elif line.field != "other":
             self.remarks.append(line)
 
@@ -189,7 +193,7 @@ class Draft:
             own = _own_outcome(reference, decisions) if reference and len(self.references) > 1 else None
             outcome, raw, conflicts = own or stated or (None, None, False)
             number = reference.text if reference else None
-            found.append(ApplicationText(number, site, proposal, outcome, raw, sources, conflicts))
+            found.append(ApplicationText(number, site, proposal, outcome, raw, sources, conflicts, self.applicant))
         return found
 
 

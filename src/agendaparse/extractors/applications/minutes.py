@@ -175,7 +175,8 @@ def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], dr
         site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
         return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
     is_address = line.emphasised and line.field is None and address_score(line.text) > 1
-    return line.decision is None and (is_address or line.field in ("site", "proposal", "other")) and _is_decided(draft)
+    is_detail = line.field in ("site", "proposal", "applicant", "other")
+    return line.decision is None and (is_address or is_detail) and _is_decided(draft)
 
 
 def _is_decided(draft: Draft) -> bool:
@@ -312,7 +313,11 @@ def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[Applicati
         key = one.reference or number
         if (first := merged.get(key)) is not None:
             decided = one if one.outcome_raw else first
-            site, proposal = first.site or one.site, first.proposal or one.proposal
-            one = decided._replace(site=site, proposal=proposal, sources=[*first.sources, *one.sources])
+            one = decided._replace(
+                site=first.site or one.site,
+                proposal=first.proposal or one.proposal,
+                applicant=first.applicant or one.applicant,
+                sources=[*first.sources, *one.sources],
+            )
         merged[key] = one
     return list(merged.values())

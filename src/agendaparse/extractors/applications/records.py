@@ -23,6 +23,7 @@ def extract_applications(printed: Sequence[ApplicationText], ctx: Context) -> tu
             proposal=one.proposal,
             outcome=one.outcome,
             outcome_raw=one.outcome_raw,
+            applicant=one.applicant,
             where=ctx.where(one.sources),
         )
         for one in printed

@@ -71,7 +71,7 @@ def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[st
             draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
     for line in opening:
         references = [one for one in heading_references(line) if one.certain]
-        if references or line.field in ("site", "proposal"):
+        if references or line.field in ("site", "proposal", "applicant"):
             is_list = line.field is None and references and references[0].start == 0 and not line.text[0].isalpha()
             draft.add(line, references if not draft.references or is_list else [])
     if title:

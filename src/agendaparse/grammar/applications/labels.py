@@ -9,8 +9,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import LEAD_IN
 from agendaparse.grammar.text import contains_any
 
-Field = Literal["reference", "site", "proposal", "recommendation", "decision", "other"]
-"""What a label introduces; "other" is a known detail that the model has no field for, such as the applicant."""
+Field = Literal["reference", "site", "proposal", "applicant", "recommendation", "decision", "other"]
+"""What a label introduces; "other" is a known detail that the model has no field for, such as the agent."""
 
 _LABELS: dict[Field, str] = {
     "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
@@ -23,7 +23,8 @@ _LABELS: dict[Field, str] = {
     "decision": r"""(?:committee(?:['’]s)?\ )?decision | outcome | resolution | penderfyniad
                 | (?:(?:parish\ |town\ )?council(?:['’]s)?\ |pc\ )?(?:comments?|response|observations?)""",
     "reference": LEAD_IN,
-    "other": r"""applicants?(?:\ name)? | agent | wards?(?:\(s\))? | parish | (?:case|planning)\ officer
+    "applicant": r"applicants?(?:\ name)?",
+    "other": r"""agent | wards?(?:\(s\))? | parish | (?:case|planning)\ officer
                 | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())

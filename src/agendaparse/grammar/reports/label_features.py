@@ -31,6 +31,7 @@ _SUMMARY_WORDS = frozenset(word for kind, required, _, _ in COMPOSED if kind == 
 _APPLICATION_LABELS: dict[applications.Field | None, Label] = {
     "site": "site",
     "proposal": "proposal",
+    "applicant": "application detail",
     "other": "application detail",
 }
 
