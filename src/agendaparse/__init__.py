@@ -19,6 +19,7 @@ from agendaparse.errors import (
     ParseTimeoutError,
     SourceError,
     TooLargeError,
+    TruncatedDocumentError,
     UsageError,
 )
 from agendaparse.runtime.forks import delaying_forks as _delaying_forks
@@ -153,6 +154,7 @@ __all__ = [
     "Table",
     "TextChunk",
     "TooLargeError",
+    "TruncatedDocumentError",
     "UsageError",
     "Vote",
     "VoteSide",

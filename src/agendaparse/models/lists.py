@@ -8,7 +8,17 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache
 from html import escape
-from typing import TYPE_CHECKING, Any, Self, SupportsIndex, TypeVar, get_args, get_origin, get_type_hints, overload
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    Self,
+    SupportsIndex,
+    TypeVar,
+    get_args,
+    get_origin,
+    get_type_hints,
+    overload,
+)
 
 from pydantic import BaseModel
 
@@ -21,6 +31,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
     from agendaparse.display.view import DisplayPart
+    from agendaparse.utils.converted_field import ConvertedField
 
 K = TypeVar("K")
 R = TypeVar("R", bound=Displayed)
@@ -149,7 +160,7 @@ class RecordGroups(Displayed, dict[K, RecordTuple[R]]):
 
 # The type of a field that lists records. Pydantic validates a plain tuple, which `WithRecordTuples` then converts.
 if TYPE_CHECKING:
-    Records = RecordTuple
+    Records = ConvertedField[tuple[R, ...], RecordTuple[R]]
 else:
     Records = tuple[R, ...]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import json
 from collections import Counter
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Annotated, Any, Literal, get_args
@@ -51,6 +52,18 @@ class StatusCounts(dict[RagStatus | None, int]):
         if status is not None and status not in get_args(RagStatus):
             raise KeyError(status)
         return 0
+
+
+class RatingsCell(dict[str, RagStatus]):
+    """A row's ratings in a data frame. Unlike a plain dictionary, it survives `drop_duplicates` and `to_sql`."""
+
+    def __hash__(self) -> int:  # type: ignore[override]
+        """Hash by content, whatever the order of the keys."""
+        return hash(frozenset(self.items()))
+
+    def __conform__(self, protocol: object) -> str:
+        """Give `sqlite3` the ratings as JSON."""
+        return json.dumps(self, ensure_ascii=False)
 
 
 class RagPeriod(Record):
@@ -210,7 +223,7 @@ class RagTable(MarkdownMixin, Record, WithRecordTuples):
             `page`: the PDF page on which the row starts. The derived values follow: `due_date`, `period_end`, the
             number, unit and bound of the target and of the result, their `gap`, and `lower_is_better`. Last are the
             `first_line` and `last_line` of the row in a text file, `page_file`, its file in a merged pack, and
-            `ratings` as a dictionary.
+            `ratings` as a dictionary, or None if the row has only its status.
 
         Raises:
             ImportError: pandas is not installed.
@@ -224,7 +237,8 @@ class RagTable(MarkdownMixin, Record, WithRecordTuples):
             | {"page": row.where[0].page if row.where else None, "period_end": period_end}
             | figure_columns(row.target_value, row.actual_value)
             | line_columns(row.where)
-            | {"page_file": row.where[0].file if row.where else None, "ratings": dict(row.ratings)}
+            | {"page_file": row.where[0].file if row.where else None}
+            | {"ratings": RatingsCell(row.ratings) or None}  # Parquet cannot store a column of empty dictionaries
             for row in self.rows
         ]
         frame = import_pandas().DataFrame.from_records(

@@ -10,7 +10,7 @@ from collections.abc import Callable
 from typing import Literal
 
 from agendaparse.document import Document
-from agendaparse.errors import DamagedError, EncryptedError, UsageError
+from agendaparse.errors import EncryptedError, TruncatedDocumentError, UsageError
 from agendaparse.readers.containers import ENCRYPTED, identify_container, is_truncated_document
 from agendaparse.readers.mail import is_mail, open_mail
 from agendaparse.readers.second_tables import camelot_reader
@@ -108,7 +108,7 @@ def read(
     if kind == ENCRYPTED:
         raise EncryptedError(source.name or None, remedy="Open it in Word with its password and save it without one.")
     if kind == "application/zip" and is_truncated_document(source):
-        raise DamagedError(f"{source.called} is a damaged document: its end is missing.")
+        raise TruncatedDocumentError(f"{source.called} is a damaged document: its end is missing.")
     if kind not in FORMS.values():
         raise unsupported_error(source, kind)
     from agendaparse.readers.text_formats import read_conversion

@@ -17,7 +17,7 @@ from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
-from agendaparse.models.lists import RecordList, Records, RecordTuple, Result
+from agendaparse.models.lists import RecordList, RecordTuple, Result
 from agendaparse.utils.pickling import unpickled_with_defaults
 
 
@@ -106,7 +106,7 @@ class Hit(Result):
 
 
 class _ItemHits(NamedTuple):
-    hits: Records[Hit]
+    hits: RecordTuple[Hit]
     more: int
 
 
