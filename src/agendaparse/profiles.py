@@ -26,6 +26,7 @@ from agendaparse.models.common import FrozenMap, with_new_fields
 from agendaparse.models.displayed import Displayed
 from agendaparse.readers.source import decode
 from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.paths import expand_home
 
 MAX_FILE_BYTES = 256 * 1024
 MAX_WORD_CHARS = 60
@@ -275,7 +276,7 @@ class Profile(Displayed, _TomlTable):
             SourceError: The file cannot be read.
             UsageError: It is not TOML, or not a valid profile. The message lists the keys at fault.
         """
-        name = os.fspath(path)
+        name = expand_home(path)
         return _validated(_read_toml(name), repr(name))
 
     @property

@@ -85,9 +85,8 @@ def test_sqlite_opens_in_datasette(sqlite: Path) -> None:
 
 
 def test_csv_escapes_formulas_but_not_numbers(archive: Archive, tmp_path: Path) -> None:
-    (tmp_path / "declarations.csv").write_text("left by an earlier export")
     written = export(ArchiveRows(archive), "csv", tmp_path)
-    assert {path.name for path in written} == {path.name for path in tmp_path.iterdir()}
+    assert {path.name for path in written} == {path.name for path in tmp_path.glob("*.csv")}
     rows = {path.stem: list(csv.DictReader(path.open(encoding="utf-8", newline=""))) for path in written}
     assert {name: len(found) for name, found in rows.items()} == {
         name: len(table) for name, table in archive.tables.items() if len(table)

@@ -97,7 +97,7 @@ def test_no_file_keeps_the_text(batch, archive, papers, tmp_path):
     batch(corrections=tmp_path / "saved.json", model="manual")
     assert hits(archive, SECRET)
     (archive / "cache" / "search-1.sqlite").write_text(SECRET, "utf8")
-    (archive / "packs" / ".draft-1").write_text(SECRET, "utf8")
+    (archive / "packs" / ".draft-0a1b2c3d").write_text(SECRET, "utf8")
     assert folders_with_secret(archive) == {"answers", "cache", "corrections", "packs", "tables"}
     sources = every_file(papers)
 

@@ -265,8 +265,8 @@ def test_half_written_chunks_are_invisible_and_deleted(run, papers, tmp_path):
     store = open_store(tmp_path / "archive")
     before = content(tmp_path / "archive")
     part = next(store.names("tables/agenda_items"))
-    store.write("tables/agenda_items/c-half.parquet", store.read(part)[:100])
-    (tmp_path / "archive/tables/agenda_items/.draft-x-1-2").write_bytes(b"half")
+    store.write("tables/agenda_items/c20310507T120000000000-0a1b2c.parquet", store.read(part)[:100])
+    (tmp_path / "archive/tables/agenda_items/.draft-x-1-0a1b2c3d").write_bytes(b"half")
     assert content(tmp_path / "archive") == before
     assert sweep(store, load_catalogue(store)) == 2
     assert content(tmp_path / "archive") == before

@@ -12,6 +12,7 @@ from agendaparse.archive.open import archive_needed
 from agendaparse.errors import UsageError
 from agendaparse.pipeline.model_options import ModelOptions, settings_of
 from agendaparse.utils.arguments import checks_types, wrong_type
+from agendaparse.utils.paths import expand_home
 from agendaparse.version import PARSER_VERSION
 
 if TYPE_CHECKING:
@@ -179,7 +180,7 @@ def remove_papers(
 
 
 def _as_names(paths: str | os.PathLike[str] | Sequence[str | os.PathLike[str]]) -> list[str]:
-    return [os.fspath(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
+    return [expand_home(path) for path in ([paths] if isinstance(paths, str | os.PathLike) else paths)]
 
 
 def _check_helpers(engine: object, progress: object) -> None:

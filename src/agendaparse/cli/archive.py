@@ -34,7 +34,7 @@ from agendaparse.cli.output import (
 )
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import escape_controls, print_message
-from agendaparse.errors import UsageError
+from agendaparse.errors import SourceError, UsageError
 
 if TYPE_CHECKING:
     import duckdb
@@ -146,9 +146,26 @@ def export(
         file_name = f"{Path(source[0].rstrip('/').rpartition('/')[2]).stem or 'archive'}{extension}"
         target = Output(output or file_name, source)
         destination = target.folder / file_name if target.folder and to != "csv" else Path(output or file_name)
+        if target.folder or not output:
+            _check_chosen_name(destination, to)
         options = {name: value for name, value in (("max_chars", max_chars), ("bom", bom)) if value}
         for path in write(rows, to, destination, **options):
             typer.echo(escape_controls(str(path)))
+
+
+def _check_chosen_name(path: Path, form: str) -> None:
+    """Refuse to replace a file that the user did not name, such as a council's budget.xlsx beside its budget.pdf."""
+    from agendaparse.archive.export.ownership import is_exported_file
+
+    try:
+        is_taken = path.is_file() and not is_exported_file(path, form)
+    except OSError as error:
+        raise SourceError.for_writing(path, error) from error
+    if is_taken:
+        raise UsageError(
+            f"{str(path)!r} exists and is not an earlier export, so nothing was written.",
+            remedy="Name the output file with -o. A file that you name is replaced.",
+        )
 
 
 def _warn_of_missing_text(rowset: Rowset) -> None:

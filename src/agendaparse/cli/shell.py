@@ -12,6 +12,8 @@ from typing import Any, Final
 from typer import BadParameter
 from typer.core import TyperCommand, TyperGroup
 
+from agendaparse.utils.paths import expand_home
+
 ON_WINDOWS: Final = os.name == "nt"
 PATH_METAVARS: Final = ("ARCHIVE", "CORRECTIONS", "DIR", "FILE", "FOLDER", "PATH", "SOURCE")
 """A parameter is a path if its placeholder in the help starts with one of these."""
@@ -48,11 +50,11 @@ class LiteralGroup(TyperGroup):
 
 
 class PathCommand(TyperCommand):
-    """Expands `~`, variables and wildcards in its paths on Windows, whose shells leave that to the program."""
+    """Expands `~` in its paths, as no shell does in `--out=~/archive`, and on Windows also variables and wildcards."""
 
     def invoke(self, ctx: Any) -> Any:
         """Run the command."""
-        for parameter in self.params if ON_WINDOWS else ():
+        for parameter in self.params:
             if (value := ctx.params.get(parameter.name)) and (parameter.metavar or "").startswith(PATH_METAVARS):
                 ctx.params[parameter.name] = _expanded(value)
         return super().invoke(ctx)
@@ -68,7 +70,10 @@ def _expanded(value: str | Path | list[str] | tuple[str, ...]) -> str | Path | l
 
 
 def _matches(pattern: str) -> list[str]:
+    pattern = expand_home(pattern)
+    if not ON_WINDOWS:
+        return [pattern]
     if os.path.lexists(pattern) or "://" in pattern:  # such as "minutes [draft].pdf"
         return [pattern]
-    path = os.path.expandvars(os.path.expanduser(pattern))
+    path = os.path.expandvars(pattern)
     return sorted(glob.glob(path, recursive=True)) or [path]

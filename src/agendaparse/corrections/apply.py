@@ -30,6 +30,7 @@ from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.errors import UsageError
 from agendaparse.models import AgendaPack, Correction, Diagnostic
 from agendaparse.utils.arguments import checks_types
+from agendaparse.utils.paths import expand_home
 
 _INHERITED = ("basis", "motion_index", "where")  # by an added resolution, from the parsed one that it replaces
 
@@ -49,7 +50,7 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
     saved = by_hash.get(pack.source.sha256)
     if saved is not None:
         return correct(pack, saved.changes)
-    if isinstance(given, Mapping) or Path(given).is_dir():
+    if isinstance(given, Mapping) or Path(expand_home(given)).is_dir():
         return pack
     names = ", ".join(repr(one.name or one.sha256[:12]) for one in by_hash.values())
     unplaced = Diagnostic(code="correction-unplaced", message=f"The corrections are for another paper: {names}.")

@@ -14,6 +14,7 @@ from agendaparse.models import CorrectionAction, Where
 from agendaparse.readers.source import decode
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.grouping import group_by
+from agendaparse.utils.paths import expand_home
 
 
 class Change(BaseModel):
@@ -82,7 +83,7 @@ def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
         SourceError: A file cannot be read.
         UsageError: A file is not a corrections file.
     """
-    found = group_by(map(_read, _files(Path(place))), lambda one: one.sha256)
+    found = group_by(map(_read, _files(Path(expand_home(place)))), lambda one: one.sha256)
     return {paper: _merged(sorted(several, key=lambda one: one.saved)) for paper, several in found.items()}
 
 

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import os
 from io import BytesIO
 from typing import Any
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+
+from agendaparse.utils.paths import expand_home
 
 PIXEL_RATIO = 2  # for sharp output on high-density screens
 
@@ -14,9 +17,10 @@ PIXEL_RATIO = 2  # for sharp output on high-density screens
 class Drawing(Axes):
     """Axes with a figure of their own, which can be saved and displayed like a figure."""
 
-    def savefig(self, *args: Any, **kwargs: Any) -> None:
+    def savefig(self, fname: Any, **kwargs: Any) -> None:
         """Save the whole figure; see `matplotlib.figure.Figure.savefig`."""
-        self._own_figure.savefig(*args, **kwargs)
+        target = expand_home(fname) if isinstance(fname, str | os.PathLike) else fname
+        self._own_figure.savefig(target, **kwargs)
 
     def _repr_png_(self) -> tuple[bytes, dict[str, int]]:
         file, figure = BytesIO(), self._own_figure

@@ -93,6 +93,8 @@ def draw_page(
     """
     from PIL import Image, ImageDraw
 
+    if source.path and target.exists() and target.samefile(source.path):
+        raise UsageError(f"{str(target)!r} is an input file.", remedy="Give another path with -o.")
     with opened(source, password, None, []) as document:
         page = render_page(document, number, SCALE)
     legend_width = 40 + LEGEND_CHAR_WIDTH * max(map(len, colours), default=0)

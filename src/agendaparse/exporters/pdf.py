@@ -27,6 +27,7 @@ from agendaparse.readers.source import Source, SourceLike, open_source
 from agendaparse.runtime.interruptions import reraise_interruption
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.atomic import write_bytes
+from agendaparse.utils.paths import expand_home
 
 MAX_NAME_CHARS: Final = 60  # at four bytes each, they still fit in a file name
 _LETTERS_AND_DIGITS: Final = regex.compile(r"[\p{L}\p{N}]+")
@@ -88,7 +89,7 @@ def save_pdf(
         raise UsageError("The papers are not sections of this pack.", remedy="Take them from `pack.sections`.")
     files = cast("Sequence[SourceLike]", source if isinstance(source, list | tuple) else [source])
     sources = list(map(open_source, files))
-    (saved,) = save_each(sources, pack, {Path(path): sections}, password=password, overwrite=overwrite)
+    (saved,) = save_each(sources, pack, {Path(expand_home(path)): sections}, password=password, overwrite=overwrite)
     return saved
 
 

@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 from agendaparse.errors import UsageError
 from agendaparse.model_reader.requests import Request
 from agendaparse.model_reader.store import MANUAL
+from agendaparse.utils.paths import expand_home
 
 URL_VARIABLE = "AGENDAPARSE_MODEL_URL"
 CONCURRENT_REQUESTS = 4
@@ -85,7 +86,7 @@ class ModelSettings:
     def folder(self) -> Path:
         """The folder of answers: the one given, or else one in the user's cache."""
         if self.answers is not None:
-            return Path(self.answers).absolute()
+            return Path(expand_home(self.answers)).absolute()
         from platformdirs import user_cache_path
 
         return user_cache_path("agendaparse") / "answers"
@@ -119,5 +120,6 @@ def _check_url(url: object) -> None:
 def _check_folder(folder: object, *, must_exist: bool) -> None:
     if not isinstance(folder, str | os.PathLike) or "://" in str(folder):
         raise UsageError(f"`answers` is {folder!r}.", remedy="Give the path of a local folder.")
-    if not os.path.isdir(folder) and (must_exist or os.path.exists(folder)):
+    path = expand_home(folder)
+    if not os.path.isdir(path) and (must_exist or os.path.exists(path)):
         raise UsageError(f"{os.fspath(folder)!r} is not a folder.", remedy="Give the folder of the stored answers.")

@@ -19,6 +19,7 @@ from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf
 from agendaparse.readers.streams import BinaryFile, Upload, base_name, is_stream, read_stream, stream_name
 from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.utils.encoding import BYTE_ORDER_MARKS, detect_encoding
+from agendaparse.utils.paths import expand_home
 
 SourceLike = str | os.PathLike[str] | bytes | bytearray | memoryview | BinaryFile | Upload
 
@@ -261,7 +262,7 @@ def open_source(source: SourceLike | Source) -> Source:
     if isinstance(source, bytes | bytearray | memoryview):
         return from_bytes("", bytes(source))
     if isinstance(source, str | os.PathLike):
-        return _from_path(os.fspath(source))
+        return _from_path(expand_home(source))
     if is_stream(source):
         name = readable_name(stream_name(source))
         return from_bytes(name, read_stream(source, _called(name)))

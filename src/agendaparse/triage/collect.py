@@ -37,6 +37,7 @@ from agendaparse.readers.source import decode
 from agendaparse.runtime.interruptions import is_from_signal_handler, reraise_interruption
 from agendaparse.triage.compare import Comparer
 from agendaparse.utils.arguments import checks_types, wrong_type
+from agendaparse.utils.paths import expand_home
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -101,7 +102,7 @@ def _check(sources: Iterable[str | os.PathLike[str] | AgendaPack | Archive], fil
             papers.append(_from_stored(source))
         elif isinstance(source, str | os.PathLike):
             is_url = "://" in os.fspath(source)
-            papers += open_archive(source).check().papers if is_url else files.in_path(Path(source))
+            papers += open_archive(source).check().papers if is_url else files.in_path(Path(expand_home(source)))
         elif hasattr(source, "tables"):
             papers += source.check().papers
         else:

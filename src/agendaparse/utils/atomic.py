@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from functools import partial
@@ -16,6 +17,11 @@ TEMPORARY_PREFIX = ".draft-"
 def temporary_name() -> str:
     """Return a file name that no other thread, process or machine uses."""
     return TEMPORARY_PREFIX + os.urandom(12).hex()
+
+
+def is_temporary_name(name: str) -> bool:
+    """Whether a name is that of a temporary file, in any version. A user's "minutes.draft-2.pdf" only resembles one."""
+    return re.fullmatch(rf"{re.escape(TEMPORARY_PREFIX)}.*[0-9a-f]{{8}}", name) is not None
 
 
 @contextmanager

@@ -30,10 +30,10 @@ def test_writes_are_atomic_and_temporary_files_are_not_listed(store):
     store.write("a/b/one.json", b"1")
     store.write("a/two.json", b"2", flush=True)
     store.write("a/b/one.json", b"3")
-    store.filesystem.pipe_file(store.path("a/.draft-three.json-1-x"), b"")
+    store.filesystem.pipe_file(store.path("a/.draft-three.json-1-0a1b2c3d"), b"")
     assert list(store.names("a")) == ["a/b/one.json", "a/two.json"]
     assert store.read("a/b/one.json") == b"3"
-    assert store.drafts() == ["a/.draft-three.json-1-x"]
+    assert store.drafts() == ["a/.draft-three.json-1-0a1b2c3d"]
     store.remove("a/b/one.json")
     store.remove("a/b/one.json")
     assert not store.exists("a/b/one.json")

@@ -2,57 +2,108 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+import os
+import shutil
+from collections.abc import Iterable, Iterator
+from contextlib import ExitStack, suppress
 from itertools import chain
 from pathlib import Path
+from typing import Any
 
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.ownership import CHECKSUMS, PRINTED_FOLDER, exported_csv_files, write_checksums
 from agendaparse.archive.export.printed import printed_tables
 from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import write_rows
-from agendaparse.errors import SourceError
-from agendaparse.utils.atomic import atomic_write
+from agendaparse.errors import SourceError, UsageError
+from agendaparse.utils.atomic import temporary_name
 
 
 def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
     """Write one UTF-8 CSV file for each table that has rows. Lists are JSON, and nulls are empty.
 
     Each table printed in minutes or reports also gets a file of its own in the subfolder `printed`.
+    An export that fails leaves the folder as it was.
 
     Args:
         rowset: What to write.
-        folder: The output folder, which is created if necessary. Unrelated files in it are kept.
+        folder: The output folder, which is created if necessary. An earlier export in it is replaced.
         bom: Whether each file starts with a byte order mark, without which Excel misreads "£".
 
     Returns:
         The files written.
+
+    Raises:
+        UsageError: A file that no export wrote, or that was edited since, would be replaced.
+        SourceError: A file cannot be written.
     """
+    is_new_folder = not os.path.lexists(folder)
+    drafts = folder / temporary_name()
     try:
         folder.mkdir(parents=True, exist_ok=True)
+        names = _write_drafts(rowset, drafts, "utf-8-sig" if bom else "utf-8")
+        earlier = exported_csv_files(folder)
+        _refuse_to_replace(folder, [name for name in names if name not in earlier])
+        _swap(folder, drafts, earlier, names)
+    except SourceError:  # a stale archive is an `OSError` too, and has its own remedy
+        raise
     except OSError as error:
         raise SourceError.for_writing(folder, error) from error
-    encoding = "utf-8-sig" if bom else "utf-8"
-    written: list[Path] = []
+    finally:
+        shutil.rmtree(drafts, ignore_errors=True)
+        if is_new_folder:
+            with suppress(OSError):
+                folder.rmdir()  # it is empty only after a failure
+    return [folder / name for name in names]
+
+
+def _files(rowset: Rowset) -> Iterator[tuple[str, Iterable[Iterable[Any]]]]:
+    """The relative name and the rows of each file."""
     for name, table in TABLES.items():
         found = rows(rowset, name)
-        first = next(found, None)
-        target = folder / f"{name}.csv"
-        if first is None:
-            target.unlink(missing_ok=True)  # a file left by an earlier export would look like part of this one
-            continue
-        with atomic_write(target) as temporary, temporary.open("w", encoding=encoding, newline="") as file:
+        if (first := next(found, None)) is not None:
             cells = ((row[column] for column in table.names) for row in chain([first], found))
-            write_rows(file, chain([table.names], cells))
-        written.append(target)
-    return [*written, *_write_printed(rowset, folder / "printed", encoding)]
+            yield f"{name}.csv", chain([table.names], cells)
+    for number, printed in enumerate(printed_tables(rowset), 1):
+        header = [printed.table.columns] if printed.table.columns else []
+        yield f"{PRINTED_FOLDER}/table-{number:03}.csv", chain(header, printed.table.rows)
 
 
-def _write_printed(rowset: Rowset, folder: Path, encoding: str) -> Iterator[Path]:
-    for earlier in folder.glob("table-*.csv"):
-        earlier.unlink()
-    for number, (_, _, table) in enumerate(printed_tables(rowset), 1):
-        folder.mkdir(exist_ok=True)
-        target = folder / f"table-{number:03}.csv"
-        with atomic_write(target) as temporary, temporary.open("w", encoding=encoding, newline="") as file:
-            write_rows(file, chain([table.columns] if table.columns else [], table.rows))
-        yield target
+def _write_drafts(rowset: Rowset, drafts: Path, encoding: str) -> list[str]:
+    (drafts / PRINTED_FOLDER).mkdir(parents=True)
+    names = []
+    for name, lines in _files(rowset):
+        with (drafts / name).open("w", encoding=encoding, newline="") as file:
+            write_rows(file, lines)
+        names.append(name)
+    write_checksums(drafts, names)
+    return names
+
+
+def _refuse_to_replace(folder: Path, names: list[str]) -> None:
+    if taken := [name for name in names if os.path.lexists(folder / name)]:
+        raise UsageError(
+            f"Nothing was exported, because it would replace files in {str(folder)!r} that no export wrote, "
+            f"or that were edited since: {', '.join(taken)}.",
+            remedy="Move or delete those files, or export to another folder.",
+        )
+
+
+def _swap(folder: Path, drafts: Path, earlier: list[str], names: list[str]) -> None:
+    """Move the earlier export out and the new one in. If a file cannot be moved, as when it is open, undo it all.
+
+    The checksums leave last and arrive first, so that they cover every exported file even if the process is killed.
+    """
+    if (folder / CHECKSUMS).exists():
+        earlier = [*earlier, CHECKSUMS]
+    moves = [(name, folder, drafts / "earlier") for name in earlier]
+    moves += [(name, drafts, folder) for name in (CHECKSUMS, *names)]
+    with ExitStack() as undo:
+        for name, origin, destination in moves:
+            try:
+                (destination / name).parent.mkdir(parents=True, exist_ok=True)
+                (origin / name).replace(destination / name)
+            except OSError as error:
+                raise SourceError.for_writing(folder / name, error) from error
+            undo.callback((destination / name).replace, origin / name)
+        undo.pop_all()

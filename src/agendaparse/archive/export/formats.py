@@ -13,6 +13,7 @@ from agendaparse.archive.export.jsonl import write_chunks, write_jsonl
 from agendaparse.archive.export.rowsets import Rowset
 from agendaparse.archive.export.sqlite import write_sqlite
 from agendaparse.errors import UsageError
+from agendaparse.utils.paths import expand_home
 
 FORMS: Final[dict[str, tuple[str, Callable[..., list[Path]]]]] = {
     "sqlite": (".sqlite", write_sqlite),
@@ -45,7 +46,7 @@ def exporter_for(path: str | os.PathLike[str], to: str | None, *, bom: bool) -> 
     """Check the arguments of `Archive.export` before any rows are built, and return the function that writes them."""
     if not os.fspath(path) or "://" in os.fspath(path):
         raise UsageError(f"{path!r} is not a local path.", remedy='Give a file such as "tables.xlsx", or a folder.')
-    target = Path(path)
+    target = Path(expand_home(path))
     suffix = target.suffix.lower()
     if suffix == ".csv":
         raise UsageError(

@@ -53,7 +53,7 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
         target: The output file, which is replaced if it exists.
 
     Returns:
-        The database and `NAME.metadata.json`.
+        The database and `NAME.metadata.json`. If the user has their own file of that name, it is kept and not listed.
 
     Raises:
         SourceError: A file cannot be written.
@@ -84,9 +84,24 @@ def _write_database(rowset: Rowset, target: Path) -> list[Path]:
         db.execute("commit")
         db.execute("analyze")
     metadata = target.with_name(f"{target.stem}.metadata.json")
+    if metadata.exists() and not _is_generated(metadata):
+        return [target]
     with atomic_write(metadata) as temporary:
         temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
     return [target, metadata]
+
+
+def _is_generated(path: Path) -> bool:
+    """Whether an export wrote a file of metadata, and no title, licence, query or other setting was added since."""
+    generated = _metadata("")
+    try:
+        stored = json.loads(path.read_bytes())
+        (database,) = stored.pop("databases").values()
+        table_settings = {setting for table in database.pop("tables").values() for setting in table}
+    except (OSError, ValueError, LookupError, AttributeError, TypeError):  # it has another structure
+        return False
+    del generated["databases"]
+    return stored == generated and not database and table_settings <= {"description", "label_column", "columns"}
 
 
 _PACKS = """

@@ -38,6 +38,7 @@ from agendaparse.archive.inputs.remote import find_on_web, find_remote
 from agendaparse.archive.inputs.zips import find_in_zip
 from agendaparse.errors import DownloadTimeoutError, SourceError
 from agendaparse.readers.source import decode, readable_name
+from agendaparse.utils.paths import expand_home
 
 __all__ = ["FoundFile", "decode_list", "digest", "fetch", "fetch_with_url", "find", "listed_sources"]
 
@@ -84,7 +85,7 @@ def decode_list(data: bytes) -> list[str]:
 
 def listed_sources(lines: Iterable[str]) -> list[str]:
     """Return the sources in a list with one on each line."""
-    return [line for text in lines if (line := text.strip("\r\n\0\ufeff ")) and line != "-"]
+    return [expand_home(line) for text in lines if (line := text.strip("\r\n\0\ufeff ")) and line != "-"]
 
 
 def digest(found: FoundFile, seconds: float = DOWNLOAD_SECONDS) -> str:

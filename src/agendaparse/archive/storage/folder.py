@@ -17,6 +17,7 @@ from __future__ import annotations
 
 import json
 import os
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
@@ -31,8 +32,9 @@ import pyarrow.parquet as pq
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.inputs.files import filesystem_of
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.utils.atomic import TEMPORARY_PREFIX, temporary_name, write_bytes
+from agendaparse.utils.atomic import TEMPORARY_PREFIX, is_temporary_name, temporary_name, write_bytes
 from agendaparse.utils.extras import install_command
+from agendaparse.utils.paths import expand_home
 
 if TYPE_CHECKING:
     import pyarrow.dataset as ds
@@ -43,6 +45,17 @@ FORMAT: Final = "agendaparse-archive"
 ENCLOSED_FOLDER: Final = "enclosed"
 _PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
+
+_STAMP: Final = r"\d{8}T\d{12}-[0-9a-f]{6}"  # the time and random digits of `new_chunk`
+_OWN_NAMES: Final = {
+    "tables": rf"\w+/[\w-]*{_STAMP}\.parquet",
+    "manifests": r".+\.json",
+    "linked": rf"{_STAMP}\.json",
+    "runs": rf"{_STAMP}(?:\.ended)?",
+    "staging": r"[0-9a-f]{32}\.json",
+    "cache": r"search[-.\w]*\.sqlite(?:-\w+)?",
+}
+"""The names that an archive writes in each folder that it cleans up or reads whole. Other files are the user's."""
 
 
 class StaleArchiveError(SourceError, FileNotFoundError):
@@ -174,8 +187,11 @@ class Store:
             return AgendaPack.model_validate_json(decompress(self.read(name)))
 
     def names(self, folder: str) -> Iterator[str]:
-        """Yield the sorted names of the files in a folder and its subfolders, except temporary files."""
-        yield from (name for name in self._list_files(folder) if TEMPORARY_PREFIX not in name)
+        """Yield the sorted names of the archive's own files in a folder and its subfolders, except temporary ones."""
+        own_name = re.compile(f"{folder}/{_OWN_NAMES[folder]}" if folder in _OWN_NAMES else ".+")
+        for name in self._list_files(folder):
+            if own_name.fullmatch(name) and TEMPORARY_PREFIX not in name:
+                yield name
 
     def write(self, name: str, data: bytes | pa.Buffer, *, flush: bool = False) -> None:
         """Write a file atomically.
@@ -219,7 +235,7 @@ class Store:
 
     def drafts(self) -> list[str]:
         """Return the names of the temporary files that killed processes left behind."""
-        return [name for name in self._list_files("") if TEMPORARY_PREFIX in name]
+        return [name for name in self._list_files("") if is_temporary_name(name.rpartition("/")[2])]
 
     def _list_files(self, folder: str) -> list[str]:
         root = self.path("")
@@ -240,7 +256,7 @@ def open_store(url: str | os.PathLike[str], *, create: bool = False, **options: 
         SourceError: There is no archive, or it has a later format.
         UsageError: The folder is not empty and is not an archive.
     """
-    text = os.fspath(url)
+    text = expand_home(url)
     store = Store(text if "://" in text else os.path.abspath(text), options)
     if descriptor := _read_descriptor(store):
         check_version(store, descriptor.get("schema_version"))

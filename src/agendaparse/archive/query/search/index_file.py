@@ -84,7 +84,7 @@ def open_index(path: Path) -> sqlite3.Connection:
     if not _is_writable(path):
         return _connect("")  # a temporary database, which lasts until it is closed
     path.parent.mkdir(parents=True, exist_ok=True)
-    for earlier in path.parent.glob(path.name.replace(_NAME, f"search-[0-{_VERSION - 1}][-.]*")):
+    for earlier in path.parent.glob(path.name.replace(_NAME, f"search-[0-{_VERSION - 1}][-.]*sqlite*")):
         with suppress(OSError):  # it may be in use
             earlier.unlink()
     try:
