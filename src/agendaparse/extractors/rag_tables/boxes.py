@@ -12,9 +12,9 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, is_heading_row
+from agendaparse.extractors.rag_tables.cell_status import directions, read_cell, read_named
 from agendaparse.extractors.rag_tables.cells import fill_status, light_in
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
-from agendaparse.extractors.rag_tables.status import directions, read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import MAX_LABEL
 from agendaparse.grammar.tables.colours import GRADES

@@ -13,8 +13,8 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.rag_tables.boxes import CARD, Unfolded, as_row
 from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS
 from agendaparse.extractors.rag_tables.cards import STATUS
+from agendaparse.extractors.rag_tables.cell_status import directions, read_cell
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
-from agendaparse.extractors.rag_tables.status import directions, read_cell
 from agendaparse.extractors.rag_tables.table_fields import BADGE, BANNER, Field, FormReader, is_graded, shows_grade
 from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED, TextReader, states_ratings
 from agendaparse.grammar import lazy_regex as regex

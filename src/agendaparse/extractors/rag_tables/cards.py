@@ -12,12 +12,12 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.labelled_lines import split_at_labels
 from agendaparse.extractors.rag_tables.boxes import CARD
 from agendaparse.extractors.rag_tables.card_cues import MIN_CARDS
+from agendaparse.extractors.rag_tables.cell_status import read_cell, read_named
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.columns import MAX_VALUE_WORDS, is_value
 from agendaparse.extractors.rag_tables.refs import split_refs
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.extractors.rag_tables.stacks import Marks, stacks_of
-from agendaparse.extractors.rag_tables.status import read_cell, read_named
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import labels_rating
 from agendaparse.grammar.tables.colours import GRADES

@@ -8,9 +8,9 @@ from functools import cached_property
 from itertools import filterfalse, islice
 
 from agendaparse.document import Cell
+from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.legend import Key
-from agendaparse.extractors.rag_tables.status import CellStatus, read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import is_person_name

@@ -9,10 +9,10 @@ from functools import cached_property
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
+from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import slice_rows
-from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar.tables.stated import stated_status
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.layout.tables.cut_rows import join_second_halves

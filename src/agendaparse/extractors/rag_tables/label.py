@@ -15,9 +15,9 @@ from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:  # the rules are slow to import, and many papers have no table
+    from agendaparse.extractors.rag_tables.status_counts import Totals
     from agendaparse.extractors.rag_tables.structure import RagStructure
     from agendaparse.extractors.rag_tables.tables import FoundRagTable
-    from agendaparse.extractors.rag_tables.totals import Totals
 
 _PROCEEDINGS = frozenset({"front_sheet", "minutes", "blank"})
 """Papers in which a RAG table needs colours, their names or a profile. A plain action list belongs to its minutes."""
@@ -46,7 +46,7 @@ class LabelledRagTable:
 
 def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
     """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
-    from agendaparse.extractors.rag_tables.totals import read_totals
+    from agendaparse.extractors.rag_tables.status_counts import read_totals
 
     used = _used_blocks(found)
     return lambda table: not used.isdisjoint(_block_ids(table)) or bool(read_totals(table))
@@ -120,9 +120,9 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     if not any(_may_have_ratings(paper.items) for paper in papers):
         return
     from agendaparse.extractors.rag_tables.legend import read_key
-    from agendaparse.extractors.rag_tables.period import PeriodFinder
     from agendaparse.extractors.rag_tables.readings import read_paper, without_repeats
-    from agendaparse.extractors.rag_tables.totals import Totals
+    from agendaparse.extractors.rag_tables.reporting_period import PeriodFinder
+    from agendaparse.extractors.rag_tables.status_counts import Totals
 
     key = read_key([item for paper in papers for item in paper.items])
     periods = PeriodFinder(papers)

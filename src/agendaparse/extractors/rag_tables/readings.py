@@ -10,11 +10,11 @@ from agendaparse.extractors.rag_tables.boxes import join_boxes
 from agendaparse.extractors.rag_tables.card_series import DETAIL_ROLES, Card, find_card_series, unfold_card
 from agendaparse.extractors.rag_tables.cards import with_cards
 from agendaparse.extractors.rag_tables.legend import Key
+from agendaparse.extractors.rag_tables.status_counts import Totals
 from agendaparse.extractors.rag_tables.structure import box_structure
 from agendaparse.extractors.rag_tables.table_fields import BANNER, is_graded
 from agendaparse.extractors.rag_tables.tables import NEAREST_HEADINGS, FoundRagTable, find_tables, is_heading
 from agendaparse.extractors.rag_tables.text_fields import HEADING, STATED
-from agendaparse.extractors.rag_tables.totals import Totals
 from agendaparse.extractors.rag_tables.wide_sheets import with_sheets_joined
 from agendaparse.grammar.tables.card_labels import labels_rating
 from agendaparse.grammar.tables.columns import column_role, is_known_header

@@ -9,10 +9,10 @@ from itertools import pairwise
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
 from agendaparse.extractors.rag_tables.boxes import Unfolded
+from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns
 from agendaparse.extractors.rag_tables.row_sets import pivot_stages, titles_from_groups
-from agendaparse.extractors.rag_tables.status import read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick

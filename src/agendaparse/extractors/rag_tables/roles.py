@@ -9,7 +9,7 @@ from math import inf
 from agendaparse.extractors.rag_tables.cells import arrow_in
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.compound import header_parts
-from agendaparse.extractors.rag_tables.ratings import UNCONTROLLED
+from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.status import read_direction

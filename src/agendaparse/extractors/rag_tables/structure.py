@@ -9,11 +9,12 @@ from dataclasses import dataclass, replace
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
 from agendaparse.extractors.rag_tables.boxes import CARD, UNNAMED, unfold
+from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import RagColumn
-from agendaparse.extractors.rag_tables.fields import Fields, PeriodColumns, assign_fields, period_columns
+from agendaparse.extractors.rag_tables.field_columns import Fields, PeriodColumns, assign_fields, period_columns
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
 from agendaparse.extractors.rag_tables.objections import Objection
-from agendaparse.extractors.rag_tables.ratings import status_columns
+from agendaparse.extractors.rag_tables.period_rows import unfold_series, with_latest_periods
 from agendaparse.extractors.rag_tables.reshape import STATUS, reshaped, status_from_sentences, transposed, with_status
 from agendaparse.extractors.rag_tables.rows import (
     find_header,
@@ -22,8 +23,7 @@ from agendaparse.extractors.rag_tables.rows import (
     read_body,
     resolve_partial_rows,
 )
-from agendaparse.extractors.rag_tables.series import unfold_series, with_latest_periods
-from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.extractors.rag_tables.status_choice import status_columns
 from agendaparse.extractors.rag_tables.subtotals import without_totals
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role
 from agendaparse.grammar.tables.periods import Period, find_period

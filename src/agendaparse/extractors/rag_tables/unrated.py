@@ -9,9 +9,9 @@ from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.extractors.rag_tables.legend import NO_KEY, is_key_strip, read_key
 from agendaparse.extractors.rag_tables.objections import Objection, is_one_scale
-from agendaparse.extractors.rag_tables.ratings import MIN_ASPECTS
+from agendaparse.extractors.rag_tables.status_choice import MIN_ASPECTS
+from agendaparse.extractors.rag_tables.status_counts import read_totals
 from agendaparse.extractors.rag_tables.structure import structure_or_objection
-from agendaparse.extractors.rag_tables.totals import read_totals
 
 MIN_MATRIX_COLUMNS = 2 * MIN_ASPECTS  # coloured columns, of which a short table may have many in one colour
 DOUBTFUL_SHARE = 0.25  # of the rows, coloured in one column that may be a status after all

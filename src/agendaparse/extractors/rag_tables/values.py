@@ -10,14 +10,14 @@ from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import icon_colour
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.aspects import aspect_columns
+from agendaparse.extractors.rag_tables.cell_status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.evidence import category_column
-from agendaparse.extractors.rag_tables.fields import PeriodColumns
+from agendaparse.extractors.rag_tables.field_columns import PeriodColumns
 from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
-from agendaparse.extractors.rag_tables.status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.structure import RagStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, name_colour

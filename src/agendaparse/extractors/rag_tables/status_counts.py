@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
-from agendaparse.extractors.rag_tables.status import directions, read_cell
+from agendaparse.extractors.rag_tables.cell_status import directions, read_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import parse_int

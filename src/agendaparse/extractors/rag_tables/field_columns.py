@@ -6,10 +6,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.extractors.rag_tables.columns import RagColumn, latest
-from agendaparse.extractors.rag_tables.names import Choices, naming_columns
-from agendaparse.extractors.rag_tables.ratings import UNCONTROLLED
 from agendaparse.extractors.rag_tables.roles import COLOURED_FIELDS, correct_roles, unnamed_figures
-from agendaparse.extractors.rag_tables.spans import is_for_year, is_to_date, result_for_target
+from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
+from agendaparse.extractors.rag_tables.target_spans import is_for_year, is_to_date, result_for_target
+from agendaparse.extractors.rag_tables.title_columns import Choices, naming_columns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.status import has_words, read_arrow

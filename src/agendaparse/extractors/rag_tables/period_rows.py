@@ -12,7 +12,7 @@ from dataclasses import replace
 from agendaparse.document import Block, Cell
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, TableHeader
 from agendaparse.extractors.rag_tables.boxes import UNNAMED, Unfolded
-from agendaparse.extractors.rag_tables.status import read_cell
+from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.periods import counts_down, find_period, is_only_period
