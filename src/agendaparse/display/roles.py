@@ -26,6 +26,7 @@ from agendaparse.grammar.meetings.paper_words import kind_cues
 from agendaparse.grammar.paper_lines import Feature, Labelled, line_features
 from agendaparse.grammar.paper_marks import marks_in
 from agendaparse.grammar.reports.headings import read_heading
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.text import words_in
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.models.common import cited_blocks, describe_lines
@@ -74,7 +75,7 @@ class Roles:
         self._layout, self._labelled, self._pack = run_stages(layout)
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
-        self._rag_roles = cell_roles(stitch(items)) if self._pack.rag_tables else {}
+        self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
         scored = (one for _, outline in self._labelled.minutes for one in outline.scores.candidates)
         self._probabilities = {id(source): one.probability for one in scored for source in one.block.sources}
         vetoes = (one for _, outline in self._labelled.minutes for one in outline.scores.vetoes)

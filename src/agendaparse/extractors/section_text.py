@@ -17,7 +17,6 @@ from agendaparse.extractors.common.printed_tables import has_traffic_lights, rea
 from agendaparse.extractors.page_breaks import with_page_breaks
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.layout.labels import is_label
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.split import Paper
 
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
@@ -178,8 +177,6 @@ def _text_block(block: Block, ctx: Context) -> models.SectionBlock | None:
 def _table_block(grid: Table, ctx: Context) -> models.SectionBlock:
     """Convert a table. Unlike in a report's tables, a cell that spans rows is kept once, in its first row."""
     where = ctx.where(grid)
-    if len(grid.pages) > 1:
-        grid = join_cut_rows(grid)
     header = read_header(grid)
     columns = _without_needless_repeats(header.columns, grid.rows[len(header.captions) : header.rows])
     text = table_text(grid, header._replace(columns=columns), grid.rows[header.rows :])

@@ -12,7 +12,7 @@ from agendaparse.grammar.reports.headings import heading_kind, is_opening_headin
 from agendaparse.grammar.reports.labels import label_field, read_label
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.headers import is_agenda_header, is_usual_header, may_be_header
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.tables.typed import find_typed_tables, mentions_status
 from agendaparse.layout import lay_out
 from agendaparse.layout.wording import Wording
@@ -21,7 +21,7 @@ from agendaparse.pipeline.meeting_pages import with_pasted_page_read, with_print
 
 
 def _is_status(text: str) -> bool:
-    return text in ("Yes", "No") or read_status(text, leading=False) is not None
+    return text in ("Yes", "No") or is_status(text)
 
 
 def _is_section_heading(text: str) -> bool:

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Block, Item, PageLayout
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.models.section import SectionKind
 
@@ -60,7 +61,7 @@ class Paper:
 
     def on_pages(self, pages: list[PageLayout]) -> Paper:
         """A copy with these pages, and their items."""
-        return replace(self, pages=pages, items=stitch([item for page in pages for item in page.items]))
+        return replace(self, pages=pages, items=stitch([item for page in pages for item in page.items], is_status))
 
     @property
     def place(self) -> Place:

@@ -3,7 +3,6 @@
 import pytest
 
 from agendaparse.document import Table
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.layout.tables.stitch import stitch
 from agendaparse.pipeline.layout import lay_out_pack
 from tests.layout.build import document
@@ -39,7 +38,7 @@ def read(*canvases):
     """The rows of each table, and the text of each block."""
     layout = lay_out_pack(document(*(canvas.page for canvas in canvases)))
     items = stitch([item for page in layout.pages for item in page.items])
-    return [unwrapped(texts_of(join_cut_rows(item))) if isinstance(item, Table) else item.text for item in items]
+    return [unwrapped(texts_of(item)) if isinstance(item, Table) else item.text for item in items]
 
 
 def read_pages(*pages, **options):

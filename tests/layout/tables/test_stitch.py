@@ -7,9 +7,9 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Block, Box, Cell, Table
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.layout.page_breaks import continues_paragraph
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
@@ -127,25 +127,61 @@ def stitched_rag_table(rows) -> Table:
         ],
         EDGES,
     )
-    (stitched,) = stitch([first, part(2, rows, EDGES)])
+    (stitched,) = stitch([first, part(2, rows, EDGES)], is_status)
     return stitched
 
 
 def count_joined_rows(rows) -> int:
-    """The number of rows that `join_cut_rows` joins to the row before."""
+    """The number of rows that `stitch` joins to the row before."""
     table = stitched_rag_table(rows)
-    return len(table.rows) - len(join_cut_rows(table).rows)
+    return 3 + len(rows) - len(table.rows)
 
 
 def test_joins_a_row_cut_by_a_page_break():
     table = stitched_rag_table([["", "and more", "", "", "went on."], ["1.3", "Third", "All", "Red", "Late."]])
-    rows = texts_of(join_cut_rows(table))
+    rows = texts_of(table)
     assert rows[2] == ["1.2", "Do that and more", "Council", "Green", "We began and went on."]
     assert rows[3][0] == "1.3"
 
 
 def test_keeps_a_new_row_that_only_lacks_its_number():
     assert count_joined_rows([["", "Another measure", "Police", "Amber", "New."]]) == 0
+
+
+@pytest.mark.parametrize(
+    ("row", "joined"),
+    [
+        (["", "Buoys", "", "Off track", "none came."], 0),
+        (["", "and more", "", "", "completed"], 1),
+        (["", "and more", "", "since May", "went on."], 1),
+    ],
+)
+def test_a_row_with_a_status_under_another_is_not_joined(row, joined):
+    assert count_joined_rows([row]) == joined
+
+
+@pytest.mark.parametrize(
+    ("has_groups", "row", "count"),
+    [
+        (True, ["Town", "", ""], 7),
+        (True, ["season", "", ""], 6),
+        (True, ["Fair", "", "too"], 6),
+        (False, ["Fair", "", ""], 5),
+    ],
+)
+def test_a_plain_group_heading_may_start_a_page(has_groups, row, count):
+    def source_table(page, rows):
+        cells = [
+            Cell(number, column, [Block(text=text)] if text else [], page=page)
+            for number, texts in enumerate(rows)
+            for column, text in enumerate([*texts, texts[1]])
+        ]
+        return Table(cells, "source", pages=(page,))
+
+    groups = [["Harbour", "", ""]] if has_groups else []
+    actions = [[f"Mend berth {number} before the summer", "Clerk", "Begun"] for number in range(5)]
+    (table,) = stitch([source_table(1, [*groups, *actions]), source_table(2, [row])])
+    assert len(table.rows) == count
 
 
 def test_a_row_with_only_a_fill_ends_the_row_before():
@@ -158,7 +194,7 @@ def test_a_mostly_empty_row_is_joined_even_after_a_full_stop():
 
 def test_only_the_first_row_of_a_page_can_be_cut():
     first = part(1, [*HEADER, ["1.1", "Do this", "Police", "Green", "Done and"], ["", "more", "", "", "more"]], EDGES)
-    assert join_cut_rows(first) is first
+    assert texts_of(stitch([first])[0]) == texts_of(first)
 
 
 def test_joins_a_sentence_across_a_page_break():

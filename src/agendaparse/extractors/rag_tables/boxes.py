@@ -20,7 +20,7 @@ from agendaparse.grammar.tables.card_labels import MAX_LABEL
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import ColumnRole, column_role, is_known_header
 from agendaparse.grammar.tables.status import read_status
-from agendaparse.layout.tables.stitch import moved
+from agendaparse.layout.tables.cut_rows import moved
 
 MAX_ROWS = 8  # of a scorecard box
 MAX_FORM_ROWS = 20  # of a form

@@ -14,6 +14,7 @@ from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import slice_rows
 from agendaparse.grammar.tables.stated import stated_status
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.layout.tables.cut_rows import join_second_halves
 from agendaparse.layout.tables.edges import SNAP
@@ -36,7 +37,7 @@ class TableParts:
         self._height = len(first.rows)
         self._words: Counter[tuple[int, str]] = Counter()  # by column, in the first `_counted` cells
         self._counted = 0
-        self._breaks: set[int] = set()  # the first rows of parts that start on the page where the last one ends
+        self._breaks: set[int] = set()  # the first rows of the later parts
 
     def joined(self) -> Table:
         """All parts as one table."""
@@ -44,7 +45,7 @@ class TableParts:
         if len(self.parts) == 1:
             return first
         pages = tuple(dict.fromkeys(page for part in self.parts for page in part.pages))
-        return join_second_halves(replace(first, cells=self._cells, pages=pages), self._breaks)
+        return join_second_halves(replace(first, cells=self._cells, pages=pages), self._breaks, is_status)
 
     def add(self, table: Table, group: Block | None = None) -> bool:
         """Append a table if it continues this one, and return whether it did.
@@ -81,7 +82,7 @@ class TableParts:
             block = Block(text=group, bold=True)
             self._cells.append(Cell(self._height, 0, [block], colspan=self.parts[0].width, page=table.pages[0]))
             self._height += 1
-        if not groups and len(table.rows) > skipped and table.pages[0] == self.parts[-1].pages[-1]:
+        if not groups and len(table.rows) > skipped:
             self._breaks.add(self._height)
         self._append([cell for cell in table.cells if cell.row >= skipped], self._height - skipped, columns)
         self._height += len(table.rows) - skipped

@@ -35,8 +35,7 @@ from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
-from agendaparse.layout.tables.cut_rows import join_cells
-from agendaparse.layout.tables.stitch import moved
+from agendaparse.layout.tables.cut_rows import join_cells, moved
 
 COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""

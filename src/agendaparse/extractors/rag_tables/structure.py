@@ -31,7 +31,6 @@ from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import group_status, stated_status
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.tables.typed_rows import LISTED
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 
 _ANY_STATUS_HEADER = "On target?"  # under this header, "Yes" and "No" are statuses too
 _PER_PERIOD: tuple[ColumnRole | None, ...] = ("status", "target", "actual", "direction", None)
@@ -92,7 +91,7 @@ def structure_or_objection(table: Table, key: Key, above: Block | None = None) -
         return structure
     if table.method == CARD or (boxes and table.width == 2):  # its rows are fields
         return Objection.NO_COLUMN
-    table = transposed(table) or join_cut_rows(table)
+    table = transposed(table) or table
     header = find_header(table)
     header, rows = read_body(table, header if any(header.columns) else plain_header(table, header))
     if (series := unfold_series(header, rows, above)) is not None:
@@ -126,7 +125,6 @@ def _list_structure(table: Table, key: Key) -> RagStructure | Objection:
 
 def structure_with_status(table: Table, status: str, key: Key) -> RagStructure | None:
     """The structure of a table of measures, actions or risks whose heading gives them all one status."""
-    table = join_cut_rows(table)
     header, rows = read_body(table, find_header(table))
     header, rows = with_status(header, rows, [status] * len(rows))
     roles = [column_role(name) for name in header.columns]

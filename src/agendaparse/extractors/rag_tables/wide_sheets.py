@@ -10,7 +10,7 @@ from agendaparse.document import Item, Table
 from agendaparse.extractors.rag_tables.rows import find_header
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.layout.page_breaks import on_later_page
-from agendaparse.layout.tables.stitch import moved
+from agendaparse.layout.tables.cut_rows import moved
 
 MIN_ROWS = 3
 MAX_BLOCKS_BETWEEN = 2  # a note under one part, and the title again above the next

@@ -23,7 +23,7 @@ from agendaparse.grammar.tables.plan_dates import (
 from agendaparse.grammar.tables.status import has_words
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.layout.breaks import next_word_fitted
-from agendaparse.layout.tables.cut_rows import join_cells, join_cut_rows
+from agendaparse.layout.tables.cut_rows import join_cells
 
 _SEVERAL = regex.compile(
     r"\b(?:items|topics|reports|matters|issues|subjects|business$|agenda$)|\(s\)", regex.IGNORECASE
@@ -74,7 +74,6 @@ def register_rows(table: Table, header: PlanHeader | None, group: str | None = N
         header: Its header, or that of the table that it continues.
         group: The date of the meeting whose items it continues.
     """
-    table = join_cut_rows(table)
     header = header or header_by_content(table)
     if header is None:
         return []

@@ -394,3 +394,8 @@ def arrow_described(text: str) -> Arrow | None:
 def has_words(text: str) -> bool:
     """Whether a text holds a word of more than one letter."""
     return _TWO_LETTERS.search(text) is not None
+
+
+def is_status(text: str) -> bool:
+    """Return whether a text is a status and nothing else."""
+    return read_status(text, leading=False) is not None

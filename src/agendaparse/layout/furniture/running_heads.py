@@ -258,13 +258,15 @@ def _is_coincidence(copies: Sequence[MarginStrip], prose: Mapping[int, Sequence[
 def _is_stock_sentence(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> bool:
     """Whether pages of plain text, which have no margins, start or end with a sentence that the text often uses.
 
-    It is a decision, or one of those pages has it twice.
+    It starts a decision ("It was RESOLVED"), or one of those pages has it twice.
     """
     first = copies[0]
-    if first.traits.measured or not _SENTENCE_END.search(first.text):
+    if first.traits.measured:
         return False
+    if wording.is_resolution(first.text):
+        return True
     counts = (sum(run.text == strip.run.text for run in pages[strip.page].runs) for strip in copies)
-    return wording.is_resolution(first.text) or any(count > 1 for count in counts)
+    return _SENTENCE_END.search(first.text) is not None and any(count > 1 for count in counts)
 
 
 def _are_template_text(copies: Sequence[MarginStrip], pages: Mapping[int, Page], wording: Wording) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -12,7 +12,6 @@ from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
 from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.layout.tables.header_rows import count_header_rows
-from agendaparse.layout.tables.stitch import moved
 
 USUAL_SHARE = 0.75  # of the rows fill a "usual" column
 MOSTLY_EMPTY = 0.6  # share of the usual columns that are empty in a row that is clearly a second half
@@ -21,17 +20,18 @@ MANY_COLUMNS = 4  # usual columns; with this many, a row that lacks only one is 
 SENTENCE_WORDS = 5  # a shorter cell, such as a name, needs no full stop
 
 
-def join_cut_rows(table: Table) -> Table:
+def join_cut_rows(table: Table, is_status: Callable[[str], bool]) -> Table:
     """The table with each row that a page break cut joined again, where there is evidence for it."""
-    return join_second_halves(table, _first_rows_of_pages(table))
+    return join_second_halves(table, _first_rows_of_pages(table), is_status)
 
 
-def join_second_halves(table: Table, starts: set[int]) -> Table:
+def join_second_halves(table: Table, starts: set[int], is_status: Callable[[str], bool]) -> Table:
     """The table with each of the rows in `starts`, which follow a break, joined to a row that it continues."""
     if not starts:
         return table
     content = _RowContent(table, starts)
-    return _with_rows_joined(table, {row for row in starts if content.is_second_half(row)})
+    cut = {row for row in starts if content.is_second_half(row) and not content.has_own_status(row, is_status)}
+    return _with_rows_joined(table, cut)
 
 
 def join_wrapped_rows(table: Table) -> Table:
@@ -110,6 +110,20 @@ class _RowContent:
         complete = [self._filled[row] for row in body if row not in page_starts and not self._is_heading[row]]
         counts = Counter([column for filled in complete for column in filled])
         self._usual = sorted(column for column, count in counts.items() if count >= USUAL_SHARE * len(complete))
+        self._has_plain_headings = any(filled.keys() == {0} for filled in complete)
+
+    def has_own_status(self, row: int, is_status: Callable[[str], bool]) -> bool:
+        """Whether a row has a status under that of the row before. A cut row has its status only once."""
+        above = self._filled[row - 1]
+        own = (cell for cell in self._filled[row].values() if cell.row == row)
+        return any(is_status(cell.text) and is_status(above[cell.column].text) for cell in own)
+
+    def _heads_group(self, row: int) -> bool:
+        """Whether a row is one cell across the table, or only a first cell in a table that has such headings."""
+        if self._is_heading[row]:
+            return True
+        filled = self._filled[row]
+        return self._has_plain_headings and filled.keys() == {0} and not filled[0].text[0].islower()
 
     def is_second_half(self, row: int) -> bool:
         """Whether the first row on a page continues the row before it.
@@ -118,7 +132,7 @@ class _RowContent:
         empty. Then either most usual columns are empty, or one of its cells continues a sentence.
         """
         above, below = self._filled[row - 1], self._filled[row]
-        if self._is_heading[row] or not below.keys() <= above.keys():
+        if self._heads_group(row) or not below.keys() <= above.keys():
             return False
         if not below:
             return True  # only the fill of a cell continues
@@ -141,3 +155,10 @@ def _is_inner_cell(cell: Cell) -> bool:
 def _continues(above: str, below: str) -> bool:
     """Whether `below` starts in lower case, or `above` is a sentence without its full stop."""
     return below[:1].islower() or (len(above.split()) >= SENTENCE_WORDS and not is_finished(above))
+
+
+def moved(cell: Cell, row: int, column: int) -> Cell:
+    """A copy of a cell in another position. `dataclasses.replace` is too slow for a whole table."""
+    return Cell(
+        row, column, cell.blocks, cell.rowspan, cell.colspan, cell.fill, cell.header, cell.page, cell.box, cell.drawings
+    )

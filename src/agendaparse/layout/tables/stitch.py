@@ -2,26 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.layout.page_breaks import add_block, on_later_page
 from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.layout.tables.cut_rows import join_cut_rows, moved
 from agendaparse.layout.tables.header_rows import count_header_rows, count_repeated_rows
 from agendaparse.layout.tables.normal_columns import with_normal_columns
 from agendaparse.layout.tables.padding import without_padding_columns
 from agendaparse.layout.tables.tolerances import EDGE_TOLERANCE, MAX_GUTTER, MAX_PADDING
+from agendaparse.layout.wording import NO_WORDING
 
 MAX_CAPTION_BLOCKS = 3  # repeated above each part of a table
 MAX_HIDDEN_COLUMNS = 2  # that a header alone at the foot of a page does not show
 MIN_SHARED_LABELS = 3  # in two copies of one form
 
 
-def stitch(items: Sequence[Item]) -> list[Item]:
+def stitch(items: Sequence[Item], is_status: Callable[[str], bool] = NO_WORDING.is_status) -> list[Item]:
     """The items of one paper, with tables and paragraphs joined across page breaks, and columns normalised.
 
-    A table row that was cut stays two rows; `join_cut_rows` joins those.
+    The halves of a cut row are joined too, so no extractor sees them. `is_status` tells a row with its own status.
     """
     joined: list[Item] = []
     for item in items:
@@ -29,7 +31,7 @@ def stitch(items: Sequence[Item]) -> list[Item]:
             _add_table(joined, without_padding_columns(item) if item.method == "source" else item)
         else:
             add_block(joined, item)
-    return [with_normal_columns(item) if isinstance(item, Table) else item for item in joined]
+    return [join_cut_rows(with_normal_columns(item), is_status) if isinstance(item, Table) else item for item in joined]
 
 
 def _add_table(items: list[Item], table: Table) -> None:
@@ -149,10 +151,3 @@ def _join_tables(above: Table, below: Table, columns: Sequence[int]) -> Table:
     cells += [moved(cell, cell.row + offset, cell.column) for cell in below.cells if cell.row >= repeated]
     pages = tuple(dict.fromkeys((*above.pages, *below.pages)))
     return replace(above, cells=cells, ruled=above.ruled or below.ruled, pages=pages)
-
-
-def moved(cell: Cell, row: int, column: int) -> Cell:
-    """A copy of a cell in another position. `dataclasses.replace` is too slow for a whole table."""
-    return Cell(
-        row, column, cell.blocks, cell.rowspan, cell.colspan, cell.fill, cell.header, cell.page, cell.box, cell.drawings
-    )

@@ -18,7 +18,6 @@ from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import is_nil_value
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 
 MAX_CAPTION_CHARS = 60
 MAX_OUTCOME_WORDS = 20  # of a decision in a column without a caption
@@ -280,7 +279,7 @@ class NoticeColumns:
     def read(self, table: Table) -> list[Block]:
         """Read the rows of the notice, or of a later table that continues it."""
         blocks: list[Block] = []
-        for row in join_cut_rows(table).rows:
+        for row in table.rows:
             cells = {cell.column: cell for cell in row if cell.text}
             if all(cell.text.strip() == self.captions[column] for column, cell in cells.items()):
                 continue

@@ -7,13 +7,12 @@ from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.extractors.reports.structure import Caption, DataTable
 from agendaparse.grammar.tables.captions import choose_title
-from agendaparse.layout.tables.cut_rows import join_cut_rows
 from agendaparse.models.table import Table
 
 
 def extract_table(data: DataTable, ctx: Context) -> Table | None:
     """Build a table with its title and notes; None if it has no text."""
-    grid = join_cut_rows(data.table)
+    grid = data.table
     caption = data.caption or Caption(None)
     printed = read_printed(grid)
     if printed is None:
