@@ -3,10 +3,13 @@
 
 from __future__ import annotations
 
+from textwrap import wrap
+
 import pytest
 
 import agendaparse
 from agendaparse.archive.writing.rows import rows_of
+from agendaparse.grammar.tables.payments import continues_other_sum
 from tests.readers.pdf.build import pdf_of
 
 START = """# Marlbeck Parish Council
@@ -458,3 +461,41 @@ def test_the_view_has_the_payee_last():
     pack = parsed("Payments\n" + table("Amount|Purpose|Payee", "£840.00|Gate|Ash Fencing", "£6.00|Bank charge|"))
     frame = pack.to_frame("payments", tidy=True)
     assert (frame.columns[-1], list(frame.payee.fillna(""))) == ("payee", ["Ash Fencing", ""])
+
+
+PARTS = "£50.00 (precept), £20.00 (rents), £15.00 EDC (grant), £5.00 (refund of a payment)"
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        f"There had been income received of £90.00 comprising of {PARTS} and payments of £70.00.",
+        f"The receipts since the last meeting amounted to £90.00: {PARTS.replace(',', ';')} and payments of £70.00.",
+        "The money received in May included the precept £50.00, rents £21.00, a grant £15.00 and interest £5.00.",
+        f"The Council had received {PARTS}.",
+        f"In all £91.00 was received in May, made up of {PARTS}.",
+        f"The balance on 1 May stood at £91.00, comprising {PARTS}.",
+    ],
+)
+def test_the_parts_of_income_in_a_sentence_are_not_payments(sentence):
+    pack = parsed(f"Payments\n{sentence}\n{CHEQUES}")
+    assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
+
+
+@pytest.mark.parametrize("width", [60, 75, 95])
+def test_income_in_a_sentence_that_wraps_is_not_paid(width):
+    sentence = f"The Clerk said that in May there had been income received of £90.00 comprising of {PARTS} and payments of £70.00."
+    lines = [line.replace("(", r"\(").replace(")", r"\)").replace("£", r"\243") for line in wrap(sentence, width)]
+    assert payments(printed("*Payments", *lines, "", "Oak Ltd|12.50", "Elm Ltd|30.00")) == [12.5, 30]
+
+
+@pytest.mark.parametrize("row", ["HMRC income tax of", "Clerk against receipts for stamps of", "Oak Ltd income survey invoice of"])  # fmt: skip
+def test_a_payment_may_mention_income(row):
+    assert payments(parsed(f"Payments: Elm Ltd £30.00, {row} £12.50, Yew Ltd £9.00")) == [30, 12.5, 9]
+
+
+def test_a_row_does_not_continue_a_sentence_on_income():
+    assert continues_other_sum(["There was income of £90.00,"], "£50.00 (rent), £40.00")
+    assert not continues_other_sum(["There was income of £90.00."], "£50.00 (rent), £40.00")
+    assert not continues_other_sum(["There was income of £90.00"], "Oak Ltd, gate £1,200.50")
+    assert not continues_other_sum(["Oak Ltd £12.50"], "Income of £50.00 (rent), £40.00")

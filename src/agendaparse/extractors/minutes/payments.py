@@ -34,6 +34,7 @@ from agendaparse.grammar.tables.payments import (
     Entry,
     Subject,
     are_payments,
+    continues_other_sum,
     has_finite_verb,
     has_money,
     introduces_list,
@@ -58,6 +59,7 @@ from agendaparse.utils.grouping import group_consecutive, group_pairs
 
 MAX_HEADING_WORDS = 12
 MIN_FULL_LINE_WORDS = 10  # of a line of running text that wraps
+MAX_SENTENCE_LINES = 10
 MAX_LINES_BEFORE_LIST = 3  # between a heading in the text and its first amount
 MAX_LINES_BETWEEN_ROWS = 2  # without an amount: wrapped details, or the name of a group
 MAX_BLOCKS_IN_ROW = 6  # of a table whose cells are separate blocks
@@ -258,7 +260,7 @@ def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
 
 def _lines_of_cells(cells: Iterable[TextCell]) -> Iterator[_Line]:
     seen: set[int] = set()
-    for rows in group_consecutive(group_into_rows(cells), lambda rows, row: _wraps(rows[-1], row)):
+    for rows in group_consecutive(group_into_rows(cells), _wraps):
         blocks = list({id(cell.block): cell.block for row in rows for cell in row}.values())
         text = " ".join("\t".join(cell.text for cell in row) for row in rows)
         yield _line(text, blocks, is_first=id(blocks[0]) not in seen)
@@ -274,12 +276,15 @@ def _line(text: str, blocks: Sequence[Block], *, is_first: bool) -> _Line:
     return _Line(text, blocks, is_first and (block.emphasised or bool(block.lead) or block.number is not None))
 
 
-def _wraps(above: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
-    """Whether a printed line continues the one above it."""
+def _wraps(lines: Sequence[Sequence[TextCell]], below: Sequence[TextCell]) -> bool:
+    """Whether a printed line continues those above it."""
+    above = lines[-1]
     before = above[-1].text
     if any(_is_amount(cell.text) for cell in below[1:]):  # the details of a row may start above its amount
         is_cut = has_open_bracket(before) or before.endswith(",")
         return is_cut and not any(has_money(cell.text) for cell in above) and not introduces_list(before)
+    if continues_other_sum([line[-1].text for line in lines[-MAX_SENTENCE_LINES:]], below[0].text):
+        return True
     if above[-1].block is not below[0].block or (len(below) > 1 and not has_finite_verb(before)):
         return False
     return _continues_text(before, below[0].text)

@@ -142,12 +142,25 @@ _UNPAID = regex.compile(  # said of the payment itself, not of its purpose: "Sal
         (?: not\ (?: paid | renewed ) | (?: (?:with)?held (?: \ over )? | refused | declined | rejected | deferred
           | (?<= ^ | \t | cheque\  ) cancelled ) (?= \W*$ | \ until | \ pending | \ to\b ) ) ) \b {_STILL}"""
 )
+_WORDS_WITHOUT_PAYING = r"(?: ,? \ (?! pay | paid | cheque | invoice ) [\w/'’]++ ){0,10}?"
+_MADE_UP_OF = r"(?: compris\w+ | consist\w+ | includ\w+ | made\ up )"
+_CAME_TO = r"(?: was | were | is | totall\w+ | (?: amount\w+ | came )\ to | (?: stands? | stood )\ at )"
+_OTHER_SUM = rf"""(?:   # words that start an account of money which was not paid out
+      \b(?: income (?! \ tax ) | (?<! with\  | against\  ) receipts | (?: money | monies )\ received )
+      {_WORDS_WITHOUT_PAYING} ,?
+      \ (?: of | (?: {_CAME_TO} | {_MADE_UP_OF} ) {_WORDS_WITHOUT_PAYING} ) \ £     # "income for May was rent £50"
+    | \b(?: income | receipts | precept | budget ) \ (?: of | at | {_CAME_TO} ) \ £   # "a precept of £900"
+    | \b(?: balances? | reserves ) {_WORDS_WITHOUT_PAYING} \ {_CAME_TO} \ £[\d,.]++ \ {_MADE_UP_OF}
+    | \b(?: ha[ds] | council ) \ (?: received | banked ) \ (?: a\ total\ of\  )? £    # "had received £90"
+    | £[\d,.]++ \ (?: was | ha[ds]\ been ) \ (?: received | banked ) {_WORDS_WITHOUT_PAYING} ,? \ {_MADE_UP_OF} )"""
+_REST_OF_SENTENCE = r"(?: [^.;:\t] | \.(?!\s) | (?<=\d): | ;(?= \ (?: and\  )? £ ) ){0,1000}+"
 _REMARK = regex.compile(  # amounts in a list of payments that are no rows of it
-    r"""(?ix) \b(?: from | within ) \ (?: \w+\  ){0,2} budget\ of\ £[\d,.]++
-    | \b(?: income | receipts | precept | budget ) \ (?: of | was | were | is | at | totall\w+ ) \ £
-                (?: [^.;:\t] | \.(?!\s) ){0,400}+                               # "income of £90: £50 rent, £40 fees"
-    | ^\(? (?: (?: this | which ) \  )? (?: includ(?:es|ing) | incl?\b | of\ which ) [^\t)]{0,200}+ \)? \.? $"""
+    rf"""(?ix) \b(?: from | within ) \ (?: \w+\  ){{0,2}} budget\ of\ £[\d,.]++
+    | {_OTHER_SUM} {_REST_OF_SENTENCE}                                          # "income of £90: £50 rent; £40 fees"
+    | ^\(? (?: (?: this | which ) \  )? (?: includ(?:es|ing) | incl?\b | of\ which ) [^\t)]{{0,200}}+ \)? \.? $"""
 )
+_ACCOUNT_OF_OTHER_SUM = regex.compile(rf"(?ix) {_OTHER_SUM} {_REST_OF_SENTENCE}")
+_RUN_IN_AMOUNT = regex.compile(r"£[^£]{1,50}(?:,| and) [^£]{0,50}+£")  # "£20.00 (rent), £5.00"
 _LEADING_PURPOSE = regex.compile(  # the first word, and those after it that do not look like the start of a name
     rf"""(?x) \S+ (?: (?: \ \S+ ){{0,3}} \  (?: (?!and\b|of\b) \p{{Ll}}\S* | \d{{2,4}} | (?i:{_MONTH}) ) )?
     (?= \ \p{{Lu}} )"""
@@ -542,6 +555,16 @@ def read_entries(line: str) -> Sequence[Entry]:
     parts = list(zip(groups, pairwise([0, *cuts, len(line)]), strict=True))
     rows = [(group, span) for group, span in parts if in_cells or not _is_in_sentence(line, group, *span)]
     return [_entry(line, group, *span) for group, span in rows] if 2 * len(rows) > len(parts) else []
+
+
+def continues_other_sum(above: Sequence[str], line: str) -> bool:
+    """Whether a line has further parts of a sum that was not paid, such as income, in a sentence that is still open."""
+    if not _RUN_IN_AMOUNT.search(line):
+        return False
+    before = " ".join(above)
+    return any(
+        match.start() < len(before) < match.end() for match in _ACCOUNT_OF_OTHER_SUM.finditer(f"{before} {line}")
+    )
 
 
 def _blanked(pattern: regex.Pattern[str], text: str) -> str:
