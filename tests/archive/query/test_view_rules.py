@@ -123,3 +123,44 @@ def test_a_plan_for_distant_years_is_not_a_paper_of_the_meeting_in_its_folder(tm
 def test_a_decision_has_the_number_of_its_minute(archive):
     (minute,) = archive.tables.minutes.where(title="Quay Sale").rows()
     assert list(archive.tables.decisions.where(title="Quay Sale").to_pandas(tidy=True).number) == [minute["number"]]
+
+
+def planned_months(folder, papers):
+    with archive_of(folder, papers) as opened:
+        rows = opened.tables.plan_outcomes.rows()
+    return sorted((row["title"], row["first_planned_date"].month, row["planned_date"].month) for row in rows)
+
+
+def test_a_note_on_scheduling_does_not_make_another_item(tmp_path):
+    may = ["Aviary (date TBC)", "Buoys - provisional", "Lido", "Tolls (North)", "Weir - New Gates"]
+    june = ["Aviary", "Buoys", "Lido (moved from 2 July)", "Tolls", "Weir Gates"]
+    papers = {
+        "may/plan.md": plan("7 May 2030", *(("2 July", title) for title in may)),
+        "june/plan.md": plan("11 June 2030", *(("1 October", title) for title in june)),
+    }
+    assert [title for title, first, last in planned_months(tmp_path, papers) if first < last] == june[:3]
+
+
+def test_a_deferred_item_has_slipped_if_a_later_plan_gives_it_a_new_date(tmp_path):
+    deferred = ["Aviary", "Buoys", "Lido", "Tolls"]
+    later = plan("11 June 2030", ("4 June", "Buoys"), ("2 July", "Aviary"), ("2 July", "Buoys"), ("2 July", "Weir"),
+                 ("1 October", "Tolls"), ("6 May", "Lido"))  # fmt: skip
+    papers = {
+        "may/plan.md": plan(
+            "7 May 2030", *(("4 June", title) for title in (*deferred, "Weir")), ("1 October", "Tolls")
+        ),
+        "minutes.md": minutes(
+            *((title, "RESOLVED that the item be deferred.") for title in deferred), ("Weir", AGREED)
+        ),
+        "june/plan.md": later.replace("6 May 2030", "6 May 2031"),
+    }
+    assert planned_months(tmp_path, papers) == [
+        ("Aviary", 6, 7),
+        ("Buoys", 6, 7),  # although the later plan still lists the past meeting
+        ("Lido", 5, 5),  # next year's report
+        ("Lido", 6, 6),
+        ("Tolls", 6, 6),
+        ("Tolls", 10, 10),  # planned before the deferral
+        ("Weir", 6, 6),  # decided
+        ("Weir", 7, 7),
+    ]

@@ -6,18 +6,28 @@ import datetime as dt
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
+from functools import cached_property
+from itertools import pairwise
 from operator import itemgetter
 from typing import Final
 
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.views.outcomes import Outcomes, is_body_of
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.evidence import planned_title_score
 from agendaparse.matching.items import MIN_REWORDED_SIMILARITY, MIN_SCORE
-from agendaparse.matching.titles import terms_of
+from agendaparse.matching.titles import Terms, terms_of
 
 MAX_DELAY: Final = dt.timedelta(days=300)  # after this, the same title may be next year's report
 
 _date = itemgetter("meeting_date")
+_SCHEDULING_NOTE = regex.compile(  # it comes and goes from plan to plan, while the item stays the same
+    r"""(?ix) \b (?: date \  )? (?: tb[acd] | to\ be\ confirmed ) \b            # "Pier Lease (date TBC)"
+    | (?: [(\[] | \ [-–]\  )
+      (?: (?: provisional | confirmed | new (?: \ item )? ) (?= [)\]] | $ )     # but not "Budget - Provisional Outturn"
+        | (?: deferred | moved | postponed | rescheduled )                      # "(deferred from 4 June)"
+          (?: \ from\ [^)\]]*+ )? (?= [)\]] | $ ) )"""
+)
 
 
 @dataclass(eq=False)
@@ -38,6 +48,15 @@ class _Entry:
     earlier_date: dt.date | None = None
     in_latest_plan: bool | None = None
 
+    @cached_property
+    def title(self) -> str:
+        return _SCHEDULING_NOTE.sub(" ", self.row["title"] or "")
+
+    @property
+    def subject(self) -> tuple[Terms, Terms]:
+        """What the entries for one item share in every plan."""
+        return terms_of(self.body) - {"committee"}, terms_of(self.title)
+
     @property
     def first_date(self) -> dt.date | None:
         return self.earlier_date or self.row["planned_date"] or None
@@ -56,7 +75,7 @@ class _Entry:
 
     def score(self, item: Row) -> float:
         titles = (item["title"], *(item.get("other_titles") or ()))
-        return planned_title_score(self.row["title"] or "", titles, terms_of(self.row["council"]))
+        return planned_title_score(self.title, titles, terms_of(self.row["council"]))
 
 
 def plan_outcomes(tables: Readers) -> Iterator[Row]:
@@ -88,7 +107,7 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
     for entry in entries:
         if date := entry.row["planned_date"]:
             entry.taken = _on_date(entry, _between(items, date, date))
-    subjects = grouped(entries, lambda one: (terms_of(one.body) - {"committee"}, terms_of(one.row["title"])))
+    subjects = grouped(entries, lambda entry: entry.subject)
     entries = [entry for same in subjects.values() for entry in _without_repeats(same)]
     claimed = {entry.taken["id"]: entry for entry in reversed(entries) if entry.taken}
     for entry in entries:
@@ -97,7 +116,38 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
                 (one for one in _on_other_dates(entry, entry.due, items) if one["id"] not in claimed), None
             )
             claimed |= {entry.taken["id"]: entry} if entry.taken else {}
-    return _without_reworded(entries, claimed)
+    return _without_relisted(_without_reworded(entries, claimed), subjects)
+
+
+def _without_relisted(entries: Sequence[_Entry], listings: Mapping[object, Sequence[_Entry]]) -> list[_Entry]:
+    """Merge each entry that its meeting deferred into the entry that gives it a new date.
+
+    Args:
+        entries: The entries without their repeats.
+        listings: The entries of all plans, by subject.
+    """
+    dated = sorted(
+        (entry for entry in entries if entry.row["planned_date"]), key=lambda entry: entry.row["planned_date"]
+    )
+    relisted = set()
+    for subject, same in grouped(dated, lambda entry: entry.subject).items():
+        for entry, following in pairwise(same):
+            if _is_deferred_to(entry, following, listings[subject]):
+                following.earlier_date = entry.first_date
+                relisted.add(entry)
+    return [entry for entry in entries if entry not in relisted]
+
+
+def _is_deferred_to(entry: _Entry, following: _Entry, listings: Sequence[_Entry]) -> bool:
+    """Whether the next entry with a title is there because a meeting deferred this one.
+
+    If it was already planned by then, it is the next of a regular series, such as a quarterly report.
+    """
+    if entry.taken is None or not entry.taken.get("deferred"):
+        return False
+    deferred_on = _date(entry.taken)
+    already_planned = {other.row["planned_date"] for other in listings if (other.issued or dt.date.min) <= deferred_on}
+    return following.first_date not in already_planned and following.first_date <= deferred_on + MAX_DELAY
 
 
 def _without_reworded(entries: Sequence[_Entry], claimed: Mapping[str, _Entry]) -> list[_Entry]:
