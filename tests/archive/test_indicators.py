@@ -66,3 +66,14 @@ def test_a_workbook_has_real_dates_and_numbers(tmp_path):
     (path,) = write_excel(PackRows(pack), tmp_path / "pack.xlsx")
     row = dict(zip(*openpyxl.load_workbook(path)["rag_rows"].values, strict=True))
     assert (row["due_date"].date(), row["actual_value"], row["actual_unit"]) == (dt.date(2031, 5, 31), 71, "%")
+
+
+def test_a_history_is_found_by_words_unless_they_are_a_reference(tmp_path):
+    titles = {"A": "Environment calls answered in 10 days", "B": "Mooring fees", "FEES": "Late invoices"}
+    table = RagTable(rows=[RagRow(ref=ref, title=title, status="red") for ref, title in titles.items()])
+    pack = small.pack("1.pdf", small.CABINET, dt.date(2031, 1, 1), rag_tables=(table,))
+    store = open_store(tmp_path, create=True)
+    write_chunk(store, "c1", [small.store_pack(store, pack, "/pack.pdf")])
+    expected = {"fees for moorings": ["B"], "moor": ["B"], "10 days": ["A"], "fees": ["FEES"], "10": [], "ENV 1": []}
+    with agendaparse.open_archive(tmp_path) as archive:
+        assert {words: [history.ref for history in archive.rag_history(words)] for words in expected} == expected

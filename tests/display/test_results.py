@@ -145,7 +145,7 @@ def test_a_list_of_different_types_is_refused():
 
 def test_hits_and_tables_have_frames_and_table_names_complete(archive):
     title = archive.tables.minutes.rows()[0]["title"]
-    hits = archive.search(title)
+    hits = archive.search(title, limit=None)
     assert list(hits.to_frame().citation) == [str(hit.citation) for hit in hits]
     assert "item_id" not in hits.to_frame(tidy=True)
     for result in (archive.timeline(title), archive.tables.minutes):

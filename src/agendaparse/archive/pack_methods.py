@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from agendaparse.archive.query.search import SearchResults
 
 
-def search(pack: AgendaPack, words: str, kind: str | None, limit: float) -> SearchResults:
+def search(pack: AgendaPack, words: str, kind: str | None, limit: float | None) -> SearchResults:
     """See `AgendaPack.search`."""
     with archive_needed("Searches"):
         from agendaparse.archive.query.search.in_pack import search_pack

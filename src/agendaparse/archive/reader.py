@@ -173,7 +173,7 @@ class Archive(ArchiveResult):
         since: dt.date | str | None = None,
         until: dt.date | str | None = None,
         kind: str | None = None,
-        limit: float = 20,
+        limit: float | None = 20,
         since_run: bool = False,
         progress: Callable[[int, int], None] | None = None,
     ) -> SearchResults:
@@ -191,7 +191,7 @@ class Archive(ArchiveResult):
             since: Earliest meeting date.
             until: Latest meeting date.
             kind: Only this kind of text; see the table `paragraphs`.
-            limit: Maximum number of hits.
+            limit: Maximum number of hits; None for all of them.
             since_run: Only the papers that the last run of `batch` added.
             progress: Called while the index is built, with the number of chunks done and the total.
 
@@ -244,8 +244,9 @@ class Archive(ArchiveResult):
         """Follow an action, measure or indicator from period to period.
 
         Args:
-            ref: Its reference ("CS 3.1"). Spaces and full stops are ignored.
-            title: Words of its title, if it has no reference or the reference is ambiguous.
+            ref: Its reference ("CS 3.1"), in which spaces and full stops are ignored. If no row has that reference,
+                it is taken as words of the title ("street lamps").
+            title: Only rows whose title has these words.
             council: Only councils whose name has these words.
             committee: Only committees whose name has these words.
 

@@ -179,14 +179,14 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return navigation.section_of(self, record)
 
     @checks_types()
-    def search(self, words: str, *, kind: str | None = None, limit: float = 20) -> SearchResults:
+    def search(self, words: str, *, kind: str | None = None, limit: float | None = 20) -> SearchResults:
         """Search all the text of the pack, as `Archive.search` does. Nothing is written to disk.
 
         Args:
             words: Words that must all occur, in any form ("centre" finds "centres"). Use quotation marks for a
                 phrase, `leis*` for a prefix, `-word` to exclude a word and `OR` between alternatives.
             kind: Only this kind of text, such as "resolution", "recommendation" or "rag".
-            limit: Maximum number of hits.
+            limit: Maximum number of hits; None for all of them.
 
         Returns:
             A list of hits, best first, each with its agenda item and its page or lines. Its `more` counts those beyond

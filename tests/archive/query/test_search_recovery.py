@@ -1,11 +1,14 @@
 """Search works with a damaged or read-only index, and its results outlive a release."""
 
 import os
+import sqlite3
+from contextlib import closing
 from dataclasses import fields
 
 import pytest
 
 from agendaparse.archive.query.search import SearchResults
+from agendaparse.archive.query.search.tokens import STEMMER_VERSION
 from tests.archive.papers import archive_of, minutes
 
 
@@ -31,6 +34,21 @@ def test_a_read_only_cache_is_no_error(archive, tmp_path, monkeypatch, read_only
     monkeypatch.setattr(os, "access", lambda path, _: not str(path).endswith(read_only))  # root can write anywhere
     assert len(archive.search("quay")) == 1
     assert [path.parent.name for path in tmp_path.rglob("*.sqlite")] == indexes
+
+
+@pytest.mark.parametrize("is_read_only", [False, True])
+def test_an_index_with_earlier_tokens_is_renewed(archive, tmp_path, monkeypatch, is_read_only):
+    monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "home"))
+    archive.search("quay")
+    archive.close()
+    (index,) = archive.store.local.glob("cache/*.sqlite")
+    with closing(sqlite3.connect(index)) as db, db:
+        db.execute("insert into words (words) values ('delete-all')")
+    earlier = index.rename(index.with_name(f"search-8-{STEMMER_VERSION}.sqlite"))
+    if is_read_only:
+        monkeypatch.setattr(os, "access", lambda path, _: not str(path).endswith("archive"))
+    assert len(archive.search("quay")) == 1
+    assert earlier.exists() == is_read_only
 
 
 def unpickled(value, first_new_field):

@@ -9,6 +9,7 @@ from agendaparse import models as m
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.writing.writer import write_chunk
 from agendaparse.cli.search import search
+from agendaparse.errors import AgendaParseWarning
 from tests.archive import small
 from tests.cli.commands import run
 from tests.text.papers import block
@@ -33,6 +34,10 @@ TEXTS = {
     "q": "Section 106 gives £1.5-million.",
     "r": "A 1.5m wall takes £500 thousand from s.106.",
     "s": "Grants of 2.5m meet a 3m deficit.",
+    "t": "KPIs cover GPs, MOUs and well-being.",
+    "u": "One KPI covers each GP, MOU and wellbeing.",
+    "v": "NHS news on gas and GPS was dealt with in good will.",
+    "w": "The MP’s plot is land.",
 }
 
 
@@ -73,7 +78,8 @@ MATCHES = {
     "n": ["£7m", "£7 Million", "£8 million", "£320", "£460", "£320-460", "320-460"],
     "ij": ["£2m", "£2 million"],
     "k": ["flat IT", "it"],
-    "l": ["£750", "what is land"],
+    "l": ["£750"],
+    "lw": ["what is land"],
     "": ["£12,000", "£2", "£31", "000", "20 00", '"precept is"', '"parked"', "layby -flytipping"],
 }
 
@@ -185,3 +191,37 @@ def test_a_search_that_would_take_too_long_is_refused(archive, monkeypatch):
 def test_a_search_may_have_many_alternatives_in_brackets(archive):
     alternatives = " OR ".join(f"(zebra{n} yak{n})" for n in range(9))
     assert len(archive.search(f"{alternatives} OR b*")) == len(archive.search("b*")) > 0
+
+
+@pytest.mark.parametrize(
+    ("queries", "found"),
+    [
+        (["KPI", "KPIs", "kpis", "KPIS", '"KPI"', "GP", "GPs", "MOU", "mous"], "tu"),
+        (["gps", "gp*"], "tuv"),
+        (["GPS"], "tv"),
+        (['"KPIs"', '"cover gps"'], "t"),
+        (["MP", "mps"], "w"),
+        (["NH", "GA", "new", "sts"], ""),
+    ],
+)
+def test_an_abbreviation_matches_its_plural_and_no_other_word(archive, queries, found):
+    assert {words: keys(archive.search(words)) for words in queries} == dict.fromkeys(queries, found)
+
+
+def test_only_a_long_stop_word_can_be_part_of_a_compound(archive):
+    expected = {"wellbeing": "tu", "well-being": "tu", "well being": "tu", "goodwill": "v", "island": "j", "within": ""}
+    assert {words: keys(archive.search(words)) for words in expected} == expected
+
+
+@pytest.mark.filterwarnings("error")
+def test_a_frame_warns_if_the_limit_left_matches_out():
+    pack = agendaparse.parse_text("\n\n".join(f"The dredger worked in week {week}." for week in range(25)))
+    with pytest.warns(AgendaParseWarning, match="20 of 25 matches.*limit=None") as caught:
+        assert len(pack.search("dredger").to_frame()) == 20
+    assert caught[0].filename == __file__
+    assert len(pack.search("dredger", limit=None).to_frame()) == 25
+    assert len(pack.search("dredger")[:5].to_frame()) == 5
+
+
+def test_an_archive_can_be_searched_without_a_limit(archive):
+    assert keys(archive.search("flytipping", limit=None)) == "abc"

@@ -20,6 +20,7 @@ from agendaparse.display.plots import plot_indicator
 from agendaparse.display.tidy import tidy_frame
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ref_key
+from agendaparse.matching.titles import terms_of, words_only
 from agendaparse.models import Quantity
 from agendaparse.models.lists import RecordList
 from agendaparse.models.values import FIGURE_COLUMNS, end_date, figure, figure_columns
@@ -163,12 +164,27 @@ def find_histories(
     of_bodies = tables["rag_rows"].named("council", council).named("committee", committee)
     matching = of_bodies.named("title", title)
     if ref is not None:
-        printed = pc.unique(matching.to_arrow("ref")["ref"].drop_null()).to_pylist()
-        matching = matching.filter(is_in("ref", (other for other in printed if ref_key(other) == ref_key(ref))))
+        refs = [printed for printed in _distinct(matching, "ref") if ref_key(printed) == ref_key(ref)]
+        matching = matching.filter(is_in("ref", refs) if refs else is_in("title", _titles_with(ref, matching)))
     rows = sorted(_rows_of_indicators(matching.rows("id", "indicator_id"), of_bodies), key=history_order)
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     histories = [_history(same, files) for same in grouped(rows, "indicator_id").values()]
     return RagHistories(sorted(histories, key=lambda history: -len(history.points)))
+
+
+def _titles_with(words: str, table: TableReader) -> list[str]:
+    """The titles that have some words, in the singular or plural, or as the starts of their own words."""
+    terms = terms_of(words)
+    titles = []
+    if words_only(terms):  # a bare number can only be a reference
+        titles += [title for title in _distinct(table, "title") if terms <= terms_of(title)]
+    if not any(map(str.isdecimal, words)):  # an unknown "ENV 1" must not find "Environment calls in 10 days"
+        titles += _distinct(table.named("title", words), "title")
+    return titles
+
+
+def _distinct(table: TableReader, column: str) -> list[str]:
+    return list(pc.unique(table.to_arrow(column)[column].drop_null()).to_pylist())
 
 
 def _rows_of_indicators(matches: list[Row], table: TableReader) -> list[Row]:

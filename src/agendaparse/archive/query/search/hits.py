@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import datetime as dt
+import warnings
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from textwrap import shorten
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from agendaparse.archive.query.citations import Citation
 from agendaparse.archive.query.rows import grouped
@@ -17,8 +18,12 @@ from agendaparse.archive.query.search.scope import Searched
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.display.view import DisplayPart
+from agendaparse.errors import AgendaParseWarning
 from agendaparse.models.lists import RecordList, RecordTuple, Result
 from agendaparse.utils.pickling import unpickled_with_defaults
+
+if TYPE_CHECKING:
+    import pandas as pd
 
 
 @unpickled_with_defaults
@@ -152,6 +157,16 @@ class SearchResults(RecordList[Hit]):
 
     def _view(self) -> DisplayPart:
         return results_view(self)
+
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
+        """Return a data frame with a row for each hit. If the limit left matches out, issue an `AgendaParseWarning`."""
+        if self.more:
+            message = (
+                f"The frame has only the best {len(self):,} of {len(self) + self.more:,} matches. "
+                "Search with limit=None to get them all."
+            )
+            warnings.warn(AgendaParseWarning(message), stacklevel=2)
+        return super().to_frame(tidy=tidy)
 
     @cached_property
     def near(self) -> RecordList[Hit]:

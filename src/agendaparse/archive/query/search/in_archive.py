@@ -35,7 +35,13 @@ class Searcher(SearchIndex):
     _last: tuple[object, Scope] | None = None
 
     def search(
-        self, words: str, filters: Filters, limit: float, progress: OnProgress | None = None, *, near: bool = True
+        self,
+        words: str,
+        filters: Filters,
+        limit: float | None,
+        progress: OnProgress | None = None,
+        *,
+        near: bool = True,
     ) -> SearchResults:
         """Update the index, and return the best matches and, with `near`, near matches; see `Archive.search`."""
         check_kind(filters.kind)

@@ -26,7 +26,7 @@ from agendaparse.runtime.locks import ProcessLock
 _LOCK = ProcessLock()  # threads share the connection to a pack's index
 
 
-def search_pack(pack: AgendaPack, words: str, kind: str | None, limit: float) -> SearchResults:
+def search_pack(pack: AgendaPack, words: str, kind: str | None, limit: float | None) -> SearchResults:
     """See `AgendaPack.search`. The index is built once and kept on the pack, which is frozen."""
     check_kind(kind)
     if pack.parts is not None and "sections" not in pack.parts:

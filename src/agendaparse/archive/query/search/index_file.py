@@ -16,7 +16,7 @@ from agendaparse.errors import SourceError
 if TYPE_CHECKING:
     from agendaparse.archive.storage.folder import Store
 
-_VERSION: Final = 8
+_VERSION: Final = 9
 _NAME: Final = f"search-{_VERSION}-{STEMMER_VERSION}.sqlite"
 # `paragraphs` and `words` have a row for each row of the archive's `paragraphs`, and `parts` one for each item of each
 # pack. `weight` multiplies a row's score. The checksums, and the rows that it `overlaps`, identify repeats.

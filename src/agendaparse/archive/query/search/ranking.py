@@ -59,8 +59,10 @@ class Search:
         self._vocabulary = Vocabulary(scope.db)
         self._query = parse_query(words, self._vocabulary)
 
-    def results(self, limit: float, *, near: bool) -> SearchResults:
+    def results(self, limit: float | None, *, near: bool) -> SearchResults:
         """Return the best matches and, with `near`, near matches."""
+        if limit is None:
+            limit = math.inf
         query = self._query
         found = self._select(self._expression(query.terms, query.terms), *self._weight())
         matches = _spread(self._without_repeats(found), self._item)
@@ -135,7 +137,7 @@ class Search:
         }
         for word, start, end in reversed(list(find_words(text))):
             if word in unknown and word not in self._vocabulary and spellings.get(word):
-                text = f"{text[:start]}{spellings[word][0]}{text[end:]}"
+                text = f"{text[:start]}{spellings[word][0].lower()}{text[end:]}"
         return text if text != self._words else None
 
     def _item(self, match: _Match) -> str:

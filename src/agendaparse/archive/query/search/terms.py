@@ -8,7 +8,7 @@ from itertools import accumulate, chain, pairwise
 from typing import Final, Literal, NamedTuple
 
 from agendaparse.archive.query.search.spellings import as_money, other_spellings, unsigned_millions
-from agendaparse.archive.query.search.tokens import any_form, find_words, same_form, token_of
+from agendaparse.archive.query.search.tokens import any_form, as_plural_abbreviation, find_words, same_form, token_of
 from agendaparse.archive.query.search.vocabulary import Vocabulary
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
@@ -24,6 +24,7 @@ MAX_POSTINGS: Final = 1_000_000  # that a longer one may read, which takes about
 MAX_COMBINATIONS: Final = 64  # of the words of alternatives in brackets; further alternatives are taken as phrases
 MAX_COMPLETIONS: Final = 30  # of a prefix; with more, one prefix of tokens stands for those whose stem starts with it
 MIN_INFLECTED_CHARS: Final = 3  # of the stem of a compound's last part
+MAX_CHANCE_CHARS: Final = 3  # of a stop word that other words often start or end with by chance
 
 Phrase = tuple[str, ...]
 """The starts of consecutive tokens."""
@@ -220,7 +221,16 @@ def _term(typed: _Typed, vocabulary: Vocabulary) -> Term:
         form = any_form if typed.kind == "plain" and not typed.is_excluded else same_form
         phrases = [tuple(map(form, typed.words)), *_compounds(typed.words, form, vocabulary)]
         phrases += _respellings(typed.text, vocabulary)
+        plurals = tuple(_as_printed(word, vocabulary) for word in typed.words)
+        if plurals != typed.words:  # "gps" may stand for "GPs", and so for "GP"; "GPS" does not stand for "GP"
+            phrases.append(tuple(map(same_form if typed.text.isupper() else form, plurals)))
     return Term(typed.text, typed.words, tuple(dict.fromkeys(phrases)), typed.kind in ("quoted", "reference"))
+
+
+def _as_printed(word: str, vocabulary: Vocabulary) -> str:
+    """The plural abbreviation with a word's letters, if the archive has one; else the word."""
+    plural = as_plural_abbreviation(word)
+    return plural if plural in vocabulary else word
 
 
 def _respellings(text: str, vocabulary: Vocabulary) -> Iterator[Phrase]:
@@ -276,4 +286,9 @@ def _is_compound(words: Sequence[str]) -> bool:
     if not "".join(words).isalpha():
         return _may_join(words)  # "A 419"
     has_stray_letter = any(len(word) == 1 for word in words if word not in "aeoux")  # "e-mail", "dial-a-ride"
-    return not has_stray_letter and not {words[0], words[-1]} & (_STOP_WORDS - _PARTICLES)
+    if has_stray_letter:
+        return False
+    stop_words = {words[0], words[-1]} & (_STOP_WORDS - _PARTICLES)
+    if _STOP_WORDS.issuperset(words):
+        return not stop_words  # "dealt with in May" does not have "within"
+    return all(len(word) > MAX_CHANCE_CHARS for word in stop_words)  # "well-being", "good will"

@@ -39,6 +39,11 @@ _WORD = regex.compile(
     """
 )
 _PUNCTUATION = regex.compile(r"(?<=s)['`]s$|[^\p{L}\p{M}\d.£]")
+# The stemmer keeps the "s" of a word that has no earlier vowel ("kpis", "cllrs"), so that "gas" is not a plural.
+_UNSTEMMED_PLURAL = re.compile(r"[b-df-hj-np-tv-xz]{2,}[a-rtv-z]s")
+# Only their case distinguishes these plurals from other words: "GPs" from "GPS", and "SKUs" from the likes of "plus".
+_PLURAL_BY_CASE = re.compile(r"([A-Z]{2}|[A-Z]+[SU])['’]?s")
+_PLURAL_MARK: Final = "S"  # ends their normal form, in which no other word has a capital
 _PLURALS: Final = dict(
     pair.split(":")
     for pair in """analyses:analysis appendices:appendix buses:bus children:child crematoria:crematorium crises:crisis
@@ -76,7 +81,7 @@ def find_words(text: str) -> Iterator[tuple[str, int, int]]:
 @lru_cache(maxsize=50_000)
 def _words_of(segment: str) -> tuple[tuple[str, int, int], ...]:
     if (bare := segment.rstrip(".,;:)")).isascii() and bare.isalpha():  # most segments
-        return ((bare.lower(), 0, len(bare)),)
+        return ((_marked_plural(bare) or bare.lower(), 0, len(bare)),)
     return tuple((word, *found.span()) for found in _WORD.finditer(segment) if (word := _normal_form(found)))
 
 
@@ -92,7 +97,18 @@ def _normal_form(found: regex.Match[str]) -> str:
         text = f"{'£' if is_money else ''}{number.removesuffix('.00')}{suffix}"
         if not suffix:
             return text.replace(",", "")
-    return _PUNCTUATION.sub("", fold(text))
+    return _marked_plural(text) or _PUNCTUATION.sub("", fold(text))
+
+
+def _marked_plural(printed: str) -> str | None:
+    """The normal form of a plural such as "GPs"; None for any other word."""
+    match = _PLURAL_BY_CASE.fullmatch(printed)
+    return match[1].lower() + _PLURAL_MARK if match else None
+
+
+def as_plural_abbreviation(word: str) -> str:
+    """Return the normal form that a word would have in the case of "GPs"."""
+    return _marked_plural(word[:-1].upper() + word[-1]) or word
 
 
 @lru_cache(maxsize=50_000)
@@ -100,6 +116,8 @@ def token_of(word: str) -> str:
     """Return the token of a word from `find_words`."""
     if word.startswith("£"):
         return f"{word[1:]}_£_1"
+    if word.endswith(_PLURAL_MARK) or _UNSTEMMED_PLURAL.fullmatch(word):
+        return f"{token_of(word[:-1])[:-1]}2"
     bare = word.removesuffix("s")  # "children's"
     singular = (
         _PLURALS.get(word) or _PLURALS.get(bare) or (f"{bare[:-2]}an" if bare == "men" or bare.endswith(_MEN) else word)
