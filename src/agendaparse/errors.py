@@ -125,7 +125,7 @@ class AgendaParseError(Exception):
 
 
 class AgendaParseWarning(UserWarning):
-    """The records that an `extract_` function returned may be wrong or incomplete.
+    """The records that an `extract_` function or a data frame gives may be wrong or incomplete.
 
     Attributes:
         diagnostic: The problem, with its code and page.

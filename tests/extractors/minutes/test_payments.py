@@ -499,3 +499,4 @@ def test_a_row_does_not_continue_a_sentence_on_income():
     assert not continues_other_sum(["There was income of £90.00."], "£50.00 (rent), £40.00")
     assert not continues_other_sum(["There was income of £90.00"], "Oak Ltd, gate £1,200.50")
     assert not continues_other_sum(["Oak Ltd £12.50"], "Income of £50.00 (rent), £40.00")
+    assert not continues_other_sum(["There was income of £90.00"], "Payments: Oak Ltd £12.50, Elm Ltd £30.00")

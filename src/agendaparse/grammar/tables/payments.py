@@ -561,6 +561,8 @@ def continues_other_sum(above: Sequence[str], line: str) -> bool:
     """Whether a line has further parts of a sum that was not paid, such as income, in a sentence that is still open."""
     if not _RUN_IN_AMOUNT.search(line):
         return False
+    if subject_of(line.partition("£")[0]) == "payments":  # the sentence above only lacks its full stop
+        return False
     before = " ".join(above)
     return any(
         match.start() < len(before) < match.end() for match in _ACCOUNT_OF_OTHER_SUM.finditer(f"{before} {line}")
