@@ -323,6 +323,8 @@ def _is_in_list(section: ReportSection, block: Block) -> bool:
     if section.kind != "contacts":
         return False
     text = block.text
+    if is_job_title(text) and any(is_name(above.text) for above in section.blocks[-1:]):
+        return True
     in_grid = block.position.grid in ("contacts", "labels")
     label = read_label(text)
     is_detail = label is not None and label.field in END_FIELDS and (label.marked or not label.value)
@@ -352,12 +354,12 @@ def _is_in_recommendations(
     """Whether a heading-like block is a bold clause, a lead-in, or a subheading between clauses."""
     own, known = section.heading, known_heading(block)
     if known is not None and known.kind == "recommendations" and not section.run_in:
-        if not section.items and block.label is None and read_lead_in(block.text) is not None:
-            return True  # "It is recommended that Cabinet:" directly under "2. Recommendations"
-        return known.to is None and (own is None or block.emphasis < own.emphasis)
+        return _restates_heading(section, block, known.to)
     if known is not None or own is None or is_opening_heading(block.text):
         return False
     if read_lead_in(block.text) or _continues_sentence(section, block):  # "The Council is asked to:"
+        return True
+    if not section.items and read_lead_in(block.text) is not None:  # "1. The Treasurer recommends that:"
         return True
     if block.label is not None:
         return _is_bold_clause(section, block, sections)
@@ -366,6 +368,13 @@ def _is_in_recommendations(
     if _subheads_clause(section, block, following) or _subheads_recommendation(section, block, following):
         return True
     return not section.run_in and _is_styled_as_subheading(block, own, sections)
+
+
+def _restates_heading(section: ReportSection, block: Block, to: str | None) -> bool:
+    """Whether a second heading for recommendations is a lead-in or a subheading, and so starts no section."""
+    if not section.items and block.label is None and read_lead_in(block.text) is not None:
+        return True  # "It is recommended that Cabinet:" directly under "2. Recommendations"
+    return to is None and (section.heading is None or block.emphasis < section.heading.emphasis)
 
 
 def _is_unnumbered_clause(section: ReportSection, block: Block) -> bool:

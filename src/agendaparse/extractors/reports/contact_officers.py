@@ -6,12 +6,13 @@ from bisect import bisect
 from collections.abc import Iterator, Sequence
 from itertools import groupby, zip_longest
 
-from agendaparse.document import Block, Table
+from agendaparse.document import Block, Cell, Table
 from agendaparse.document.rows import filled_rows
 from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, with_text, working_copy
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import TextLine
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.parse import is_job_title
 from agendaparse.grammar.names.posts import is_name, split_name_and_post
@@ -44,7 +45,7 @@ def contact_lines(segments: Segmentation) -> list[list[TextLine]]:
     groups = [list(_labelled_lines(segments.labels))]
     for section in segments.sections:
         if section.kind == "contacts":
-            groups.extend(_side_by_side(section) or _section_columns(section))
+            groups.extend(_side_by_side(section) or _author_column(section) or _section_columns(section))
     return [group for group in groups if group]
 
 
@@ -144,6 +145,32 @@ def _side_by_side(section: ReportSection) -> list[list[TextLine]]:
     return columns
 
 
+def _author_column(section: ReportSection) -> list[list[TextLine]]:
+    """The lines under "Author:", if another label heads the next column: "Chief officer responsible:"."""
+    header, *rows = [*_cell_rows(section), *rows_of(section.blocks)] or [[]]
+    if len(header) != 2 or label_field(header[0].text) != "report_author":
+        return []
+    if not header[1].text.endswith(":") or label_field(header[1].text) is not None:
+        return []
+    return [
+        [
+            ContactLine(line, row[0].sources)
+            for row in rows
+            if _without_label(row[:1])
+            for line in _unlabelled_lines(row[0])
+        ]
+    ]
+
+
+def _cell_rows(section: ReportSection) -> Iterator[list[Block]]:
+    for table in (item for item in section.items if isinstance(item, Table)):
+        yield from map(_blocks_of, filled_rows(table.rows))
+
+
+def _blocks_of(row: Sequence[Cell]) -> list[Block]:
+    return [working_copy(block) for cell in row for block in cell.blocks if block.text]
+
+
 def _section_columns(section: ReportSection) -> Iterator[list[TextLine]]:
     """The lines under a heading: in reading order if each row is one person, otherwise column by column."""
     rows = [values for row in _contact_rows(section) if (values := _without_label(row))]
@@ -181,11 +208,13 @@ def _contact_rows(section: ReportSection) -> Iterator[list[Block]]:
 
 
 def _table_rows(section: ReportSection) -> Iterator[list[Block]]:
-    """The rows under a header such as "Name | Designation | Contact details"."""
+    """The rows under a header such as "Name | Designation | Contact details", or of names beside posts."""
     for table in (item for item in section.items if isinstance(item, Table)):
         header, *rows = filled_rows(table.rows) or [[]]
         if header and fold(header[0].text) == "name":
-            yield from ([working_copy(block) for cell in row for block in cell.blocks if block.text] for row in rows)
+            yield from map(_blocks_of, rows)
+        elif len(header) > 1 and is_name(header[0].text) and is_job_title(header[1].text):
+            yield from (_blocks_of(row) for row in (header, *rows) if not names_member(row[0].text))
 
 
 def _unlabelled_lines(block: Block) -> list[str]:

@@ -125,6 +125,8 @@ def is_heading(block: Block) -> bool:
     if not (starts_with_word or _WORD.search(text) or known_heading(block)):
         return False
     if block.kind == "heading":
+        if block.word_count > _MAX_PLAIN_HEADING_WORDS and text.endswith(".") and not block.bold:
+            return False  # a paragraph that was typed in the style of the heading above it
         return not (contains_any(text, (":", "www.", "@")) and _ADDRESS.search(text))
     if block.lead and _BRACKETED.fullmatch(text.removeprefix(block.lead)):
         return True  # a bold heading with a plain reference after it

@@ -62,7 +62,7 @@ def _grid_kind(table: Table) -> GridKind | None:
         return "layout"
     if _lists_contents(rows):
         return None
-    if _is_label_grid(rows):
+    if _is_label_grid(rows) or _is_closing_grid(rows):
         return None if _rates_rows(rows) else "labels"
     if _has_paragraph_numbers(rows):
         return "text"
@@ -170,6 +170,11 @@ def _is_label_grid(rows: Rows) -> bool:
     labels_above = len(header) > 2 >= len(rows) and all(label_field(text) not in (None, "other") for text in header)
     labels_inside = any(len(row) > 1 and all(map(_is_label_with_value, row)) for row in rows)
     return labels_inside or (labels_above and not names_columns(header))
+
+
+def _is_closing_grid(rows: Rows) -> bool:
+    """Whether a table is the record at the end of a report, which has its appendices among many unknown labels."""
+    return {"key_decision", "appendices"} <= {label_field(row[0].text) for row in rows if len(row) == 2}
 
 
 def _rates_rows(rows: Rows) -> bool:

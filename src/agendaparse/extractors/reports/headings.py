@@ -19,6 +19,7 @@ from agendaparse.extractors.reports.flow_blocks import (
 from agendaparse.grammar.names.posts import split_name_and_post
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label
 from agendaparse.grammar.reports.answers import is_option
+from agendaparse.grammar.reports.headings import heads_case_part, is_opening_heading
 from agendaparse.grammar.reports.labels import label_field
 
 _MAX_HEADING_WORDS = 14
@@ -53,7 +54,12 @@ def mark_plain_headings(flow: Flow) -> None:
     for line in lines:
         is_topic = section_kind_of(line.block) == "topic" and section_kind_of(line.above) == "implications"
         is_italic = _is_italic_heading(line) and any(_starts_at(line.block, edge) for edge in edges)
-        if is_topic or is_italic or (mostly_plain and (_separates_paragraphs(line) or _heads_answer(line))):
+        if (
+            is_topic
+            or is_italic
+            or _opens_text(line)
+            or (mostly_plain and (_separates_paragraphs(line) or _heads_answer(line)))
+        ):
             found.append(line.block)
     for block in found:
         block.kind = "heading"
@@ -116,6 +122,14 @@ def _in_one_series(block: Block, heading: Block) -> bool:
     """Whether a numbered line has the depth, left edge and style of a heading."""
     same_depth = number_stem(block.numeral).count(".") == number_stem(heading.numeral).count(".")
     return same_depth and _starts_at(block, heading.number_left or 0.0) and block.emphasis == heading.emphasis
+
+
+def _opens_text(line: _ShortLine) -> bool:
+    """Whether a line such as "Introduction" is above a sentence. "Proposal" may be the label of a field."""
+    text = line.block.text
+    return (
+        is_opening_heading(text) and not (line.block.label or heads_case_part(text)) and line.below.text.endswith(".")
+    )
 
 
 def _heads_answer(line: _ShortLine) -> bool:

@@ -16,6 +16,7 @@ from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import EqualityRow, LabelledText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import is_implication_kind, names_topic, tidy_heading
+from agendaparse.grammar.reports.title_lines import line_kind
 
 _QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
@@ -62,7 +63,19 @@ def is_implication(sections: Sequence[ReportSection], index: int) -> bool:
         return section.grouped or before or after
     if section.kind != "body" or section.run_in:
         return section.kind == "implication"
-    return section.grouped or (before and names_topic(section.title) and (after or is_implication_kind(section.title)))
+    if section.grouped:
+        return not _is_part_of_parent(section)
+    return before and names_topic(section.title) and (after or is_implication_kind(section.title))
+
+
+def _is_part_of_parent(section: ReportSection) -> bool:
+    """Whether a subsection only divides one implication: "Capital" under "Financial"."""
+    if section.kind != "body" or section.run_in or section.parent is None:
+        return False
+    if not section.grouped:
+        return True
+    # Each heading directly under the group is an implication, and so is each officer's advice, however it is styled.
+    return section.parent.grouped and line_kind(section.title or "") != "post"
 
 
 def _is_sibling_implication(sections: Sequence[ReportSection], index: int, level: int) -> bool:
@@ -73,7 +86,7 @@ def _is_sibling_implication(sections: Sequence[ReportSection], index: int, level
 def _subsections(sections: Sequence[ReportSection], index: int) -> list[ReportSection]:
     """The sections at a lower level under one, up to the first that is an implication itself."""
     own, following = sections[index], sections[index + 1 :]
-    under = list(takewhile(lambda one: one.level > own.level and one.kind == "body" and not one.run_in, following))
+    under = list(takewhile(lambda section: section.level > own.level and _is_part_of_parent(section), following))
     numbered = any(map(is_numbered, own.blocks))
     while under and numbered and not any(map(is_numbered, under[-1].blocks)):
         under.pop()  # unnumbered text after numbered paragraphs is the end matter of the report
@@ -104,7 +117,11 @@ def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
         in_cell = first.position.grid is not None and first.word_count <= MIN_PROSE_WORDS
         split = (first.text, beside) if beside or in_cell else run_in_topic(first)
         listed = in_list and is_numbered(first)
-        if split is not None and is_implication_kind(split[0]) and (beside or in_cell or is_numbered(first)):
+        if (
+            split is not None
+            and is_implication_kind(split[0])
+            and (beside or in_cell or is_numbered(first) or (in_list and first.bullet))
+        ):
             usual_kinds += 1
         elif listed and (other := _TOPIC_BEFORE.match(first.text)):  # an unusual kind: "3.4 Gaelic - none"
             split = (other["topic"], other["text"])

@@ -28,6 +28,8 @@ def list_kind(table: Table) -> ListKind | None:
     header = rows[1] if len(rows[0]) == 1 else rows[0]
     if len(header) > 1 and any(heading_kind(cell.text) == "background_papers" for cell in header):
         return "background_papers"
+    if heading_kind(rows[0][0].text) == "background_papers" and names_columns([cell.text for cell in header]):
+        return "background_papers"  # a banner above "Title | Date | Location"
     firsts = [row[0].text for row in rows if len(row) > 1]
     named = sum(read_appendix(text) is not None for text in firsts)
     return "appendices" if named >= max(1, len(firsts) - 1) and len(header) <= 3 else None

@@ -31,6 +31,7 @@ from agendaparse.grammar.reports.paper_lists import (
 from agendaparse.grammar.text import fold, join_lines
 
 _URL = regex.compile(r"(?:https?://|www\.)\S+")
+_BEFORE_ADDRESS = regex.compile(r",? available (?:online )?(?:at|from)$", regex.IGNORECASE)
 _VERB = regex.compile(r"\b(?:is|are|have been)\b", regex.IGNORECASE)
 _SENTENCE_WORDS = 12
 _MAX_NAME_WORDS = 40
@@ -53,6 +54,7 @@ def find_appendices(
             names.extend(attached_name(block.text) for block in section.blocks if _is_appendix(block))
     if not any(names):
         names.extend(attached_name(block.text) for section in sections for block in _unheaded_list(section))
+        names.extend(map(_appendix_under_label, sections))
     unique: dict[str, str] = {}
     for name in filter(None, names):
         unique.setdefault(fold(name), name)
@@ -65,13 +67,21 @@ def find_background_papers(
     """Return the background papers, and the blocks in their list that are not entries."""
     papers = _PaperList()
     for entry in labels:
-        if entry.kind == "background_papers":
+        if entry.kind == "background_papers" or _is_closing_background(entry, labels):
             for block, text in zip(entry.blocks, entry.texts, strict=True):
-                papers.add(block, text)
+                papers.add(block, block.text if text == block.full_text else text)  # without its number or bullet
     for section in sections:
         if section.kind == "background_papers":
             papers.add_section(section)
     return papers.found, papers.rest
+
+
+def _is_closing_background(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
+    """Whether "Background information" is in the row next to the appendices. Elsewhere it heads narrative."""
+    if fold(entry.label) != "background information":
+        return False
+    row = entry.label_block.position.row
+    return any(other.kind == "appendices" and abs(other.label_block.position.row - row) == 1 for other in labels)
 
 
 def _listed_appendices(section: ReportSection, rest: list[Block]) -> Iterator[str]:
@@ -100,6 +110,17 @@ def _unheaded_list(section: ReportSection) -> list[Block]:
     blocks = reversed(section.blocks if section.kind in ("body", "contacts", "implication") else ())
     entries = list(takewhile(lambda block: is_appendix_entry(block.text), blocks))[::-1]
     return entries if len(entries) > 1 or len(section.items) == 1 else []
+
+
+def _appendix_under_label(section: ReportSection) -> str | None:
+    """The entry that a heading such as "Appendix A:" makes with the title below it; None for any other section."""
+    if section.heading is None or not section.heading.text.endswith(":") or not section.blocks:
+        return None
+    appendix = read_appendix(section.heading.text)
+    title = section.blocks[0].text
+    if appendix is None or appendix.title or title.endswith((".", ":")):
+        return None
+    return f"{section.heading.text} {title}"
 
 
 def _is_remark_and_not_entry(first: Block, text: str, *, listed: bool) -> bool:
@@ -195,7 +216,11 @@ class _PaperList:
                 above = self.found[-1]
                 self.found[-1] = ListedPaper(above.title, url, [*above.sources, *block.sources])
                 return
-            text = title or text
+            text = _BEFORE_ADDRESS.sub("", title) or text
+        for index, above in enumerate(self.found if url else ()):
+            if above.url is None and above.title == text.removeprefix("Link: "):  # the links are listed separately
+                self.found[index] = ListedPaper(above.title, url, [*above.sources, *block.sources])
+                return
         self.found.append(ListedPaper(text, url, block.sources))
 
 

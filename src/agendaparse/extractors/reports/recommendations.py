@@ -12,6 +12,7 @@ from agendaparse.extractors.reports.flow_blocks import is_heading, is_numbered, 
 from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.structure import LabelledText, RecommendationText
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.outcomes import read_decision
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.meetings.names import names_function
@@ -30,6 +31,7 @@ from agendaparse.grammar.reports.recommendations import (
     reads_as_recommendation,
     split_lead_in,
     starts_with_lead_in,
+    without_adviser,
 )
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import fold
@@ -39,6 +41,13 @@ _MAX_LEAD_IN_WORDS = 40
 _MAX_SUBHEADING_WORDS = 8
 _MAX_STATUS_WORDS = 2
 _NEUTRAL_WORDS = frozenset(words_of("it is are also further asked recommended requested invited that the to -"))
+_VERDICT = regex.compile(
+    r"""
+    (?:conditional\s)? (?:grant|approv(?:e|al)|permit|refus(?:e|al)) (?:\s(?:planning\s)?(?:permission|consent))?
+    (?: ,?\s (?:subject\sto|with) \s [^.:]{1,80} )? \.?     # Grant permission subject to conditions
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _NO_RECOMMENDATION = regex.compile(
     r"\W*(?:none|yes|no|n/a|not\s+applicable|(?:as|see)\b.{0,40}\babove)\W*", regex.IGNORECASE
 )
@@ -74,12 +83,28 @@ def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection
     """Decide which sections are the recommendations, where their headings leave it open.
 
     In a report without any, a section such as "Proposal" that is worded like them is. A later section that restates
-    the first and adds its conditions is part of the body.
+    the first and adds its conditions is part of the body, and so is a short verdict that a later one gives in full.
     """
     first = next((section for section in sections if section.kind == "recommendations"), None)
     if first is None:
         return [replace(one, kind="recommendations") if _is_proposal(one) else one for one in sections]
+    if _is_given_in_full_later(first, sections):
+        return [replace(section, kind="body") if section is first else section for section in sections]
     return [replace(one, kind="body") if one is not first and _adds_conditions(one, first) else one for one in sections]
+
+
+def _is_given_in_full_later(first: ReportSection, sections: Sequence[ReportSection]) -> bool:
+    """Whether "Refuse" at the top of a report sums up "That permission be refused because ..." at its end."""
+    others = [section for section in sections if section.kind == "recommendations" and section is not first]
+    if len(others) != 1:  # several are a schedule of applications
+        return False
+    verdict = text_of_blocks(first.blocks)
+    full_text = text_of_blocks(others[0].blocks)
+    if not _VERDICT.fullmatch(verdict) or _VERDICT.fullmatch(full_text):
+        return False
+    short = read_decision(verdict, recommending=True)
+    full = read_decision(full_text, recommending=True)
+    return short is not None and full is not None and short.outcome == full.outcome
 
 
 def _adds_conditions(section: ReportSection, first: ReportSection) -> bool:
@@ -232,6 +257,7 @@ def _lead_in_body(block: Block, *, started: bool) -> str | None:
 def _start(draft: _Draft, block: Block, lead_in_body: str | None, blocks: Sequence[Block]) -> None:
     """Give an empty draft its first block, which may be a lead-in or start with one."""
     to, rest = split_lead_in(block.text) if lead_in_body is None else (lead_in_body, "")
+    rest = without_adviser(rest)
     draft.to = draft.to or to or None
     if lead_in_body is not None:
         draft.lead_ins.append(block.text)

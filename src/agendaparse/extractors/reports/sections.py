@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.document import Block, Table
-from agendaparse.extractors.reports.flow_blocks import is_numbered, number_stem
+from agendaparse.extractors.reports.flow_blocks import is_numbered
 from agendaparse.grammar.reports.headings import PartKind
 from agendaparse.grammar.reports.label_words import Field
 
@@ -15,11 +14,6 @@ SectionKind = PartKind | Literal["body", "supports"]
 
 TITLE_BLOCK_SECTIONS = frozenset(("summary", "purpose", "recommendations", "reason", "supports", "contacts"))
 """Sections that may be inside a title block, so that labels may follow them."""
-
-_MAX_LEVEL = 6
-_NO_LEVEL = 9  # ranks below every heading level
-_MAX_TOPIC_DISTANCE = 3  # sections from one heading that names a topic to the next
-_UNDER_IMPLICATIONS = ("implication", "topic", "body")
 
 
 @dataclass
@@ -63,6 +57,7 @@ class ReportSection:
         title: The heading without its number.
         to: The body that a heading such as "Recommendations to Council" names.
         run_in: Whether the heading starts a paragraph.
+        parent: The section that it is a subsection of.
         grouped: Whether it is under a heading such as "Implications".
         labelled: Whether its content was read as labelled values.
     """
@@ -75,6 +70,7 @@ class ReportSection:
     run_in: bool = False
     level: int = 1
     items: list[Block | Table] = field(default_factory=list)
+    parent: ReportSection | None = field(default=None, repr=False, compare=False)
     grouped: bool = False
     labelled: bool = False
 
@@ -111,61 +107,3 @@ class Segmentation:
     def head_labels(self) -> list[LabelledValue]:
         """The labels of the title block, without those at the end of the report."""
         return [entry for entry in self.labels if not entry.at_end]
-
-
-def set_levels(sections: Sequence[ReportSection]) -> None:
-    """Set the level of each section, and mark those that are under a heading such as "Implications"."""
-    _set_levels_by_style([section for section in sections if section.heading is not None])
-    _demote_topics(sections)
-    group: ReportSection | None = None
-    for section in sections:
-        if section.kind == "implications":
-            group = section
-        elif group is not None and section.kind in _UNDER_IMPLICATIONS:
-            section.grouped = section.level > group.level or (section.run_in and section.kind != "body")
-            group = group if section.grouped or section.kind == "implication" else None
-        else:
-            group = None
-
-
-def _set_levels_by_style(sections: Sequence[ReportSection]) -> None:
-    """Take a level from the heading's number, or else from the rank of its style."""
-    standalone = [section for section in sections if not section.run_in]
-    styles = sorted({_style_rank(section) for section in standalone}, reverse=True)
-    for section in sections:
-        if section.number is not None and section.number[0].isdecimal():
-            section.level = len(number_stem(section.number).split("."))
-        elif not section.run_in:
-            section.level = min(styles.index(_style_rank(section)) + 1, _MAX_LEVEL)
-    main_styles = [_style_rank(section) for section in sections if section.number is not None and section.level == 1]
-    for section in standalone:  # unnumbered headings in the style of the numbered main headings are main headings too
-        if main_styles and section.number is None:
-            section.level = 1 if _style_rank(section) >= min(main_styles) else 2
-
-
-def _demote_topics(sections: Sequence[ReportSection]) -> None:
-    """Move under an empty "Implications" heading the sections in its style, for as long as topics recur."""
-    for index, group in enumerate(sections):
-        if group.kind != "implications" or group.items:
-            continue
-        last = index
-        for later, section in enumerate(sections[index + 1 :], index + 1):
-            if section.kind not in _UNDER_IMPLICATIONS or later - last > _MAX_TOPIC_DISTANCE:
-                break
-            if section.kind != "body" and section.level == group.level:
-                last = later
-        for section in sections[index + 1 : last + 1]:
-            if section.level == group.level:
-                section.level += 1
-
-
-def _style_rank(section: ReportSection) -> tuple[float, ...]:
-    block = section.heading
-    assert block is not None
-    if not block.lines:  # converters assign heading levels unreliably, so capitals count first
-        return (
-            block.capitals,
-            -(block.level if block.kind == "heading" and block.level else _NO_LEVEL),
-            *block.emphasis,
-        )
-    return (-(block.level if (block.tag or "").startswith("H") else _NO_LEVEL), *block.emphasis)

@@ -28,21 +28,23 @@ from agendaparse.extractors.reports.flow_blocks import (
     with_text,
     working_copy,
 )
+from agendaparse.extractors.reports.hierarchy import nest_sections
 from agendaparse.extractors.reports.label_reader import LabelReader
 from agendaparse.extractors.reports.list_tables import entries_in, list_kind
 from agendaparse.extractors.reports.recommendations import resolve_recommendations, split_narrative
 from agendaparse.extractors.reports.sections import (
     TITLE_BLOCK_SECTIONS,
+    LabelledValue,
     ReportSection,
     SectionKind,
     Segmentation,
-    set_levels,
 )
 from agendaparse.extractors.reports.title_block.extent import is_status_banner
+from agendaparse.extractors.reports.title_block.identity import subject_after_author
 from agendaparse.extractors.reports.title_block.unlabelled import is_likely_title, may_be_title, reads_as_subject
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import names_member
-from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import starts_contact
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label, parse_label
@@ -52,6 +54,7 @@ from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.headings import is_opening_heading, may_head_recommendations, read_heading
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
+from agendaparse.grammar.reports.paper_lists import is_appendix_entry
 from agendaparse.grammar.reports.recommendations import (
     reads_as_recommendation,
     reads_as_statement,
@@ -112,7 +115,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
         page = item.pages[-1]
     pairs = zip_longest(found.sections, found.sections[1:])
     found.sections = resolve_recommendations([part for pair in pairs for part in split_narrative(*pair)])
-    set_levels(found.sections)
+    nest_sections(found.sections)
     return found
 
 
@@ -147,8 +150,10 @@ class _Segmenter(LabelReader):
         kind = list_kind(table)
         if self.section is None or (kind is not None and self.section.kind not in _LISTS):
             self.open_section(ReportSection(kind or "body"))
-        self.add_to_section(table)
         assert self.section is not None
+        if kind is None and _has_appendix_title(self.section):
+            return  # the table is the content of that appendix, and stays a table of the report
+        self.add_to_section(table)
         entries = entries_in(table, self.section.kind) if self.section.kind in _LISTS else ()
         for row, (source, url) in enumerate(entries, 1):
             block = working_copy(source, Position(row=-row, grid="list"))
@@ -279,14 +284,14 @@ class _Segmenter(LabelReader):
         return same_punctuation and integers_in(number_stem(block.numeral)) > integers_in(number_stem(section.number))
 
     def start_unheaded_contacts(self, index: int, block: Block) -> bool:
-        """Start the contacts at a name with a telephone number or e-mail address below it."""
+        """Start the contacts at a name with a telephone number or e-mail address below it, or below its post."""
         below = self._next_item(index)
         if self.in_title_block or not isinstance(below, Block) or block.label is not None or block.position.row_index:
             return False
         if not is_heading(block) and (index < len(self.flow) - _CLOSING_ITEMS or self.in_contacts):
             return False
-        has_details = below.word_count <= _MAX_CONTACT_LINE_WORDS and (find_details(below.text))
-        if not has_details or not starts_contact(block.text):
+        details = self._next_item(index + 1) if _is_post_line(below) else below
+        if not _is_line_of_details(details) or not starts_contact(block.text):
             return False
         self.open_section(ReportSection("contacts"), block)
         return True
@@ -358,7 +363,7 @@ class _Segmenter(LabelReader):
             return False
         others = (other for other in self.found.unlabelled if other is not line)
         has_subject = any(may_be_title(other) and line_kind(other.text) != "meeting" for other in others)
-        return not has_subject and not any(entry.kind == "title" for entry in self.found.labels)
+        return not has_subject and not any(map(_gives_title, self.found.labels))
 
     def _split_run_in(self, block: Block) -> tuple[str, str] | None:
         """Split a paragraph after a usual heading that its style or its position confirms."""
@@ -478,6 +483,17 @@ class _Segmenter(LabelReader):
             self.open_section(ReportSection("body"), block)
 
 
+def _has_appendix_title(section: ReportSection) -> bool:
+    """Whether a list of appendices has a line such as "Appendix A: Glossary" that is not from a table."""
+    lines = (block.text for block in section.blocks if block.position.grid != "list")
+    return section.kind == "appendices" and any(map(is_appendix_entry, lines))
+
+
+def _gives_title(entry: LabelledValue) -> bool:
+    """Whether a field is the title, or has it after the author: "Report by the Clerk on the harbour fees"."""
+    return entry.kind == "title" or (entry.kind == "author" and subject_after_author(entry) is not None)
+
+
 def _may_head_recommendations(block: Block) -> bool:
     if section_kind_of(block) == "recommendations" and is_heading(block):
         return True
@@ -488,6 +504,14 @@ def _is_emphasised_start(block: Block, heading: str) -> bool:
     """Whether the first words of a block are emphasised. Without geometry the emphasis may have been lost."""
     lead, words = fold(block.lead).strip(" :.-"), fold(heading)
     return not block.lines or block.bold or (lead != "" and (words.startswith(lead) or lead.startswith(words)))
+
+
+def _is_post_line(block: Block) -> bool:
+    return is_job_title(block.text) and not find_details(block.text)
+
+
+def _is_line_of_details(item: Block | Table | None) -> bool:
+    return isinstance(item, Block) and item.word_count <= _MAX_CONTACT_LINE_WORDS and bool(find_details(item.text))
 
 
 def _contents_entry(block: Block) -> str:

@@ -11,6 +11,7 @@ from agendaparse.extractors.reports.structure import ReportSignature
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
+from agendaparse.grammar.reports.contact_names import name_with_role
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.field_lines import has_typical_value
 from agendaparse.grammar.reports.headings import heading_kind
@@ -20,6 +21,7 @@ from agendaparse.grammar.reports.title_lines import line_kind
 
 _DOTTED_LINE = regex.compile(r"(?:signed|signature)?[\s:]*(?:(?:[._]\s*){6,}|(?:…\s*){2,}\.*\s*)", regex.IGNORECASE)
 _SIGNED = regex.compile(r"(?:signed(?:\s+by)?|signature)\s*:?\s*(?:\.{3,}|_{3,}|…+)?\s*(?P<who>.*)", regex.IGNORECASE)
+_LINK = regex.compile(r"Links? to |https?://|www\.")  # "Link to application details:"
 _CLOSING_ITEMS = 16  # among which signatures are printed
 _MAX_LINES_BELOW = 3  # of an address or a date under a signature
 _TITLE_BLOCK_ITEMS = 30
@@ -88,11 +90,16 @@ def _signatures_before(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSign
             break
         found, start = _closing_signatures(rows[:end])
         above = rows[start - 1][-1] if found and start else None
-        if above is not None and not _introduces_names(above):
+        if above is not None and not (_introduces_names(above) or _heads_columns(rows[start - 1])):
             around = [block for row in rows[end:] for block in row]
             is_prompt = _SIGNED.fullmatch(above.text) and above.word_count < _MAX_ADDRESS_LINE_WORDS
             return found, [*around, above] if is_prompt else around
     return None
+
+
+def _heads_columns(row: Sequence[Block]) -> bool:
+    """Whether a row has a label for each column of names below it: "Author:" beside "Chief officer responsible:"."""
+    return row[-1].text.endswith(":") and _introduces_names(row[0])
 
 
 def _introduces_names(block: Block) -> bool:
@@ -148,7 +155,9 @@ def _repeats_author(block: Block, flow: Flow) -> bool:
 
 
 def _starts_end_matter(first: Block) -> bool:
-    """Whether a block starts the appendices, the background papers or the contacts, or names the wards."""
+    """Whether a block starts the appendices, the background papers or the contacts, or gives wards or links."""
+    if _LINK.match(first.text):
+        return True
     label = read_label(first.text)
     if label is not None and label.marked and (label.field == "wards" or is_meeting_date_label(label.label)):
         return True
@@ -177,6 +186,8 @@ def _name_and_role(block: Block) -> tuple[str, str] | None:
     lines = [line.text for line in block.lines]
     if (name is None or role is None) and len(lines) > 1 and is_name(lines[0]):
         name, role = lines[0], " ".join(lines[1:] if len(lines) <= 3 else lines[1:2])  # an address may follow
+    if name is None and (block.lead or block.bold):  # Markdown joins a bold name to the post on its next line
+        name, role = name_with_role(text)
     if name is None or role is None or not has_job_word(role) or find_details(role):
         return None
     return name, role

@@ -44,7 +44,12 @@ LABEL = regex.compile(
 )
 LABEL_ALONE = regex.compile(rf"{_LABEL}\s*\.?\s*(?:[:;][-–—]*)?", regex.IX)
 TRAILING_LABEL = regex.compile(
-    rf"\b(?:please\s+)?(?:{KINDS['telephone']}|{KINDS['email']}){_SUFFIX}[\s.:]*(?=;|$)", regex.IX
+    rf"""
+    (?: \b(?:please\s+)?(?:{KINDS["telephone"]}|{KINDS["email"]}){_SUFFIX}     # Telephone number
+      | (?<!\S)[tem]:                                                        # T:
+    ) [\s.:]*(?=;|$)
+    """,
+    regex.IX,
 )
 JOB_LABEL = regex.compile(r"(?<!\S)(?:(?:Job|Post) [Tt]itle|Post|Position|Designation|Title) ?: ?")
 BEFORE_NAME = regex.compile(

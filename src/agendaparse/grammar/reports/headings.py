@@ -48,7 +48,7 @@ WIDER_TOPICS = (
     "people digital asset land contract commercial governance community disorder trade union consultation policy"
     " corporate rural economic economy vat tax insurance treasury eia officer child poverty transport housing welsh"
     " socio generation armed performance compliance capital revenue budget budgetary statutory constitution"
-    " constitutional customer member partner partnership value integrated combined"
+    " constitutional customer member partner partnership value integrated combined social"
 )
 """Further words of the topics that advice or an assessment may be on."""
 ADVICE = "impact advice comment commentary consideration assessment statement consequence observation"
@@ -120,7 +120,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("implication", "impact", "", "on"),
     ("implication", "goblygiadau", "ariannol cyfreithiol staffio cydraddoldeb polisi risg amgylcheddol adnoddau i r"
      " yr y ar", ""),
-    ("topic", TOPICS, f"{TOPIC_MODIFIERS} and", "("),
+    ("topic", TOPICS, f"{TOPIC_MODIFIERS} and key", "("),
     ("topic", "zero money protection 151 value|community net value data section social", "resource and for", "("),
     ("topic", "impact level|assessment risk", "of", ""),
 )  # fmt: skip
@@ -161,6 +161,15 @@ _TOPICS = frozenset(words_of(TOPICS))
 _ANY_TOPIC = Phrases([(True, f"{TOPICS} {WIDER_TOPICS}", f"{TOPIC_MODIFIERS} and the", "")], f"{TOPICS} {WIDER_TOPICS}")
 _GROUP_HEADING = regex.compile(GROUPS, regex.IGNORECASE)
 _IMPLICATION_HEADING = regex.compile(IMPLICATIONS, regex.IGNORECASE | regex.VERBOSE)
+_STATEMENT = regex.compile(
+    r"""
+      (?:no|none)\b                                      # No legal implications
+    | (?! (?:what|how|are|is|does|do|will|has|have)\b )  # but a form may ask "What are the legal implications"
+      [^(:?–]* (?<!\b(?:who|that|which))                  # and "Impact on people who are homeless" has no main verb
+      \s (?:is|are|was|were|has|have|will|would) \s      # There are no financial implications
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _ADDRESSED = regex.compile(
     rf"""
     (?P<head> .*? \brecommend\w* ) \s+
@@ -265,6 +274,8 @@ def read_heading(text: str) -> HeadingText | None:
         kind = "implication"
     elif kind is None and (bracketed := _IN_BRACKETS.search(rest)) is not None:
         kind = _KINDS.read(words_of(bracketed["heading"]))
+    if kind == "implication" and _STATEMENT.match(rest):
+        return None
     return None if kind is None else HeadingText(kind)
 
 

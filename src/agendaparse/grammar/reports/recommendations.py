@@ -22,6 +22,7 @@ _BODY = r"(?P<body>(?:the\s+)?\p{Lu}[^:;.]{2,110}?)"
 _TO = r"(?:\s*,?\s*(?:\(?(?:either|subject\s+to[^:]{3,60})\)?\s*,?\s*)?to)"
 _DECIDE = r"(?:resolve|agree|approve|note|consider|recommend|endorse)"
 _FOLLOWING = r"(?:as\s+follows|the\s+following(?:\s+(?:recommendation|resolution|action|proposal)(?:s|\(s\))?)?)"
+_POST_WORDS = r"(?:(?:\p{Lu}\p{Ll}[\p{L}’',-]*+|for|of|the|and|&)\s?)++"  # "Cabinet Member for Roads"
 _END = r"\s*(?::\s?)?[:\-–—]*"
 
 _LEAD_INS = (
@@ -111,6 +112,12 @@ _RUN_IN_LEADS = (
         regex.VERBOSE,
     ),
 )
+_REFERRAL = regex.compile(  # "That Cabinet be asked to buy salt": asking Cabinet is what is recommended
+    rf"that\s.*\sbe\s{_ASKED}", regex.IGNORECASE
+)
+_ADVISER = regex.compile(
+    rf"^(?:(?i:it\sis\s(?:therefore\s)?recommended)\s|The\s{_POST_WORDS}recommends\s)(?=(?i:that)\s)"
+)
 _BEFORE_FIRST_CLAUSE = regex.compile(r"(?P<lead>[^:]{5,300}:[-–—]?)\s*(?=[•●▪]|\(?[1aAiI][.)]\s)")  # That Cabinet: 1.
 _RECOMMENDING = regex.compile(
     rf"""
@@ -145,7 +152,7 @@ _ACTION = regex.compile(
     """,
     regex.IX,
 )
-_POST = regex.compile(r"(?:(?:\p{Lu}\p{Ll}[\p{L}’',-]*+|for|of|the|and|&)\s?)++")  # "Cabinet Member for Roads"
+_POST = regex.compile(_POST_WORDS)
 _CLOSING_VERB = regex.compile(rf"\b(?P<verb>{_DECIDE})s?(?:\s(?:that|to|{_FOLLOWING}))?\s?:\W{{0,2}}$", regex.IX)
 _PREPOSITION = regex.compile(r"^(?:for|to)\s+", regex.IGNORECASE)
 _ARTICLE = regex.compile(r"^(?:that\s+)?(?:the\s+)?", regex.IGNORECASE)
@@ -241,8 +248,14 @@ def split_lead_in(text: str) -> tuple[str, str]:
         if (match := pattern.match(text)) is not None:
             body = match.groupdict().get("body") or ""
             if not body or body_name(body) is not None or _ARTICLE.sub("", body).strip().casefold() in _NOT_A_BODY:
-                return body_name(body) or "", text[match.end() :]  # but not "That the scheme be recommended to Council"
+                rest = text if _REFERRAL.match(match.group()) else text[match.end() :]
+                return body_name(body) or "", rest  # but not "That the scheme be recommended to Council"
     return "", text
+
+
+def without_adviser(text: str) -> str:
+    """Remove "It is recommended" or "The Treasurer recommends" from before "that the fee be raised"."""
+    return _ADVISER.sub("", text)
 
 
 def split_recommendation_cue(text: str) -> tuple[str, str] | None:

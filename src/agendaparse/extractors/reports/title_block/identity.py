@@ -89,7 +89,21 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
         title, title_blocks = chooser.choose("title", [full_title(choice.title, lines)], itemgetter(0)) or (None, [])
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
     identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
-    return _completed_from_other_labels(identity, labels, chooser)
+    return _with_date_split_from_title(_completed_from_other_labels(identity, labels, chooser), listed_title)
+
+
+def _with_date_split_from_title(identity: Identity, listed_title: str | None) -> Identity:
+    """Undo a converter's join of the title and the date below it: "Mooring Fees 9 July 2030".
+
+    Only the agenda can show that the date is not part of the title, as it is in "Balances 31 March 2030".
+    """
+    if identity.date is not None or identity.title is None or listed_title is None:
+        return identity
+    title = identity.title[: len(listed_title)]
+    rest = identity.title[len(listed_title) :].strip()
+    if fold(title) != fold(listed_title) or not is_date_line(rest):
+        return identity
+    return replace(identity, title=title, date=parse_date(rest))
 
 
 def listed_first(labels: Sequence[LabelledValue]) -> list[LabelledValue]:
@@ -106,7 +120,7 @@ def _completed_from_other_labels(
     dates = (identity.date, later_date, _writing_date(labels), *(one.date for one in authors))
     subjects = chain(
         (subject_after_form_name(f"{entry.label}: {entry.value}") for entry in labels),  # "Report" beside the title
-        (_subject_after_author(entry) for entry in labels if entry.kind == "author"),
+        (subject_after_author(entry) for entry in labels if entry.kind == "author"),
         (_subject_after_body(entry) for entry in labels if entry.kind == "committee"),
     )
     if (identity.title is None or _is_titled_by_sentence(identity)) and (subject := chooser.choose("title", subjects)):
@@ -173,7 +187,7 @@ def _may_date_writing(entry: LabelledValue, labels: Sequence[LabelledValue]) -> 
     return "report" in fold(entry.label)
 
 
-def _subject_after_author(entry: LabelledValue) -> str | None:
+def subject_after_author(entry: LabelledValue) -> str | None:
     """The subject in "Report of the Clerk: Fees" or "From: Clerk on the fees", but not in "From: Clerk - Jo Fir"."""
     author, subject = split_subject(parse_author_line(entry.value).author)
     is_heading_line = entry.label_block.text.startswith(f"{entry.label} {entry.value}")

@@ -1,0 +1,156 @@
+"""The parts of a report are chosen by their place in its outline as well as by their words."""
+
+from dataclasses import replace
+
+import pytest
+
+from agendaparse.grammar.reports.headings import heading_kind
+from tests.extractors.reports.build import heading, items, report, report_of
+
+TOP = "Title: Moorings\nReport of: Town Clerk\n# Background\nThe berths are full.\n"
+
+
+def outlined(headings):
+    """A report with a sentence under each of some headings, which are separated by " / "."""
+    return report(TOP + "".join(f"{line}\nText {index}.\n" for index, line in enumerate(headings.split(" / "))))
+
+
+def kinds(found):
+    return [implication.kind for implication in found.implications]
+
+
+@pytest.mark.parametrize(
+    ("headings", "expected"),
+    [
+        (
+            "# Service implications / ## Health / ## Parenting / # Timetable",
+            ["Service implications", "Health", "Parenting"],
+        ),
+        ("# Service implications / ## Libraries / ## Markets", ["Service implications"]),
+        ("# Financial implications / ## Berths / ## Risk", ["Financial implications"]),
+        (
+            "# Implications / ## Service implications / ### Health / ## Parenting",
+            ["Service implications", "Health", "Parenting"],
+        ),
+        ("# Implications / ## Financial / ### Berths / ## Parenting", ["Financial", "Parenting"]),
+        ("# Officer comments / ## Head of Law / ### Director of Finance", ["Head of Law", "Director of Finance"]),
+    ],
+)
+def test_subheadings_are_implications_only_under_a_heading_that_groups_them(headings, expected):
+    assert kinds(outlined(headings)) == expected
+
+
+def test_an_implication_has_the_text_of_its_parts_but_not_of_the_next_officer():
+    found = outlined("# Officer comments / ## Head of Law / ### Leases / ### Director of Finance")
+    assert [implication.text for implication in found.implications] == ["Text 1. Leases Text 2.", "Text 3."]
+    assert outlined("# Legal implications / ## Leases").implications[0].text == "Text 0. Leases Text 1."
+
+
+@pytest.mark.parametrize(
+    ("headings", "is_implication"),
+    [
+        ("# Savings / ## Libraries / ## Health / ## Resources / # Legal implications", False),
+        ("# Key issues / ## Libraries / ## Health / ## Resources", True),
+        ("# Other matters / ## Health / ## Resources / # Legal implications", True),
+        ("# Key issues / ## Libraries / ## Staffing implications / ## Resources / # Legal implications", True),
+        ("# Service implications / ## Libraries / ## Health / ## Resources", True),
+        ("# Implications / ## Others / ### Libraries / ### Resources / ## Legal implications", True),
+    ],
+)
+def test_a_topic_among_other_subjects_is_not_an_implication_if_those_have_their_own_chapters(headings, is_implication):
+    assert ("Resources" in kinds(outlined(headings))) is is_implication
+
+
+def test_key_risks_are_an_implication_only_beside_others():
+    assert kinds(outlined("# Key Risks / # Social considerations")) == ["Key Risks", "Social considerations"]
+    assert kinds(outlined("# Key Risks / # Timetable")) == []
+
+
+@pytest.mark.parametrize(
+    ("title", "bullet", "expected"),
+    [("Implications", "• ", ["Financial", "Legal"]), ("Service implications", "• ", ["Service implications"])],
+)
+def test_bullets_under_the_heading_of_the_group_are_implications(title, bullet, expected):
+    assert kinds(report(f"{TOP}# {title}\n{bullet}Financial: It is cheap.\n{bullet}Legal: It is lawful.")) == expected
+
+
+@pytest.mark.parametrize(
+    ("headings", "reason"),
+    [
+        ("# Officer comments / ## Reasons", None),
+        ("# Legal implications / ## Hearings / ### Reasons", None),
+        ("# Conditions / # Reason / # Reason", None),
+        ("# Legal implications / # Reasons", "Text 1."),
+        ("# Legal implications / ## Reasons for the recommendation", "Text 1."),
+        ("# Proposal / ## Reasons", "Text 1."),
+        ("# Officer comments / ## Recommendation / ## Reasons", "Text 2."),
+    ],
+)
+def test_reasons_within_advice_or_conditions_are_not_those_for_the_recommendation(headings, reason):
+    assert outlined(headings).reason_for_recommendation == reason
+
+
+def test_the_reason_for_a_condition_stays_in_the_body():
+    found = report(
+        f"{TOP}# Recommendation\nGrant it subject to these conditions:\n1. Keep the hedge.\nReason: For birds."
+    )
+    assert found.reason_for_recommendation is None
+    assert found.content[-1].paragraphs[0].text == "For birds."
+
+
+@pytest.mark.parametrize(
+    ("headings", "summary"),
+    [
+        ("# Energy / ## Summary", None),
+        ("## Summary", "Text 0."),
+        ("# Energy / # Summary", "Text 1."),
+        ("# Energy / ## Executive Summary", "Text 1."),
+    ],
+)
+def test_the_summary_of_a_later_chapter_is_not_that_of_the_report(headings, summary):
+    assert outlined(headings).executive_summary == summary
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        ("There are no financial implications.", None),
+        ("This report has no legal implications for the Council", None),
+        ("No staffing implications", None),
+        ("The financial implications of the lease are small.", None),
+        ("What are the legal implications?", "implication"),
+        ("Impact on people who are homeless", "implication"),
+        ("Financial implications (say if there are any)", "implication"),
+        ("The Committee is asked to", "recommendations"),
+    ],
+)
+def test_a_statement_about_implications_is_not_a_heading(text, kind):
+    assert heading_kind(text) == kind
+
+
+LONG = "The berths at the north end of the harbour have all been full since the spring of last year"
+
+
+@pytest.mark.parametrize(
+    ("text", "bold", "is_heading"),
+    [(f"{LONG}.", False, False), (f"{LONG}.", True, True), (LONG, False, True), ("Berths.", False, True)],
+)
+def test_a_long_plain_sentence_in_a_heading_style_is_text(text, bold, is_heading):
+    found = report_of([*items(TOP), replace(heading(text), bold=bold), *items("They cost little.")])
+    assert (found.content[-1].heading != "Background") is is_heading
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_heading"),
+    [
+        ("Introduction and Background\n1. The lease has ended.", True),
+        ("Context\nThe lease has ended.", True),
+        ("Context\nCosts", False),
+        ("Proposal\nA new pier.", False),
+        ("(a) Context\nThe lease has ended.", False),
+        ("Piers\nThe lease has ended.", False),
+    ],
+)
+def test_a_plain_opening_heading_above_a_sentence_ends_the_section_before(lines, is_heading):
+    found = report(f"Title: Moorings\nReport of: Town Clerk\n# Reason for recommendation\nTo fill berths\n{lines}")
+    assert (found.reason_for_recommendation == "To fill berths") is is_heading
