@@ -87,7 +87,7 @@ def test_an_empty_frame_has_its_types():
 
 @pytest.mark.parametrize(
     ("value", "expected"),
-    [(["MBE", "JP"], "MBE; JP"), ([], None), ([1.5], [1.5]), ([{"name": "Ash", "role": None, "where": [1]}], "Ash")],
+    [(["MBE", "JP"], "MBE; JP"), ([], None), ([1.5], (1.5,)), ([{"name": "Ash", "role": None, "where": [1]}], "Ash")],
 )
 def test_lists_are_plain_text(value, expected):
     assert readable(value) == expected
@@ -142,7 +142,8 @@ def test_a_row_of_a_merged_pack_names_its_own_file(tmp_path):
         (tmp_path / name).write_text(text, "utf8")
     pack = parse([tmp_path / name for name in texts])
     for table, name in {"agenda": "front.md", "attendance": "may.md", "recommendations": "lido.md"}.items():
-        assert set(pack.to_frame(table, tidy=True).page_file) == {name}
+        frame = pack.to_frame(table, tidy=True)
+        assert set(frame.page_file) == set(frame.file) == {name}
     assert pack.to_frame("decisions").file.tolist() == ["may.md"]
 
 

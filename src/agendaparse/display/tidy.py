@@ -32,7 +32,7 @@ def tidy_frame(
 def readable(value: object) -> object:
     """Turn a list of texts or records into one text: `["MBE", "JP"]` gives "MBE; JP".
 
-    A list of numbers stays a list, so that it can be added up, and an empty list gives None.
+    A list of numbers becomes a tuple, which can be added up and hashed, and an empty list gives None.
     """
     if isinstance(value, Mapping):
         return ", ".join(str(readable(field)) for name, field in value.items() if field and name != "where")
@@ -41,5 +41,5 @@ def readable(value: object) -> object:
     if not value:
         return None
     if isinstance(value[0], int | float):
-        return list(value)
+        return tuple(value)
     return "; ".join(str(readable(entry)) for entry in value if entry is not None)

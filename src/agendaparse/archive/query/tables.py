@@ -147,7 +147,8 @@ class TableReader(ArchiveResult):
         Args:
             *columns: The columns, in the order wanted.
             tidy: Whether to return a frame to read instead: content first, no hashes or internal ids, and pandas' own
-                types, so that dates compare with text and resample.
+                types, so that dates compare with text and resample. It ends with names for the ids, such as `file`,
+                `minute_number` and `person_name`.
         """
         if tidy:
             return tidy_table(self, columns)

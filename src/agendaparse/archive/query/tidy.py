@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from dataclasses import replace
+from collections.abc import Callable, Sequence
 from typing import TYPE_CHECKING, Final
 
 import pyarrow as pa
-import pyarrow.compute as pc
 
-from agendaparse.archive.definitions.columns import DECIMALS, ArchiveColumn, ArchiveTable
+from agendaparse.archive.definitions.columns import DECIMALS, ArchiveTable
+from agendaparse.archive.query.row_names import Lookup, RowNames, is_internal, lookups_of
 from agendaparse.display.tidy import readable
 from agendaparse.models.rag import MAIN_FIELDS
 from agendaparse.utils.extras import import_pandas
@@ -19,11 +18,6 @@ if TYPE_CHECKING:
 
     from agendaparse.archive.query.tables import TableReader
 
-_INTERNAL: Final = frozenset(
-    """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as
-    minute records json bbox locations row_lines""".split()
-)
-_INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
 _LAST: Final = (
     "meeting_date", "committee", "council", "page", "label", "file", "url", "first_line", "last_line", "page_file",
 )  # fmt: skip
@@ -57,40 +51,62 @@ _FIRST_ADDED: Final = {
 """The first column that a table gained after its tidy frame was released. Released columns keep their positions."""
 
 _PARENT: Final = {
-    "declarations": ("minute", "title"),
-    "resolutions": ("minute", "title"),
-    "motions": ("minute", "title"),
-    "actions": ("minute", "title"),
-    "votes": ("motion", "text"),
-    "recommendations": ("report", "title"),
-    "rag_periods": ("rag_row", "title"),
+    "declarations": ("minute", "minute_title"),
+    "resolutions": ("minute", "minute_title"),
+    "motions": ("minute", "minute_title"),
+    "actions": ("minute", "minute_title"),
+    "votes": ("motion", "motion_text"),
+    "recommendations": ("report", "report_title"),
+    "rag_periods": ("rag_row", "rag_row_title"),
 }
-"""For rows that mean little without their parent: the foreign key, and the parent's column to show in its place."""
+"""For rows that mean little without their parent: the foreign key, and the name to show in its place."""
 
 
 def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame:
     """Read a table as a tidy frame. Columns that are named are all returned, in the order given."""
     pandas = import_pandas()
-    table = _readable_table(reader, reader.to_arrow(*(columns or _tidy_columns(reader.about))))
+    names = columns or [*_tidy_columns(reader.about), *_lookups(reader.about)]
+    table = _readable_table(reader, names, lambda stored: reader.to_arrow(*stored))
     nullable = {pa.int32(): pandas.Int64Dtype(), pa.int64(): pandas.Int64Dtype(), pa.bool_(): pandas.BooleanDtype()}
-    return table.to_pandas(types_mapper=nullable.get, date_as_object=False)
+    frame = table.to_pandas(types_mapper=nullable.get, date_as_object=False)
+    for field in table.schema:
+        if field.type == DECIMALS:  # a NumPy array cannot be hashed, and is saved as "[1.2e+06]"
+            frame[field.name] = frame[field.name].map(lambda numbers: tuple(numbers.tolist()), na_action="ignore")
+    return frame
 
 
 def first_rows(reader: TableReader, count: int) -> pa.Table:
-    """Read only the first rows of a table, with the columns of its tidy frame."""
-    with reader.catalogue.store.expecting_files():
-        table = reader.dataset.head(count, columns=_tidy_columns(reader.about), filter=reader.condition)
-    return _readable_table(reader, table)
+    """Read only the first rows of a table, with its own columns as in its tidy frame."""
+
+    def read(stored: list[str]) -> pa.Table:
+        with reader.catalogue.store.expecting_files():
+            return reader.dataset.head(count, columns=stored, filter=reader.condition)
+
+    return _readable_table(reader, _tidy_columns(reader.about), read)
 
 
-def _readable_table(reader: TableReader, table: pa.Table) -> pa.Table:
-    return pa.table({name: _readable_column(reader, name, table[name]) for name in table.column_names})
+def _readable_table(reader: TableReader, names: Sequence[str], read: Callable[[list[str]], pa.Table]) -> pa.Table:
+    """Build some columns of a tidy frame from the stored columns that `read` returns."""
+    lookups = {name: lookup for name, lookup in _lookups(reader.about).items() if name in names}
+    row_names = RowNames(reader, lookups)
+    stored = {name for name in names if name not in lookups}
+    stored |= {name for name in reader.columns if name in row_names.source_columns}
+    table = row_names.added_to(read(sorted(stored)))
+    return pa.table({name: _readable_column(table[name]) for name in names})
+
+
+def _lookups(table: ArchiveTable) -> dict[str, Lookup]:
+    lookups = lookups_of(table)
+    if table.name in _PARENT:
+        key, name = _PARENT[table.name]
+        lookups[key] = lookups.pop(name)
+    return lookups
 
 
 def _tidy_columns(table: ArchiveTable) -> list[str]:
     """The names of a table's content, followed by those of its meeting and its page."""
     parent_key, _ = _PARENT.get(table.name, (None, None))
-    shown = [column.name for column in table.columns if column.name == parent_key or not _is_internal(column)]
+    shown = [column.name for column in table.columns if column.name == parent_key or not is_internal(column)]
     content = [name for name in shown if name not in _LAST]
     context = [name for name in _LAST if name in shown]
     names = dict.fromkeys([*_FIRST.get(table.name, ()), *content, *context])
@@ -99,17 +115,8 @@ def _tidy_columns(table: ArchiveTable) -> list[str]:
     return [name for name in names if name not in added] + added
 
 
-def _is_internal(column: ArchiveColumn) -> bool:
-    return column.references is not None or column.name in _INTERNAL or column.name.endswith(_INTERNAL_SUFFIXES)
-
-
-def _readable_column(reader: TableReader, name: str, values: pa.ChunkedArray) -> pa.ChunkedArray | pa.Array:
-    """Replace the ids of parents with their titles, and lists of text with one text."""
-    parent_key, title = _PARENT.get(reader.name, ("", ""))
-    if name == parent_key:
-        parent_table, key = reader.about.foreign_keys[name]
-        parents = replace(reader, name=parent_table, condition=None, compute=None).to_arrow(key, title)
-        return parents[title].take(pc.index_in(values, value_set=parents[key].combine_chunks()))
+def _readable_column(values: pa.ChunkedArray) -> pa.ChunkedArray | pa.Array:
+    """Turn lists of text into one text each."""
     if pa.types.is_nested(values.type) and values.type != DECIMALS:
         return pa.array(map(readable, values.to_pylist()), pa.string())
     return values

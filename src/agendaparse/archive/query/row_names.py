@@ -1,0 +1,126 @@
+"""Names for the ids in a row: its file, its minute or report, and its people. Tidy frames and sheets append them."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import TYPE_CHECKING, Final, NamedTuple
+
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
+from agendaparse.archive.definitions.schema import PART_ID
+
+if TYPE_CHECKING:
+    from agendaparse.archive.query.tables import TableReader
+
+
+class Lookup(NamedTuple):
+    """Where to find a name.
+
+    Attributes:
+        key: The row's column that has the id.
+        table: The table that the id refers to.
+        column: The column of that table that has the name.
+        fallback: The row's column to use if it has no id.
+    """
+
+    key: str
+    table: str
+    column: str
+    fallback: str | None = None
+
+
+def _minute(key: str) -> dict[str, Lookup]:
+    return {"minute_number": Lookup(key, "minutes", "number"), "minute_title": Lookup(key, "minutes", "title")}
+
+
+def _person(key: str = "person_id", printed: str = "name") -> Lookup:
+    """A name that may be that of several people has no id. It stays as printed, so that `groupby` drops no row."""
+    return Lookup(key, "persons", "name", printed)
+
+
+_FILE: Final = Lookup("pack", "files", "name")
+_MINUTE_OR_REPORT: Final = _minute("record") | {"report_title": Lookup("record", "reports", "title")}
+_LOOKUPS: Final = {
+    "members": {"person_name": _person()},
+    "attendance": {
+        "person_name": _person(),
+        "substituting_for_name": _person("substituting_for_id", "substituting_for"),
+    },
+    "declarations": _minute("minute") | {"person_name": _person()},
+    "resolutions": _minute("minute"),
+    "motions": {
+        **_minute("minute"),
+        "proposer_name": _person("proposer_id", "proposer"),
+        "seconder_name": _person("seconder_id", "seconder"),
+    },
+    "votes": _minute("motion") | {"motion_text": Lookup("motion", "motions", "text")},
+    "actions": _minute("minute"),
+    "recommendations": {"report_title": Lookup("report", "reports", "title")},
+    "rag_periods": {"rag_row_title": Lookup("rag_row", "rag_rows", "title")},
+    "applications": {"minute_number": Lookup("record", "minutes", "number")},
+    "table_cells": _MINUTE_OR_REPORT,
+    "people": _MINUTE_OR_REPORT | {"person_name": _person()},
+    "payments": _minute("id"),
+}
+_FROM_NO_SINGLE_FILE: Final = ("files", "attendance_rates")
+
+_INTERNAL: Final = frozenset(
+    """id pack to_pack papers meeting record record_table rag_table concerns duplicate_of appendix_to same_as
+    minute records json bbox locations row_lines""".split()
+)
+_INTERNAL_SUFFIXES: Final = ("_id", "_key", "_evidence")
+
+
+def is_internal(column: ArchiveColumn) -> bool:
+    """Whether a column has hashes, ids or coordinates, which mean nothing to a reader."""
+    return column.references is not None or column.name in _INTERNAL or column.name.endswith(_INTERNAL_SUFFIXES)
+
+
+def lookups_of(table: ArchiveTable) -> dict[str, Lookup]:
+    """The columns of names that a table lacks."""
+    lookups = _LOOKUPS.get(table.name, {})
+    if "file" in table.names or table.name in _FROM_NO_SINGLE_FILE:
+        return dict(lookups)
+    return {"file": _FILE} | lookups
+
+
+class RowNames:
+    """Looks up names for any number of batches of a table's rows. Each other table is read once."""
+
+    def __init__(self, reader: TableReader, lookups: dict[str, Lookup]) -> None:
+        """Read the tables that have the names."""
+        self._lookups = lookups
+        self._tables = {
+            table: _read(reader, table, {lookup.column for lookup in lookups.values() if lookup.table == table})
+            for table in {lookup.table for lookup in lookups.values()}
+        }
+
+    @property
+    def source_columns(self) -> set[str | None]:
+        """The columns of a row that are used, if its table has them."""
+        return {name for lookup in self._lookups.values() for name in (lookup.key, lookup.fallback, "page_file")}
+
+    def added_to(self, rows: pa.Table) -> pa.Table:
+        """Return some rows with the columns of names. A column of the same name is replaced."""
+        columns = dict(zip(rows.column_names, rows.columns, strict=True))
+        return pa.table(columns | {name: self._names(rows, lookup) for name, lookup in self._lookups.items()})
+
+    def _names(self, rows: pa.Table, lookup: Lookup) -> pa.ChunkedArray:
+        other, keys = self._tables[lookup.table], rows[lookup.key]
+        if lookup.table == "minutes":  # the id of anything in a minute starts with the minute's
+            keys = pc.replace_substring_regex(keys, PART_ID, r"\1")
+        names = other[lookup.column].take(pc.index_in(keys, value_set=other.column(0).combine_chunks()))
+        if lookup == _FILE and "page_file" in rows.column_names:  # one file of an e-mail or a merged pack
+            return pc.coalesce(rows["page_file"], names)
+        return pc.coalesce(names, rows[lookup.fallback]) if lookup.fallback else names
+
+
+def _read(reader: TableReader, table: str, columns: Iterable[str]) -> pa.Table:
+    """The key and some columns of all the stored rows of another table."""
+    other = replace(reader, name=table, condition=None, compute=None)
+    if table == "files":
+        return other.where(status="parsed").to_arrow("pack", *columns)
+    return other.to_arrow("id", *columns)

@@ -1,0 +1,55 @@
+"""A row of a tidy frame can be understood alone."""
+
+import pytest
+
+from agendaparse import parse_text
+from agendaparse.archive.export.rowsets import linked_tables
+
+MINUTES = """# Elmbury Town Council
+Minutes of the meeting held on {} June 2030
+
+Present: Mrs A Ash, Mr B Elm, Mr D Elm{}
+
+## 1. Apologies
+Apologies were received from {}.
+
+## 2. Pier
+Mrs Ash proposed, and Mr Elm seconded, the following motion:
+
+"That it be recommended to Cabinet that the pier be rebuilt for £1.2m, with a fee of £750."
+
+The motion was carried by 2 votes to 1.
+"""
+
+
+@pytest.fixture(scope="module")
+def tables():
+    texts = {"first.md": MINUTES.format(4, ", Mr C J Oak", "Ms Yew"), "second.md": MINUTES.format(18, "", "Mr Oak")}
+    return linked_tables([parse_text(text, name=name) for name, text in texts.items()])
+
+
+def test_a_person_has_one_name_and_each_row_its_file(tables):
+    frame = tables["attendance"].to_frame(tidy=True)
+    rows = frame[frame.person_name == "Mr C J Oak"]
+    assert dict(zip(rows.file, rows.name, strict=True)) == {"first.md": "Mr C J Oak", "second.md": "Mr Oak"}
+
+
+def test_a_name_of_several_people_stays_as_printed(tables):
+    frame = tables["motions"].to_frame("seconder_name", "proposer_name", tidy=True)
+    assert frame.iloc[0].tolist() == ["Mr Elm", "Mrs A Ash"]
+
+
+def test_a_vote_names_its_minute_after_the_released_columns(tables):
+    frame = tables["votes"].to_frame(tidy=True)
+    assert list(frame)[-4:] == ["page_file", "file", "minute_number", "minute_title"]
+    assert frame.iloc[0, -2:].tolist() == ["2", "Pier"]
+    assert "rebuilt" in frame.motion[0]
+
+
+def test_a_total_over_many_files_names_none(tables):
+    assert "file" not in tables["attendance_rates"].to_frame(tidy=True)
+
+
+def test_a_carried_motion_has_its_kind_and_its_sums_in_plain_figures(tables):
+    frame = tables["decisions"].to_frame("kind", "resolution_kind", "pounds", tidy=True).drop_duplicates()
+    assert frame.to_csv(index=False, header=False).strip() == 'carried,recommended,"(1200000.0, 750.0)"'
