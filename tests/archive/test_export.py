@@ -15,9 +15,10 @@ from hypothesis import strategies as st
 
 from agendaparse import SourceError
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.archive.export.excel import MAX_CELL_CHARS, write_excel
+from agendaparse.archive.export.excel import write_excel
 from agendaparse.archive.export.formats import FORMS, export
 from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
+from agendaparse.archive.export.sheets import MAX_CELL_CHARS
 from agendaparse.archive.reader import Archive
 from agendaparse.display.cells import FORMULA_PREFIXES, escape_formula, flat
 from agendaparse.models import AgendaPack
@@ -115,7 +116,7 @@ def test_numbers_are_not_escaped(number: object) -> None:
         assert escape_formula(text) == text
 
 
-@pytest.mark.parametrize("text", ["-2+3", "+44 1234 567890", "-", "--1", "-1,23", "-2.3\n=1", "-A1", "+1e5", "-1 2"])
+@pytest.mark.parametrize("text", ["-2+3", "+44 1234 567890", "- -", "--1", "-1,23", "-2.3\n=1", "-A1", "+1e5", "-1 2"])
 def test_text_that_only_resembles_a_number_is_escaped(text: str) -> None:
     assert escape_formula(text) == f"'{text}"
 
@@ -143,7 +144,7 @@ def test_excel_truncates_long_text_and_reports_it(tmp_path: Path) -> None:
     write_excel(PackRows(long), tmp_path / "long.xlsx", rows_per_sheet=4)
     book = openpyxl.load_workbook(tmp_path / "long.xlsx")
     assert [name for name in book.sheetnames if name.startswith("agenda")] == ["agenda_items", "agenda_items (2)"]
-    assert ("agenda_items", 5, 1, TABLES["agenda_items"].meaning) in list(book["contents"].values)
+    assert ("agenda_items", 5, 1, TABLES["agenda_items"].meaning) in [row[:4] for row in book["contents"].values]
     text = list(book["agenda_items (2)"].values)[-1][TABLES["agenda_items"].names.index("description")]
     assert len(text) == MAX_CELL_CHARS
     assert text.endswith("ab […]") or text.endswith("a […]")

@@ -26,10 +26,13 @@ def flat(value: Any) -> str | int | float | bool | None:
 
 
 def escape_formula(text: str) -> str:
-    """Prefix an apostrophe to text that a spreadsheet could run as a formula. Numbers such as "-2.3" are unchanged."""
+    """Prefix an apostrophe to text that a spreadsheet could run as a formula.
+
+    A number such as "-2.3" is unchanged, and so is a dash that stands for no amount.
+    """
     if not text.startswith(FORMULA_PREFIXES) and not text.lstrip().startswith(FORMULA_PREFIXES):
         return text
-    return text if _SIGNED_NUMBER.fullmatch(text) else f"'{text}"
+    return text if text.strip(" ") == "-" or _SIGNED_NUMBER.fullmatch(text) else f"'{text}"
 
 
 def safe_cell(value: Any) -> str | int | float | bool | None:

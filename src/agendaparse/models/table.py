@@ -46,7 +46,8 @@ class Table(MarkdownMixin, Record):
         """Turn the rows into a pandas data frame, with numeric columns as numbers.
 
         A column is numeric if every cell is a number, empty or a dash. Brackets mean a negative number, and an empty
-        cell or a dash is NaN. All other columns keep their text.
+        cell or a dash is NaN. A column that mixes scales, such as "£500k" and "£1.2m", is converted to pounds. All
+        other columns keep their text, and so do references such as "1.10" and "000412".
 
         Args:
             tidy: Accepted as for every other frame. A printed table has no ids, so its frame is always tidy.
@@ -58,20 +59,18 @@ class Table(MarkdownMixin, Record):
         Raises:
             ImportError: pandas is not installed.
         """
-        from agendaparse.grammar.numbers.amounts import column_of_amounts
-        from agendaparse.grammar.tables.money_columns import column_units
+        from agendaparse.grammar.tables.figures import read_figures
 
         pandas = import_pandas()
         frame = pandas.DataFrame.from_records(self.to_records(), columns=self._column_names())
         units: dict[str, str] = {}
-        column_unit = column_units(self.columns, self.rows, (self.title, self.notes))
-        for name, default_unit in zip(frame.columns, column_unit, strict=True):
-            figures = column_of_amounts(list(frame[name].fillna("")), default_unit)
-            if figures is not None:
-                frame[name] = pandas.Series([one.number if one else None for one in figures], dtype="float64")
-                found = {one.unit for one in figures if one}
-                if len(found) == 1 and (unit := found.pop()) is not None:
-                    units[name] = unit
+        columns = read_figures(self.columns, self.rows, (self.title, self.notes))
+        for name, column in zip(frame.columns, columns, strict=False):
+            if column.is_numeric:
+                numbers = [amount.number if amount else None for amount in column.amounts]
+                frame[name] = pandas.Series(numbers, dtype="float64")
+                if column.unit:
+                    units[name] = column.unit
         frame.attrs["units"] = units
         return frame
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.numbers.amounts import Amount, column_of_amounts, read_amount
+from agendaparse.grammar.numbers.amounts import Amount, read_amount
 from agendaparse.grammar.numbers.units import unit_of
 
 
@@ -46,9 +46,3 @@ def test_a_number_without_a_unit_takes_that_of_its_column():
     assert read_amount("(12.5)", "£000").pounds == -12500
     assert read_amount("£3", "£000").pounds == 3000
     assert read_amount("7").pounds is None
-
-
-def test_a_column_with_words_is_not_a_column_of_amounts():
-    assert column_of_amounts(["1", "-", "", "(2)"]) == [Amount(1), None, None, Amount(-2)]
-    assert column_of_amounts(["1", "two"]) is None
-    assert column_of_amounts(["", "-"]) is None

@@ -29,6 +29,9 @@ Row = dict[str, Any]
 class Rowset(Protocol):
     """Anything with the tables of the archive's schema."""
 
+    def reader(self, table: str) -> TableReader:
+        """A table by name."""
+
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table, batch by batch."""
 
@@ -44,6 +47,10 @@ class ArchiveRows:
     """The rows of an archive."""
 
     archive: Archive
+
+    def reader(self, table: str) -> TableReader:
+        """A table by name."""
+        return self.archive.tables[table]
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table, batch by batch."""
@@ -71,6 +78,10 @@ class PackRows:
         """
         self._packs = {pack.source.sha256: pack for pack in packs}
         self._tables = linked_tables(packs, sources, aliases)
+
+    def reader(self, table: str) -> TableReader:
+        """A table by name."""
+        return self._tables[table]
 
     def batches(self, table: str) -> Iterator[pa.RecordBatch]:
         """The rows of a table."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -86,11 +85,3 @@ def _retyped(text: str) -> str:
         return ""
     pounds, pence = (parse_int("".join(filter(str.isdecimal, match[part]))) or 0 for part in ("pounds", "pence"))
     return "" if match["mark"] == "-" and pounds < pence else f"£{pounds}.{pence:02}"
-
-
-def column_of_amounts(texts: Sequence[str], unit: Unit | None = None) -> list[Amount | None] | None:
-    """The amounts of a column, with None for an empty cell or a dash; None if any cell holds other text."""
-    amounts = [read_amount(text, unit) for text in texts]
-    if not any(amounts) or any(one is None and text.strip(" -–—") for one, text in zip(amounts, texts, strict=True)):
-        return None
-    return amounts

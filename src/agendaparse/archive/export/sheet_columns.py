@@ -1,0 +1,90 @@
+"""The columns of a table's sheet: their order, their widths, and which are hidden."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable
+from typing import Final
+
+import pyarrow as pa
+import pyarrow.compute as pc
+
+from agendaparse.archive.definitions.columns import ArchiveTable
+from agendaparse.archive.export.worksheet import SheetColumn
+from agendaparse.archive.query.row_names import is_internal, lookups_of
+
+FILTER_BUTTON_CHARS: Final = 2
+DATE_CHARS: Final = 10  # also enough for a decimal
+LIST_ENTRY_CHARS: Final = 15
+MAX_NAME_CHARS: Final = 16
+MAX_NAME_LINES: Final = 6
+MAX_TITLE_CHARS: Final = 36
+MAX_PROSE_CHARS: Final = 70
+
+_FIRST_AFTER_FILE: Final = {
+    "members": "ward",
+    "recommendations": "lead_in",
+    "sections": "needs_review",
+    "actions": "due_date",
+    "rag_rows": "due_date",
+    "rag_periods": "period_end",
+}
+"""The first column that each table gained after its sheet was released with `file` at the end."""
+_PROSE: Final = frozenset(
+    """text commentary message interest description executive_summary purpose reason_for_recommendation decision
+    recommendation motion_text proposal outcome_raw row_text summary notices ayes_named noes_named""".split()
+)
+_TITLES: Final = frozenset({"title", "minute_title", "record_title", "rag_row_title", "site", "file", "lead_in"})
+_REDUNDANT: Final = {
+    "agenda_items": ("position",),
+    "minutes": ("position",),
+    "items": ("position",),
+    "resolutions": ("clauses",),
+    "recommendations": ("clauses",),
+    "reports": ("header",),
+    "rag_rows": ("position", "ref_raw", "cells"),
+}
+"""Columns that only count the rows, or repeat the other columns in a form for programs."""
+
+
+def sheet_columns(table: ArchiveTable, batches: Iterable[pa.Table]) -> list[SheetColumn]:
+    """Lay out the sheet of a table, given its rows with their names. Ids and empty columns are hidden."""
+    longest: Counter[str] = Counter()
+    for batch in batches:
+        longest |= Counter({name: _longest_chars(batch[name]) for name in batch.column_names})
+    hidden = {column.name for column in table.columns if is_internal(column)}.union(_REDUNDANT.get(table.name, ()))
+    columns = []
+    for name in _column_names(table):
+        chars = max(len(name) + FILTER_BUTTON_CHARS, _width(name, longest[name]))
+        columns.append(SheetColumn(name, chars, hidden=name in hidden or not longest[name]))
+    return columns
+
+
+def _column_names(table: ArchiveTable) -> list[str]:
+    """The table's columns, then the names. `file` keeps its place when the table grows, as formulas refer to it."""
+    names, added = list(table.names), list(lookups_of(table))
+    following = _FIRST_AFTER_FILE.get(table.name, "first_line")
+    if "file" in added and following in names:
+        added.remove("file")
+        names.insert(names.index(following), "file")
+    return names + added
+
+
+def _width(name: str, longest: int) -> int:
+    """Most columns are narrow, so that the content is on the first screen although its context comes first."""
+    if name in _PROSE:
+        return min(longest, MAX_PROSE_CHARS)
+    if name in _TITLES or longest > MAX_NAME_LINES * MAX_NAME_CHARS:
+        return min(longest, MAX_TITLE_CHARS)
+    return min(longest, MAX_NAME_CHARS)
+
+
+def _longest_chars(values: pa.ChunkedArray) -> int:
+    """Estimate the length of the longest value. It is 0 if all are null or empty."""
+    if values.null_count == len(values):
+        return 0
+    if pa.types.is_list(values.type):
+        return LIST_ENTRY_CHARS * int(pc.max(pc.list_value_length(values)).as_py())
+    if pa.types.is_temporal(values.type) or pa.types.is_floating(values.type):
+        return DATE_CHARS
+    return int(pc.max(pc.utf8_length(values.cast(pa.string()))).as_py())

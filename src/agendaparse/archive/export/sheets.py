@@ -1,0 +1,175 @@
+"""The sheets of a workbook: its contents, a sheet for each table, and one for each printed table."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import chain, islice, zip_longest
+from typing import Any, Final, NamedTuple
+
+import pyarrow as pa
+
+from agendaparse.archive.definitions.columns import ArchiveTable
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.printed import PrintedTable, printed_tables
+from agendaparse.archive.export.rowsets import Rowset
+from agendaparse.archive.export.sheet_columns import FILTER_BUTTON_CHARS, MAX_PROSE_CHARS, sheet_columns
+from agendaparse.archive.export.worksheet import LINK_COLOUR, SheetColumn, Style, Styled, Worksheet
+from agendaparse.archive.query.row_names import RowNames, lookups_of
+from agendaparse.display.cells import safe_cell
+from agendaparse.display.status import CELL_FILLS
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
+from agendaparse.grammar.tables.figures import FigureColumn, read_figures
+from agendaparse.text.cells import cells_of
+
+MAX_CELL_CHARS: Final = 32_767
+"""Excel's limit for a cell."""
+TRUNCATION_MARK: Final = " […]"
+"""Appended to a text that was too long for its cell."""
+MIN_COLUMN_CHARS: Final = 7
+
+_MAIN_SHEETS: Final = {
+    "members": "Who is on the committee",
+    "agenda_items": "What is on the agenda",
+    "minutes": "What the minutes say",
+    "reports": "What officers report",
+    "rag_rows": "What is red, amber or green",
+    "decisions": "What was decided",
+}
+"""The sheets that the contents lead to."""
+_MAIN_FILL: Final = "DDEBF7"
+_CONTENTS: Final = (
+    SheetColumn("table", 24),
+    SheetColumn("rows", 7),
+    SheetColumn("texts cut", 10),
+    SheetColumn("what a row is", 95),
+    SheetColumn("start here", 28),
+)
+_STATUS_COLUMNS: Final = {"rag_rows": ("status", "previous_status"), "rag_periods": ("status",)}
+_STATUS_FILLS: Final = CELL_FILLS | {"complete": CELL_FILLS["blue"], "not_started": CELL_FILLS["grey"]}
+_NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
+_DATE_COLUMNS: Final = frozenset({"due_date", "period_end"})  # other dates were released as ISO text
+_NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
+_SCALE_SUFFIXES: Final = {"£000": '"k"', "£m": '"m"', "£bn": '"bn"'}
+_CONTROL = regex.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
+
+
+class _Summary(NamedTuple):
+    """A line of the contents sheet."""
+
+    sheet: str
+    rows: int
+    truncated: int
+    description: str
+
+
+def write_sheets(book: Any, rowset: Rowset, rows_per_sheet: int) -> None:
+    """Write all the sheets of a workbook. A table continues on another sheet after `rows_per_sheet` rows."""
+    contents = Worksheet(book, "contents", _CONTENTS)
+    for table in TABLES.values():
+        summary = _write_table(book, rowset, table, rows_per_sheet - 1)
+        if summary.rows:
+            contents.append(_contents_row(summary))
+    for number, printed in enumerate(printed_tables(rowset), 1):
+        contents.append(_contents_row(_write_printed_table(book, f"printed {number}", printed)))
+    contents.finish()
+
+
+def _contents_row(summary: _Summary) -> list[Any]:
+    name, *details = summary
+    guide = _MAIN_SHEETS.get(name)
+    style = Style(fill=_MAIN_FILL, bold=True) if guide else Style()
+    link = style._replace(colour=LINK_COLOUR, underline="single")
+    cells = [Styled(name, link, name), *(Styled(value, style) for value in details)]
+    return [*cells, Styled(guide, link, name) if guide else None]
+
+
+def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_sheet: int) -> _Summary:
+    """Write an archive table on as many sheets as it needs. It is read twice, because widths come before rows."""
+    names = RowNames(rowset.reader(table.name), lookups_of(table))
+
+    def batches() -> Iterator[pa.Table]:
+        return (names.added_to(pa.Table.from_batches([batch])) for batch in rowset.batches(table.name))
+
+    columns = sheet_columns(table, batches())
+    rows = (row for batch in batches() for row in batch.to_pylist())
+    written = truncated = 0
+    for part, first_row in enumerate(rows, 1):
+        title = table.name if part == 1 else f"{table.name} ({part})"
+        sheet = Worksheet(book, title, columns, tab_colour=LINK_COLOUR if table.name in _MAIN_SHEETS else None)
+        for row in chain([first_row], islice(rows, data_rows_per_sheet - 1)):
+            cells = {column.header: _cell(column.header, row[column.header]) for column in columns}
+            truncated += sum(isinstance(cell, str) and cell.endswith(TRUNCATION_MARK) for cell in cells.values())
+            for name in _STATUS_COLUMNS.get(table.name, ()):
+                cells[name] = _filled(cells[name], _STATUS_FILLS.get(row[name]))
+            sheet.append(list(cells.values()))
+            written += 1
+        sheet.finish()
+    return _Summary(table.name, written, truncated, table.meaning)
+
+
+def _write_printed_table(book: Any, name: str, printed: PrintedTable) -> _Summary:
+    """Write a table of some minutes or a report, with its amounts as numbers and its file in the last column."""
+    source, title, table = printed
+    figures = read_figures(table.columns, table.rows, (table.title, table.notes), (title,))
+    values = [list(_printed_cells(column)) for column in figures]
+    values += [[None] * len(table.rows) for _ in table.columns[len(values) :]]
+    columns = [_printed_column(header or "", cells) for header, cells in zip_longest(table.columns, values)]
+    values.append([_cell("file", source)] * len(table.rows))
+    columns.append(_printed_column("file" if table.columns else "", values[-1]))
+    sheet = Worksheet(book, name, columns)
+    for row, printed_cells in zip(zip(*values, strict=True), cells_of(table), strict=True):
+        fills = [CELL_FILLS.get(colour or "") for _, colour in printed_cells]
+        sheet.append([_filled(cell, fill) for cell, fill in zip_longest(row, fills)])
+    sheet.finish()
+    return _Summary(name, len(table.rows), 0, _cell("", f"{title or 'Table'} ({source or 'no name'})"))
+
+
+def _printed_column(header: str, cells: Sequence[Any]) -> SheetColumn:
+    chars = max(MIN_COLUMN_CHARS, len(header) + FILTER_BUTTON_CHARS, *map(_shown_chars, cells))
+    return SheetColumn(_cell("", header), min(chars, MAX_PROSE_CHARS))
+
+
+def _shown_chars(cell: str | Styled | None) -> int:
+    """The width of a text, or of a number in its format. A number that does not fit its column is shown as "####"."""
+    if isinstance(cell, Styled):
+        return len(f"£{cell.value:,.{decimal_places(cell.style.number_format)}f}bn")
+    return len(cell or "")
+
+
+def _printed_cells(column: FigureColumn) -> Iterator[Any]:
+    """The cells of a printed column. Each number has a format that shows its decimals, currency and scale."""
+    for text, amount in zip(column.texts, column.amounts, strict=True):
+        digits = format(0, f".{decimal_places(text)}f")
+        if amount is None:
+            yield _cell("", text)
+        elif amount.pounds is None:
+            has_unit = "%" in text or has_own_scale(text)  # which a number would lose
+            yield _cell("", text) if has_unit else Styled(amount.number, Style(number_format=digits))
+        elif column.has_scales_in_rows:
+            yield Styled(amount.pounds, Style(number_format='"£"#,##0.00' if amount.pounds % 1 else '"£"#,##0'))
+        else:
+            suffix = _SCALE_SUFFIXES.get(amount.unit or "", "")
+            yield Styled(amount.number, Style(number_format=f'"£"#,##{digits}{suffix}'))
+
+
+def _filled(cell: Any, fill: str | None) -> Any:
+    if fill is None:
+        return cell
+    if isinstance(cell, Styled):
+        return Styled(cell.value, cell.style._replace(fill=fill))
+    return Styled(cell, Style(fill=fill))
+
+
+def _cell(column: str, value: Any) -> Any:
+    """Convert a value to a type that Excel accepts, with formulas escaped and overlong text truncated."""
+    if column in _DATE_COLUMNS:
+        return value
+    if isinstance(value, str):
+        value = _CONTROL.sub("", value)
+        if column in _NUMERIC_COLUMNS and _NUMBER.fullmatch(value):
+            return float(value)
+    cell = safe_cell(value)
+    if isinstance(cell, str) and len(cell) > MAX_CELL_CHARS:
+        cell = cell[: MAX_CELL_CHARS - len(TRUNCATION_MARK)] + TRUNCATION_MARK
+    return cell

@@ -1,0 +1,134 @@
+"""One sheet of a workbook: its layout and the styles of its cells. Rows are written as they come."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator, Sequence
+from functools import cache
+from typing import Any, Final, NamedTuple
+
+from openpyxl.cell import WriteOnlyCell
+from openpyxl.styles import Alignment, Font, PatternFill
+from openpyxl.utils import get_column_letter
+from openpyxl.worksheet.hyperlink import Hyperlink
+
+PADDING_CHARS: Final = 2
+MAX_ROW_LINES: Final = 20  # Excel scrolls by whole rows, so a row must fit on the screen
+LINE_POINTS: Final = 15
+PADDING_POINTS: Final = 3
+CAPITALS_WIDTH: Final = 1.3  # of a text in capitals, relative to an ordinary one
+LINK_COLOUR: Final = "0563C1"
+
+
+class Style(NamedTuple):
+    """The appearance of a cell. Colours are hexadecimal."""
+
+    fill: str | None = None
+    colour: str = "000000"
+    bold: bool = False
+    underline: str | None = None
+    number_format: str = "General"
+
+
+class Styled(NamedTuple):
+    """A value with its style, and the name of the sheet that it links to."""
+
+    value: Any
+    style: Style
+    link: str | None = None
+
+
+class SheetColumn(NamedTuple):
+    """The header of a column, and its width in characters. Longer texts wrap."""
+
+    header: str
+    chars: int
+    hidden: bool = False
+
+
+_PLAIN: Final = Style()
+_STYLES: Final = {dt.date: Style(number_format="yyyy-mm-dd"), bool: Style(number_format='"TRUE";"TRUE";"FALSE"')}
+_HEADER: Final = Style(fill="E3E8EE", bold=True)
+
+
+class Worksheet:
+    """A sheet with a frozen header row and a filter, unless its columns have no headers."""
+
+    def __init__(self, book: Any, title: str, columns: Sequence[SheetColumn], *, tab_colour: str | None = None) -> None:
+        """Add the sheet to a workbook, and write its header."""
+        self._sheet = sheet = book.create_sheet(title)
+        sheet._values_to_row = _positioned
+        self._columns = columns
+        self._rows = 0
+        self._registered = cache(self._register)
+        for index, column in enumerate(columns, 1):
+            dimension = sheet.column_dimensions[get_column_letter(index)]
+            dimension.width = column.chars + PADDING_CHARS
+            dimension.hidden = column.hidden
+        sheet.sheet_properties.tabColor = tab_colour
+        sheet.sheet_properties.pageSetUpPr.fitToPage = True
+        sheet.page_setup.orientation = "landscape"
+        sheet.page_setup.fitToHeight = 0  # as many pages as it takes
+        self._has_header = any(column.header for column in columns)
+        if self._has_header:
+            sheet.freeze_panes = "A2"
+            self.append([Styled(column.header, _HEADER) for column in columns])
+
+    def append(self, values: Sequence[Any]) -> None:
+        """Write a row of plain or `Styled` values."""
+        self._rows += 1
+        pairs = list(zip(self._columns, values, strict=True))
+        lines = max(_lines(value, column.chars + PADDING_CHARS) for column, value in pairs if not column.hidden)
+        # LibreOffice does not fit the rows to their text when it opens the file.
+        self._sheet.row_dimensions[self._rows].height = min(lines, MAX_ROW_LINES) * LINE_POINTS + PADDING_POINTS
+        self._sheet.append([None if value is None else self._cell(value, column) for column, value in pairs])
+        self._sheet.row_dimensions.clear()
+
+    def finish(self) -> None:
+        """Add the filter, now that the number of rows is known, and close the sheet's temporary file."""
+        if self._has_header:
+            self._sheet.auto_filter.ref = f"A1:{get_column_letter(len(self._columns))}{self._rows}"
+        self._sheet.close()
+
+    def _cell(self, content: Any, column: SheetColumn) -> Any:
+        if isinstance(content, Styled):
+            value, style, link = content
+        else:
+            value, style, link = content, _STYLES.get(type(content), _PLAIN), None
+        cell = WriteOnlyCell(self._sheet, value)
+        if not column.hidden:
+            cell._style = self._registered(style)
+        if isinstance(value, str):
+            cell.data_type = "s"  # openpyxl would store a text such as "#N/A" as an error value
+        if link:
+            cell.hyperlink = Hyperlink(ref="", location=f"'{link}'!A1")
+        return cell
+
+    def _register(self, style: Style) -> Any:
+        """Add a style to the workbook. This is slow, so cells share the result."""
+        cell = WriteOnlyCell(self._sheet)
+        cell.alignment = Alignment(vertical="top", wrap_text=True)
+        cell.font = Font(name="Calibri", size=11, bold=style.bold, color=style.colour, underline=style.underline)
+        cell.number_format = style.number_format
+        if style.fill:
+            cell.fill = PatternFill("solid", fgColor=style.fill.removeprefix("#"))
+        return cell._style
+
+
+def _positioned(cells: Sequence[Any], row: int) -> Iterator[Any]:
+    """Give the cells of a row their coordinates. openpyxl's own step raises and catches an error for each cell."""
+    for column, cell in enumerate(cells, 1):
+        if cell is not None:
+            cell.row, cell.column = row, column
+            if cell.hyperlink:
+                cell.hyperlink.ref = cell.coordinate
+            yield cell
+
+
+def _lines(value: Any, chars: int) -> int:
+    """Estimate how many lines a cell needs in a column."""
+    text = value.value if isinstance(value, Styled) else value
+    if not isinstance(text, str):
+        return 1
+    width = CAPITALS_WIDTH if text.isupper() else 1
+    return sum(int(width * len(line) / chars) + 1 for line in text.split("\n"))

@@ -1,0 +1,93 @@
+"""A workbook can be read as it opens."""
+
+import datetime as dt
+
+import pytest
+
+from agendaparse import AgendaPack, MinuteItem, Minutes, RagRow, RagTable, Report, Resolution, Source, Table
+
+openpyxl = pytest.importorskip("openpyxl")
+
+TEXTS = ["That it be let.", "That the pier be let. " * 8, "THAT THE PIER BE LET. " * 8, "That it be let. " * 500]
+COSTS = Table(
+    columns=("Scheme", "Cost", "Grant", "Fee £000", "Rise", "Visits", "Spare"),
+    rows=(("#N/A", "£1.2m", "-", "4.5", "4%", "2m"), ("=1+1", "£2m", "£5", "3", "5")),
+    colours=(("red", "green", None, None, None, None), (None,) * 5),
+)
+
+
+@pytest.fixture(scope="module")
+def book(tmp_path_factory):
+    item = MinuteItem(number="1.10", title="Pier", resolutions=[Resolution(text=text) for text in TEXTS])
+    rows = [
+        RagRow(title="Dredge the channel " * 3, status="red", due="March 2031", lead="The Engineer of the Port"),
+        RagRow(title="Paint", status="green", partners="The Port Trust, " * 9),
+        RagRow(title="Mend"),
+    ]
+    pack = AgendaPack(
+        source=Source(name="pier.pdf", sha256="a" * 64),
+        minutes=[Minutes(items=[item])],
+        reports=[Report(title="Costs", tables=[COSTS, Table(rows=[["Quay", "4"]])])],
+        rag_tables=[RagTable(rows=rows)],
+    )
+    return openpyxl.load_workbook(pack.export(tmp_path_factory.mktemp("workbook") / "pier.xlsx")[0])
+
+
+def visible_widths(sheet):
+    dimensions = {cell.value: sheet.column_dimensions[cell.column_letter] for cell in sheet[1]}
+    return {header: dimension.width for header, dimension in dimensions.items() if not dimension.hidden}
+
+
+def cells_under(sheet, header):
+    return next(cells for first, *cells in sheet.columns if first.value == header)
+
+
+def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
+    sheet = book["resolutions"]
+    assert list(visible_widths(sheet)) == ["kind", "text", "basis", "file", "minute_number", "minute_title"]
+    assert [cell.value for cell in sheet[1]][-6:-2] == ["file", "first_line", "last_line", "page_file"]
+    assert "position" not in visible_widths(book["minutes"])
+    assert "pounds" not in visible_widths(book["decisions"])  # its lists are empty
+
+
+def test_long_text_wraps_in_a_row_that_fits_the_screen(book):
+    sheet = book["decisions"]
+    assert all(cell.alignment.wrap_text for cell in cells_under(sheet, "text"))
+    assert [sheet.row_dimensions[row].height // 15 for row in range(2, 6)] == [1, 3, 4, 20]
+
+
+def test_content_is_wider_than_context(book):
+    widths = visible_widths(book["rag_rows"])
+    assert widths["lead"] < widths["title"] == widths["partners"] < visible_widths(book["decisions"])["text"]
+
+
+def test_a_sheet_has_a_filter_if_it_has_headers(book):
+    assert book["decisions"].auto_filter.ref == book["decisions"].dimensions
+    assert book["printed 2"].auto_filter.ref is None
+    assert list(book["printed 2"].values) == [("Quay", 4, "pier.pdf")]
+
+
+def test_statuses_and_printed_cells_have_their_colours(book):
+    expected = ["00f5a3a3", "00a5dcb0", "00000000"]
+    assert [cell.fill.fgColor.rgb for cell in cells_under(book["rag_rows"], "status")] == expected
+    assert [cell.fill.fgColor.rgb for cell in book["printed 1"][2][:3]] == expected
+
+
+def test_text_stays_text_and_figures_are_numbers(book):
+    sheet = book["printed 1"]
+    assert list(sheet.values)[1:] == [
+        ("#N/A", 1_200_000, "-", 4.5, "4%", "2m", None, "pier.pdf"),
+        ("'=1+1", 2_000_000, 5, 3, 5, None, None, "pier.pdf"),
+    ]
+    assert sheet["A2"].data_type == "s"
+    assert sheet["D2"].number_format == '"£"#,##0.0"k"'
+    assert cells_under(book["resolutions"], "minute_number")[0].value == "1.10"
+    assert cells_under(book["rag_rows"], "due_date")[0].value == dt.datetime(2031, 3, 31)
+
+
+def test_the_contents_link_to_every_sheet_and_mark_the_main_ones(book):
+    links = cells_under(book["contents"], "table")
+    assert [cell.hyperlink.location for cell in links] == [f"'{name}'!A1" for name in book.sheetnames[1:]]
+    main = ["minutes", "reports", "rag_rows", "decisions"]
+    assert [cell.value for cell in links if cell.font.bold] == main
+    assert [sheet.title for sheet in book if sheet.sheet_properties.tabColor] == main

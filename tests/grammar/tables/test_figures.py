@@ -1,0 +1,37 @@
+"""The frame of a printed table has one scale in a column, and references as text."""
+
+import pytest
+
+from agendaparse import Table
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "expected", "unit"),
+    [
+        ("Cost", "£500k £1.2m £750", [500_000, 1_200_000, 750], "£"),
+        ("Cost", "£0.5m £1.2m", [0.5, 1.2], "£m"),
+        ("Cost £000", "4 - (2)", [4, -2], "£000"),
+        ("Cost", "£500k - £1m 4%", [500_000, 1_000_000, 4], None),
+        ("Cost", "£1m 4%", [1, 4], None),
+        ("Rise", "1.5% 4%", [1.5, 4], "%"),
+        ("Visits", "1.2m 3M", [1.2, 3], None),
+        ("Visits", "1.2m 500k", ["1.2m", "500k"], None),
+        ("Visits", "1.2m 900", ["1.2m", "900"], None),
+        ("Score", "1.1 1.10 2CR", [1.1, 1.1, -2], None),
+        ("Hours", "7.5 2", [7.5, 2], None),
+        ("Ref", "1.1 1.10", ["1.1", "1.10"], None),
+        ("Para", "(1) (2)", ["(1)", "(2)"], None),
+        ("Ref", "1 2", [1, 2], None),
+        ("Account", "0412 1413", ["0412", "1413"], None),
+        ("Berths", "1 two", ["1", "two"], None),
+        ("Berths", "- -", ["-", "-"], None),
+    ],
+)
+def test_a_column_is_numeric_only_if_nothing_is_lost(header, cells, expected, unit):
+    frame = Table(columns=("Site", header), rows=[("Quay", cell) for cell in cells.split()]).to_frame()
+    assert (frame[header].dropna().tolist(), frame.attrs["units"].get(header)) == (expected, unit)
+
+
+@pytest.mark.parametrize(("header", "expected"), [("Task", "1.10"), ("FTE", 1.1), ("Fee £", 1.1)])
+def test_a_first_column_has_references_unless_it_measures(header, expected):
+    assert Table(columns=(header, "Site"), rows=[("1.10", "Quay")]).to_frame()[header].tolist() == [expected]
