@@ -1,7 +1,10 @@
 """Every printed status is in a RAG row, rates nothing, or gets a warning."""
 
+import tomllib
+
 import pytest
 
+import agendaparse
 from agendaparse.checks.statuses import check_statuses
 from agendaparse.document import Block, Box, Line, Segment, Shape
 from agendaparse.models import RagRow, RagTable
@@ -185,3 +188,50 @@ def test_each_service_may_report_the_same_measures():
     pack = run_stages(lay_out_pack(read(text.encode()))).pack
     assert sum(len(one.rows) for one in pack.rag_tables) == 6
     assert "value-implausible" not in [one.code for one in pack.diagnostics]
+
+
+SCORECARD = in_form("a column of words")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "#G On track;#A In progress;#A Slippage;#B Completed",
+        "RAG Rating;Green;Amber;Red;Total\nKPIs;2;1;1;4",
+        "Status;On track;Off track\nActions;3 (75%);1 (25%)",
+        "🟢 On track 🟠 At risk 🔴 Off track",
+        "Key: 🟢 fine, 🟢 done, 🟠 slow\nKey: 🟠 slow\nKey: 🔴 stuck",
+        "🟢 = met, 🔴 = not met\n🔴 = not met, 🟢 = met\n🟢 = met, 🔴 = not met",
+    ],
+)
+def test_a_strip_that_explains_or_counts_statuses_is_not_reported(text):
+    wide = SCORECARD.replace(";", ";Lead;Due;")
+    assert warnings(f"{wide}\n\n{text}\n*More\n{text}\n*And more\n{text}", RATED) == []
+
+
+@pytest.mark.parametrize(
+    ("header", "cell", "count"),
+    [("Target;Status", "", 1), ("Target;Score", "", 0), ("Acres;Status", "", 0), ("Target;Status", "Freehold", 0)],
+)
+def test_an_empty_status_column_is_reported_if_its_table_tracks_something(header, cell, count):
+    found = warnings(f"Name;{header}\nPier;90;\nQuay;80;\nSlipway;70;{cell}\nStatus: Open;;", {})
+    assert ["pass the original file" in warning.message for warning in found] == [True] * count
+
+
+@pytest.mark.parametrize(
+    ("first", "status", "count"), [("Green", "Green", 1), ("Labour", "Green", 0), ("Good", "Good", 0)]
+)
+def test_rows_without_a_header_are_reported_if_all_have_one_grade(first, status, count):
+    assert len(warnings(f"Pier;{first}\nQuay;{status}\nSlipway;{status}\nKiosk;{status}", {})) == count
+
+
+def test_the_profile_that_a_warning_suggests_reads_the_table():
+    text = "# Appendix A\n\n|Job|Our view|\n|-|-|\n|Pier|Red|\n|Quay|Amber|\n|Hut|Green|\n" + "|Wall|Too soon|\n" * 5
+    (warning,) = (found for found in agendaparse.parse_text(text).diagnostics if found.code == "table-unclaimed")
+    profile = tomllib.loads("[rag_columns]\n" + warning.message.split("`")[1])
+    assert len(agendaparse.parse_text(text, profile=profile).rag_tables[0].rows) == 8
+
+
+@pytest.mark.parametrize("form", ["a card with a label above", "a heading above each table"])
+def test_no_column_is_suggested_for_statuses_that_are_in_none(form):
+    assert "profile" not in warnings(in_form(form), {})[0].message

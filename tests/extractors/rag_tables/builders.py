@@ -143,7 +143,9 @@ def status_findings(
 ) -> list[Diagnostic]:
     """What the check of statuses says about a paper, given the tables `found` or else those that are read from it."""
     found = read_tables(*items, kind=kind)[0] if found is None else found
-    pack = AgendaPack.model_construct(source=Source.model_construct(media_type="text/html"), rag_tables=found)
+    pack = AgendaPack.model_construct(
+        source=Source.model_construct(media_type="text/html", sha256=""), rag_tables=found
+    )
     ctx = Context({}, {})
     printed = paper(*items, kind=kind)
     printed.pages[0].marks += icons

@@ -298,3 +298,27 @@ def test_a_header_without_rows_adds_none():
 def test_a_blank_status_in_the_first_row_of_a_card_is_no_spacer():
     (top,) = printed("*Project ; *{title} ; *Status ; {fill}", RECORDS[:1])
     assert with_normal_columns(top).width == 4
+
+
+def test_a_card_called_total_costs_no_other_row():
+    items = printed("\n*Project ; {title}\n*Lead ; {lead}\n*Status ; {rag}", [*RECORDS, ("Total", "amber", "Al Oak")])
+    assert read(items) == [record[:2] for record in RECORDS]
+
+
+@pytest.mark.parametrize("caption", ["", "*Scope ; < ; <\n"])
+def test_the_fill_of_a_whole_header_is_no_rating(caption):
+    header = "#G **Project** ; #G **Status** ; #G **Changes**"
+    assert read(printed(f"={{title}}\n{caption}{header}\n**Quay Road** ; Design ; {{note}}")) == []
+
+
+@pytest.mark.parametrize(
+    ("due", "note", "period"),
+    [
+        ("May", "Bids came in Q3 2030/31.", "Q3 2030/31"),
+        ("May", "By the end of Q3 2030/31 we shall have bids.", None),
+        ("May", "Work will start in Quarter 3 2030/31.", None),
+        ("Q3 2030/31", "Bids are in.", None),
+    ],
+)
+def test_a_deadline_is_not_the_period_of_its_table(due, note, period):
+    assert read_one(table(["Action", "Due", "RAG", "Notes"], ["Mend the pier", due, "Red", note])).period == period

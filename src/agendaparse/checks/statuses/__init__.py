@@ -2,7 +2,7 @@
 
 The check compares the page with the finished rows, so it also covers forms that no reader knows. `in_text`,
 `in_tables` and `in_margins` find the statuses, `claims` gives them to rows, and `lost` judges the rest.
-Start at `check`.
+`messages` words the warnings. Start at `check`.
 """
 
 from agendaparse.checks.statuses.check import check_statuses

@@ -6,13 +6,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.statuses.claims import RowIndex, claims, headings_of_rows, is_left_out
 from agendaparse.checks.statuses.in_margins import icon_beside, icons_by_page
 from agendaparse.checks.statuses.in_tables import lines_of_table
 from agendaparse.checks.statuses.in_text import group_status, status_at_end, statuses_in_text
 from agendaparse.checks.statuses.lost import coloured_cards, evident_ratings, is_key, like_rows
 from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine, StatusMark
+from agendaparse.checks.statuses.messages import report_lost, report_unrated
 from agendaparse.document import Block, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
@@ -20,7 +20,6 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import names_rag
 from agendaparse.models import AgendaPack, RagRow
 from agendaparse.split import Paper
-from agendaparse.utils.grouping import group_by
 
 if TYPE_CHECKING:
     from agendaparse.extractors.rag_tables.objections import Objection
@@ -55,11 +54,11 @@ def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pac
         keys = {table for table, reason in reasons.items() if reason.is_about_ratings}
         in_tables = [line for line in lines if line.marks and line.table and line.table not in keys]
         lost.update(line for line in coloured_cards(_unexpected(in_tables, paper, pack)) if not rows.named_in(line))
-    _report_lost([line for line in lines if line in lost], pack, ctx)
+    report_lost([line for line in lines if line in lost], {line.table for line in claimed}, pack, ctx)
     reported = {line.table for line in lost}
     for table, reason in reasons.items():
         if table not in reported:
-            _report_unrated(table, reason, ctx)
+            report_unrated(table, lines, reason, ctx)
 
 
 def _lines(paper: Paper) -> Iterator[PrintedLine]:
@@ -102,20 +101,20 @@ def _unclaimed(
         reason = reasons.get(table) if table else None
         if len(left) < len(rated):  # a fill may run on from the page before, without any text
             yield from (line for line in left if line.text and line.marks[0].status != BLANK)
-        elif reason is None:
-            if left and not is_key(left):
-                yield from (line for line in left if not rows.named_in(line))
-        elif _outweigh(left, reason):
-            yield from (line for line in left if (line.marks[0].label or len(left) == 1) and not rows.named_in(line))
+        elif left:
+            yield from (line for line in _unexplained(left, reason) if not rows.named_in(line))
 
 
-def _outweigh(lines: Sequence[PrintedLine], reason: Objection) -> bool:
-    """Whether a table's statuses are reported in place of the reason why it was rejected."""
-    if len(lines) == 1:  # no key or matrix has only one
-        return True
+def _unexplained(lines: Sequence[PrintedLine], reason: Objection | None) -> Sequence[PrintedLine]:
+    """The neighbouring statuses that are no key, or that outweigh the reason why their table was rejected."""
+    if reason is None:
+        return [] if is_key(lines) else lines
+    if len(lines) == 1:  # no matrix has only one line
+        return [] if is_key(lines) and reason.is_about_ratings else lines
+    labelled = [line for line in lines if line.marks[0].label]
     if reason.is_certain:  # a label such as "RAG" says more than a guess at what the colours are for
-        return not reason.is_about_ratings
-    return all(line.is_field for line in lines)  # all cards share one warning
+        return [] if reason.is_about_ratings else labelled
+    return labelled if all(line.is_field for line in lines) else []  # all cards share one warning
 
 
 def _unexpected(lines: Sequence[PrintedLine], paper: Paper, pack: AgendaPack) -> list[PrintedLine]:
@@ -126,6 +125,10 @@ def _unexpected(lines: Sequence[PrintedLine], paper: Paper, pack: AgendaPack) ->
         return [line for line in lines if _is_stated_grade(line.marks[0])]
     if any(table.agenda_item == paper.agenda_item for table in pack.rag_tables):
         lines = [line for line in lines if line.marks[0].form is not Form.SENTENCE]
+    return _outside_work_plans(lines, pack)
+
+
+def _outside_work_plans(lines: Sequence[PrintedLine], pack: AgendaPack) -> list[PrintedLine]:
     planned = {title for plan in pack.work_plans for entry in plan.entries for title in entry.items}
     planned |= {entry.title for plan in pack.work_plans for entry in plan.register if entry.title}
     plans = {line.table for line in lines if line.table and any(part.text in planned for part in line.parts)}
@@ -134,25 +137,3 @@ def _unexpected(lines: Sequence[PrintedLine], paper: Paper, pack: AgendaPack) ->
 
 def _is_stated_grade(mark: StatusMark) -> bool:
     return mark.form in (Form.LABELLED, Form.TERM) and (mark.status in GRADES or names_rag(mark.label))
-
-
-def _report_lost(lost: Sequence[PrintedLine], pack: AgendaPack, ctx: Context) -> None:
-    """Add one warning for the statuses in a paper's tables, and one for those in its text."""
-    for is_text, lines in group_by(lost, lambda line: line.table is None).items():
-        count, start = len(lines), quoted(lines[0].text)
-        if count == 1:
-            message = f"The status of {start} is in no RAG row."
-        else:
-            message = f"{count} printed statuses are in no RAG row, from {start}."
-        if is_text and pack.source.media_type in ("text/plain", "text/markdown"):
-            message += " If the text was taken from a PDF, pass the PDF itself, which keeps the cells of its tables."
-        ctx.add_diagnostic("table-unclaimed", message, *(line.parts for line in lines), counts={"statuses": count})
-
-
-def _report_unrated(table: Table, reason: Objection, ctx: Context) -> None:
-    """Say why a coloured table gave no rows, in a warning if the reason is uncertain."""
-    message = (
-        f"The coloured table that starts {quoted(table.text)} gave no RAG rows, "
-        f"because {reason.value}. Its colours are in `table.colours` of its block in `Section.blocks`."
-    )
-    ctx.add_diagnostic("table-not-rated" if reason.is_certain else "table-unclaimed", message, table)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.statuses.in_text import group_status, may_have_status, statuses_in_text
 from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine, StatusMark
@@ -23,6 +24,8 @@ MIN_HEADERS = 3  # two cells may be a label and its value
 
 _LABEL_WORD = re.compile(r"stat[uw]s|rag|r/a/g|rating|score|risk|light|confidence|overall|health|\?")
 _DEBT_HEADER = regex.compile(r"(?i)(?:debt(?:or)?|creditor|invoice)s?(?: (?:name|type|number|no\.?))?")
+_TRACKED_ROLES = ("target", "actual", "due", "direction", "commentary")
+_COUNT = regex.compile(r"[\d.]+%?(?: \([\d.]+%?\))?")  # "12", "40%", "12 (40%)"
 _TOTAL = regex.compile(r"(?i)(?:grand |sub[- ]?)?totals?\b|.*\b(?:sub-?)?totals?\W*$")
 
 
@@ -34,29 +37,79 @@ def lines_of_table(table: Table, group: StatusMark | None) -> Iterator[PrintedLi
         group = None  # "Overdue" is the age of a debt
     if group is None and not any(light_in(cell) or _has_status_word(cell) for cell in table.cells):  # most tables
         yield from (PrintedLine(row, table=table) for row in table.rows)
-        return
-    headers: dict[int, str] = {}  # the status label above each column
-    for row in table.rows:
-        checkpoint()
-        texts = [cell for cell in row if cell.text]
-        if len(texts) == 1 and KEY_HEADING.match(texts[0].text):
-            return
-        if texts and _is_total(texts[0]):
-            continue
-        labels = [cell for cell in texts if _is_label(cell)]
-        marks = _marks_in_row(row, labels, headers)
+    else:
+        yield from _TableScan(table, group).lines()
+
+
+class _TableScan:
+    """Goes down a table, and remembers the headers and the group's heading that apply to each row."""
+
+    def __init__(self, table: Table, group: StatusMark | None) -> None:
+        self._table = table
+        self._group = group
+        self._headers: dict[int, str] = {}  # the status label above each column
+        self._emptied: set[int] = set()  # the status columns that have nothing in them
+
+    def lines(self) -> Iterator[PrintedLine]:
+        for row, below in pairwise([*self._table.rows, []]):
+            checkpoint()
+            texts = [cell for cell in row if cell.text]
+            if len(texts) == 1 and KEY_HEADING.match(texts[0].text):
+                return
+            if texts and _is_total(texts[0]):
+                continue
+            labels = [cell for cell in texts if _is_label(cell)]
+            marks = _marks_in_row(row, labels, self._headers)
+            marks = [] if _heads_counts(marks, below) else self._ratings(row, texts, labels, marks)
+            is_field = bool(marks) and (bool(labels) or not _names_subject(texts, marks))
+            yield PrintedLine(row, sorted(marks, key=lambda mark: mark.form.value), self._table, is_field)
+
+    def _ratings(
+        self, row: Sequence[Cell], texts: Sequence[Cell], labels: Sequence[Cell], marks: list[StatusMark]
+    ) -> list[StatusMark]:
+        """What rates a row: nothing if it is a header, else its own marks, its group, or what is under "Status"."""
         is_header = bool(labels) or (bool(marks) and _are_headers(texts))
         if is_header and all(mark.form is not Form.LABELLED for mark in marks):
-            headers |= {cell.column + n: cell.text for cell in labels for n in range(cell.colspan)}
-            marks = []
-        elif len(texts) == 1 and (len(row) == 1 or texts[0].bold) and (banner := group_status(texts[0])):
-            group = banner
-        elif group and not marks and _is_body_row(row, texts):
-            marks = [group._replace(source=row[0])]
-        elif headers and not marks and _is_body_row(row, texts):
-            marks = list(_unread_marks(row, headers))
-        is_field = bool(marks) and (bool(labels) or not _names_subject(texts, marks))
-        yield PrintedLine(row, sorted(marks, key=lambda mark: mark.form.value), table, is_field)
+            self._note_header(texts, labels)
+            return []
+        if len(texts) == 1 and (len(row) == 1 or texts[0].bold) and (banner := group_status(texts[0])):
+            self._group = banner
+            return marks
+        if marks or not _is_body_row(row, texts):
+            return marks
+        return [self._group._replace(source=row[0])] if self._group else list(self._unread_marks(row))
+
+    def _note_header(self, texts: Sequence[Cell], labels: Sequence[Cell]) -> None:
+        """Record the status columns. An empty one has lost its icons only if the table tracks something."""
+        if not self._headers and any(column_role(cell.text) in _TRACKED_ROLES for cell in texts):
+            self._emptied = {label.column for label in labels if _is_emptied(label, self._table)}
+        self._headers |= {cell.column + n: cell.text for cell in labels for n in range(cell.colspan)}
+
+    def _unread_marks(self, row: Sequence[Cell]) -> Iterator[StatusMark]:
+        """The cells under a status label that may be ratings, although they are not understood."""
+        for cell in row:
+            header = self._headers.get(cell.column)
+            if not header or cell.colspan > 1 or len(cell.text) > MAX_LABEL_CHARS:
+                continue
+            if cell.drawings or symbol_in(cell):
+                yield StatusMark(UNKNOWN, Form.LABELLED, cell, header.lower())
+            elif names_rag(header) or cell.column in self._emptied:
+                yield StatusMark(UNKNOWN if cell.text else BLANK, Form.LABELLED, cell, header.lower())
+
+
+def _is_emptied(header: Cell, table: Table) -> bool:
+    """Whether a header has no text below it, except itself on later pages. An empty "Score" is for filling in."""
+    below = {cell.text for cell in table.cells if cell.column == header.column and cell.row > header.row}
+    return below <= {"", header.text} and "score" not in header.text.lower()
+
+
+def _heads_counts(marks: Sequence[StatusMark], below: Sequence[Cell]) -> bool:
+    """Whether several statuses are each above a number: "Green | Amber | Red" above "2 | 1 | 1"."""
+    named = [mark.source for mark in marks if isinstance(mark.source, Cell) and mark.source.text[:1].isalpha()]
+    if len(named) < 2:
+        return False
+    counted = {cell.column for cell in below if _COUNT.fullmatch(cell.text)}
+    return len({cell.text for cell in named if cell.column in counted and read_status(cell.text)}) > 1
 
 
 def _has_status_word(cell: Cell) -> bool:
@@ -121,44 +174,47 @@ def _marks_in_row(row: Sequence[Cell], labels: Sequence[Cell], headers: dict[int
                 marks.append(StatusMark(light, Form.COLOUR, cell))
             continue
         is_shaded = cell.fill is not None and (is_band or (before is not None and before.fill == cell.fill))
-        mark = _mark_in_cell(cell, light, label.lower(), is_shaded=is_shaded)
-        in_text = statuses_in_text(cell) if " " in cell.text and (not mark or mark.form is Form.COLOUR) else []
-        marks += in_text or ([mark] if mark else [])
+        marks += _marks_in_cell(cell, light, label.lower(), is_shaded=is_shaded)
     return marks
 
 
-def _mark_in_cell(cell: Cell, light: str | None, label: str, *, is_shaded: bool) -> StatusMark | None:
-    """The status that a whole cell shows. A label makes any status word or colour sure, but not a row's shading."""
-    text = cell.text
-    word = read_status(text, leading=bool(label)) if label or len(text) <= MAX_LABEL_CHARS else None
-    if word and word.strength == "letter" and not (label or light):
-        return StatusMark(str(word.status), Form.COLOUR, cell)  # it may be a band of council tax
-    stated = word.status if word else STATUS_SYMBOLS.get(text)
-    is_icon = light is not None and _has_icon(cell)
-    if light and not (word or stated or is_icon) and (is_shaded or not label):
+def _marks_in_cell(cell: Cell, light: str | None, label: str, *, is_shaded: bool) -> list[StatusMark]:
+    """The status that a whole cell shows. One in its sentences says more than its colour alone."""
+    if label:
+        mark = _labelled_mark(cell, light, label, is_shaded=is_shaded)
+    else:
+        mark = _unlabelled_mark(cell, light, is_shaded=is_shaded)
+    if " " in cell.text and (not mark or mark.form is Form.COLOUR) and (in_text := statuses_in_text(cell)):
+        return in_text
+    return [mark] if mark else []
+
+
+def _labelled_mark(cell: Cell, light: str | None, label: str, *, is_shaded: bool) -> StatusMark | None:
+    """A label makes any status word or colour sure, but not the shading of its row."""
+    word = read_status(cell.text)
+    stated = word.status if word else STATUS_SYMBOLS.get(cell.text)
+    if light and is_shaded and not (word or stated or _has_icon(cell)):
         return StatusMark(light, Form.COLOUR, cell)
-    status = stated or light or (word.raw.lower() if word and label else None)
+    status = stated or light or (word.raw.lower() if word else None)
+    return StatusMark(status, Form.LABELLED, cell, label) if status else None
+
+
+def _unlabelled_mark(cell: Cell, light: str | None, *, is_shaded: bool) -> StatusMark | None:
+    """Without a label, a status is sure only if it is a term of RAG, an icon, or a word on a colour of its own."""
+    word = read_status(cell.text, leading=False) if len(cell.text) <= MAX_LABEL_CHARS else None
+    stated = word.status if word else STATUS_SYMBOLS.get(cell.text)
+    status = stated or light
     if status is None:
         return None
-    if label:
-        return StatusMark(status, Form.LABELLED, cell, label)
-    is_term = rag_grade(text) or is_icon or (stated and light and not is_shaded)
-    return StatusMark(status, Form.TERM if is_term else Form.WORD if word and stated else Form.COLOUR, cell)
+    if word and word.strength == "letter" and not light:
+        return StatusMark(status, Form.COLOUR, cell)  # it may be a band of council tax
+    is_on_own_colour = light and not is_shaded
+    if (light and _has_icon(cell)) or (stated and (is_on_own_colour or rag_grade(cell.text))):
+        return StatusMark(status, Form.TERM, cell)
+    return StatusMark(status, Form.WORD if word and stated else Form.COLOUR, cell)
 
 
 def _has_icon(cell: Cell) -> bool:
     """Whether a cell has a coloured symbol or drawing. A bullet before a comment, or a part of a stripe, is neither."""
     is_shading = any(shape.kind == "area" for shape in cell.drawings)
     return len(cell.text) <= MAX_LABEL_CHARS and not is_shading and mark_colour(cell) is not None
-
-
-def _unread_marks(row: Sequence[Cell], headers: dict[int, str]) -> Iterator[StatusMark]:
-    """The cells under a status label that may be ratings, although they are not understood."""
-    for cell in row:
-        header = headers.get(cell.column)
-        if not header or cell.colspan > 1 or len(cell.text) > MAX_LABEL_CHARS:
-            continue
-        if cell.drawings or symbol_in(cell):
-            yield StatusMark(UNKNOWN, Form.LABELLED, cell, header.lower())
-        elif names_rag(header):
-            yield StatusMark(UNKNOWN if cell.text else BLANK, Form.LABELLED, cell, header.lower())

@@ -8,7 +8,7 @@ from agendaparse.checks.statuses.marks import UNKNOWN, Form, StatusMark
 from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.status import rag_grade, read_status
-from agendaparse.grammar.tables.status_keys import defined_status
+from agendaparse.grammar.tables.status_keys import KEY_HEADING, defined_status, symbol_entries
 from agendaparse.grammar.text import contains_any
 
 MAX_LINE_CHARS = 300  # of a heading, or of a row that has lost its cells
@@ -53,9 +53,15 @@ _GROUP = regex.compile(
 def statuses_in_text(source: Block | Cell) -> list[StatusMark]:
     """The statuses that a text gives to something. One that defines or counts ratings has none."""
     text = source.text
-    if not may_have_status(text):
+    if not may_have_status(text) or _is_key_line(text):
         return []
     return _labelled(source) or _stated(source) or _alone(source)
+
+
+def _is_key_line(text: str) -> bool:
+    """Whether a line is called a key, or defines several symbols: "🟢 on track, 🔴 off track"."""
+    defined = {symbol for symbol, words in symbol_entries(text) if defined_status(words)}
+    return len(defined) > 1 or KEY_HEADING.match(text) is not None
 
 
 def may_have_status(text: str) -> bool:
@@ -108,7 +114,7 @@ def status_at_end(block: Block) -> list[StatusMark]:
         return []
     end = _SEPARATOR.split(text)[-1].rstrip(")]")
     word = read_status(end, leading=False) if end.count(" ") < MAX_STATUS_WORDS and end[-1:].isalpha() else None
-    if word is None or word.status in (None, "blue") or word.strength == "colour":
+    if word is None or word.status in (None, "blue") or word.strength == "colour" or _is_key_line(text):
         return []
     if word.strength == "letter" and not (end.isupper() and text.endswith((f" ({end})", f"= {end}", f": {end}"))):
         return []

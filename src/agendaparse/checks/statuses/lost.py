@@ -9,6 +9,7 @@ from agendaparse.checks.statuses.marks import BLANK, UNKNOWN, Form, PrintedLine,
 from agendaparse.document import Cell
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
 from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.grammar.tables.status import has_words
 from agendaparse.models import RagRow
 from agendaparse.utils.grouping import group_by
 
@@ -56,15 +57,23 @@ def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
     marks = [line.marks[0] for line in lines]
     statuses = {mark.status for line in lines for mark in line.marks if mark.form is form}
     if form is Form.LABELLED:
-        telling = [one for one in marks if one.status in _OF_PROGRESS]
-        return len(telling) > 1 or any(one.status in GRADES and names_rag(one.label) for one in marks)
-    if form is Form.COLOUR or len(marks) < MIN_UNLABELLED or len(statuses) < 2 or GRADES.isdisjoint(statuses):
+        return _labels_announce_ratings(marks)
+    if form is Form.COLOUR or len(marks) < MIN_UNLABELLED or GRADES.isdisjoint(statuses):
         return False
+    if len(statuses) == 1:  # "Green" in some rows is a party. In all, it rates rows that have lost their header
+        return form is Form.TERM and all(line.table and len(line.table.rows) == len(lines) for line in lines)
     if form is Form.ICON:
         return _are_traffic_lights(marks)
     if form is Form.TERM and lines[0].table is None:
         return "amber" in statuses and not is_key(lines)  # Red and Green are also names
     return form is not Form.WORD or len(marks) > len(statuses)  # a key has each word once
+
+
+def _labels_announce_ratings(marks: Sequence[StatusMark]) -> bool:
+    """Whether labelled statuses report progress. One alone may be that of the report, unless its label is "RAG"."""
+    if sum(mark.status in _OF_PROGRESS for mark in marks) > 1:
+        return True
+    return any(mark.status in GRADES and names_rag(mark.label) for mark in marks)
 
 
 def coloured_cards(lines: Sequence[PrintedLine]) -> Iterator[PrintedLine]:
@@ -91,10 +100,16 @@ def is_key(lines: Sequence[PrintedLine]) -> bool:
     """Whether some lines give each of several statuses once, before its definition or its count."""
     marks = [line.marks[0] for line in lines]
     if len(lines) == 1:
-        statuses = [mark.status for mark in lines[0].marks if not mark.label]
-        return len(GRADES) <= len(statuses) == len(set(statuses))
+        return _is_key_strip(lines[0])
     samples = {(mark.status, mark.source.text if isinstance(mark.source, Cell) else "") for mark in marks}
     return len(samples) == len(marks) and all(map(_starts_with_status, lines))
+
+
+def _is_key_strip(line: PrintedLine) -> bool:
+    """Whether a line shows three statuses or more, each once. In cells, "Slippage" and "At risk" are different."""
+    marks = [mark for mark in line.marks if not mark.label]
+    samples = {(mark.status, mark.source.text if has_words(mark.source.text) else "") for mark in marks}
+    return len(samples) == len(marks) and len({mark.status for mark in marks}) >= len(GRADES)
 
 
 def _starts_with_status(line: PrintedLine) -> bool:

@@ -125,9 +125,9 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     from agendaparse.extractors.rag_tables.status_counts import Totals
 
     key = read_key([item for paper in papers for item in paper.items])
-    periods = PeriodFinder(papers)
     totals: list[Totals] = []
     by_paper = without_repeats([read_paper(paper.items, key, paper.pages) for paper in papers])
+    periods = PeriodFinder(papers, (found for tables in by_paper for found in tables if not isinstance(found, Totals)))
     for paper, tables in zip(papers, by_paper, strict=True):
         if paper.parent is None:
             totals = []

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import islice
 
+from agendaparse.document import Block
+from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.tables import FoundRagTable
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.periods import (
     MARCH,
@@ -18,12 +21,16 @@ from agendaparse.grammar.tables.periods import (
     periods_in,
     year_of,
 )
-from agendaparse.grammar.text import contains_any, fold
+from agendaparse.grammar.text import fold
 from agendaparse.split import Paper
 
 _REPORTING: tuple[ColumnRole, ...] = ("commentary", "status", "actual")
 """Columns whose header may name the period reported on."""
-_PERIOD_WORDS = ("quarter", "qtr", "q1", "q2", "q3", "q4", "year", "month", "period", "chwarter", "h1", "h2")
+_DEADLINE = regex.compile(
+    r"""(?ix) \b(?: by | until | before | (?:due|planned|scheduled|expected)\ (?:in|for)   # by the end of Q3
+                  | will\ (?:\w+\ ){1,3}(?:in|from|during) )                              # will open in Q3
+              \ (?:the\ )?(?:end\ of\ )?(?:the\ )? \w+"""
+)
 MAX_TITLE = 120  # characters
 OPENING_BLOCKS = 12  # of a paper, which hold its title
 
@@ -31,9 +38,11 @@ OPENING_BLOCKS = 12  # of a paper, which hold its title
 class PeriodFinder:
     """Finds the period of each table of one report."""
 
-    def __init__(self, papers: Sequence[Paper]) -> None:
-        """Take the report and its appendices."""
+    def __init__(self, papers: Sequence[Paper], tables: Iterable[FoundRagTable]) -> None:
+        """Take the report and its appendices, and their RAG tables."""
         self._papers = papers
+        due = (column for table in tables for column in table.structure.columns if column.role == "due")
+        self._due_blocks = {id(block) for column in due for cell in column.cells for block in cell.blocks}
 
     def period(self, found: FoundRagTable, title: str | None, paper: Paper) -> str | None:
         """The period named nearest to a table, in the fullest form that the report prints; None if there is none."""
@@ -46,10 +55,15 @@ class PeriodFinder:
         dated = (c.period.label for c in columns if c.period and c.period.year and not c.period.whole_year)
         if period := next(filter(None, (*map(dated_period_in, texts), *dated)), None) or self._stated_period:
             return period
-        headed = [c.period.label for c in columns if c.period and c.role != "commentary"]
-        has_results = "actual" in found.structure.fields  # the year of a plan is not a reporting period
-        titled = (month_or_year_in(text, years=has_results) for text in (title, paper.title) if text)
-        return min(filter(None, (*headed, *titled)), key=_vagueness, default=None)
+        return _month_or_year(
+            columns, filter(None, (title, paper.title)), has_results="actual" in found.structure.fields
+        )
+
+    def _texts_with_periods(self, blocks: Iterable[Block]) -> Iterator[str]:
+        """The texts that may name the period reported on, which a deadline never is."""
+        for block in blocks:
+            if id(block) not in self._due_blocks and periods_in(block.text):
+                yield _DEADLINE.sub("", block.text)
 
     def _fullest(self, named: Sequence[str]) -> str:
         """The first period, or a later mention that extends it: "Quarter 3" becomes "Quarter 3, 2032/33"."""
@@ -68,15 +82,14 @@ class PeriodFinder:
     @cached_property
     def _mentions(self) -> list[str]:
         """Every period with a year that the report names, in printed order."""
-        texts = (block.text for paper in self._papers for block in paper.blocks)
-        periods = (one for text in texts if contains_any(text.casefold(), _PERIOD_WORDS) for one in periods_in(text))
-        return [one for one in periods if (period := find_period(one)) and period.year]
+        texts = self._texts_with_periods(block for paper in self._papers for block in paper.blocks)
+        return [label for text in texts for label in periods_in(text) if (period := find_period(label)) and period.year]
 
     @cached_property
     def _stated_period(self) -> str | None:
         """The period in the report's opening lines, else the one it mentions more often than all others together."""
         for paper in self._papers:
-            opening = [block.text for block in islice(paper.blocks, OPENING_BLOCKS)]
+            opening = list(self._texts_with_periods(islice(paper.blocks, OPENING_BLOCKS)))
             if named := [one for text in opening if len(text) < MAX_TITLE for one in periods_in(text)]:
                 return _with_year(self._fullest(named), opening)
         keys = [period.key for one in self._mentions if (period := find_period(one))]
@@ -84,6 +97,13 @@ class PeriodFinder:
             if 2 * count > len(keys):
                 return self._mentions[keys.index(key)]
         return None
+
+
+def _month_or_year(columns: Sequence[RagColumn], titles: Iterable[str], *, has_results: bool) -> str | None:
+    """The most exact month or year in some headers and titles. Without results, a year is only that of a plan."""
+    headed = [c.period.label for c in columns if c.period and c.role != "commentary"]
+    titled = (month_or_year_in(title, years=has_results) for title in titles)
+    return min(filter(None, (*headed, *titled)), key=_vagueness, default=None)
 
 
 def _with_year(label: str, titles: Sequence[str]) -> str:

@@ -146,6 +146,8 @@ class FormReader:
             yield from (Field(_name(cell), replace(cell, blocks=[]), cell) for cell in row)
             return
         rest = list(row)
+        if len(row) > 1 and len({cell.fill for cell in row}) == 1 and (row[0].row == 0 or self._is_header(row)):
+            rest[1:] = [replace(cell, fill=None) for cell in row[1:]]  # the fill of a whole header is no rating
         while rest:
             cell = rest.pop(0)
             if inside := _inside(cell):
@@ -164,7 +166,7 @@ class FormReader:
 
     def _are_labels_alike(self, left: Cell, right: Cell) -> bool:
         """Whether a label is followed by that of a rating, and so has no value: "Highlight report | Status | Red"."""
-        return labels_status(right.text) and (left.fill, left.bold) == (right.fill, right.bold)
+        return labels_status(right.text) and left.bold == right.bold and right.fill in (left.fill, None)
 
     def _heads_card(self, row: Row, below: Sequence[Row]) -> bool:
         """Whether a row is unlike the next, as the rows of a list are not."""

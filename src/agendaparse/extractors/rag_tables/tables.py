@@ -193,7 +193,11 @@ def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
         above = next(filter(is_heading, reversed(between)), None)
         structure = read_structure(item, key, above)
         if (box := _as_box(item, structure, above)) is not None:
-            headings = outer if any(b is above for cell in box[1][0].cells.values() for b in cell.blocks) else headings
+            headings = (
+                outer
+                if any(b is above for row in box[1][:1] for cell in row.cells.values() for b in cell.blocks)
+                else headings
+            )
             if last_boxes is None or last_boxes.headings is not headings:
                 candidates.append(last_boxes := _TableGroup(item, structure, headings))
             last_boxes.boxes.append((item, box))
