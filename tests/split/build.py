@@ -21,7 +21,7 @@ from agendaparse.models import AgendaItem
 from agendaparse.pipeline.label import label_reports
 from agendaparse.pipeline.paper_items import match_items
 from agendaparse.pipeline.stages import context_of
-from agendaparse.split import Listing, papers, papers_to_match, unmarked_starts
+from agendaparse.split import Listing, initial_starts, papers, papers_to_match
 
 BOX = Box(0, 0, 10, 10)
 REPORT = ("Flood Relief", "Report of: Parks", "Status: For Decision", "Key Decision: No", "Recommendation: to note")
@@ -85,13 +85,13 @@ def split(layout, ranges, titles=None, agenda_end=0):
         reports = label_reports(papers_to_match(found), (), ctx)
         return match_items(found, reports, items, MeetingName(None, None, None), ctx)
 
-    return papers.split(layout, unmarked_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
+    return papers.split(layout, initial_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
 
 
 def front_paper(layout):
-    return papers.front_paper(layout, unmarked_starts(layout))
+    return papers.front_paper(layout, initial_starts(layout))
 
 
 def starts_paper(page, before):
     """Whether the scorer starts a paper at the top of the second of two pages."""
-    return (page.number, 0) in [start.place for start in unmarked_starts(document(before, page))]
+    return (page.number, 0) in [start.place for start in initial_starts(document(before, page))]

@@ -14,7 +14,7 @@ from typing import Any
 from agendaparse.document import Block, DocumentLayout, PageLayout
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
-from agendaparse.split import break_pages, unmarked_starts
+from agendaparse.split import break_pages, initial_starts
 from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
 from tests.gate.papers import Paper, papers
@@ -61,7 +61,7 @@ def labelled(cache: Path | None = None) -> Iterator[LabelledPaper]:
         layout = cached_layout(path, cache)
         if layout is None:
             continue
-        layout, _ = break_pages(layout, unmarked_starts(layout))
+        layout, _ = break_pages(layout, initial_starts(layout))
         for index, (kind, first, last) in enumerate(spans):
             pages = [page for page in layout.pages if first <= page.number <= (last or page.number)]
             if kind != "blank" and any(page.items for page in pages):

@@ -117,6 +117,14 @@ _MINUTE_WORDING = regex.compile(
     | ^(?:the\ {MEETING_NOUN}|members|{CLLRS})\ (?:considered|discussed|noted|heard)\b""",
     regex.IX,
 )
+_EXTRACT = regex.compile(
+    r"""
+      \bminutes?\ (?:extract|excerpt)                                        # The minute extract is below
+    | \b(?:extract|excerpt)s?\ (?:from|of)\ (?:\S+\ ){0,6}(?:minutes?|proceedings)\b   # Extract from the draft minutes
+    """,
+    regex.IX,
+)
+_MINUTE_CITED = regex.compile(r"\bminute (?:no\.? ?)?[\p{L}/]{0,4}\d[\d/.]*\)?$", regex.I)  # "Cabinet (Minute 74)"
 _NOT_IN_SUBJECT = frozenset(
     "a an the of and for on to in s report reports paper officer subject title re page pages consider receive".split()
 )
@@ -179,6 +187,16 @@ def may_recommend(line: str) -> bool:
 def is_worded_as_minute(text: str) -> bool:
     """Whether a text tells what a meeting did: "The Committee considered the plan", "RECOMMENDED to Council"."""
     return _MINUTE_WORDING.search(text) is not None
+
+
+def names_minute_extract(text: str) -> bool:
+    """Whether a line heads or introduces an extract of minutes."""
+    return _EXTRACT.search(text) is not None
+
+
+def cites_minute(text: str) -> bool:
+    """Whether a line names an extract of minutes, or ends with the number of the minute that is quoted below it."""
+    return names_minute_extract(text) or _MINUTE_CITED.search(text) is not None
 
 
 def without_prefix(text: str) -> str:

@@ -56,7 +56,10 @@ class AgendaIndex:
         """What the split needs to know of it."""
         if not self.agenda.listed:
             return Listing(list_end=self.list_end)
-        return Listing(self.ranges, self.titles, self.promised, self.last_page, list_end=self.list_end)
+        unnumbered = [item.title for item in self.agenda.listed if item.number is None]
+        return Listing(
+            self.ranges, self.titles, self.promised, self.last_page, list_end=self.list_end, unnumbered=unnumbered
+        )
 
     @property
     def ranges(self) -> dict[str, tuple[int, int]]:

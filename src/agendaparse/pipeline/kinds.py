@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import islice, pairwise
 from typing import TYPE_CHECKING
 
 from agendaparse.diagnostics import Severity
@@ -24,6 +24,7 @@ from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.tables.plan_columns import is_plan_title
 from agendaparse.models.section import SectionKind
+from agendaparse.pipeline.enclosures import is_from_other_meeting
 from agendaparse.pipeline.report_evidence import (
     TITLE_BLOCKS,
     has_full_title_block,
@@ -294,7 +295,9 @@ def resolve_kinds(
         reports: The reports that are labelled already.
     """
     known = {report.paper.place: report.structure for report in reports if _is_from_own_text(report)}
-    standalone = sum(paper.kind != "blank" for paper in papers) == 1
+    printed = [paper for paper in papers if paper.kind != "blank"]
+    previous = {paper.place: before for before, paper in pairwise(printed)}
+    standalone = len(printed) == 1
     labelled: list[tuple[Paper, Outline]] = []
 
     def resolve(paper: Paper) -> Paper:
@@ -307,7 +310,8 @@ def resolve_kinds(
         kind = evidence.likeliest_kind
         message = None
         kinds = {kind}
-        if kind == "report" and evidence.only_resembles_report:
+        is_enclosure = has_agenda and is_from_other_meeting(paper, kind, previous.get(paper.place))
+        if is_enclosure or (kind == "report" and evidence.only_resembles_report):
             kind = "other"
         elif not evidence.is_plausible(kind):
             message = f"No {kind} could be read from this paper, so it gives no record."

@@ -162,5 +162,6 @@ def label_reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ct
 def _report(paper: Paper, part: Paper, appendices: Sequence[Paper], known: ReportStructure | None) -> LabelledReport:
     from agendaparse.extractors.reports import label_report, label_tables
 
-    structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else None)
+    listed_title = paper.listed_title if part is paper else None  # it names only one application of a schedule
+    structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else listed_title)
     return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])

@@ -12,7 +12,7 @@ from typing import get_args
 from agendaparse.document import DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.models.pack import AgendaPack, PartName
-from agendaparse.split import front_paper, unmarked_starts
+from agendaparse.split import front_paper, initial_starts
 
 ALL_PARTS: tuple[PartName, ...] = get_args(PartName)
 FRONT_PARTS: frozenset[PartName] = frozenset({"agenda", "membership", "meeting"})
@@ -79,7 +79,7 @@ def _lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> Document
         layout = lay_out_pages(range(1, count + 1))
         if layout.source.page_count <= count:
             return layout
-        front = front_paper(layout, unmarked_starts(layout))
+        front = front_paper(layout, initial_starts(layout))
         if front is not None and front.last_page + PAGES_BEYOND <= count:
             return layout
         count *= GROWTH

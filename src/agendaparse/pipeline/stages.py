@@ -36,11 +36,12 @@ from agendaparse.split import (
     cut_papers,
     first_pack,
     infer_printed_pages,
+    initial_starts,
     link_papers,
     paging_before,
     papers_to_match,
     revise_papers,
-    unmarked_starts,
+    with_listed_starts,
     without_own_numbers,
 )
 
@@ -100,10 +101,15 @@ def split_pack(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None
     """Find the agenda, and with its help the start and the kind of each paper."""
     checkpoint()
     layout = infer_printed_pages(layout)
-    layout, unmarked = break_pages(layout, unmarked_starts(layout))
+    layout, unmarked = break_pages(layout, initial_starts(layout))
     layout = without_own_numbers(layout, [start.page for start in unmarked if start.kind == "report"])
     ctx = context_of(layout)
     index = index_agenda(layout, unmarked, ctx)
+    listed = with_listed_starts(layout, unmarked, index.listing)
+    if listed != unmarked:  # the front sheet may now end sooner, and a text has new pages
+        layout, unmarked = break_pages(layout, listed)
+        ctx = context_of(layout)
+        index = index_agenda(layout, unmarked, ctx)
     notes = [_diagnostic(note, ctx) for note in (*layout.source.notes, *layout.notes)]
     whole = SplitPack(layout, unmarked, index, index.agenda, (), parts, (*notes, *ctx.diagnostics))
     return split_at(whole, None)

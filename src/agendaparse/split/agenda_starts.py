@@ -50,7 +50,7 @@ def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Ma
         if start is not None:
             open_item = item or open_item
             is_appended = bool(appendix_titles) or is_appendix([page], None)
-            yield replace(start, item=item)
+            yield replace(start, item=start.item or item)
         if titles:
             appendix_titles |= listed_appendices(page)
 

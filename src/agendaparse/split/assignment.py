@@ -27,6 +27,7 @@ class Listing:
         last_page: The last PDF page on which an item is printed.
         match: For `split` only. Takes the papers, and gives the item that each one's title block matches, by place.
         list_end: The last PDF page that was known to list items before the agenda was labelled, or 0.
+        unnumbered: The titles of the items that have no number.
     """
 
     ranges: Mapping[str, tuple[int, int]] = field(default_factory=dict)
@@ -35,6 +36,12 @@ class Listing:
     last_page: int = 0
     match: Callable[[Sequence[Paper]], Mapping[Place, str]] = lambda _: {}
     list_end: int = 0
+    unnumbered: Sequence[str] = ()
+
+    @property
+    def entries(self) -> list[tuple[str | None, str]]:
+        """The number and the title of every item, those without a number first."""
+        return [*((None, title) for title in self.unnumbered), *self.titles.items()]
 
 
 def papers_to_match(papers: Sequence[Paper]) -> list[Paper]:
@@ -105,7 +112,7 @@ def _shares_item(paper: Paper, previous: Paper, is_stamped: bool) -> bool:
 
 
 def _item_by_range(paper: Paper, paging: Paging, ranges: Mapping[str, tuple[int, int]]) -> str | None:
-    for item, (low, high) in ranges.items():
+    for item, (low, high) in sorted(ranges.items(), key=lambda entry: -entry[1][0]):  # of two that overlap, the later
         first, last = paging.pdf_page(low), paging.pdf_page(high)
         if first is not None and first <= paper.first_page <= (last or first):
             return item

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterator, Sequence, Set
 from itertools import islice
 from typing import NamedTuple
@@ -108,6 +109,10 @@ class Lines:
         self.places = [(page, index) for page in pages for index in range(len(page.items))]
         self._has_breaks = has_breaks
         self._features: dict[int, Features] = {}
+
+    def line_at(self, place: tuple[int, int]) -> int:
+        """The line that has a page and an index there."""
+        return bisect_left(self.places, place, key=lambda line: (line[0].number, line[1]))
 
     def starts_page(self, at: int) -> bool:
         """Whether a line is at the top of the document, or after a page break that counts."""

@@ -34,6 +34,7 @@ class Paper:
         index: The number of blocks and tables above it on its first page.
         starts: What shows that a paper starts there.
         in_later_pack: Whether it is in the pack of another meeting, which follows the first in the file.
+        listed_title: The title on the agenda that a line at its top repeats, or None.
     """
 
     kind: SectionKind
@@ -48,6 +49,7 @@ class Paper:
     index: int = 0
     starts: Sequence[Start] = ()
     in_later_pack: bool = False
+    listed_title: str | None = None
 
     @property
     def may_be_other(self) -> bool:

@@ -18,6 +18,8 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.split.assignment import Listing, assign_by_ranges, assign_items
 from agendaparse.split.bound_minutes import resume_minutes
+from agendaparse.split.contents import Contents
+from agendaparse.split.page_runs import cut_pages, filler_pages, is_blank_verso
 from agendaparse.split.pages.agenda_pages import last_agenda_page
 from agendaparse.split.pages.first_pages import (
     has_prose,
@@ -37,8 +39,9 @@ from agendaparse.split.pages.minutes_pages import is_minutes_title
 from agendaparse.split.pages.titles import main_heading
 from agendaparse.split.paging import Paging, read_paging
 from agendaparse.split.paper import Paper, first_pack
+from agendaparse.split.ranges import usable_ranges
 from agendaparse.split.reconcile import reconcile
-from agendaparse.split.sources import cut_pages, filler_pages, find_starts, is_blank_verso, second_paper
+from agendaparse.split.sources import find_starts, second_paper
 from agendaparse.split.starts import Place, Start, range_starts
 
 _MINUTES_HEADING = regex.compile(
@@ -82,7 +85,7 @@ def front_paper(
 
     Args:
         layout: The document after layout.
-        unmarked: The result of `unmarked_starts`.
+        unmarked: The result of `initial_starts`.
         before: A PDF page that is known to be after it.
         list_end: The result of `last_list_page`, if the caller has it.
     """
@@ -131,7 +134,7 @@ def cut_papers(
 
     Args:
         layout: The document after layout.
-        unmarked: The result of `unmarked_starts`.
+        unmarked: The result of `initial_starts`.
         agenda: What its agenda lists.
         given: The start and the kind of each paper, if a second reader has decided them.
         paging: The pack's page numbers, if they are not those of the whole document.
@@ -139,7 +142,8 @@ def cut_papers(
     paging = paging or _paging_of(layout.pages, layout, agenda)
     if layout.interleaved:
         return Cut(list(_interleaved_papers(layout.interleaved)), paging, layout.source.is_excerpt)
-    starts = find_starts(layout, unmarked, list(range_starts(agenda.ranges, paging)), agenda.titles, agenda.last_page)
+    ranges = usable_ranges(layout, unmarked, agenda, paging)
+    starts = find_starts(layout, unmarked, list(range_starts(ranges, paging)), agenda.titles, agenda.last_page)
     starts = [start for start in starts if start.page == 1 or start.place > (agenda.list_end, 0)]
     if given is not None:
         starts = [
@@ -150,8 +154,18 @@ def cut_papers(
     for paper in papers:
         if kind := (given or {}).get(paper.place):
             paper.set_kind(kind)
-    assign_by_ranges(papers, paging, agenda.ranges)
+    assign_by_ranges(papers, paging, ranges)
+    _find_listed_titles(papers, agenda)
     return Cut(papers, paging, layout.source.is_excerpt)
+
+
+def _find_listed_titles(papers: Sequence[Paper], agenda: Listing) -> None:
+    """Give each paper the title on the agenda that it repeats. A paper with an item can repeat only that one's."""
+    contents = Contents(agenda.entries)
+    for paper in papers[1:]:
+        mention = contents.named_at_top(paper.items)
+        if mention and paper.agenda_item in (None, mention.entry.number):
+            paper.listed_title = mention.entry.title
 
 
 def paging_before(second_pack: Place, layout: DocumentLayout, agenda: Listing) -> Paging:

@@ -1,9 +1,19 @@
-"""Combine the sources of paper starts that apply to a document: bookmarks, stamps, page ranges and title blocks."""
+"""Decide which evidence of where papers start applies to a document, and combine it.
+
+| document                                | evidence                                                             |
+| --------------------------------------- | -------------------------------------------------------------------- |
+| a PDF with bookmarks and stamps         | those; its text only for minutes and appendices without a bookmark   |
+| any other PDF                           | title blocks, and whatever bookmarks, stamps and page ranges it has  |
+| a text without pages                    | title blocks, and the stamps that a converter left                   |
+| a meeting's web page                    | its markup                                                           |
+
+There are two rounds, because the agenda can only be read once the end of the front sheet is known: `initial_starts`
+needs no agenda, and `find_starts` adds what the agenda shows.
+"""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -13,7 +23,7 @@ from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.split.agenda_starts import with_agenda
 from agendaparse.split.bookmarks import corrected_bookmarks
 from agendaparse.split.boundaries import first_pass
-from agendaparse.split.candidates import Lines
+from agendaparse.split.page_runs import cut_pages, is_blank_verso
 from agendaparse.split.pages.first_pages import (
     appendix_names,
     heads_further_minutes,
@@ -21,25 +31,28 @@ from agendaparse.split.pages.first_pages import (
     looks_like_minutes,
     starts_with_appendix_heading,
 )
+from agendaparse.split.paper_ends import below_end_matter
 from agendaparse.split.second_pass.revise import accepted_starts, revised
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
+from agendaparse.split.text_stamps import with_stamps
 
 
-def unmarked_starts(layout: DocumentLayout) -> list[Start]:
-    """The starts that are found without the agenda: the bookmarks, and those that the text shows.
-
-    In a fully marked pack, the text is searched only for bound-in minutes.
-    """
-    if layout.interleaved:
+def initial_starts(layout: DocumentLayout) -> list[Start]:
+    """The starts that can be found before the agenda is read."""
+    if layout.interleaved:  # layout has already separated the agenda from the minutes
         return []
-    if layout.source.is_meeting_page and not layout.paged:
-        return list(_minutes_of_meeting_page(layout.pages))
     if not layout.paged:
-        return list(_with_marks_in_text(_starts_in_text(layout), layout.pages))
+        if layout.source.is_meeting_page:
+            return list(_minutes_of_meeting_page(layout.pages))
+        return list(with_stamps(_title_block_starts(layout), layout.pages))
     bookmarks = corrected_bookmarks(list(outline_starts(layout)), layout.pages, stamp_starts(layout.pages))
-    is_marked = _are_complete(bookmarks, layout.pages)
-    return [*bookmarks, *(_unmarked_minutes(layout, bookmarks) if is_marked else _starts_in_text(layout))]
+    if _has_bookmark_for_each_file(bookmarks, layout.pages):
+        return [*bookmarks, *_minutes_without_bookmark(layout, bookmarks)]
+    return [*bookmarks, *_title_block_starts(layout)]
+
+
+unmarked_starts = initial_starts  # its name until version 0.10
 
 
 def rejected_starts(layout: DocumentLayout) -> list[Start]:
@@ -47,74 +60,87 @@ def rejected_starts(layout: DocumentLayout) -> list[Start]:
     return [start for start in revised(*first_pass(layout)) if start.veto]
 
 
-def _starts_in_text(layout: DocumentLayout) -> list[Start]:
+def _title_block_starts(layout: DocumentLayout) -> list[Start]:
     """The starts that the text itself shows, without the publisher's marks."""
-    return accepted_starts(*first_pass(layout))
+    scan, scored = first_pass(layout)
+    return list(below_end_matter(scan.lines, accepted_starts(scan, scored)))
 
 
 def find_starts(
     layout: DocumentLayout,
-    unmarked: Sequence[Start],
+    initial: Sequence[Start],
     listed: Sequence[Start],
     titles: Mapping[str, str],
     agenda_end: int,
 ) -> list[Start]:
-    """The starts from every source.
+    """The starts from every source. Several sources may give the same place.
 
     Args:
         layout: The document after layout.
-        unmarked: The result of `unmarked_starts`.
+        initial: The result of `initial_starts`.
         listed: The starts of the agenda's page ranges.
         titles: The title of each agenda item.
         agenda_end: The last PDF page on which an agenda item is printed.
     """
-    first_bookmarks, unmarked = _by_source(unmarked)
+    initial_bookmarks, in_text = _separate_bookmarks(initial)
     if not layout.paged:
-        return list(with_agenda(unmarked, layout.pages, titles))
-    printed = [*stamp_starts(layout.pages), *listed]
-    bookmarks = list(outline_starts(layout, titles))  # with the titles, "Fees" and "05a" get their items
-    if bookmarks != first_bookmarks or not _item_pages(listed) <= _item_pages(bookmarks):  # else they are confirmed
-        bookmarks = corrected_bookmarks(bookmarks, layout.pages, printed)
-    marked = [*bookmarks, *printed]
-    if _are_complete(bookmarks, layout.pages):
-        minutes = unmarked if bookmarks == first_bookmarks else _unmarked_minutes(layout, bookmarks)
-        return [*marked, *minutes, *_unmarked_appendices(layout.pages, bookmarks)]
-    first_paper = min((start.page for start in marked if start.page > 1), default=0)
+        return list(with_agenda(in_text, layout.pages, titles))
 
-    def is_agenda_page(start: Start) -> bool:  # the agenda's own pages name the items too
-        is_in_list = start.source == "context" and start.page <= agenda_end
-        return bool(start.item) and (start.page < first_paper or is_in_list)
+    # The bookmarks are read again, because the agenda gives those such as "Fees" and "05a" their items.
+    bookmarks = list(outline_starts(layout, titles))
+    stamps_and_ranges = [*stamp_starts(layout.pages), *listed]
+    are_confirmed = bookmarks == initial_bookmarks and _item_pages(listed) <= _item_pages(bookmarks)
+    if not are_confirmed:
+        bookmarks = corrected_bookmarks(bookmarks, layout.pages, stamps_and_ranges)
+    marked = [*bookmarks, *stamps_and_ranges]
 
-    return [*marked, *(start for start in with_agenda(unmarked, layout.pages, titles) if not is_agenda_page(start))]
+    if _has_bookmark_for_each_file(bookmarks, layout.pages):
+        minutes = in_text if bookmarks == initial_bookmarks else _minutes_without_bookmark(layout, bookmarks)
+        return [*marked, *minutes, *_appendices_without_bookmark(layout.pages, bookmarks)]
+    first_marked = min((start.page for start in marked if start.page > 1), default=0)
+    found = with_agenda(in_text, layout.pages, titles)
+    return [*marked, *(start for start in found if not _is_page_of_agenda(start, first_marked, agenda_end))]
+
+
+def _is_page_of_agenda(start: Start, first_marked_page: int, agenda_end: int) -> bool:
+    """Whether a page is headed with an item only because the agenda's list continues there."""
+    if not start.item:
+        return False
+    return start.page < first_marked_page or (start.source == "context" and start.page <= agenda_end)
 
 
 def _item_pages(starts: Sequence[Start]) -> set[tuple[str | None, int]]:
+    """Each item with the page of its first paper."""
     return {(start.item, start.page) for start in starts if not start.child}
 
 
-def second_paper(layout: DocumentLayout, unmarked: Sequence[Start], agenda_end: int) -> Place | None:
-    """Where the first paper ends and another starts, found without the agenda; None if there is no other.
+def second_paper(layout: DocumentLayout, initial: Sequence[Start], agenda_end: int) -> Place | None:
+    """Where the second paper starts, found without the agenda; None if there is only one.
 
     Args:
         layout: The document after layout.
-        unmarked: The result of `unmarked_starts`.
+        initial: The result of `initial_starts`.
         agenda_end: The last PDF page that is known to list agenda items, or 0.
     """
     pages = layout.pages
-    bookmarks, unmarked = _by_source(unmarked)
-    cover = max(next((page.number for page in pages if page.items), 1), agenda_end)  # the first page may be blank
+    bookmarks, in_text = _separate_bookmarks(initial)
+    first_printed = next((page.number for page in pages if page.items), 1)
+    front_end = max(first_printed, agenda_end)  # the first paper reaches at least this page
     stamps = list(stamp_starts(pages)) if layout.paged else []
-    ends = _marked_pages(bookmarks, stamps, cover)
-    if not _are_complete(bookmarks, pages):
-        ends = ends or _stamped_or_blank_pages(layout, agenda_end)
-        last = min((*ends, *(start.page for start in unmarked if start.page > cover)), default=len(pages))
-        unmarked = [*unmarked, *with_agenda(unmarked, pages[:last], {})]
-    places = [(page, 0) for page in ends] + [start.place for start in unmarked if start.place > (cover, 0)]
+    later_pages = _marked_pages(bookmarks, stamps, front_end)
+    if not _has_bookmark_for_each_file(bookmarks, pages):
+        later_pages = later_pages or _stamped_or_blank_pages(layout, agenda_end)
+        # A page headed "Agenda Item 3" may come before all of these.
+        titled_pages = [start.page for start in in_text if start.page > front_end]
+        search_end = min([*later_pages, *titled_pages], default=len(pages))
+        in_text += list(with_agenda(in_text, pages[:search_end], {}))
+    places = [(page, 0) for page in later_pages]
+    places += [start.place for start in in_text if start.place > (front_end, 0)]
     return min(places, default=None)
 
 
 def _marked_pages(bookmarks: Sequence[Start], stamps: Sequence[Start], after: int) -> list[int]:
-    """The later pages on which an item starts. If no mark has an item number, that of the next bookmark."""
+    """The pages after a given one on which a bookmark or a stamp starts an item, or else the next bookmark's page."""
     numbered = [start.page for start in (*bookmarks, *stamps) if start.page > after and start.item]
     return numbered or [start.page for start in bookmarks if start.page > after][:1]
 
@@ -124,35 +150,7 @@ def _stamped_or_blank_pages(layout: DocumentLayout, after: int) -> list[int]:
     return [page.number for page in later if (layout.paged and page.stamped_item) or is_blank_verso(page)]
 
 
-def cut_pages(pages: Sequence[PageLayout], places: Iterable[Place]) -> dict[Place, list[PageLayout]]:
-    """The runs of pages from each start to the next. A page is cut at a start in it, and a blank verso is a run."""
-    indexes: dict[int, set[int]] = defaultdict(set)
-    for number, index in places:
-        indexes[number].add(index)
-    runs: dict[Place, list[PageLayout]] = {}
-    run: list[PageLayout] = []
-    for page in pages:
-        for first, end in pairwise([*sorted({0} | indexes[page.number]), len(page.items)]):
-            if not run or first in indexes[page.number] or is_blank_verso(page) or is_blank_verso(run[-1]):
-                run = runs[page.number, first] = []
-            run.append(page.part(first, end))
-    return runs
-
-
-def filler_pages(pages: Sequence[PageLayout], starts: Sequence[Start]) -> set[int]:
-    """The empty pages that a publishing system put in to start each paper on an odd page. A single one proves none."""
-    ends = {start.page - 1 for start in starts if not start.index} | {len(pages)}
-    empty = (page.number for page in pages if not (page.items or page.furniture or page.images))
-    fillers = {number for number in empty if number % 2 == 0 and number in ends}
-    return fillers if len(fillers) > 1 else set()
-
-
-def is_blank_verso(page: PageLayout) -> bool:
-    """Whether a page only says that it was left blank."""
-    return page.blank and any(furniture.kind == "blank_notice" for furniture in page.furniture)
-
-
-def _by_source(starts: Sequence[Start]) -> tuple[list[Start], list[Start]]:
+def _separate_bookmarks(starts: Sequence[Start]) -> tuple[list[Start], list[Start]]:
     """The bookmarks, and the other starts."""
     bookmarks = [start for start in starts if start.source == "outline"]
     return bookmarks, [start for start in starts if start.source != "outline"]
@@ -166,44 +164,41 @@ def _minutes_of_meeting_page(pages: Sequence[PageLayout]) -> Iterator[Start]:
                 yield Start(page.number, "markup", index=index)
 
 
-def _with_marks_in_text(scored: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:
-    """Add the stamps that a conversion left. A stamp and its title block are one start."""
-    lines = Lines(pages, has_breaks=False)
-    last = 0
-    found = {start.place: start for start in (*scored, *stamp_starts(pages, needs_heading=True))}
-    for at, (page, index) in enumerate(lines.places):
-        if (start := found.get((page.number, index))) and (start.kind or lines.has_text(last, at)):
-            yield start
-            last = at
-
-
-def _are_complete(bookmarks: Sequence[Start], pages: Sequence[PageLayout]) -> bool:
-    """Whether the bookmarks are those of a publishing system, which marks every file that it binds."""
+def _has_bookmark_for_each_file(bookmarks: Sequence[Start], pages: Sequence[PageLayout]) -> bool:
+    """Whether a publishing system made the pack. It numbers its bookmarks, stamps the pages and leaves out no file."""
     return any(start.item for start in bookmarks) and any(page.stamped_item for page in pages)
 
 
-def _unmarked_minutes(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Iterator[Start]:
-    """Minutes without a bookmark of their own: they share a file with the front sheet or with other minutes."""
-    first_item = min(start.page for start in bookmarks if start.item)
-    for run in cut_pages(layout.pages, (start.place for start in bookmarks)).values():
-        if run[0].number < first_item or looks_like_minutes(run[0]):
-            later = {page.number for page in run[1:] if any(map(starts_present_list, opening_texts(page)))}
-            tops = {p.number for p in run if p.number in later and (heads_further_minutes(p) or looks_like_minutes(p))}
-            for start in _starts_in_text(replace(layout, pages=run)) if later else ():
-                if Signal.ATTENDANCE in start.signals if start.index else start.page in tops:
-                    yield start
+def _minutes_without_bookmark(layout: DocumentLayout, bookmarks: Sequence[Start]) -> Iterator[Start]:
+    """The starts of minutes that share a file with the front sheet or with other minutes."""
+    first_item_page = min(start.page for start in bookmarks if start.item)
+    for pages in cut_pages(layout.pages, (start.place for start in bookmarks)).values():
+        if pages[0].number < first_item_page or looks_like_minutes(pages[0]):
+            yield from _later_minutes(replace(layout, pages=pages))
 
 
-def _unmarked_appendices(pages: Sequence[PageLayout], bookmarks: Sequence[Start]) -> Iterator[Start]:
-    """Appendices without a bookmark of their own: they share a file with their report.
+def _later_minutes(file: DocumentLayout) -> Iterator[Start]:
+    """The starts after the first page of one bookmarked file that have a list of those present."""
+    with_attendance = [page for page in file.pages[1:] if any(map(starts_present_list, opening_texts(page)))]
+    if not with_attendance:  # most files, whose text then need not be searched
+        return
+    first_pages = {page.number for page in with_attendance if heads_further_minutes(page) or looks_like_minutes(page)}
+    for start in _title_block_starts(file):
+        starts_minutes = Signal.ATTENDANCE in start.signals if start.index else start.page in first_pages
+        if starts_minutes:
+            yield start
 
-    The appendices of an item's later papers are part of those papers.
+
+def _appendices_without_bookmark(pages: Sequence[PageLayout], bookmarks: Sequence[Start]) -> Iterator[Start]:
+    """The starts of appendices that share a file with their report.
+
+    Only an item's first file is searched. A later file, such as a strategy, keeps its own appendices.
     """
     first_papers = {start.page for start in bookmarks if start.item and not start.child}
     for run in cut_pages(pages, (start.place for start in bookmarks)).values():
         if run[0].number not in first_papers or looks_like_minutes(run[0]) or is_appendix(run, None):
             continue
-        seen: set[str] = set()
+        seen: set[str] = set()  # "Appendix 1" may head each of its pages
         for before, page in pairwise(run):
             if starts_with_appendix_heading(page, before) and not appendix_names(page) <= seen:
                 seen |= appendix_names(page)

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from agendaparse.document import DocumentLayout, PageLayout
 from agendaparse.layout.conversion.pages import on_page
-from agendaparse.split.sources import cut_pages
+from agendaparse.split.page_runs import cut_pages
 from agendaparse.split.starts import Start
 
 

@@ -24,6 +24,7 @@ from agendaparse.extractors.reports.signatures import take_signatures
 from agendaparse.extractors.reports.structure import Caption, DataTable, ReportStructure
 from agendaparse.extractors.reports.title_block.exemption import find_exempt
 from agendaparse.extractors.reports.title_block.fields import read_fields, unused_lines
+from agendaparse.extractors.reports.title_block.listed import listed_title_in_body
 from agendaparse.extractors.reports.title_block.readings import choose_reading
 
 _LISTING_SECTIONS = ("appendices", "background_papers", "contacts")  # their tables fill fields of their own
@@ -47,6 +48,9 @@ def label_report(
     text = [item for item in flow if id(item) not in explicit]
     main_headings = numbered_main_headings(text)
     segments = segment(text, main_headings)
+    if title_line := listed_title_in_body(text, segments, listed_title):
+        segments = segment([item for item in text if item is not title_line], main_headings)
+        segments.unlabelled.append(title_line)
     sections = segments.sections
     title_block = read_fields(segments, running_heads, listed_title)
     appendices, not_appendices = find_appendices(segments.labels, sections)

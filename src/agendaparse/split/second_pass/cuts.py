@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from agendaparse.document import Block
-from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.numbers.pages import find_page_range
 from agendaparse.grammar.paper_lines import Feature
-from agendaparse.grammar.paper_marks import Mark, is_worded_as_minute, marks_in, subject_words, without_prefix
-from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES
-from agendaparse.split.pages.last_pages import ends_paper
+from agendaparse.grammar.paper_marks import Mark, is_worded_as_minute, marks_in, without_prefix
+from agendaparse.split.candidates import PAGE_LINES
+from agendaparse.split.second_pass.agenda_titles import Titles
 from agendaparse.split.second_pass.headings import Heading
-from agendaparse.split.second_pass.marks import Entry, Marks, Titles, texts_of
+from agendaparse.split.second_pass.marks import Marks, texts_of
 from agendaparse.split.second_pass.numbering import number_of
 from agendaparse.split.starts import Veto
 
@@ -79,51 +76,6 @@ def objection_to(site: Site) -> Veto | None:
     if site.paper.kind in ("front_sheet", "minutes"):
         return Veto.INSIDE_MINUTES if _is_minuted(site) else None
     return None if _is_next_report(site) else Veto.SECTION
-
-
-def heads_item_without_report(site: Site) -> bool:
-    """The title of another item, above a paper such as a plan that has neither an author nor a recommendation."""
-    heading = site.heading
-    title = site.marks.items[heading.first]
-    entry = site.titles.repeated_by(heading.first)  # `heading.entry` is None if the item has a report elsewhere
-    if entry is None or entry == site.paper.entry or not isinstance(title, Block) or title.label:
-        return False
-    if not _is_whole_title(title.text, entry) or _is_inside_series(site):
-        return False
-    if site.paper.kind == "minutes":
-        return site.above(Mark.CLOSE)
-    if site.paper.kind == "front_sheet":
-        return heading.entry is not None and title.emphasised and _is_followed_by(site, Feature.TABLE)
-    if site.paper.entry is None:  # it may be this item's own report, under another title
-        return False
-    return _follows_whole_report(site, title)
-
-
-def _follows_whole_report(site: Site, title: Block) -> bool:
-    """The open report has come to its end matter, or has made its recommendation and would have no such subheading."""
-    heading = site.heading
-    text = site.marks.lines.as_page(site.paper.first, heading.first)
-    body = blocks_in(site.marks.items[site.paper.end : heading.first])
-    stands_out = title.capitals and not any(block.capitals and block.kind == "heading" for block in body)
-    has_recommended = site.above(Mark.RECOMMENDATION)
-    if heading.entry is None:
-        return has_recommended and stands_out and _is_followed_by(site, Feature.TABLE)
-    is_promised = title.emphasised and find_page_range(heading.entry.title) is not None
-    if not (ends_paper(text) or (has_recommended and (stands_out or is_promised))):
-        return False
-    return _is_followed_by(site, Feature.TABLE, Feature.PROSE)
-
-
-def _is_whole_title(text: str, entry: Entry) -> bool:
-    """Whether a line has most words of an item, and no others."""
-    words = subject_words(text)
-    return len(words) > 1 and words <= entry.words and 2 * len(words) > len(entry.words)
-
-
-def _is_followed_by(site: Site, *features: Feature) -> bool:
-    """Whether a table or a sentence is just below the heading, which is then no entry in a list of papers."""
-    below = range(site.heading.end, min(site.heading.end + TITLE_LINES, site.own_end))
-    return any(site.marks.lines.features(at).intersection(features) for at in below)
 
 
 def _starts_minutes(site: Site) -> bool:

@@ -12,7 +12,8 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import starts_with_report_of
 from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES
-from agendaparse.split.second_pass.marks import Entry, Marks, Titles
+from agendaparse.split.second_pass.agenda_titles import Entry, Titles
+from agendaparse.split.second_pass.marks import Marks
 from agendaparse.split.second_pass.numbering import number_of
 
 MAX_BLOCK_LINES = 12
@@ -95,9 +96,9 @@ def _of_minutes(marks: Marks, at: int, floor: int) -> Heading | None:
     if marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
         if item.text.endswith(".") and marks.has(Mark.MINUTES_HEADING, at + 1, present):
             return None  # the last sentence of the paper before
-        return Heading("minutes", _letterhead(marks, at, floor), present + 1, {Mark.PRESENT})
+        return Heading("minutes", letterhead_start(marks, at, floor), present + 1, {Mark.PRESENT})
     if marks.has(Mark.DECISION, at, at + MAX_BLOCK_LINES) and is_title_line(marks, at):
-        return Heading("minutes", _letterhead(marks, at, floor), at + 1)
+        return Heading("minutes", letterhead_start(marks, at, floor), at + 1)
     return None
 
 
@@ -109,7 +110,7 @@ def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> H
         return None
     for top in range(at, max(floor - 1, at - TITLE_LINES), -1):
         if marks.lines.starts_page(top) or _dates_meeting(marks, top):
-            return Heading("minutes", _letterhead(marks, top, floor), at + 1)
+            return Heading("minutes", letterhead_start(marks, top, floor), at + 1)
     return None
 
 
@@ -138,13 +139,13 @@ def _of_report(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | N
     heading = _read_down(marks, titles, at)
     if heading is None:
         return None
-    heading.first = _letterhead(marks, at, floor)
+    heading.first = letterhead_start(marks, at, floor)
     if Mark.AUTHOR in heading.marks and (top := _page_top(marks, heading.first, floor)) is not None:
         return replace(heading, first=top)
     if heading.entry or Mark.SUBJECT in heading.marks or (is_title and not _is_label(marks, at)):
         return heading
     if heading.first > floor and _may_be_title(marks, heading.first - 1):
-        heading.first = _letterhead(marks, heading.first - 1, floor)
+        heading.first = letterhead_start(marks, heading.first - 1, floor)
         return heading
     return heading if heading.is_named else None
 
@@ -227,7 +228,7 @@ def _page_top(marks: Marks, first: int, floor: int) -> int | None:
     return None
 
 
-def _letterhead(marks: Marks, top: int, floor: int) -> int:
+def letterhead_start(marks: Marks, top: int, floor: int) -> int:
     """The first of the lines above a line that name the council, the meeting or the item, or are labels."""
     for at in range(top - 1, max(floor, top - MAX_BLOCK_LINES) - 1, -1):
         found = marks.lines.features(at)

@@ -14,7 +14,8 @@ from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.paper_lines import END_FEATURES, Feature
 from agendaparse.grammar.paper_marks import Mark, without_prefix
 from agendaparse.split.candidates import MAX_LINES, NUMBER_LINES, PAGE_LINES, TITLE_LINES
-from agendaparse.split.second_pass.marks import Marks, Titles
+from agendaparse.split.second_pass.agenda_titles import Titles
+from agendaparse.split.second_pass.marks import Marks
 
 MAX_HEADING_CHARS = 30
 

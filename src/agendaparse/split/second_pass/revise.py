@@ -12,11 +12,12 @@ from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import MAX_LINES
 from agendaparse.split.pages.first_pages import is_appendix
 from agendaparse.split.scan import Opening, Scan, first_from
-from agendaparse.split.second_pass.cuts import Site, heads_item_without_report, may_be_cut, objection_to
+from agendaparse.split.second_pass.agenda_titles import Titles
+from agendaparse.split.second_pass.cuts import Site, may_be_cut, objection_to
 from agendaparse.split.second_pass.headings import NAMES_REPORT, Heading, find_headings
 from agendaparse.split.second_pass.joins import is_email, reason_to_join
 from agendaparse.split.second_pass.later_agendas import later_notices
-from agendaparse.split.second_pass.marks import Marks, Titles
+from agendaparse.split.second_pass.marks import Marks
 from agendaparse.split.starts import Start, Veto
 from agendaparse.utils.grouping import group_by
 
@@ -52,8 +53,7 @@ class _Revision:
         self._marks = marks
         self._titles = titles
         self._total = len(scan.lines.items)
-        tops = {page.number: at for at, (page, index) in enumerate(scan.lines.places) if not index}
-        self._starts = {tops[start.page] + start.index: start for start in starts}
+        self._starts = {scan.lines.line_at(start.place): start for start in starts}
         self._headings: dict[int, Heading] = {}
         for heading in find_headings(self._marks, self._titles):
             self._add(heading)
@@ -180,8 +180,6 @@ class _Revision:
             is_clear = not veto and (heading.kind != "report" or site.below(Mark.RECOMMENDATION))
             return replace(self._starts[at], kind=heading.kind if is_clear else None)
         page, index = self._scan.lines.places[at]
-        if veto is Veto.TOO_FEW_MARKS and heads_item_without_report(site):
-            return Start(page.number, "context", index=index)
         return Start(page.number, "marks", index=index, veto=veto, kind=heading.kind)
 
     def _paper_at(self, at: int, kind: SectionKind | None = None) -> Heading:

@@ -172,7 +172,7 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
         score -= _FIELD_PENALTY
     if is_running_head(line) or line.text.startswith(_CONJUNCTIONS):
         score -= _FIELD_PENALTY
-    if listed_title and _overlap(line.text, listed_title) >= _MIN_LISTED_OVERLAP:
+    if resembles_listed_title(line.text, listed_title):
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
 
@@ -210,6 +210,11 @@ def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
 
 def _is_top(line: Block, lines: Sequence[Block]) -> bool:
     return line is lines[0] and is_heading(line) and any(map(is_likely_title, lines[1:]))
+
+
+def resembles_listed_title(text: str, listed_title: str | None) -> bool:
+    """Whether a line has mostly the same words as the title in the bookmarks or on the agenda."""
+    return _overlap(text, listed_title) >= _MIN_LISTED_OVERLAP if listed_title else False
 
 
 def _overlap(one: str, other: str) -> float:

@@ -1,0 +1,42 @@
+"""The starts that stamps such as "Agenda Item 5" show in converted text.
+
+A converter drops some stamps, so the first one of an item may be on a later page of its paper. It then starts nothing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.document import PageLayout
+from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.split.candidates import Lines
+from agendaparse.split.paper_ends import after_end_matter
+from agendaparse.split.signals import Signal
+from agendaparse.split.starts import Start, stamp_starts
+
+
+def with_stamps(starts: Sequence[Start], pages: Sequence[PageLayout]) -> Iterator[Start]:
+    """Add the stamps to the starts that title blocks show. A stamp and the title block below it are one start."""
+    lines = Lines(pages, has_breaks=False)
+    titled = {lines.line_at(start.place): start for start in starts}
+    stamps = {lines.line_at(start.place): start for start in stamp_starts(pages, needs_heading=True)}
+    paper_start = 0
+    in_minutes = False
+    for at, start in sorted((titled | stamps).items()):
+        if at not in titled:
+            is_above_signature = after_end_matter(lines, at, at + 1) > at
+            if is_above_signature or (in_minutes and _is_stamp_of_minutes(lines, paper_start, at)):
+                continue
+        if start.kind or lines.has_text(paper_start, at):
+            yield start
+            paper_start = at
+            in_minutes = start.kind == "minutes" or Signal.ATTENDANCE in start.signals
+
+
+def _is_stamp_of_minutes(lines: Lines, first: int, stamp: int) -> bool:
+    """Whether the minutes above a stamp have had none yet, and go on to decide or close on the stamp's page."""
+    above = range(first, stamp)
+    if any(lines.places[at][0].stamped_item or Mark.CLOSE in marks_in(lines.items[at].text) for at in above):
+        return False
+    page = lines.places[stamp][0]
+    return any(marks_in(item.text) & {Mark.DECISION, Mark.CLOSE} for item in page.items)
