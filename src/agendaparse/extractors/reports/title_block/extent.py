@@ -22,7 +22,7 @@ _SENTENCE_WORDS = 12
 _MIN_LOWER_CASE_WORDS = 3  # in a short sentence
 _PROSE_FIELDS = ("title", "purpose", "other")  # whose values may be sentences
 _VALUE_INDENT_PT = 50.0  # from the left margin to a column of values, at least
-_FIRST_NUMBERS = frozenset(("1", "1.0", "1.00", "1.1", "1.01", "A"))
+FIRST_NUMBERS = frozenset(("1", "1.0", "1.00", "1.1", "1.01", "A"))
 _OPENING_SECTIONS = frozenset(("summary", "purpose", "recommendations", "reason", "contents"))
 _MAIN_FIELDS = frozenset(("title", "committee", "date", "author"))
 
@@ -126,7 +126,7 @@ def _is_section_heading(flow: Flow, index: int) -> bool:
         return not is_status_banner(flow, index)
     if not is_heading(block) or (isinstance(below, Block) and below.position.follows_in_row):
         return False
-    return block.numeral in _FIRST_NUMBERS or is_opening_heading(block.text) or section_kind_of(block) == "contacts"
+    return block.numeral in FIRST_NUMBERS or is_opening_heading(block.text) or section_kind_of(block) == "contacts"
 
 
 def _starts_body(flow: Flow, index: int, margin: float) -> bool:
@@ -138,7 +138,7 @@ def _starts_body(flow: Flow, index: int, margin: float) -> bool:
     at_margin = block.left < margin + _VALUE_INDENT_PT
     if is_numbered(block):  # an address may start with a number
         following = flow[index + 1 : index + 1 + _LABEL_LOOKAHEAD]
-        return (block.numeral in _FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
+        return (block.numeral in FIRST_NUMBERS and at_margin) or _MAIN_FIELDS.isdisjoint(map(_label_field, following))
     if above is not None and _label_field(above) == "title" and label_field(above.text):
         return False
     sentence = block.word_count > _SENTENCE_WORDS and block.text.endswith(".")

@@ -12,6 +12,7 @@ from agendaparse.extractors.reports.sections import LabelledValue, Segmentation
 from agendaparse.extractors.reports.structure import TextLine, TitleBlock
 from agendaparse.extractors.reports.title_block.authors import author_candidates
 from agendaparse.extractors.reports.title_block.council import find_council
+from agendaparse.extractors.reports.title_block.extent import FIRST_NUMBERS
 from agendaparse.extractors.reports.title_block.identity import (
     Identity,
     listed_first,
@@ -165,7 +166,8 @@ def _item_value(labels: Sequence[LabelledValue]) -> tuple[str, str] | None:
 
 def _item_numbers(segments: Segmentation, identity: Identity) -> Iterator[str | None]:
     labelled = _item_value(segments.head_labels)
-    before_title = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
+    numerals = (block.numeral for block in identity.title_blocks[:1] if not block.value_of)
+    before_title = (numeral for numeral in numerals if numeral not in FIRST_NUMBERS)  # "1" starts the report's outline
     stamps = map(item_stamp, _printed_lines(segments.unlabelled))
     return chain(labelled[:1] if labelled else _values(segments.head_labels, "agenda_item"), before_title, stamps)
 
