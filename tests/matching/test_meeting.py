@@ -188,3 +188,14 @@ def test_parse_uses_the_same_matching():
     pack = agendaparse.parse([AGENDA.encode(), APPENDIX.encode(), report_text.encode()], form="markdown")
     papers = pack.papers_for(3)
     assert ([one.title for one in papers.reports], len(papers.appendices)) == (["The Flood Wall at Mill Lane"], 1)
+
+
+@pytest.mark.parametrize(
+    ("agenda_item", "report_title", "count"), [(None, "Pier Repairs", 2), (None, "Ferry", 1), ("5", "Pier Repairs", 1)]
+)
+def test_a_sub_item_with_a_report_is_an_item_unless_its_parent_has_an_agenda_number(agenda_item, report_title, count):
+    parent = m.MinuteItem(number="13", title="Referrals", agenda_item=agenda_item)
+    minutes = m.Minutes(items=(parent, m.MinuteItem(number="a", title="Pier Repairs", level=1)))
+    items = ItemList()
+    items.add_minutes(minutes, [m.Report(title=report_title)])
+    assert len(items.items) == count

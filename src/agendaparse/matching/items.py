@@ -115,10 +115,11 @@ class ItemList:
             matches.append(match)
         return matches
 
-    def add_minutes(self, minutes: Minutes) -> list[Match]:
+    def add_minutes(self, minutes: Minutes, reports: Sequence[Report] = ()) -> list[Match]:
         """Return the item of each minute, and add an item for each minute that has none.
 
         A minute of several items takes the first, and is added to the `minutes` of all of them.
+        Without an agenda, a sub-item is an item of its own if one of the meeting's `reports` has its title.
         """
         entries = [_Entry(one.title, _stated_numbers(one), _numbers_in(one.number)) for one in minutes.items]
         aligned = _align(entries, self.items)
@@ -130,17 +131,23 @@ class ItemList:
         matches: list[Match] = []
         parent: Item | None = None
         for index, minute in enumerate(minutes.items):
-            match = aligned.get(index) or self._unlisted(minute, parent, matches[-1].item if matches else None)
+            previous = matches[-1].item if matches else None
+            match = aligned.get(index) or self._unlisted(minute, parent, previous, reports)
             parent = parent if minute.level else match.item
             match.item.minutes.append(minute)
             matches.append(match)
         return matches
 
-    def _unlisted(self, minute: MinuteItem, parent: Item | None, previous: Item | None) -> Match:
+    def _unlisted(
+        self, minute: MinuteItem, parent: Item | None, previous: Item | None, reports: Sequence[Report]
+    ) -> Match:
         """The item of a minute that matches none: that which it continues or is a part of, else a new one."""
         if minute.agenda_item and (named := self.numbered(minute.agenda_item)) and named is previous:
             return Match(named, ("item number",))
         if minute.level and parent is not None and not references_in([minute.title]):
+            # Where the parent has an agenda number, its reports are filed under that, and so its decisions must be.
+            if parent.number is None and _has_report(minute, reports):
+                return Match(self.add(None, minute.title, after=previous), ("minute",))
             return Match(parent, ("sub-item",))
         number = minute.agenda_item if minute.agenda_item and not self.numbered(minute.agenda_item) else None
         key = f"minute {number_key(minute.number)}" if minute.number and not number else None
@@ -168,6 +175,11 @@ class ItemList:
 def is_same_entry(a: str | None, b: str | None) -> bool:
     """Whether the titles of two entries of agendas name the same business."""
     return same_title(a, b) or similarity(terms_of(a), terms_of(b)) >= MIN_REWORDED_SIMILARITY
+
+
+def _has_report(minute: MinuteItem, reports: Sequence[Report]) -> bool:
+    terms = terms_of(minute.title)
+    return any(similarity(terms, terms_of(report.title)) >= MIN_SCORE for report in reports)
 
 
 def _stated_numbers(minute: MinuteItem) -> tuple[str, ...]:

@@ -59,8 +59,9 @@ def _match_agendas(agendas: Sequence[Edition], items: ItemList, found: _MatchesB
 
 def _match_minutes(editions: Sequence[Edition], items: ItemList, found: _MatchesByFile) -> None:
     """Add the meeting's own minutes to the items, and record their matches."""
+    reports = [report for file in found for report in file.pack.reports]
     for edition in editions:
-        for index, match in enumerate(items.add_minutes(edition.file.pack.minutes[edition.index])):
+        for index, match in enumerate(items.add_minutes(edition.file.pack.minutes[edition.index], reports)):
             found[edition.file].records[f"{edition.path}/items/{index}"] = match
 
 

@@ -21,6 +21,7 @@ from agendaparse.extractors.minutes.headings.features import (
     context_features,
     find_candidates,
 )
+from agendaparse.extractors.minutes.headings.lettered import lettered_business
 from agendaparse.extractors.minutes.headings.meeting_pages import LISTED_ITEM
 from agendaparse.extractors.minutes.headings.plain_outlines import with_plain_outline
 from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
@@ -105,8 +106,14 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     vetoes = business.not_headings | dict.fromkeys(ignored, IGNORED)
     for one in _with_levels([chosen[index] for index in sorted(chosen)]):
         blocks[one.index].level = one.level
+    lettered = lettered_business(blocks, sorted(chosen), business) - vetoes.keys()
+    for index in lettered:
+        blocks[index].set_role(Role(RoleName.ITEM, "a lettered title with its own business", RoleName.PARAGRAPH))
+        blocks[index].level = 1
+        chance[index] = 1.0
+    headings = chosen.keys() | lettered
     return HeadingScores(
-        tuple(ScoredBlock(blocks[at], chance[at], at in chosen) for at in sorted(chance.keys() - ignored)),
+        tuple(ScoredBlock(blocks[at], chance[at], at in headings) for at in sorted(chance.keys() - ignored)),
         tuple((blocks[at], reason) for at, reason in vetoes.items() if at not in listed or at in ignored),
     )
 

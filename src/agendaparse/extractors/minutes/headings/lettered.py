@@ -1,0 +1,116 @@
+"""Lettered business under one minute, as a full Council records it.
+
+    34. Recommendations of the Cabinet
+    a) Harbour Dues                             a sub-item
+    Cllr Ash moved and Cllr Elm seconded.
+    Resolved: That
+    a) the dues be raised; and                  clauses
+    b) the owners be told.
+    b) Pier Repairs                             a sub-item
+
+One lettered line says little by itself, so the letters of a minute are judged together: all are sub-items, or none.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.blocks import cues_in
+from agendaparse.extractors.minutes.headings.business import Business
+from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
+from agendaparse.extractors.minutes.headings.titles import MAX_PURPOSE_CHARS, SENTENCE_WORD
+from agendaparse.grammar.debates.motions import mentions_move
+from agendaparse.grammar.numbers.labels import Label, follows
+from agendaparse.grammar.sentences import is_finished
+
+FIRST_LETTERS = ("a", "A", "i", "I")
+
+Series = dict[int, bool]
+"""The position of each lettered title of a minute, and whether a motion or decision is recorded under it."""
+
+
+def lettered_business(blocks: Sequence[Block], headings: Sequence[int], business: Business) -> set[int]:
+    """The positions of the lettered titles that head sub-items.
+
+    A series with a motion or decision under every letter always does. Any other does if that is the paper's habit.
+    Parish minutes letter their topics and decide on a few, and would otherwise have sub-items only here and there.
+
+    Args:
+        blocks: The blocks in reading order.
+        headings: The positions of the headings that their scores chose, in order. These have their levels.
+        business: Where the motions and decisions are.
+    """
+    # The scores may have chosen some letters of a series, which must not divide their minute.
+    starts = [index for index in headings if blocks[index].level == 0 or _letter_of(blocks[index]) is None]
+    minutes = [range(start, end) for start, end in pairwise([*starts, len(blocks)]) if blocks[start].level == 0]
+    all_series = [_series_in(blocks, minute, business) for minute in minutes]
+    decided = [is_decided for series in all_series for is_decided in series.values()]
+    is_habit = 2 * sum(decided) >= len(decided)
+    return {index for series in all_series if is_habit or all(series.values()) for index in series}
+
+
+def _series_in(blocks: Sequence[Block], minute: range, business: Business) -> Series:
+    """The lettered titles of a minute; none if its letters are those of paragraphs, clauses or a list."""
+    letters = _outer_letters(blocks, minute[1:])
+    if len(letters) == 1 and letters[0] != minute[1]:  # a lone "a)" further down is a point that somebody made
+        return {}
+    spans = list(pairwise([*letters, minute.stop]))
+    titles_with_text = sum(_is_title(blocks[start]) and end > start + 1 for start, end in spans)
+    if 2 * titles_with_text <= len(letters) or _is_business_open(blocks, range(minute.start, letters[0]), business):
+        return {}
+    series = {start: business.is_between(start, end) for start, end in spans}
+    # A decision under only the last of several letters is that of the whole minute: "a) Do nothing", "b) Sell".
+    has_own_business = any(series[index] for index in letters[:-1] or letters)
+    return series if has_own_business else {}
+
+
+def _is_business_open(blocks: Sequence[Block], above: range, business: Business) -> bool:
+    """Whether the blocks above the first letter leave a motion undecided, or lead into the clauses of a decision."""
+    records = [blocks[index] for index in above if index in business.records]
+    if not records:
+        return False
+    return not (cues_in(records[-1]) and is_finished(blocks[above[-1]].text))
+
+
+def _outer_letters(blocks: Sequence[Block], body: range) -> list[int]:
+    """The positions of the first series of letters, without the clauses and lists that start again inside it."""
+    positions: list[int] = []
+    outer: Label | None = None
+    inner: Label | None = None
+    for index in body:
+        letter = _letter_of(blocks[index])
+        if letter is None:
+            continue
+        is_next = letter.value in FIRST_LETTERS if outer is None else follows(outer, letter)
+        continues_inner = inner is not None and follows(inner, letter) and not _ends_inner_list(blocks, index)
+        if is_next and not continues_inner and not _is_part_of_decision(blocks[index]):
+            positions.append(index)
+            outer, inner = letter, None
+        else:
+            inner = letter
+    return positions
+
+
+def _ends_inner_list(blocks: Sequence[Block], index: int) -> bool:
+    """Whether "c)" is the third title, and not the third clause after the "a)" and "b)" of the second."""
+    above, block, *below = blocks[index - 1 : index + 2]
+    is_moved = any(mentions_move(paragraph.text) for paragraph in below)
+    return _is_title(block) and (is_finished(above.text) or block.emphasis > above.emphasis or is_moved)
+
+
+def _letter_of(block: Block) -> Label | None:
+    return block.number if block.number is not None and block.number.kind in ("letter", "roman") else None
+
+
+def _is_part_of_decision(block: Block) -> bool:
+    """Whether a lettered block is like "b) the owners be told", "b) That it be let" or "b) Reasons"."""
+    return block.text[:1].islower() or is_label_within_item(block.text)
+
+
+def _is_title(block: Block) -> bool:
+    """Whether a block is only a title. Without emphasis, it must not end as a sentence or a clause does."""
+    if len(block.text) > MAX_PURPOSE_CHARS or SENTENCE_WORD.search(block.text):
+        return False
+    return block.emphasised or not block.text.endswith((".", ";", ",", "?", " and"))

@@ -1,0 +1,160 @@
+"""Lettered business gives sub-items; lettered clauses, paragraphs and lists do not."""
+
+import pytest
+
+import agendaparse
+from tests.archive.papers import archive_of, report
+
+HEAD = """# Elmbury District Council
+# Minutes of the Council held on 4 June 2030
+Present: Councillors Ash, Elm and Oak
+11. Minutes
+Resolved: That the minutes be signed.
+12. Declarations of interest
+There were none.
+13. Recommendations of the Cabinet
+"""
+MOVED = "Cllr Elm proposed and Cllr Oak seconded the recommendation."
+RESOLVED = "Resolved: That the work be approved."
+TALK = "The Leader outlined the costs."
+FEES = ["a) Mooring Fees", MOVED, RESOLVED]
+PIER = ["b) Pier Repairs", MOVED, RESOLVED]
+BOTH = ["a Mooring Fees", "b Pier Repairs"]
+
+
+def paper(*lines):
+    text = HEAD + "\n".join([*lines, "14. Questions by Members", "There were none.", ""])
+    return text.replace("\n", "\n\n")
+
+
+def items(*lines):
+    return agendaparse.parse(paper(*lines).encode()).minutes[0].items
+
+
+def sub_items(*lines):
+    return [f"{item.number} {item.title}" for item in items(*lines) if item.level]
+
+
+@pytest.mark.parametrize(
+    "labels", ["a)|b)", "(a)|(b)", "a.|b.", "A)|B)", "A.|B.", "(i)|(ii)", "- a)|- b)", "a)|#### b)"]
+)
+def test_each_lettered_title_has_its_own_motion_and_decision(labels):
+    first, second = labels.split("|")
+    found = items(f"{first} Mooring Fees", MOVED, RESOLVED, f"{second} Pier Repairs", MOVED, RESOLVED)[2:5]
+    assert [(item.level, item.title, len(item.motions), len(item.resolutions)) for item in found] == [
+        (0, "Recommendations of the Cabinet", 0, 0),
+        (1, "Mooring Fees", 1, 1),
+        (1, "Pier Repairs", 1, 1),
+    ]
+
+
+def test_one_letter_is_enough():
+    assert sub_items(*FEES) == ["a Mooring Fees"]
+
+
+@pytest.mark.parametrize("above", [TALK, "Resolved: That the report be received."])
+def test_letters_may_follow_an_introduction_or_a_complete_decision(above):
+    assert sub_items(above, *FEES, *PIER) == BOTH
+
+
+@pytest.mark.parametrize(
+    "decision",
+    [
+        ["Resolved: That", "a) the fees be raised; and", "b) the owners be told."],
+        ["Resolved: That a) the fees be raised; and", "b) the owners be told."],
+        ["Resolved: a) That the fees be raised.", "b) That the owners be told."],
+        ["Resolved to:", "a) Raise the fees.", "b) Tell the owners."],
+        ["Resolved to appoint:", "a) Harbour Master", "b) Deputy Harbour Master", TALK],
+    ],
+)
+def test_clauses_with_the_same_letters_stay_clauses(decision):
+    fees, pier = items("a) Mooring Fees", MOVED, *decision, *PIER)[3:5]
+    assert [clause.label for clause in fees.resolutions[0].clauses] == ["a", "b"]
+    assert pier.title == "Pier Repairs"
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        ["b) the owners be told.", "c) Ferry Lease", TALK],
+        ["b) the owners be told", "**c) Ferry Lease**", TALK],
+        ["b) the owners be told", "c) Ferry Lease", MOVED],
+    ],
+)
+def test_a_title_is_not_the_next_clause_of_the_decision_above(lines):
+    clauses = ["Resolved: That", "a) the pier be shut; and"]
+    assert sub_items(*FEES, "b) Pier Repairs", *clauses, *lines, RESOLVED) == [*BOTH, "c Ferry Lease"]
+
+
+def test_a_letter_without_proceedings_does_not_cost_the_others():
+    assert sub_items(*FEES, *PIER, "c) Ferry Lease") == [*BOTH, "c Ferry Lease"]
+
+
+NOT_BUSINESS = {
+    "options": ["a) Do nothing", TALK, "b) Sell the pier", TALK, RESOLVED],
+    "a list": ["a) Mooring Fees", RESOLVED, "b) Pier Repairs"],
+    "parts of a motion": [MOVED, "a) Mooring Fees", RESOLVED, "b) Pier Repairs", RESOLVED],
+    "parts of a decision": ["Resolved as follows", "a) Mooring Fees", MOVED, "b) Pier Repairs", MOVED],
+    "sentences": ["a) The fees were too low", RESOLVED, "b) The pier was unsafe", RESOLVED],
+    "sentences with other verbs": ["a) The fees fell.", RESOLVED, "b) The pier sank.", RESOLVED],
+    "long paragraphs": ["a) Fees" + " for boats and for vans" * 15, RESOLVED],
+    "a lone letter below text": [TALK, *FEES],
+    "no first letter": PIER,
+    "topics": [*FEES, "b) Pier Repairs", TALK, "c) Ferry Lease", TALK],
+}
+
+
+@pytest.mark.parametrize("name", NOT_BUSINESS)
+def test_other_letters_give_no_sub_items(name):
+    assert sub_items(*NOT_BUSINESS[name]) == []
+
+
+def test_among_lettered_topics_only_a_fully_decided_series_gives_sub_items():
+    topics = [line for letter in "bcdef" for line in (f"{letter}) Quay {letter.upper()}", TALK)]
+    later = ["14. Matters arising", "a) Lamps", RESOLVED, *topics]
+    assert sub_items(*FEES, "b) Pier Repairs", TALK) == BOTH
+    assert sub_items(*FEES, "b) Pier Repairs", TALK, *later) == []
+    assert sub_items(*FEES, *PIER, *later) == BOTH
+
+
+def test_an_emphasised_title_may_end_with_a_full_stop():
+    assert sub_items("**a) Mooring Fees.**", MOVED, RESOLVED) == ["a Mooring Fees."]
+
+
+AGENDA = """# Elmbury District Council
+
+# Council
+
+4 June 2030 at 7.00 pm
+
+## Agenda
+
+1. Minutes
+
+2. Declarations of interest
+
+3. Recommendations of the Cabinet
+
+a) Mooring Fees (Pages 1 - 2)
+
+b) Pier Repairs (Pages 3 - 4)
+
+4. Questions by Members
+"""
+
+
+@pytest.mark.parametrize("form", ["one pack", "separate files", "no agenda"])
+def test_an_archive_links_each_report_to_the_decision_of_its_sub_item(tmp_path, form):
+    reports = {f"june/{title}.md": report(title, to="Council") for title in ("Mooring Fees", "Pier Repairs")}
+    papers = {
+        "one pack": {"june/pack.md": "\n".join([AGENDA, *reports.values()])},
+        "separate files": {"june/agenda.md": AGENDA, **reports},
+        "no agenda": reports,
+    }[form]
+    minutes = paper(*FEES, "b) Pier Repairs", MOVED, "Resolved: That the pier be shut.")
+    with archive_of(tmp_path, papers | {"june/minutes.md": minutes}) as archive:
+        rows = archive.tables.recommendation_outcomes.rows()
+    assert sorted((row["title"], row["decision"]) for row in rows) == [
+        ("Mooring Fees", "That the work be approved."),
+        ("Pier Repairs", "That the pier be shut."),
+    ]
