@@ -14,6 +14,7 @@ from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label, is_label
+from agendaparse.grammar.debates.actions import ACTION_NUMBER
 from agendaparse.grammar.debates.motion_lines import Part, is_split_before_seconder, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
@@ -30,6 +31,7 @@ from agendaparse.grammar.meetings.minutes_words import (
 )
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.titles import PRESIDER
 from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.reports.nil_values import names_nobody
 
@@ -58,7 +60,8 @@ _TITLE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 MAX_TITLE_BLOCKS = 6  # above a table of attendees
-ACTION_LINE: regex.Pattern[str] = regex.compile(r"actions?\s*:\s*\S", regex.IGNORECASE)
+ACTION_LINE: regex.Pattern[str] = regex.compile(rf"actions?{ACTION_NUMBER}\s*:\s*\S", regex.IGNORECASE)
+_SIGNER = regex.compile(rf"(?:\w+\s)?(?:{PRESIDER})\.?", regex.IGNORECASE)  # "CHAIRMAN", "Lord Mayor"
 _DIGITS = regex.compile(r"\d+")
 
 
@@ -108,6 +111,8 @@ def _own_role(blocks: Sequence[Block], index: int, *, labelled: bool) -> Role | 
     if block.number is not None:
         return _numbered_role(block, block.number, blocks[index - 1] if index else None)
     if (role := _role_in_motion(blocks, index) or _role_from_position(block)) is not None:
+        if _is_signature(blocks, index):
+            return Role(RoleName.CLOSING, "the chair's signature", role.name)
         return role
     if is_closing(block.text):
         return Role(RoleName.CLOSING)
@@ -157,6 +162,19 @@ def _role_from_position(block: Block) -> Role | None:
     if at_margin and OWNER.fullmatch(block.text) and not block.text.lower().startswith(("annex", "appendix")):
         return Role(RoleName.ACTION, "a name at the right margin")
     return Role(RoleName.VALUE, "beside its label") if block.position.follows_in_row else None
+
+
+def _is_signature(blocks: Sequence[Block], index: int) -> bool:
+    """Whether "Chair" at the right margin signs the minutes, and does not own an action in the paragraph beside it."""
+    block, above = blocks[index], blocks[index - 1]
+    if not _SIGNER.fullmatch(block.text):
+        return False
+    if CONCLUDED.search(above.text):
+        return True
+    is_beside = any(
+        line.page == name.page and line.box.bottom > name.box.top for line in above.lines for name in block.lines
+    )
+    return not is_beside and all(is_closing(below.text) for below in blocks[index + 1 :])
 
 
 def _is_attendance_label(blocks: Sequence[Block], index: int, *, labelled: bool) -> bool:

@@ -11,18 +11,23 @@ from agendaparse.grammar.reports.nil_values import is_nil_value
 
 MAX_OWNER_WORDS = 4
 
+ACTION_NUMBER = r"(?:\s+(?:[Nn][Oo]\.?\s*)?\d[\d./]{0,8})?"
+"""A pattern for the number that the label of an action may have: "Action 1:", "Action no. 4.2:"."""
+
 _OWNER_LINE = regex.compile(  # "ACTION BY: A Ash, Chief Executive", "No action required"
     r"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*[:–-]\s*(?P<owner>[^.;:]{2,120}?)\.?$)",
     regex.IGNORECASE,
 )
 _ACTION = regex.compile(  # "Action point (Clerk): write to the club"
-    r"""
-    (?:actions?|gweithredu) (?:\s+(?:point|by|for|required|no\.?\s*\d+))? (?:\s*\((?P<owner>[^)]{2,40})\))?
+    rf"""
+    (?:actions?|gweithredu) (?:\s+(?:point|by|for|required))? {ACTION_NUMBER} (?:\s*\((?P<owner>[^)]{{2,40}})\))?
     \s*(?:[:;]|\s[-–—])\s* (?P<text>.+)""",
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
 _NEXT_ACTION = regex.compile(r"(?<=[.;)\d])\s+(?=(?:ACTION|Action)\b[^:]{0,40}:)")
-_INLINE_ACTION = regex.compile(r"(?:^|[.;\s(\[])(?:ACTION|Action)(?:\s+(?:by|for))?\s*:\s*(?P<text>[^()\[\]]+)")
+_INLINE_ACTION = regex.compile(
+    rf"(?:^|[.;\s(\[])(?:ACTION|Action)(?:\s+(?:by|for))?{ACTION_NUMBER}\s*:\s*(?P<text>[^()\[\]]+)"
+)
 _COLUMN_ENTRY = regex.compile(
     r"""
     (?P<text>\p{Lu}[^:\n]{4,300}?):\s*                                                          # Write to the club:
@@ -74,7 +79,7 @@ def actions_in(text: str, above: str) -> Iterator[ActionText]:
     if text[:2].lower() in ("ac", "gw") and _ACTION.fullmatch(text) is not None:
         for match in filter(None, map(_ACTION.fullmatch, _NEXT_ACTION.split(text))):
             yield _action(match["text"].strip(), match["owner"], above)
-    elif "ction:" in text or "CTION:" in text:
+    elif "Action" in text or "ACTION" in text:
         end = 0
         for match in _INLINE_ACTION.finditer(text):
             yield _action(match["text"].strip(), None, text[end : match.start() + 1].strip(" (["))

@@ -12,6 +12,7 @@ from itertools import islice
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.actions import ACTION_NUMBER
 from agendaparse.grammar.debates.motions import find_moves, has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
@@ -175,11 +176,11 @@ _MOVERS_NOTE = regex.compile(
 """The movers between a cue and its decision."""
 
 _MOVERS = r"(?:Proposed|PROPOSED|Moved|MOVED|Seconded|SECONDED|Proposer|Prop\b)"
-_RESULTS = r"""
+_RESULTS = rf"""
     (?: Carried(?!\s+forward) | CARRIED | All\s+in\s+favour | All\s+agreed | Agreed\s+unanimously
       | Unanimous | UNANIMOUS
       | Vot(?:e|es|ing)\s*(?:[:–(-]|\d) | (?:For|In\s+favour)\s*[:–-]?\s*\d+\W+(?:\w+\W+)?[Aa]gainst
-      | (?:On|Upon)\s+being\s+put | Actions?(?:\s+[Bb]y)?\s*: | ACTIONS?\b
+      | (?:On|Upon)\s+being\s+put | Actions?(?:\s+[Bb]y)?{ACTION_NUMBER}\s*: | ACTIONS?\b
       | Reasons?\s*: | REASONS?\b
       | (?:Reasons?|REASONS?)\s+(?i:for\s+(?:the\s+)?decisions?\s*[:–-])
       | N\.?B\b | (?:Note|NOTE)\s*: | \d\d?[.:]\d\d\s?(?:[ap]m)?\s?[-–]\s?\d\d?[.:]\d\d\s?[ap]m\)

@@ -9,6 +9,7 @@ from __future__ import annotations
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.actions import ACTION_NUMBER
 from agendaparse.grammar.debates.predicates import starts_with_past_form
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.titles import ANY_TITLE, PRESIDER
@@ -89,11 +90,12 @@ _AFTERWORD = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ACTION = regex.compile(
-    r"""
+    rf"""
     [(\[]?\s*
-    (?: actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))? \s*(?:[:–—]|-\s)      # Action by: Clerk
+    (?: actions?(?:\s?\(s\))?(?:\s+(?:by|for|owner|points?|required))? {ACTION_NUMBER}
+        \s*(?:[:–—]|-\s)                                                                   # Action by: Clerk
       | (?:to\s+be\s+actioned\s+by|for\s+action(?:\s+by)?) \s*[:–—]                        # To be actioned by:
-      | no\s+action\b.{0,10}$
+      | no\s+action\b.{{0,10}}$
     )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
