@@ -10,6 +10,7 @@ from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.grammar.debates.clauses import split_clauses
 from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.sentences import is_finished
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,15 +40,35 @@ def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list
             return inline
     if opening is None or opening.number is None:
         return []
-    groups: list[tuple[Label, list[Block]]] = []
-    for block in continuation:
-        if block.number is not None and block.label is not None and _is_same_level(opening.number, block.number):
-            groups.append((block.number, [block]))
-        elif groups:
-            groups[-1][1].append(block)
+    groups = _group_by_clause(continuation, opening.number)
     if len(groups) < 2 and not starts_list(opening):
         return []
     return [DecisionClause(label.value, text_of_blocks(blocks[1:], blocks[0].text), blocks) for label, blocks in groups]
+
+
+def _group_by_clause(blocks: Sequence[Block], first: Label) -> list[tuple[Label, list[Block]]]:
+    """Return the label and blocks of each clause. A subheading between two clauses is only in the decision's text."""
+    groups: list[tuple[Label, list[Block]]] = []
+    clause: list[Block] = []
+    for block in blocks:
+        if block.number is not None and block.label is not None and _is_same_level(first, block.number):
+            if _ends_with_subheading(clause, block):
+                clause.pop()
+            clause = [block]
+            groups.append((block.number, clause))
+        else:
+            clause.append(block)
+    return groups
+
+
+def _ends_with_subheading(clause: Sequence[Block], next_clause: Block) -> bool:
+    """Return whether the last block under a complete clause heads the next ones: "Conditions on noise"."""
+    if len(clause) < 2:
+        return False
+    above, last = clause[-2:]
+    if last.label is not None or last.table is not None or is_finished(last.text) or not is_finished(above.text):
+        return False
+    return last.emphasis > above.emphasis or starts_list(next_clause)
 
 
 def _is_same_level(first: Label, label: Label) -> bool:
