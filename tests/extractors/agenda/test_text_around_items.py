@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.document import Block
 from agendaparse.extractors.agenda.numbers import number_candidates
 from agendaparse.grammar.meetings.withdrawals import is_withdrawal_note, is_withdrawn_title
+from tests.readers.pdf.build import pdf_of
 
 HEADING = "Ambry District Council\n\nCabinet\n\n6 May 2031 at 7.00 pm\n\nAGENDA\n\n"
 
@@ -69,3 +70,15 @@ def test_a_note_of_withdrawal(text, expected):
 def test_a_withdrawn_case_does_not_withdraw_its_item():
     text = f"{HEADING}1. Apologies\n\n2. Planning\n\n31/00007/FUL Weir Road.\n\nWithdrawn by the owner.\n\n3. Pier"
     assert [item.withdrawn for item in agendaparse.parse_text(text).agenda] == [False] * 3
+
+
+@pytest.mark.parametrize(
+    ("line", "is_item"),
+    [("Apologies for Absence", True), ("Declarations of Interest", False), ("Apologies to the Clerk by noon", False)],
+)
+def test_unnumbered_apologies_under_the_numbers_are_an_item(line, is_item):
+    lines = [(62, row, text) for row, text in enumerate([*HEADING.strip().split("\n\n"), line])]
+    for number, title in enumerate(["Minutes", "Rents", "Loans"], 1):
+        lines += [(62, 4 + number, f"{number}."), (90, 4 + number, title)]
+    content = "".join(f"BT /F1 10 Tf {left} {700 - 30 * row} Td ({text}) Tj ET " for left, row, text in lines)
+    assert agendaparse.parse(pdf_of(content), ocr=False).agenda[0].title == (line if is_item else "Minutes")

@@ -330,7 +330,9 @@ class EntryClassifier:
             standing = is_standing_title(entry.text) and first.position.table is not None
             return not entry.position.follows_in_row and (entry.position.table is first.position.table or standing)
         aligned = self.titles.aligned(entry)
-        return aligned is not False and (is_standing_title(entry.text) or (self.after_heading and aligned is True))
+        if aligned is False:  # other titles at the margin may head a group of items, or a note for the public
+            return entry.text.lower().rstrip(".") in ("apologies", "apologies for absence")
+        return is_standing_title(entry.text) or (self.after_heading and aligned is True)
 
     def _is_outside(self, index: int) -> bool:
         """Whether an entry after the last number is outside the agenda."""
