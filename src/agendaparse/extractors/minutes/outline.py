@@ -26,7 +26,7 @@ from agendaparse.extractors.minutes.flatten.paper import flatten_minutes
 from agendaparse.extractors.minutes.headings.business import is_business
 from agendaparse.extractors.minutes.headings.choice import HeadingScores, mark_headings
 from agendaparse.extractors.minutes.headings.minute_numbers import number_items_from_text
-from agendaparse.extractors.minutes.headings.titles import is_subtitle, split_heading
+from agendaparse.extractors.minutes.headings.titles import is_long_title, is_subtitle, split_heading
 from agendaparse.extractors.minutes.line_breaks import margins_of, note_rows, split_lines
 from agendaparse.extractors.minutes.title_block import MinutesHeading
 from agendaparse.grammar.dates import find_dates
@@ -199,7 +199,8 @@ def _split_headings(blocks: Sequence[Block]) -> list[tuple[str, str]]:
             continue
         block = blocks[index]
         has_text_below = index + 1 < len(blocks) and index + 1 not in split
-        if not (has_text_below and block.number and not block.lead and is_subtitle(title, rest)):
+        is_all_title = is_subtitle(title, rest) if title else is_long_title(rest)
+        if not (has_text_below and block.number and not block.lead and is_all_title):
             return list(split.values())
         whole[index] = block.text, ""
     return list((split | whole).values())

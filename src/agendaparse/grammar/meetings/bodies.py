@@ -130,6 +130,7 @@ _NO_START = regex.compile(
     r"""
     (?:the\s+(?=\w+\s+(?:of|for)\s))?                                                               # The Minutes of
     (?: minutes? | proceedings | (?:un)?confirmed | approved | draft | records?\s+of | decisions     # Draft Minutes ...
+      | of                                                                  # "Minutes" above "Of the Meeting of ..."
       | schedule | agenda | summons | notice | meetings? | (?:un)?restricted | dates? | next
       | reports? | referrals? | update | apologies | questions? | declarations? | membership         # titles of items
       | appointments?\s+(?:of|to) | terms | recommendations? | matters | motions? | (?:public|open)\s+forum$

@@ -149,6 +149,7 @@ DECLARATIONS_TITLE: regex.Pattern[str] = regex.compile(
     r"""
       declar\w*\s+(?:of|by)\b.*interest | disclos\w*\s+of\b.*interest   # Declarations of Interest
     | \binterests?\b.*declar | ^(?:declarations|interests)$             # Interests to be declared
+    | ^(?:disclosure|declaration)s?\s+by\s+members\b                    # Disclosures by Members and Officers
     | members['’]?\s+interests | disclosable\s+pecuniary | conflicts?\s+of\s+interest | ^transparency\s+statements?$
     | datg(?:an|el)\w*\s+(?:o\s+)?(?:[bf]uddian|d?diddordeb|[cg]ysylltiad)  # Datgan buddiant
     """,

@@ -15,6 +15,7 @@ from agendaparse.grammar.names.person import (
     is_post_nominal,
     name_shaped,
     parse_role,
+    post_kind,
 )
 from agendaparse.grammar.names.titles import CHAIR, VICE
 from agendaparse.grammar.names.words import (
@@ -39,6 +40,7 @@ ATTENDING: regex.Pattern[str] = regex.compile(
 """A note on how or how long somebody attended: "via Teams", "until item 6"."""
 _KEY_AND_POST = regex.compile(rf"\(\p{{Lu}}[\p{{L}}.]{{0,5}}\)\s+(?i:{STAFF_POST}|{VICE}?{CHAIR})\b.{{0,40}}$")
 _ONE_POST = regex.compile(r"[;:\t]|,\s+(?:\S+\s+){1,3}[(,]|\s[-–—]\s")  # punctuation of a line with several people
+_LOWER_CASE_POST = regex.compile(r"(?!(?:an?|the|one|no|plus|with)\s)(?:[\p{Ll}-]+\s){0,4}(?P<noun>\p{Ll}+)(?<!s)")
 _INITIAL = regex.compile(r"\p{Lu}\.")
 _NOTE_LAST = regex.compile(r"\s\((?P<note>[^()]*)\)$")
 _MAX_NAME_LENGTH = 60  # characters in an organisation's name
@@ -108,6 +110,12 @@ def starts_with_post(words: Sequence[str], in_capitals: bool = False) -> bool:
         return len(word) > 1
     word = word.rstrip(",") if all(map(str.isupper, words)) else word  # "RGN, RM"
     return word.isalpha() and word.isupper() and 1 < len(word) < 5 and not in_capitals and not is_post_nominal(word)
+
+
+def is_lower_case_post(text: str) -> bool:
+    """Whether words are a paid post such as "legal officer". In "Ann Ash, one officer" they are somebody else."""
+    post = _LOWER_CASE_POST.fullmatch(text)
+    return post is not None and post_kind(post["noun"]) == "paid"
 
 
 def clean_title(title: str) -> str:

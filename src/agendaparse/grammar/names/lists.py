@@ -10,7 +10,13 @@ from dataclasses import dataclass, field, replace
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.names.boundaries import starts_with_name, tokenise
-from agendaparse.grammar.names.job_titles import ARTICLE, clean_title, names_organisation, starts_with_post
+from agendaparse.grammar.names.job_titles import (
+    ARTICLE,
+    clean_title,
+    is_lower_case_post,
+    names_organisation,
+    starts_with_post,
+)
 from agendaparse.grammar.names.person import (
     ANY_NAME,
     HONORARY_POST,
@@ -44,6 +50,7 @@ from agendaparse.grammar.sentences import sentence_end
 _INITIAL_FIRST = regex.compile(r"\p{Lu}\.?\s")
 _TAKES_REMIT = regex.compile(rf"(?i)\b(?:for|of|services?|{SERVICE_POST})\b")
 _CIVIC_OFFICE = regex.compile(CIVIC_HEAD, regex.IGNORECASE)
+_START_OF_POST = regex.compile(r",\s(?P<words>\p{Lu}[\p{L} -]{2,60}\s(?:and|&)\s)")  # ", Harbour Services and "
 _SURNAME = regex.compile(r"\p{Lu}[\p{Ll}'’][\p{L}'’\-]++(?:\s?\([^()]*\))?\.?")
 _SURNAME_AND_POST = regex.compile(r"\p{Lu}\p{Ll}[\p{L}'’\-]+ \([^()]+\)")
 _SURNAME_AND_INITIAL = regex.compile(  # "Councillors Ash, Elm B and Elm C"
@@ -151,7 +158,7 @@ class _ListParser:
         if segment.kind in ("other", "job", "office"):
             segment = self._name_by_context(index, segment) or self._name_by_place(index, segment) or segment
             self._start_office(segment)
-        if self._is_ranked_post(segment):
+        if self._is_unusual_post(segment):
             segment = segment._replace(kind="job", value=self.text[segment.start : segment.end].rstrip("."))
         if segment.kind in ("other", "job") and len(self.found) > self.clause:
             segment = self._without_role(segment)
@@ -251,7 +258,9 @@ class _ListParser:
             last = read_trailing(last, f" {segment.value}")[0]
         elif last.position is None:
             is_officer = last.office is not None and not last.raw.startswith(last.office) and is_staff(segment.value)
-            last = replace(last, position=clean_title(segment.value), office=None if is_officer else last.office)
+            last = replace(
+                last, position=clean_title(self._whole_post(segment)), office=None if is_officer else last.office
+            )
             self.office.title = self.office.title if _is_members_post(segment.value) else None
         elif segment.separator == "and" and "," not in (more := self.text[last.end : segment.end]):  # "Clerk and RFO"
             last = replace(last, position=f"{last.position} {' '.join(more.split())}")
@@ -259,6 +268,11 @@ class _ListParser:
             return
         self._extend_last(segment, last)
         self.uncertain[-1] = False
+
+    def _whole_post(self, segment: NameSegment) -> str:
+        """A post with the words that an "and" cut from it: "Ann Ash, Harbour Services and Development Manager"."""
+        start = _START_OF_POST.fullmatch(self.text, self.found[-1].end, segment.start)
+        return start["words"] + segment.value if start and self._awaits_post() else segment.value
 
     def _process_name(self, segment: NameSegment) -> None:
         """Process a person, a surname under an office, the rest of a post, or other words."""
@@ -358,12 +372,17 @@ class _ListParser:
             return self.office.plural
         return self.listed and bool(self.found) and self.found[0].role == "chair" and not self.found[-1].office
 
-    def _is_ranked_post(self, segment: NameSegment) -> bool:
-        """Whether a rank and unknown words are the last person's post: "Ann Ash, Principal Marine Ecologist"."""
-        if segment.position not in _RANKS or not segment.untitled or segment.separator != ",":
+    def _is_unusual_post(self, segment: NameSegment) -> bool:
+        """Whether words are a post only by their place: "Ann Ash, Principal Marine Ecologist", "Bo Elm, solicitor"."""
+        if segment.separator != "," or not self._awaits_post():
             return False
-        if segment.person is None or not segment.person.name.endswith(_OCCUPATION_ENDINGS):  # "Principal Bo Elm"
-            return False
+        if segment.person is None:
+            return is_lower_case_post(segment.value.rstrip("."))
+        is_ranked = segment.position in _RANKS and segment.untitled
+        return is_ranked and segment.person.name.endswith(_OCCUPATION_ENDINGS)  # not "Principal Bo Elm"
+
+    def _awaits_post(self) -> bool:
+        """Whether the line or clause has named one person so far, who has neither a post nor an office."""
         return len(self.found) == self.clause + 1 and not (self.found[-1].position or self.found[-1].office)
 
     def _is_expected(self, segment: NameSegment, person: PersonText, among_names: int) -> bool:

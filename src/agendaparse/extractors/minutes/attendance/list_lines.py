@@ -19,6 +19,7 @@ from agendaparse.grammar.attendance.labels import (
     names_a_status,
     split_at_labels,
 )
+from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
 from agendaparse.grammar.names.attendees import CLOSED_LIST, INITIALLED, is_mostly_names, people_listed
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.cells import forename_last, is_one_person
@@ -87,6 +88,9 @@ _WHO = regex.compile(r",?\swho\s.*")
 _LOWER_CASE_WORD = regex.compile(r"\s(?!and\b)\p{Ll}{3}")
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
+_REPRESENTATIVE_OF = regex.compile(  # "Representative of the Harbour Users' Association: Cllr Elm"
+    rf"^(?:The\s)?[Rr]epresentative\s(?:of|from)\s[^:]{{3,80}}:\s(?={ANY_TITLE}\b)"
+)
 _LAST_PHRASE = regex.compile(r"(?:^|[,;.]\s)(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
 _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
@@ -213,7 +217,11 @@ def is_staff_label(text: str) -> bool:
 
 def is_qualified_apology(names: str) -> bool:
     """Whether the text after "Apologies" also mentions latecomers, substitutes or remote attendance."""
-    return _QUALIFIED_APOLOGY.search(without_brackets(names)) is not None
+    text = without_brackets(names)
+    if _QUALIFIED_APOLOGY.search(text):
+        return True
+    # "with Cllr Elm present as an alternate", unlike the post in "Ann Ash, tenant representative"
+    return MENTIONS_SUBSTITUTE.search(text) is not None and bool(find_substitutions(text).pairs)
 
 
 def has_verb(text: str) -> bool:
@@ -275,14 +283,18 @@ def is_list(text: str) -> bool:
         return True  # the rest may be their departments
     covered = sum(len(person.raw) + 2 for person in people)
     covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
-    office = _FIRST_WORD.match(text)
-    group = _BEFORE_COLON.match(text)
-    if group is not None and group["words"].endswith("s") and _MEMBER_WORDS.search(group["words"]):
-        covered += group.end()  # "Employer representatives: Bo Elm"
-    elif office is not None:
-        covered += office.end()
+    covered += _lead_length(text)
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:OFFICE_LABEL_CHARS]
     return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
+
+
+def _lead_length(text: str) -> int:
+    """How many characters at the start of a list may say what its people are: a label, or else one word."""
+    group = _BEFORE_COLON.match(text)
+    if group is not None and group["words"].endswith("s") and _MEMBER_WORDS.search(group["words"]):
+        return group.end()  # "Employer representatives: Bo Elm"
+    office = _FIRST_WORD.match(text)
+    return office.end() if office else 0
 
 
 def _split_line(line: Block) -> Iterator[Block]:
@@ -301,6 +313,7 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
         Each part, and whether it is an aside after which the list continues.
     """
     parts: list[tuple[str, bool]] = []
+    line = _REPRESENTATIVE_OF.sub("", line)  # it gives no status, so the name continues the open list
     for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line)):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []

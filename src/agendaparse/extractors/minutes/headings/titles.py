@@ -21,6 +21,8 @@ from agendaparse.grammar.names.titles import ANY_TITLE, CLLR
 from agendaparse.grammar.names.words import OFFICE_KINDS
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.nil_values import names_nobody
+from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.tables.payments import has_finite_verb
 from agendaparse.grammar.text import in_capitals
 from agendaparse.grammar.vocabulary import cached
 from agendaparse.layout.breaks import next_word_fitted
@@ -55,6 +57,7 @@ _PUNCTUATED_TITLE = regex.compile(
 _STANDING_SUBJECT = regex.compile(  # the usual titles that often have a second half: "Budget Monitoring – Quarter Two"
     r"\b(?:budget|update|monitoring|annual\s+report|work\s+programme)\b", regex.IGNORECASE
 )
+_NEEDS_SUBJECT = ("petition", "question")  # "Petition - Speed of traffic", unlike "Petitions - see below"
 _TAKES_VALUE = regex.compile(  # names, a date or a short minute follow these titles: "Apologies: Ann Ash"
     r"\b(?:apolog|absen|present\b|attend|substitut|interest|election|appointment|next\s+meeting"
     r"|minutes|arising|correspondence|other\s+business)",
@@ -271,11 +274,18 @@ def _title_case_words(text: str) -> list[str]:
 
 def is_subtitle(title: str, rest: str) -> bool:
     """Whether the words after a colon or dash may be the rest of a title, as in "Call-in: sale of the pier"."""
-    if not title or title in HEADINGS:
+    if title in HEADINGS:
         return False
     if SENTENCE_WORD.search(rest.lower()) or names_nobody(rest) or starts_with_person(rest):
         return False
     is_value = "£" in rest or _TAKES_VALUE.search(title)
     if len(_title_case_words(rest)) > 1 and len(rest) <= MAX_PLAIN_TITLE_CHARS and not is_value:
         return True
-    return not has_standing_words(title) and len(rest) <= SHORT_TITLE_CHARS and rest[-1].isalnum() and ". " not in rest
+    may_have_subject = not has_standing_words(title) or title.lower() in _NEEDS_SUBJECT
+    return may_have_subject and len(rest) <= SHORT_TITLE_CHARS and rest[-1].isalnum() and ". " not in rest
+
+
+def is_long_title(text: str) -> bool:
+    """Whether a plain text that is too long for a usual title is no sentence either, like the subject of a hearing."""
+    is_sentence = ends_clause(text) or has_finite_verb(text)
+    return MAX_PLAIN_TITLE_CHARS < len(text) <= MAX_PURPOSE_CHARS and not is_sentence
