@@ -14,6 +14,11 @@ PARTS = ("meeting", "membership", "agenda", "minutes", "reports", "rag_tables", 
 LISTS_OF_PAPERS = ("meeting", "minutes", "reports", "rag_tables", "work_plans")  # each record is a whole part
 NOT_COMPARED = ("where", "blocks", "quality")  # positions, the full text, and a summary of the warnings
 NAMING_FIELDS = ("code", "person", "name", "title", "heading", "text", "committee", "reference", "interest", "period")
+MAIN_FIELDS = (
+    "number", "ref", "committee", "date", "period", "agenda_item", "author", "role", "owner", "proposer", "outcome",
+    "site", "proposal", "applicant", "target", "actual", "due", "lead", "columns",
+)  # fmt: skip
+MIN_KEPT_WORDS = 0.9  # the share of the words in a table's rows that show it to be a part of other tables
 MIN_SHARED_WORDS = 0.5  # the share of the shorter record's words that a changed version of it keeps
 MAX_CANDIDATES = 50  # unpaired records that each one is compared with, which keeps a long table from being quadratic
 
@@ -29,6 +34,7 @@ class Difference:
         name: Words that identify the record.
         values: The old and new value of a field.
         is_whole_part: Whether it is a whole report, set of minutes, table or the like.
+        fields: The main fields of a record that was lost or gained.
     """
 
     change: Literal["lost", "gained", "changed"]
@@ -37,6 +43,7 @@ class Difference:
     name: str
     values: tuple[object, object] | None = None
     is_whole_part: bool = False
+    fields: tuple[tuple[str, str], ...] = ()
 
 
 def differences(before: Record, after: Record) -> Iterator[Difference]:
@@ -59,11 +66,17 @@ def _warnings(result: Record) -> list[Record]:
 def _in_lists(before: list[Record], after: list[Record], path: str, parent_place: str = "") -> Iterator[Difference]:
     if before == after:
         return
+    if path.endswith("tables"):
+        before, joined = _regrouped(before, after, "is now joined to")
+        after, cut = _regrouped(after, before, "is now cut off from")
+        for table, change in (*joined, *cut):
+            yield Difference("changed", path, _place(table) or parent_place, f"{_describe(table)} {change}")
     pairs = _pair(before, after)
     is_whole_part = path in LISTS_OF_PAPERS or path.endswith(".tables")
 
     def unpaired(change: Literal["lost", "gained"], record: Record) -> Difference:
-        return Difference(change, path, _place(record) or parent_place, _describe(record), None, is_whole_part)
+        place = _place(record) or parent_place
+        return Difference(change, path, place, _describe(record), None, is_whole_part, _main_fields(record))
 
     for index, old in enumerate(before):
         if index in pairs:
@@ -72,6 +85,33 @@ def _in_lists(before: list[Record], after: list[Record], path: str, parent_place
             yield unpaired("lost", old)
     for index in sorted(set(range(len(after))) - set(pairs.values())):
         yield unpaired("gained", after[index])
+
+
+def _regrouped(tables: list[Record], others: list[Record], verb: str) -> tuple[list[Record], list[tuple[Record, str]]]:
+    """Join the tables that are one table in the other version, so that their rows are still compared.
+
+    Returns the tables that remain, and each one that was joined with a description of that.
+    """
+    pairs = _pair(tables, others)
+    remaining = dict(enumerate(tables))
+    # A table's own rows do not count, or one that repeats its neighbour could be lost unnoticed.
+    extra_words = {index: _row_words(others[other]) - _row_words(tables[index]) for index, other in pairs.items()}
+    joined = []
+    for index in sorted(remaining.keys() - pairs.keys()):
+        words = _row_words(tables[index])
+        for host, extra in extra_words.items():
+            if (words & extra).total() > MIN_KEPT_WORDS * words.total():
+                extra_words[host] -= words
+                table = remaining.pop(index)
+                remaining[host] = remaining[host] | {"rows": remaining[host]["rows"] + table["rows"]}
+                joined.append((table, f"{verb} the table at {_place(tables[host])}"))
+                break
+    return list(remaining.values()), joined
+
+
+def _row_words(table: Record) -> Counter[str]:
+    """The words of a table's rows. A RAG row gives only its title, because its other fields depend on the header."""
+    return Counter(_words([row["title"] if _is_record(row) else row for row in table["rows"]]))
 
 
 def _in_fields(before: Record, after: Record, path: str, place: str) -> Iterator[Difference]:
@@ -93,6 +133,7 @@ def _pair(before: list[Record], after: list[Record]) -> dict[int, int]:
     old, new = dict(enumerate(before)), dict(enumerate(after))
     keys: tuple[Callable[[Record], Hashable], ...] = (
         lambda record: (_place(record), *_words(record)),
+        lambda record: tuple(_row_words(record)) if record.get("rows") else id(record),  # a retitled table
         lambda record: (_place(record), _name(record)),
         lambda record: _place(record) if "blocks" in record else id(record),  # a section has few words but its title
     )
@@ -153,6 +194,11 @@ def _describe(record: Record) -> str:
     labels += [f"{len(record[field])} {field}" for field in ("rows", "items", "recommendations") if record.get(field)]
     name = f"{record['code']}: {record['message']}" if "code" in record else _name(record)
     return f"[{', '.join(labels)}] {name}" if labels else name
+
+
+def _main_fields(record: Record) -> tuple[tuple[str, str], ...]:
+    values = {field: record[field] for field in MAIN_FIELDS if record.get(field)}
+    return tuple((field, _name(value) if isinstance(value, dict) else str(value)) for field, value in values.items())
 
 
 def _place(record: Record) -> str:

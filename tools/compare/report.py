@@ -53,6 +53,8 @@ def _lines(differences: list[Difference], limit: int) -> Iterator[str]:
             omitted[one.path] += 1
         else:
             yield f"  {one.place:<10} {one.path}: {_summary(one)}"
+            if one.fields:
+                yield " " * 15 + "; ".join(f"{field}: {_cut(value, VALUE_WIDTH)}" for field, value in one.fields)
     yield from (f"  and {count} more of {path} (--limit 0 lists all)" for path, count in omitted.items())
 
 

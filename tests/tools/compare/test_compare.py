@@ -81,6 +81,28 @@ def test_lost_parts_come_first_and_a_cut_list_says_so(stored):
     assert "Records lost: 2" in lines
 
 
+def test_a_gained_record_shows_its_main_fields(stored):
+    after = json.loads(stored)
+    lines = list(report({"a": list(differences(after | {"reports": []}, after))}, {}, limit=1))
+    assert "author: Town Clerk" in lines[3]
+
+
+def test_a_table_that_is_joined_cut_or_retitled_is_no_lost_part(stored):
+    whole = json.loads(stored)
+    (table,) = whole["rag_tables"]
+    halves = [table | {"rows": table["rows"][:2]}, table | {"rows": table["rows"][2:], "title": "More", "where": []}]
+    cut = whole | {"rag_tables": halves}
+    retitled = whole | {"rag_tables": [table | {"title": "Quay works", "where": []}]}
+    for before, after in ((cut, whole), (whole, cut), (whole, retitled)):
+        assert [difference.change for difference in differences(before, after)] == ["changed"]
+
+
+def test_a_lost_table_is_not_hidden_by_one_with_the_same_rows(stored):
+    after = json.loads(stored)
+    (difference,) = differences(after | {"rag_tables": after["rag_tables"] * 2}, after)
+    assert (difference.change, difference.is_whole_part) == ("lost", True)
+
+
 @pytest.mark.extended
 def test_a_run_survives_bad_files_and_keeps_the_results_of_the_base(stored, tmp_path, capsys):
     package, papers = tmp_path / "base" / "agendaparse", tmp_path / "papers"
