@@ -95,3 +95,7 @@ def test_a_diagnostic_cites_its_source() -> None:
 def test_an_unknown_code_is_refused() -> None:
     with pytest.raises(ValidationError):
         Context().add_diagnostic("no-such-code", "A message.")
+
+
+def test_a_box_with_inverted_corners_is_still_cited():
+    assert Context({}, {}).cite_box(1, Box(90, 40, 10, 20)).bbox == (10, 20, 90, 40)

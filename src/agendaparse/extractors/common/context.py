@@ -137,7 +137,7 @@ class Context:
         known = self._citations.get((page, box))
         if known is None:  # many records share a location: a paragraph, its decision, the mover
             label = None if page is None else self.labels.get(page)
-            bbox = box if self.measured else None
+            bbox = _upright(box) if box and self.measured else None
             known = Where(page=page, label=label, bbox=bbox) if self.paged else on_synthetic_page(page, label)
             self._citations[page, box] = known
         return known
@@ -163,6 +163,12 @@ class Context:
         """Report the fields that a `FieldChooser` left empty."""
         for field, text in rejected.items():
             self.add_diagnostic("value-rejected", f"{text!r} cannot be the {field}, so the field is empty.", *things)
+
+
+def _upright(box: Box) -> Box:
+    """A box with its corners in order. `Where` refuses any other, which would cost a paper all its text."""
+    x0, top, x1, bottom = box
+    return Box(min(x0, x1), min(top, bottom), max(x0, x1), max(top, bottom))
 
 
 def _locations_of(thing: Citable) -> list[Location]:
