@@ -313,6 +313,21 @@ def test_two_papers_without_an_agenda_may_be_one():
     assert_reported(pack, "section-uncertain", "split into 2 papers")
 
 
+@pytest.mark.parametrize(
+    ("kinds", "last_line", "flagged"),
+    [
+        ("minutes report", "The meeting closed at 8.40 pm.", False),
+        ("minutes report", "The Clerk read out this report.", True),
+        ("minutes minutes", "The meeting closed at 8.40 pm.", True),
+        ("report report", "The meeting closed at 8.40 pm.", True),
+    ],
+)
+def test_a_report_after_closed_minutes_is_plainly_another_paper(kinds, last_line, flagged):
+    sections = [{"kind": kind, "blocks": [{"kind": "paragraph", "text": last_line}]} for kind in kinds.split()]
+    found = check_completeness(with_fault(REPORT, "sections", sections))
+    assert any("split into" in diagnostic.message for diagnostic in found) == flagged
+
+
 def messages(text):
     return [one.message for one in check_completeness(AgendaPack.model_validate(result(text)))]
 

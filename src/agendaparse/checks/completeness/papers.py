@@ -3,18 +3,21 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import count_cues, lines_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.appendices import heads_appendix
 from agendaparse.models import AgendaPack, Diagnostic, Section
 from agendaparse.utils.plurals import plural
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
 OPENING_WORDS = 50  # about a letterhead and a title
+CLOSING_BLOCKS = 8  # the close of a meeting, and the signature, dates and notes under it
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
 _PAPER_WORD = regex.compile(
@@ -48,13 +51,22 @@ def check_papers(pack: AgendaPack) -> Iterator[Diagnostic]:
         if not _is_confirmed(section):
             yield from _check_kind(section)
     records = [section for section in pack.sections if section.kind in ("minutes", "report")]
-    if not pack.agenda and len(records) > 1 and not _are_complete_minutes(pack) and not _is_confirmed(records[1]):
-        second = records[1]
+    if pack.agenda or _are_complete_minutes(pack):
+        return
+    doubtful = (paper for before, paper in pairwise(records) if not _follows_closed_minutes(before, paper))
+    if (second := next(doubtful, None)) and not _is_confirmed(second):
         message = (
             f"The file has no agenda but was split into {len(records)} papers. "
             f"The {second.kind} {quoted(second.title or '')} may be part of the paper before it."
         )
         yield Diagnostic(code="section-uncertain", message=message, where=second.where[:1])
+
+
+def _follows_closed_minutes(before: Section, paper: Section) -> bool:
+    """Whether a report follows minutes that record the end of their meeting, and so is not the rest of them."""
+    if paper.kind != "report" or before.kind != "minutes":
+        return False
+    return any(Mark.CLOSE in marks_in(line) for line in lines_of(before.blocks[-CLOSING_BLOCKS:]))
 
 
 def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
