@@ -159,3 +159,30 @@ def test_a_memo_to_a_committee_with_the_sections_of_a_report() -> None:
 def test_advice_does_not_make_a_policy_a_report(advice: str, kind: str) -> None:
     text = f"# Pier Safety Policy\nThe deck is often wet.\nIt is recommended that {advice}."
     assert resolved_kind(text, 0, is_alone=True) == kind
+
+
+@pytest.mark.parametrize("title", ["Public Questions and Replies", "Questions from Members", "Question 1"])
+@pytest.mark.parametrize(("end", "kind"), [("", "other"), ("\n# Recommendation\nThat the replies be noted.", "report")])
+def test_questions_to_a_meeting_are_no_report(title: str, end: str, kind: str) -> None:
+    prose = " ".join(["When will the lamps on the pier be lit again, and who will pay?"] * 3)
+    assert resolved_kind(f"# {title}\nCommittee: Cabinet\nDate: 4 June 2030\n{prose}{end}", 0.4, is_alone=True) == kind
+
+
+@pytest.mark.parametrize(
+    ("last_line", "next_page", "kind"),
+    [
+        ("", "I have lived beside the shop for years.", "other"),
+        ("", "# Recommendation\nThat the licence be granted.", "report"),
+        ("", "# Purpose\nTo describe the application.", "report"),
+        ("# Background\nThe shop opened in May.", "It sells bread.", "report"),
+        ("| Day | Hours |\n| Monday | 9 to 5 |", "It sells bread.", "report"),
+        ("Report of the Licensing Officer", "It sells bread.", "report"),
+        ("By Di Yew", "It sells bread.", "report"),
+    ],
+)
+def test_a_cover_that_names_a_meeting_makes_no_report(last_line: str, next_page: str, kind: str) -> None:
+    cover = f"# LICENSING COMMITTEE\n# 4 June 2030\n# Quay Stores\nChief Executive: Di Yew\n{last_line}"
+    paper = paper_of(f"{cover}\n{next_page}", "other")
+    paper.pages = [*paper_of(cover).pages, *paper_of(next_page).pages]
+    paper.kind_probabilities = {"other": 0.9, "report": 0.1}
+    assert resolve_kinds([paper], context())[0][0].kind == kind

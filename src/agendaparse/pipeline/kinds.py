@@ -31,6 +31,7 @@ from agendaparse.pipeline.report_evidence import (
     has_mark,
     has_report_structure,
     is_addressed_as_report,
+    is_bundle_cover,
     is_headed_as_report,
     is_officer_report,
     may_have_report_structure,
@@ -129,8 +130,10 @@ class KindEvidence:
         if is_addressed_as_report(paper):
             return True
         if "report" in paper.kind_probabilities:
-            return has_report_structure(self._report) or is_headed_as_report(paper, self._report)
-        return may_have_report_structure(paper) and has_report_structure(self._report)
+            has_evidence = has_report_structure(self._report) or is_headed_as_report(paper, self._report)
+        else:
+            has_evidence = may_have_report_structure(paper) and has_report_structure(self._report)
+        return has_evidence and not is_bundle_cover(paper, self._report)
 
     @property
     def _only_resembles_minutes(self) -> bool:
@@ -144,7 +147,7 @@ class KindEvidence:
 
     @property
     def only_resembles_report(self) -> bool:
-        """Whether the paper is an e-mail, an objection, a job description or a bare RAG table."""
+        """Whether the paper is an e-mail, an objection, a job description, questions or a bare RAG table."""
         first = self.paper.pages[0]
         if self._is_bare_rag_table:
             return True

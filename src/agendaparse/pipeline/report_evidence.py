@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from agendaparse.document import Table
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.paper_marks import Mark, marks_in
@@ -59,6 +60,18 @@ def has_full_title_block(report: ReportStructure | None) -> bool:
     block = report.title_block
     is_document_control = "version" in map(str.lower, block.header)  # a policy names its author and committee too
     return bool(block.author and block.committee and block.date) and not is_document_control
+
+
+def is_bundle_cover(paper: Paper, report: ReportStructure | None) -> bool:
+    """Whether a paper names its meeting only on a cover: a first page without labels, tables or sentences.
+
+    The documents for a hearing have such a cover. So may a report, but it says what it is, or what it is for.
+    """
+    if report is None or report.recommendations or report.purpose or report.title_block.header:
+        return False
+    first = paper.pages[0]
+    has_body = any(isinstance(item, Table) or item.text.endswith(".") for item in first.items)
+    return not has_body and not names_report(first)
 
 
 def is_officer_report(report: ReportStructure | None) -> bool:

@@ -15,6 +15,8 @@ _OTHER_TITLE = regex.compile(
     r"""
       (?:job|role)\ (?:description|profile) | person\ specification    # Park Ranger: Job Description
     | ^(?:letter\ of\ )?objection\b                                    # Objection to application 31/0412
+    | ^(?:public|member)\S*\ questions\b                               # Public Questions and Responses
+    | ^questions\ (?:from|by|and\ answers)\b | ^question\ 1\b          # Questions from Members
     """,
     regex.IX,
 )
@@ -51,7 +53,7 @@ def _is_email_header(texts: list[str]) -> bool:
 
 
 def has_other_title(page: PageLayout) -> bool:
-    """Whether a page is titled as a job description or an objection. A report about one may have that title too."""
+    """Whether a page is titled as a job description, an objection or questions. A report on one may be so too."""
     texts = opening_texts(page)[:TITLE_BLOCKS]
     titles = (text for text in texts if text.count(" ") < SHORT_WORDS and not text.endswith("."))
     return any(map(_OTHER_TITLE.search, titles)) and not any(map(is_report_title, texts))
