@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 import pyarrow.compute as pc
 
+from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.inputs.sources import fetch
 from agendaparse.archive.query.citations import Citation, citation
 from agendaparse.archive.query.connections import Connections
@@ -31,6 +32,7 @@ from agendaparse.archive.storage.manifest import Catalogue, last_run, load_catal
 from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
+from agendaparse.models.guesses import no_attribute
 from agendaparse.models.lists import RecordList
 from agendaparse.readers import Source, open_source
 from agendaparse.utils.arguments import checks_types
@@ -63,6 +65,14 @@ class Archive(ArchiveResult):
     def __reduce__(self) -> tuple[type[Archive], tuple[Store]]:
         """Pickle only the location. Unpickling opens the archive again."""
         return Archive, (self.store,)
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            """For the name of a table, raise an error that names the call to use."""
+            if name in TABLES:
+                raise no_attribute(self, name, f"archive.tables.{name}")
+            return object.__getattribute__(self, name)
 
     def __enter__(self) -> Archive:
         """Return the archive."""

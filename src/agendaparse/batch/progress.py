@@ -197,7 +197,8 @@ def suitable() -> Progress:
     """Return a `Notebook` in a Jupyter kernel, a `Terminal` if standard error is a terminal, and `Lines` otherwise."""
     ipython = sys.modules.get("IPython")
     if ipython is not None and hasattr(ipython.get_ipython(), "kernel"):
-        return Notebook()
+        is_spyder = "spyder_kernels" in sys.modules  # its console, qtconsole, ignores updates to a display
+        return Lines(sys.stdout) if is_spyder else Notebook()
     return Terminal() if sys.stderr.isatty() else Lines()
 
 

@@ -11,6 +11,7 @@ from html import escape
 from typing import (
     TYPE_CHECKING,
     Any,
+    Never,
     Self,
     SupportsIndex,
     TypeVar,
@@ -25,6 +26,7 @@ from pydantic import BaseModel
 from agendaparse.errors import UsageError
 from agendaparse.models.common import Model
 from agendaparse.models.displayed import Displayed
+from agendaparse.models.guesses import call_for_list, no_attribute
 from agendaparse.utils.deferred import deferred
 
 if TYPE_CHECKING:
@@ -47,6 +49,12 @@ class RecordSequence(Displayed):
 
         def __init__(self, records: Iterable[Any] = (), /) -> None: ...  # noqa: D107
         def __iter__(self) -> Iterator[Any]: ...  # noqa: D105
+
+    else:
+
+        def __getattr__(self, name: str) -> Never:
+            """Raise an error that names the call to use."""
+            raise no_attribute(self, name, call_for_list(self._record_type, name))
 
     @classmethod
     def of(cls, kind: type[Displayed] | None, records: Iterable[Any] = ()) -> Self:
@@ -81,7 +89,7 @@ class RecordSequence(Displayed):
         kind = self._checked_type()
         return kind._list_view(list(self)) if self and kind else self._list_view(())
 
-    def to_frame(self, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
+    def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
         """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
 
         The columns are the records' fields, followed by where each is printed. Dates have pandas' own type, and a
@@ -89,12 +97,11 @@ class RecordSequence(Displayed):
 
         Args:
             tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
-            repeats: Only for RAG tables; see `AgendaPack.rag_frame`.
 
         Raises:
             ImportError: pandas is not installed.
         """
-        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy, repeats=repeats)
+        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy)
         return frame
 
 
@@ -118,6 +125,20 @@ class RecordTuple(RecordSequence, tuple[R_co, ...]):
     def __str__(self) -> str:
         """Return a table, or "()". A sentence would pass for the value of an empty field in a CSV file or a log."""
         return super().__str__() if self else "()"
+
+    def to_frame(self, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
+        """Return a pandas data frame with a row for each record, or for each row of some RAG tables.
+
+        Args:
+            tidy: Whether to leave out hashes and internal ids, and to put the main columns of RAG rows first.
+            repeats: Only for RAG tables. False counts an indicator that is printed twice once; see
+                `AgendaPack.rag_frame`.
+
+        Raises:
+            ImportError: pandas is not installed.
+        """
+        frame: pd.DataFrame = deferred("records_frame")(self._checked_type(), self, tidy=tidy, repeats=repeats)
+        return frame
 
     def __add__(self, other: Any) -> Any:
         """Join two tuples. The result is a table if both have the same type of record."""

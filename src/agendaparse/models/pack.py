@@ -14,6 +14,7 @@ from agendaparse.models.chunk import MAX_CHARS, TextChunk
 from agendaparse.models.common import MarkdownMixin, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
+from agendaparse.models.guesses import TABLES_OF_PACK, no_attribute
 from agendaparse.models.lists import EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
@@ -113,6 +114,14 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         default=None,
         description="The parts that were requested, or null for a full parse. Other parts are then empty.",
     )
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> object:
+            """For the name of a table, raise an error that names the call to use."""
+            if name in TABLES_OF_PACK:
+                raise no_attribute(self, name, f'pack.to_frame("{name}", tidy=True)')
+            return super().__getattr__(name)
 
     def _prepare_records(self) -> None:
         super()._prepare_records()

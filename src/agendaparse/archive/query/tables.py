@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import warnings
 from collections.abc import Callable, Collection, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cache, cached_property, partial
@@ -27,7 +28,7 @@ from agendaparse.archive.query.tidy import tidy_table
 from agendaparse.archive.query.views import VIEWS
 from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import DEFAULTS, STEPS, read_parts
-from agendaparse.errors import UsageError
+from agendaparse.errors import AgendaParseWarning, UsageError
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import import_pandas
 
@@ -113,6 +114,9 @@ class TableReader(ArchiveResult):
 
         Raises:
             UsageError: The table has no such column, or the text for a date is not one.
+
+        Warns:
+            AgendaParseWarning: No row has a value such as "Red", but some have it in lower case.
         """
         narrowed = self
         for column, value in values.items():
@@ -122,9 +126,21 @@ class TableReader(ArchiveResult):
                 )
             if isinstance(value, str) and pa.types.is_date(self.about.schema.field(column).type):
                 value = _iso_date(column, value)
+            elif isinstance(value, str):
+                self._warn_of_wrong_case(column, value)
             field = pc.field(column)
             narrowed = narrowed.filter(field.is_null() if value is None else field == value)
         return narrowed
+
+    def _warn_of_wrong_case(self, column: str, value: str) -> None:
+        """Statuses and kinds are normalised: "Not started" is stored as "not_started"."""
+        normalised = value.lower().replace(" ", "_")
+        if normalised == value:
+            return
+        found = self.filter(is_in(column, {value, normalised})).to_arrow(column)[column].unique().to_pylist()
+        if found == [normalised]:
+            message = f"No row has {column}={value!r}. The values are in lower case: use {normalised!r}."
+            warnings.warn(AgendaParseWarning(message), stacklevel=3)
 
     @checks_types()
     def named(self, column: str, words: str | None) -> TableReader:

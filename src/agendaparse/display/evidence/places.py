@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 
 from agendaparse.document import Box
+from agendaparse.errors import UsageError
 from agendaparse.models import Record, Where
 
 # The attributes that hold the citations of a record, a hit or row, a person, an indicator and a meeting.
@@ -36,7 +38,12 @@ def cited_places(record: Any) -> list[CitedPlace]:
 
 
 def _places(record: Any) -> Iterator[CitedPlace]:
-    if isinstance(record, list | tuple):
+    if hasattr(record, "iterrows"):  # a pandas data frame
+        for _, row in record.iterrows():
+            yield from _places(row)
+    elif hasattr(record, "dropna"):  # one of its rows
+        yield from _places(_frame_row(record.dropna().to_dict()))
+    elif isinstance(record, list | tuple):
         for entry in record:
             yield from _places(entry)
     elif isinstance(record, Mapping):  # a row of an archive's table
@@ -54,6 +61,18 @@ def _places(record: Any) -> Iterator[CitedPlace]:
         if citations is not record:
             read_there = record if isinstance(record, Record) else None
             yield from (place._replace(record=read_there) for place in _places(citations))
+
+
+def _frame_row(row: dict[str, Any]) -> dict[str, Any]:
+    """Convert the values of a frame's row to those of a table's."""
+    if row.keys().isdisjoint({"pack", "bbox"}):
+        raise UsageError(
+            "This row has no `pack` or `bbox`, because a tidy frame and the frame of a list leave them out.",
+            remedy="Give the record, or the same row of the table's frame without `tidy`: frame.loc[row.name].",
+        )
+    if isinstance(row.get("bbox"), str):  # `AgendaPack.to_frame` has lists as JSON
+        row["bbox"] = json.loads(row["bbox"])
+    return row
 
 
 def _box(edges: Any) -> Box | None:

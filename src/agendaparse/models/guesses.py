@@ -1,0 +1,31 @@
+"""Errors for attributes that users expect, which name the call that exists.
+
+Each `__getattr__` that raises one is hidden from type checkers, which would otherwise accept any misspelt name.
+"""
+
+from __future__ import annotations
+
+from typing import Final
+
+TABLES_OF_PACK: Final = frozenset(
+    """actions agenda_items applications attendance decisions declarations interests member_votes members motions
+    paragraphs payments people rag_rows recommendations resolutions votes""".split()
+)
+"""The tables that sound like fields of a pack. The full list cannot be imported without pyarrow."""
+
+
+def no_attribute(owner: object, name: str, call: str | None) -> AttributeError:
+    """The usual error for a missing attribute, followed by the call to use if there is one."""
+    message = f"{type(owner).__name__!r} object has no attribute {name!r}"
+    return AttributeError(f"{message}. Use {call}" if call else message, name=name, obj=owner)
+
+
+def call_for_list(kind: type | None, name: str) -> str | None:
+    """The call to use if a list of records was asked for an attribute of one record."""
+    if kind is None:
+        return None
+    if name == "plot" and kind.__name__ == "RagTable":
+        return "agendaparse.display.plots.plot_rag_bars(tables) for all the tables, or tables[0].plot() for one"
+    if name in getattr(kind, "model_fields", ()) or hasattr(kind, name):
+        return f"[0].{name} for the first {kind.__name__}, or loop over them"
+    return None

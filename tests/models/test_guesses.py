@@ -1,0 +1,45 @@
+"""The error for an attribute that a user guessed names the call that exists."""
+
+import pytest
+
+from agendaparse import Archive
+from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.storage.memory import MemoryStore
+from agendaparse.models.guesses import TABLES_OF_PACK
+from agendaparse.models.lists import RecordTuple
+from tests.models.example import pack
+
+PACK = pack()
+
+
+@pytest.mark.parametrize(
+    ("owner", "name", "call"),
+    [
+        (PACK, "decisions", 'pack.to_frame("decisions", tidy=True)'),
+        (PACK.rag_tables, "plot", "plot_rag_bars(tables)"),
+        (PACK.rag_tables, "rows", "[0].rows for the first RagTable"),
+        (PACK.minutes, "decisions", "[0].decisions for the first Minutes"),
+    ],
+)
+def test_the_error_names_the_call(owner, name, call):
+    with pytest.raises(AttributeError) as raised:
+        getattr(owner, name)
+    assert call in str(raised.value)
+
+
+@pytest.mark.parametrize("owner", [PACK, PACK.minutes, RecordTuple()])
+def test_any_other_name_has_the_usual_error(owner):
+    with pytest.raises(AttributeError, match=r"no attribute 'plot'$"):
+        _ = owner.plot
+
+
+def test_an_archive_points_to_its_table():
+    archive = Archive(MemoryStore())
+    with pytest.raises(AttributeError, match=r"Use archive\.tables\.meetings"):
+        _ = archive.meetings
+    with pytest.raises(AttributeError, match=r"no attribute 'plot'$"):
+        _ = archive.plot
+
+
+def test_each_suggested_table_exists():
+    assert TABLES.keys() >= TABLES_OF_PACK
