@@ -4,7 +4,7 @@ from __future__ import annotations
 
 VERSION = "0.11.0"
 PARSER_REVISION = 23
-"""Raised whenever a change alters what `parse` returns. `tests/versions/test_parser_identity.py` enforces this."""
+"""Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
 """What an archive records for each file. `batch` parses a file again if a lower one parsed it."""
