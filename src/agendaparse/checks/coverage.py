@@ -100,7 +100,8 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
         if not lost:
             continue
         start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:QUOTED_WORDS])
-        name = f"{paper.kind.replace('_', ' ')}{f' {paper.title!r}' if paper.title else ''}"
+        noun = "paper" if paper.kind == "other" else paper.kind.replace("_", " ")
+        name = f"{noun} {paper.title!r}" if paper.title else noun
         message = f"{coverage.unclaimed} words of the {name} are in no typed record: “{start} …”"
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words

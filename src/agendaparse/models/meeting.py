@@ -28,11 +28,12 @@ class Meeting(Record, WithRecordTuples):
         ),
     )
     committee: str | None = Field(
-        default=None, description="Body that meets, as printed; for a parish council the council itself."
+        default=None,
+        description="Body that meets, or a parish council itself. A name in capitals is put in title case.",
     )
     date: dt.date | None = Field(default=None, description="Date of the meeting.")
     time: TimeOfDay | None = Field(default=None, description="Local start time.")
-    venue: str | None = Field(default=None, description="Venue, as printed.")
+    venue: str | None = Field(default=None, description="Venue. One that is printed in capitals is put in title case.")
     published: dt.date | None = Field(default=None, description="Date the agenda was despatched or is dated.")
     kind: MeetingKind | None = Field(default=None, description="Kind of meeting where printed, else null.")
     supplement: bool = Field(default=False, description="True when the document adds to an agenda already published.")

@@ -193,7 +193,7 @@ class Minutes(MarkdownMixin, Record, WithRecordTuples):
     council: str | None = Field(default=None, description="Council whose minutes they are, or null.")
     committee: str | None = Field(default=None, description="Body that met; for a parish council the council itself.")
     date: dt.date | None = Field(default=None, description="Date of the meeting minuted.")
-    venue: str | None = Field(default=None, description="Venue, as printed.")
+    venue: str | None = Field(default=None, description="Venue. One that is printed in capitals is put in title case.")
     commenced: TimeOfDay | None = Field(default=None, description="Local start time.")
     concluded: TimeOfDay | None = Field(default=None, description="Local end time.")
     attendance: Records[Attendance] = Field(
