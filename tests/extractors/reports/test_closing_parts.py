@@ -118,6 +118,8 @@ def test_an_appendix_may_be_listed_as_a_label_above_its_title(text, expected):
         "# Jo Fir\n# Parks Manager\n01632 960111",
         "Jo Fir - Parks Manager\nT: 01632 960111\nE: jo@example.org",
         "Jo Fir\nParks Manager, 01632 960111",
+        "# Contact Details\n| Author: | Jo Fir |\n| Job title: | Parks Manager |",
+        "# Contact Details\nAuthor:\nJo Fir\nParks Manager",
     ],
 )
 def test_a_contact_is_read_with_their_post(text):
@@ -157,3 +159,18 @@ def test_a_bold_name_that_markdown_joins_to_its_post_is_a_signature(lines, is_si
     text = f"{TOP}# Recommendation\nThat it be noted.\n# Background papers\nSurvey\n".replace("\n", "\n\n") + lines
     (found,) = agendaparse.parse_text(text).reports
     assert signatories(found) == ([("Sam Reed", "Director of Place")] if is_signature else [])
+
+
+@pytest.mark.parametrize(
+    ("between", "email"), [("Wards: All", "fir@example.org"), ("Portfolio holder: Cllr Ash", None)]
+)
+def test_details_after_a_portfolio_holder_are_not_those_of_the_contact(between, email):
+    (contact,) = report(
+        f"Contact officer: Jo Fir\nTel: 01632 960111\n{between}\nEmail: fir@example.org\n{TOP}"
+    ).contact_officers
+    assert (contact.telephone, contact.email) == ("01632 960111", email)
+
+
+@pytest.mark.parametrize("below", ["She retires in May.\n01632 960111", "Parks Manager\nShe retires in May."])
+def test_a_name_starts_no_contacts_without_details_directly_below_it_or_its_post(below):
+    assert report(f"{TOP}# Jo Fir\n{below}").content[-1].heading == "Jo Fir"

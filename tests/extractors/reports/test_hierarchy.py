@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from agendaparse.extractors.reports.title_block.extent import find_extent
 from agendaparse.grammar.reports.headings import heading_kind
 from tests.extractors.reports.build import heading, items, report, report_of
 
@@ -27,6 +28,8 @@ def kinds(found):
             ["Service implications", "Health", "Parenting"],
         ),
         ("# Service implications / ## Libraries / ## Markets", ["Service implications"]),
+        ("# Savings / ## Libraries / ## Health", []),
+        ("# Legal implications / ## Financial implications", ["Legal implications", "Financial implications"]),
         ("# Financial implications / ## Berths / ## Risk", ["Financial implications"]),
         (
             "# Implications / ## Service implications / ### Health / ## Parenting",
@@ -44,6 +47,7 @@ def test_an_implication_has_the_text_of_its_parts_but_not_of_the_next_officer():
     found = outlined("# Officer comments / ## Head of Law / ### Leases / ### Director of Finance")
     assert [implication.text for implication in found.implications] == ["Text 1. Leases Text 2.", "Text 3."]
     assert outlined("# Legal implications / ## Leases").implications[0].text == "Text 0. Leases Text 1."
+    assert outlined("# Legal implications / ## Financial implications").implications[0].text == "Text 0."
 
 
 @pytest.mark.parametrize(
@@ -72,6 +76,11 @@ def test_key_risks_are_an_implication_only_beside_others():
 )
 def test_bullets_under_the_heading_of_the_group_are_implications(title, bullet, expected):
     assert kinds(report(f"{TOP}# {title}\n{bullet}Financial: It is cheap.\n{bullet}Legal: It is lawful.")) == expected
+
+
+def test_a_paragraph_without_a_bullet_or_a_colon_is_not_an_entry_of_the_implications():
+    paragraph = replace(items("Budget holders have seen the plan.")[0], lead="Budget")
+    assert kinds(report_of([*items(f"{TOP}# Implications"), paragraph])) == []
 
 
 @pytest.mark.parametrize(
@@ -154,3 +163,16 @@ def test_a_long_plain_sentence_in_a_heading_style_is_text(text, bold, is_heading
 def test_a_plain_opening_heading_above_a_sentence_ends_the_section_before(lines, is_heading):
     found = report(f"Title: Moorings\nReport of: Town Clerk\n# Reason for recommendation\nTo fill berths\n{lines}")
     assert (found.reason_for_recommendation == "To fill berths") is is_heading
+
+
+@pytest.mark.parametrize(("line", "is_heading"), [("Berths at the north end", True), (LONG, False)])
+def test_a_plain_line_above_its_numbered_paragraphs_is_a_heading_only_if_it_is_short(line, is_heading):
+    found = report(f"{TOP}2. {line}\n2.1 They cost little.")
+    assert (found.content[-1].heading == line) is is_heading
+
+
+@pytest.mark.parametrize(
+    ("line", "extent"), [("Title: Berths", 3), ("Title", 3), ("Title Deeds are held by the bank.", 1)]
+)
+def test_a_sentence_that_starts_with_the_word_of_a_label_does_not_extend_the_title_block(line, extent):
+    assert find_extent(items(f"Report of: Town Clerk\n{LONG}.\n{line}")) == (extent, extent)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import agendaparse
-from agendaparse.extractors.reports.implications import equality_rows
+from agendaparse.extractors.reports.equality import equality_rows
 from tests.extractors.reports import build
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"

@@ -22,10 +22,19 @@ def test_a_date_after_the_title_on_the_agenda_is_that_of_the_meeting(meeting, li
 
 
 @pytest.mark.parametrize(
-    ("subject", "title"), [(" on a licence for Quay Stores", "a licence for Quay Stores"), ("", "LATE OPENING")]
+    ("subject", "title"),
+    [
+        (" on a licence for Quay Stores", "a licence for Quay Stores"),
+        ("", "LATE OPENING"),
+        ("\nWards: Those on the coast road", "LATE OPENING"),
+    ],
 )
 def test_the_heading_of_the_first_paragraph_is_the_title_only_if_the_author_line_has_no_subject(subject, title):
     found = report(
         f"Cabinet - 4 June 2030\nReport by the Town Clerk{subject}\n# LATE OPENING\n1. The shop shuts at ten."
     )
     assert (found.title, found.author) == (title, "Town Clerk")
+
+
+def test_a_report_that_prints_no_title_has_that_of_the_agenda():
+    assert report("Report of the Clerk\n# Summary\nFees are low.", title="Mooring Fees").title == "Mooring Fees"

@@ -7,7 +7,7 @@ A paper goes in, and a `Report` comes out of `records`. Start at `label`, which 
 3. `captions` and `signatures` take their blocks out of the flow.
 4. `outline` chooses the main headings, and `segmenter` assigns every block to a label or a section.
    `hierarchy` then nests the sections, and corrects the kinds that their place contradicts.
-5. `recommendations`, `implications`, `paper_lists`, `contact_officers` and `body` interpret the sections.
+5. `recommendations`, `implications`, `equality`, `paper_lists`, `contact_officers` and `body` interpret the sections.
 6. `decision` finds what was decided, if the paper is the record of a decision.
 """
 

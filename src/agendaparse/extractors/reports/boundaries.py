@@ -103,8 +103,14 @@ def is_next_clause(section: ReportSection, block: Block, following: Flow) -> boo
         return False
     if not _follows_section(section, block) or reads_as_recommendation(block.text):
         return True
-    later = takewhile(lambda one: one.label != clause.label, (item for item in following if isinstance(item, Block)))
-    return any(number_stem(one.numeral) == block.numeral and is_heading(one) for one in later)
+    return _has_heading_with_same_number(block, clause, following)
+
+
+def _has_heading_with_same_number(block: Block, clause: Block, following: Flow) -> bool:
+    """Whether "3. Background" follows a line numbered 3. After the number of `clause` recurs, it is in another list."""
+    blocks = (item for item in following if isinstance(item, Block))
+    same_list = takewhile(lambda later: later.label != clause.label, blocks)
+    return any(number_stem(later.numeral) == block.numeral and is_heading(later) for later in same_list)
 
 
 def _follows_section(section: ReportSection, block: Block) -> bool:
@@ -393,12 +399,10 @@ def _is_styled_as_subheading(block: Block, own: Block, sections: Sequence[Report
 
 
 def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[ReportSection]) -> bool:
+    """Whether a bold line with a number or letter is a clause, and not the next heading."""
     if _is_sub_number(block, section):
         return True
-    headings = (one.heading for one in reversed(sections) if one.heading and one.number)
-    depth = (block.numeral or "").count(".")
-    numbered = next((one for one in headings if (one.numeral or "").count(".") <= depth), None)
-    if numbered is not None and is_next_label(numbered.label, block.label) and block.emphasis == numbered.emphasis:
+    if _continues_headings(block, sections):
         return False
     clause = last_clause(section)
     if (block.label or "").startswith("(") or (clause is not None and is_next_label(clause.label, block.label)):
@@ -406,6 +410,16 @@ def _is_bold_clause(section: ReportSection, block: Block, sections: Sequence[Rep
     if clause is not None and block.numeral in ("a", "i") and not section.blocks[-1].text.endswith("."):
         return True  # the first sub-clause
     return _is_led_into(section) or (_awaits_clauses(section) and reads_as_recommendation(block.text))
+
+
+def _continues_headings(block: Block, sections: Sequence[ReportSection]) -> bool:
+    """Whether a line has the style of the last heading at its depth, and the next number: "3." after "2." and "2.1"."""
+    depth = (block.numeral or "").count(".")
+    for section in reversed(sections):
+        heading = section.heading
+        if heading is not None and section.number and (heading.numeral or "").count(".") <= depth:
+            return is_next_label(heading.label, block.label) and block.emphasis == heading.emphasis
+    return False
 
 
 def _awaits_clauses(section: ReportSection) -> bool:

@@ -125,15 +125,21 @@ def is_heading(block: Block) -> bool:
     if not (starts_with_word or _WORD.search(text) or known_heading(block)):
         return False
     if block.kind == "heading":
-        if block.word_count > _MAX_PLAIN_HEADING_WORDS and text.endswith(".") and not block.bold:
-            return False  # a paragraph that was typed in the style of the heading above it
-        return not (contains_any(text, (":", "www.", "@")) and _ADDRESS.search(text))
+        return not _is_text_in_heading_style(block)
     if block.lead and _BRACKETED.fullmatch(text.removeprefix(block.lead)):
         return True  # a bold heading with a plain reference after it
     if block.bold or block.underlined:
         return _is_emphasised_heading(block)
     is_one_plain_line = len(block.lines) < 2 and (not block.lines or text[-1] not in ".,;-–")
     return (block.italic or is_one_plain_line) and section_kind_of(block) not in (None, "topic")
+
+
+def _is_text_in_heading_style(block: Block) -> bool:
+    """Whether a heading is an underlined address, or a paragraph that was typed in the style of the heading above."""
+    text = block.text
+    if block.word_count > _MAX_PLAIN_HEADING_WORDS and text.endswith(".") and not block.bold:
+        return True
+    return contains_any(text, (":", "www.", "@")) and _ADDRESS.search(text) is not None
 
 
 def _is_emphasised_heading(block: Block) -> bool:

@@ -58,7 +58,7 @@ def is_data_table(table: Table) -> bool:
 
 def _grid_kind(table: Table) -> GridKind | None:
     rows = filled_rows(table.rows)
-    if all(_SIGNATURE_FIELD.fullmatch(cell.text) for row in rows for cell in row):
+    if _is_blank_for_signing(rows):
         return "layout"
     if _lists_contents(rows):
         return None
@@ -147,6 +147,11 @@ def _titled_tables(table: Table) -> list[Table] | None:
 def _with_rows(table: Table, rows: Rows) -> Table:
     first = next((cell.row for row in rows for cell in row), 0)
     return replace(table, cells=[replace(cell, row=cell.row - first) for row in rows for cell in row])
+
+
+def _is_blank_for_signing(rows: Rows) -> bool:
+    """Whether a table has only prompts such as "Signed" and "Date", and lines to write on."""
+    return all(_SIGNATURE_FIELD.fullmatch(cell.text) for row in rows for cell in row)
 
 
 def _lists_contents(rows: Rows) -> bool:

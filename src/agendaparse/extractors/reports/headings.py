@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -36,33 +36,38 @@ class _ShortLine(NamedTuple):
 
 
 def mark_plain_headings(flow: Flow) -> None:
-    """Make headings of short lines that are numbered like headings, are in italics, or separate paragraphs.
-
-    The last applies only in a report whose usual headings ("Recommendations") are mostly plain too.
-    """
+    """Make headings of the short lines that their number, their words, italics or their place show to be headings."""
     rows = list(rows_of([item for item in flow if isinstance(item, Block)]))
-    triples = zip(rows, rows[1:], rows[2:], strict=False)
-    lines = [_ShortLine(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+    lines = _short_lines(rows)
     if not lines:
         return
     headings = [row[0] for row in rows if is_heading(row[0])]
-    usual = [block for block in headings if not is_numbered(block) and known_heading(block) is not None]
-    mostly_plain = 2 * sum(map(_is_plain, usual)) > len(usual)
-    edges = {block.number_left or 0.0 for block in headings}
+    edges = {heading.number_left or 0.0 for heading in headings}
 
     found = _numbered_headings([line for line in lines if is_numbered(line.block)], flow)
-    for line in lines:
-        is_topic = section_kind_of(line.block) == "topic" and section_kind_of(line.above) == "implications"
-        is_italic = _is_italic_heading(line) and any(_starts_at(line.block, edge) for edge in edges)
-        if (
-            is_topic
-            or is_italic
-            or _opens_text(line)
-            or (mostly_plain and (_separates_paragraphs(line) or _heads_answer(line)))
-        ):
-            found.append(line.block)
+    found += [
+        line.block for line in lines if _is_first_topic(line) or _opens_text(line) or _is_italic_heading(line, edges)
+    ]
+    if _are_mostly_plain(headings):  # otherwise a plain line is unlike the report's headings
+        found += [line.block for line in lines if _separates_paragraphs(line) or _heads_answer(line)]
     for block in found:
         block.kind = "heading"
+
+
+def _short_lines(rows: Sequence[Sequence[Block]]) -> list[_ShortLine]:
+    triples = zip(rows, rows[1:], rows[2:], strict=False)
+    return [_ShortLine(up[-1], row[0], down[0]) for up, row, down in triples if len(row) == 1 and _is_short(row[0])]
+
+
+def _are_mostly_plain(headings: Sequence[Block]) -> bool:
+    """Whether most of the usual headings, such as "Recommendations", have no emphasis."""
+    usual = [heading for heading in headings if not is_numbered(heading) and known_heading(heading) is not None]
+    return 2 * sum(map(_is_plain, usual)) > len(usual)
+
+
+def _is_first_topic(line: _ShortLine) -> bool:
+    """Whether a line such as "Financial" is directly under "Key Implications"."""
+    return section_kind_of(line.block) == "topic" and section_kind_of(line.above) == "implications"
 
 
 def _numbered_headings(lines: Sequence[_ShortLine], flow: Flow) -> list[Block]:
@@ -107,9 +112,14 @@ def _is_plain(block: Block) -> bool:
     return block.kind != "heading" and not (block.capitals or block.bold or block.underlined or block.italic)
 
 
-def _is_italic_heading(line: _ShortLine) -> bool:
+def _is_italic_heading(line: _ShortLine, heading_edges: Collection[float]) -> bool:
+    """Whether one italic line starts where other headings do, and has ordinary text below it."""
     _, block, below = line
-    return block.italic and not block.label and len(block.lines) == 1 and not (below.italic or is_heading(below))
+    if not block.italic or block.label or len(block.lines) != 1:
+        return False
+    if below.italic or is_heading(below):  # a line of a quotation, or a note that ends its section
+        return False
+    return any(_starts_at(block, edge) for edge in heading_edges)
 
 
 def _is_first_under(block: Block, heading: Block) -> bool:

@@ -1,4 +1,4 @@
-"""Find the implications of a report, under headings or in a table, and the answers of its equality form."""
+"""Find the implications of a report, under headings or in a table."""
 
 from __future__ import annotations
 
@@ -6,31 +6,24 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from itertools import takewhile
 
-from agendaparse.document import Block, Cell, Table
+from agendaparse.document import Block, Table
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.reports.flow_blocks import is_numbered, rows_of, run_in_topic
 from agendaparse.extractors.reports.grids import MIN_PROSE_WORDS, lists_implications
 from agendaparse.extractors.reports.list_tables import is_styled_as_header
 from agendaparse.extractors.reports.paragraphs import running_text_of
 from agendaparse.extractors.reports.sections import ReportSection
-from agendaparse.extractors.reports.structure import EqualityRow, LabelledText
+from agendaparse.extractors.reports.structure import LabelledText
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.headings import is_implication_kind, names_topic, tidy_heading
 from agendaparse.grammar.reports.title_lines import line_kind
 
-_QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
-_ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
-_EXPLANATION = regex.compile(
-    r"(?:explanation|evidence|comments?|details?|reasons?|justification)\b.{0,60}", regex.IGNORECASE
-)
-_Columns = tuple[range, range, range]
 _HEADER = regex.compile(r"(?:implications?|details?|comments?|consideration)s?", regex.IGNORECASE)
 _SIGNED_OFF = regex.compile(
     r"sign(?:ed)?[\s-]*off(?:\s+by)?|approved\s+by|cleared\s+by|officer(?:\s+consulted)?", regex.IGNORECASE
 )
 _TOPIC_BEFORE = regex.compile(r"(?P<topic>\p{Lu}[^.:]{1,60}?)\s*(?::|\s[-–—]\s)\s*(?P<text>\S.*)", regex.DOTALL)
 _RELEVANT = regex.compile(r"y(?:es)?|no?", regex.IGNORECASE)  # in a column of its own, before the details
-_LABEL = regex.compile(r"\(?(?:[a-z]|\d{1,2}|[ivx]{1,4})[.)]\s*")
 
 
 def find_implications(sections: Sequence[ReportSection]) -> list[LabelledText]:
@@ -100,42 +93,79 @@ class _ImplicationDraft:
     kind: str
     texts: list[str]
     blocks: list[Block]
+    is_usual: bool = False  # "Financial" is a usual kind, and "Gaelic" is not
 
 
 def _from_paragraphs(section: ReportSection) -> list[LabelledText]:
-    """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none".
-
-    At least two must name a usual kind, or one with more than a yes or no if the heading announces implications.
-    """
+    """Paragraphs that start with the kind of implication, or have it to their left: "8.1 Financial: none"."""
     drafts: list[_ImplicationDraft] = []
-    usual_kinds = 0
-    in_list = section.kind == "implications"
+    in_group = section.kind == "implications"
     for row in rows_of(section.blocks):
-        if row[0].field_label is not None:  # a field of a form, which stays in the body
+        first = row[0]
+        if first.field_label is not None:  # a field of a form, which stays in the body
             continue
-        first, beside = row[0], " ".join(block.full_text for block in row[1:])
-        in_cell = first.position.grid is not None and first.word_count <= MIN_PROSE_WORDS
-        split = (first.text, beside) if beside or in_cell else run_in_topic(first)
-        listed = in_list and is_numbered(first)
-        if (
-            split is not None
-            and is_implication_kind(split[0])
-            and (beside or in_cell or is_numbered(first) or (in_list and first.bullet))
-        ):
-            usual_kinds += 1
-        elif listed and (other := _TOPIC_BEFORE.match(first.text)):  # an unusual kind: "3.4 Gaelic - none"
-            split = (other["topic"], other["text"])
-        elif drafts and in_cell and first.text.endswith("?"):  # a question about the kind above, with its answer
-            drafts[-1].texts.append(f"{first.text} {beside}".strip())
+        if draft := _usual_kind(row, in_group=in_group) or _numbered_kind(row, in_group=in_group):
+            drafts.append(draft)
+        elif drafts and _is_short_cell(first) and first.text.endswith("?"):  # a question about the kind above
+            drafts[-1].texts.append(f"{first.text} {_text_beside(row)}".strip())
             drafts[-1].blocks.extend(row)
-            continue
-        elif split is None or not (first.text.endswith(":") if beside else listed):
-            continue
-        drafts.append(_ImplicationDraft(tidy_heading(split[0]), [split[1]] if split[1] else [], row))
-    is_explained = any(not _RELEVANT.fullmatch(text) for one in drafts for text in one.texts)
-    if usual_kinds < (1 if in_list and is_explained else 2):
+        elif draft := _labelled_kind(row, in_group=in_group):
+            drafts.append(draft)
+    if not _are_implications(drafts, in_group=in_group):
         return []
-    return [LabelledText(one.kind, " ".join(one.texts), sources_of(one.blocks)) for one in drafts if one.texts]
+    return [
+        LabelledText(draft.kind, " ".join(draft.texts), sources_of(draft.blocks)) for draft in drafts if draft.texts
+    ]
+
+
+def _usual_kind(row: list[Block], *, in_group: bool) -> _ImplicationDraft | None:
+    """A kind such as "Financial" that starts an entry of a table or list. In running text it starts a section."""
+    first = row[0]
+    is_entry = _is_tabular(row) or is_numbered(first) or (in_group and first.bullet)
+    split = _kind_and_text(row) if is_entry else None
+    if split is None or not is_implication_kind(split[0]):
+        return None
+    return _draft(*split, row, is_usual=True)
+
+
+def _numbered_kind(row: list[Block], *, in_group: bool) -> _ImplicationDraft | None:
+    """Any words before a colon or dash in a numbered paragraph under "Implications": "3.4 Gaelic - none"."""
+    match = _TOPIC_BEFORE.match(row[0].text) if in_group and is_numbered(row[0]) else None
+    return _draft(match["topic"], match["text"], row) if match else None
+
+
+def _labelled_kind(row: list[Block], *, in_group: bool) -> _ImplicationDraft | None:
+    """Any words that are set as a label: "Gaelic:" beside its text, or in bold after a number."""
+    is_label = row[0].text.endswith(":") if _text_beside(row) else in_group and is_numbered(row[0])
+    split = _kind_and_text(row) if is_label else None
+    return _draft(*split, row) if split else None
+
+
+def _are_implications(drafts: Sequence[_ImplicationDraft], *, in_group: bool) -> bool:
+    """Whether two entries have a usual kind. Under "Implications" one is enough, unless all only say yes or no."""
+    is_explained = any(not _RELEVANT.fullmatch(text) for draft in drafts for text in draft.texts)
+    needed = 1 if in_group and is_explained else 2
+    return sum(draft.is_usual for draft in drafts) >= needed
+
+
+def _draft(kind: str, text: str, row: list[Block], *, is_usual: bool = False) -> _ImplicationDraft:
+    return _ImplicationDraft(tidy_heading(kind), [text] if text else [], row, is_usual)
+
+
+def _kind_and_text(row: Sequence[Block]) -> tuple[str, str] | None:
+    return (row[0].text, _text_beside(row)) if _is_tabular(row) else run_in_topic(row[0])
+
+
+def _is_tabular(row: Sequence[Block]) -> bool:
+    return bool(_text_beside(row)) or _is_short_cell(row[0])
+
+
+def _text_beside(row: Sequence[Block]) -> str:
+    return " ".join(block.full_text for block in row[1:])
+
+
+def _is_short_cell(block: Block) -> bool:
+    return block.position.grid is not None and block.word_count <= MIN_PROSE_WORDS
 
 
 def _from_tables(section: ReportSection) -> list[LabelledText]:
@@ -155,53 +185,3 @@ def _table_rows(table: Table) -> list[LabelledText]:
             text = " ".join(cell.text for cell in cells[1:] if not _RELEVANT.fullmatch(cell.text))
             found.append(LabelledText(tidy_heading(cells[0].text), text or cells[1].text, cells))
     return found
-
-
-def is_equality_form(table: Table) -> bool:
-    """Whether a table asks and answers the questions of the equality duty."""
-    return _equality_columns(table) is not None
-
-
-def equality_rows(items: Sequence[Block | Table]) -> list[EqualityRow]:
-    """Return the answers of the equality form, which may continue in a table without a header on the next page."""
-    found: list[EqualityRow] = []
-    columns: _Columns | None = None
-    width = 0
-    for item in items:
-        if not isinstance(item, Table):
-            columns = None
-            continue
-        columns = _equality_columns(item) or (columns if item.width == width else None)
-        width = item.width
-        if columns is not None:
-            for cells in item.rows:
-                _add_row(cells, columns, found)
-    return found
-
-
-def _equality_columns(table: Table) -> _Columns | None:
-    """The columns of question, answer and explanation, from the header row."""
-    for cells in table.rows[:3]:
-        question, answer, explanation = (
-            next((range(c.column, c.column + c.colspan) for c in cells if pattern.fullmatch(c.text)), range(0))
-            for pattern in (_QUESTION, _ANSWER, _EXPLANATION)
-        )
-        if question and answer:
-            return question, answer, explanation
-    return None
-
-
-def _add_row(cells: Sequence[Cell], columns: _Columns, found: list[EqualityRow]) -> None:
-    question, answer, explanation = (
-        " ".join(cell.text for cell in cells if cell.column in span and cell.text) or None for span in columns
-    )
-    if question and _QUESTION.fullmatch(question) and answer and _ANSWER.fullmatch(answer):
-        return
-    text = _LABEL.sub("", question, count=1) if question else ""
-    answered = answer is not None or explanation is not None
-    if text and (answered or all(cell.colspan <= len(columns[0]) for cell in cells)):
-        found.append(EqualityRow(text, answer, explanation, cells))
-    elif not text and found and answered:  # the second half of a row that a page break cut
-        last = found[-1]
-        joined = " ".join(filter(None, (last.explanation, explanation))) or None
-        found[-1] = EqualityRow(last.question, last.answer or answer, joined, [*last.sources, *cells])

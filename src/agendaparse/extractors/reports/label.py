@@ -10,10 +10,11 @@ from agendaparse.extractors.reports.body import body_parts
 from agendaparse.extractors.reports.captions import find_captions
 from agendaparse.extractors.reports.contact_officers import closing_lines, contact_lines
 from agendaparse.extractors.reports.decision import find_decision
+from agendaparse.extractors.reports.equality import equality_rows, is_equality_form
 from agendaparse.extractors.reports.flow import flow_of
 from agendaparse.extractors.reports.flow_blocks import Flow
 from agendaparse.extractors.reports.grids import is_data_table, lists_implications
-from agendaparse.extractors.reports.implications import equality_rows, find_implications, is_equality_form
+from agendaparse.extractors.reports.implications import find_implications
 from agendaparse.extractors.reports.outline import numbered_main_headings
 from agendaparse.extractors.reports.paper_lists import find_appendices, find_background_papers
 from agendaparse.extractors.reports.paragraphs import running_text_of

@@ -15,7 +15,7 @@ from agendaparse.extractors.reports.title_block.extent import starts_margin_head
 from agendaparse.grammar.names.posts import is_name_with_post
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.field_lines import starts_field, wraps_before_report
-from agendaparse.grammar.reports.labels import is_release_status, label_field, read_label, read_unknown_label
+from agendaparse.grammar.reports.labels import LabelText, is_release_status, label_field, read_label, read_unknown_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.utils.grouping import group_consecutive
@@ -83,23 +83,33 @@ def _is_marked(block: Block) -> bool:
 
 
 def _mark_lists(top: Flow) -> None:
-    """Mark each label before the body whose values are a list below it: "Wards affected:" above bullets.
-
-    The body may start in the same way, so another label must follow, unless the list has bullets and a known label.
-    """
+    """Mark each label before the body whose values are a list below it: "Wards affected:" above bullets."""
     lines = [(at, item) for at, item in enumerate(top) if isinstance(item, Block) and item.position.grid is None]
     for (index, lead), *listed in group_consecutive(lines, _continues_list):
-        label = (read_label(lead.text) or read_unknown_label(lead.text)) if listed and not lead.label else None
-        if label is not None and not label.value and section_kind_of(lead) not in TITLE_BLOCK_SECTIONS:
-            after = [read_label(item.text) for item in top[index + len(listed) + 1 :][:1] if isinstance(item, Block)]
-            is_bulleted_field = label.known and listed[0][1].bullet and section_kind_of(lead) is None
-            if is_bulleted_field or any(one is not None and one.marked for one in after):
-                lead.field_label = label
-                for _, block in listed:
-                    block.value_of, block.label = lead, "•"  # its number is no part of the value
-                continue
-        if listed or _starts_body(top, index):
+        if not listed:
+            if _starts_body(top, index):
+                return
+            continue
+        entries = [block for _, block in listed]
+        label = _label_of_list(lead, entries[0], top[index + len(entries) + 1 :])
+        if label is None:  # any other list is part of the body
             return
+        lead.field_label = label
+        for entry in entries:
+            entry.value_of = lead
+            entry.label = "•"  # its number is no part of the value
+
+
+def _label_of_list(lead: Block, first_entry: Block, after: Flow) -> LabelText | None:
+    """Read the line above a list as a label, unless it heads a section such as "Recommendations:"."""
+    label = None if lead.label else read_label(lead.text) or read_unknown_label(lead.text)
+    if label is None or label.value or section_kind_of(lead) in TITLE_BLOCK_SECTIONS:
+        return None
+    if label.known and first_entry.bullet and section_kind_of(lead) is None:
+        return label
+    # The body may start in the same way ("Progress:" above "1. ..."), so the title block must go on after the list.
+    next_label = read_label(after[0].text) if after and isinstance(after[0], Block) else None
+    return label if next_label is not None and next_label.marked else None
 
 
 def _continues_list(above: Sequence[tuple[int, Block]], line: tuple[int, Block]) -> bool:

@@ -123,19 +123,34 @@ class LabelReader:
         beside = self._blocks_after(index, lambda one: _is_beside(one, block))
         if label is None and beside and known_heading(block) is None:
             label = read_unknown_label(block.text)
-        if label is None or label.field == "purpose":
+        if label is None or _starts_section(block, label):
             return False
-        if label.field == "status" and not is_status(label.value) and run_in_kind(block) == "recommendations":
-            return False  # "Decision required: To buy salt."
-        if not (label.value or beside) and self.in_title_block and label.field == "portfolio_holder":
-            beside = self._blocks_after(index, lambda one: has_typical_value(replace(label, value=one.text)))
         if not (label.value or beside):
-            is_late_heading = is_heading(block) and not self.in_title_block and label.field != "date"
-            return is_late_heading and self._read_value_below(index, block, label)
-        is_set_off = label.marked or (block.lead and label_field(block.lead)) or not label.value
-        is_set_off = is_set_off or (label.field == "report_author" and name_with_role(label.value)[0] is not None)
-        is_set_off = is_set_off or (self.in_title_block and starts_field(block.text))
-        return bool(is_set_off) and not is_numbered(block) and self._read_labelled_value(block, label, beside)
+            return self._read_lone_label(index, block, label)
+        if is_numbered(block) or not self._is_set_off(block, label):
+            return False
+        return self._read_labelled_value(block, label, beside)
+
+    def _read_lone_label(self, index: int, block: Block, label: LabelText) -> bool:
+        """Read a label that has nothing else in its row, so that its value can only be below it."""
+        if not self.in_title_block:
+            # A heading "Date" in the body may be that of any event.
+            return is_heading(block) and label.field != "date" and self._read_value_below(index, block, label)
+        if label.field != "portfolio_holder" or is_numbered(block):
+            return False
+        # Councillors are recognised by their titles, so it is clear where this value ends.
+        holders = self._blocks_after(index, lambda line: has_typical_value(replace(label, value=line.text)))
+        return bool(holders) and self._read_labelled_value(block, label, holders)
+
+    def _is_set_off(self, block: Block, label: LabelText) -> bool:
+        """Whether something shows that the first words of a block are a label, and not the start of a sentence."""
+        if label.marked or not label.value:  # a colon or a gap follows them
+            return True
+        if block.lead and label_field(block.lead):  # they are bold
+            return True
+        if label.field == "report_author" and name_with_role(label.value)[0] is not None:  # "Report author Ann Ash"
+            return True
+        return self.in_title_block and starts_field(block.text)  # the value is typical: "Wards affected All"
 
     def _read_labelled_value(self, block: Block, label: LabelText, beside: Sequence[Block]) -> bool:
         if label.field in ("appendices", "background_papers"):
@@ -227,6 +242,13 @@ class LabelReader:
         self.found.sections.append(section)
         if section.kind not in TITLE_BLOCK_SECTIONS:
             self.in_title_block = False
+
+
+def _starts_section(block: Block, label: LabelText) -> bool:
+    """Whether a label is the run-in heading of a section: "Purpose: ...", "Decision required: To buy salt."."""
+    if label.field == "status":
+        return not is_status(label.value) and run_in_kind(block) == "recommendations"
+    return label.field == "purpose"
 
 
 def _with_full_job_titles(fields: Sequence[tuple[str | None, str]]) -> list[tuple[str | None, str]]:

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, takewhile
 
-from agendaparse.document import Block
+from agendaparse.document import Block, Line
 from agendaparse.extractors.reports.flow_blocks import has_all_lines, rows_of, working_copy
 from agendaparse.extractors.reports.list_tables import names_columns
 from agendaparse.extractors.reports.sections import LabelledValue, ReportSection
@@ -226,16 +226,28 @@ class _PaperList:
 
 def _split_papers(block: Block) -> list[tuple[Block, str]]:
     """Split a paragraph that names several papers: at lines with different links, or at semicolons."""
-    if len(block.lines) > 1 and len(block.links) > 1 and has_all_lines(block):
-        links = [{run.link for run in line.runs if run.text.strip()} for line in block.lines]
-        if all(len(each) == 1 and None not in each for each in links):
-            found: list[tuple[Block, str]] = []
-            for (link,), grouped in groupby(zip(links, block.lines, strict=True), key=lambda pair: pair[0]):
-                own = [line for _, line in grouped]
-                part = working_copy(replace(block.sources[0], lines=own, links=(link,) if link else ()))
-                found.append((part, join_lines([line.text for line in own])))
-            return found
-    texts = [text.strip() for text in block.text.split(";")]
-    if len(texts) > 1 and len(block.links) < 2 and all(len(text.split()) > 1 for text in texts):
-        return [(block, text.rstrip(".") if i < len(texts) - 1 else text) for i, text in enumerate(texts)]
-    return [(block, block.text)]
+    if len(block.links) > 1:  # semicolons would not show which link belongs to which paper
+        return _split_at_links(block) or [(block, block.text)]
+    *earlier, last = (text.strip() for text in block.text.split(";"))
+    are_titles = all(len(text.split()) > 1 for text in (*earlier, last))  # but not "Harbour Survey; 2029"
+    if not earlier or not are_titles:
+        return [(block, block.text)]
+    return [*((block, text.rstrip(".")) for text in earlier), (block, last)]
+
+
+def _split_at_links(block: Block) -> list[tuple[Block, str]]:
+    """A paper for each run of lines with the same link; none unless every line is wholly one link."""
+    if len(block.lines) < 2 or not has_all_lines(block) or None in map(_link_of, block.lines):
+        return []
+    found: list[tuple[Block, str]] = []
+    for link, group in groupby(block.lines, key=_link_of):
+        lines = list(group)
+        part = working_copy(replace(block.sources[0], lines=lines, links=(link,) if link else ()))
+        found.append((part, join_lines([line.text for line in lines])))
+    return found
+
+
+def _link_of(line: Line) -> str | None:
+    """The link that covers all the words of a line."""
+    links = {run.link for run in line.runs if run.text.strip()}
+    return links.pop() if len(links) == 1 else None

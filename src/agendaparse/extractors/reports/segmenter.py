@@ -290,8 +290,8 @@ class _Segmenter(LabelReader):
             return False
         if not is_heading(block) and (index < len(self.flow) - _CLOSING_ITEMS or self.in_contacts):
             return False
-        details = self._next_item(index + 1) if _is_post_line(below) else below
-        if not _is_line_of_details(details) or not starts_contact(block.text):
+        has_post_and_details = _is_line_of_details(self._next_item(index + 1)) and is_job_title(below.text)
+        if not (_is_line_of_details(below) or has_post_and_details) or not starts_contact(block.text):
             return False
         self.open_section(ReportSection("contacts"), block)
         return True
@@ -373,13 +373,24 @@ class _Segmenter(LabelReader):
         heading = read_heading(split[0]) if split is not None and split[1] else None
         if split is None or heading is None:
             return None
-        emphasised, above = _is_emphasised_start(block, split[0]), self.section
-        if heading.kind in ("topic", "contents"):
-            grouped = above is not None and (above.kind == "implications" or (above.run_in and above.kind == "topic"))
-            return split if emphasised and grouped else None
-        is_reason = heading.kind == "reason" and above is not None and above.kind == "recommendations"
-        expected = self.in_title_block or heading.kind in _LISTS or is_reason or self._has_only_run_in_headings()
-        return split if emphasised or (expected and ":" in block.text[: len(split[0]) + 3]) else None
+        is_emphasised = _is_emphasised_start(block, split[0])
+        if heading.kind in ("topic", "contents"):  # "Risk:" also starts ordinary paragraphs, so it needs both
+            return split if is_emphasised and self._is_among_topics() else None
+        has_colon = ":" in block.text[: len(split[0]) + len(" :-")]
+        return split if is_emphasised or (has_colon and self._expects_run_in(heading.kind)) else None
+
+    def _is_among_topics(self) -> bool:
+        """Whether the open section is "Implications", or a paragraph such as "Legal: ..."."""
+        above = self.section
+        return above is not None and (above.kind == "implications" or (above.run_in and above.kind == "topic"))
+
+    def _expects_run_in(self, kind: SectionKind) -> bool:
+        """Whether a run-in heading is so usual here that it needs no emphasis."""
+        if self.in_title_block or kind in _LISTS:  # "Summary: ..." is set like a field, as is "Appendices: None"
+            return True
+        if kind == "reason" and self.section is not None and self.section.kind == "recommendations":
+            return True
+        return self._has_only_run_in_headings()
 
     def _has_only_run_in_headings(self) -> bool:
         return all(section.run_in or section.heading is None for section in self.found.sections)
@@ -504,10 +515,6 @@ def _is_emphasised_start(block: Block, heading: str) -> bool:
     """Whether the first words of a block are emphasised. Without geometry the emphasis may have been lost."""
     lead, words = fold(block.lead).strip(" :.-"), fold(heading)
     return not block.lines or block.bold or (lead != "" and (words.startswith(lead) or lead.startswith(words)))
-
-
-def _is_post_line(block: Block) -> bool:
-    return is_job_title(block.text) and not find_details(block.text)
 
 
 def _is_line_of_details(item: Block | Table | None) -> bool:

@@ -1,4 +1,7 @@
-"""Answers on a form: yes or no, ticked boxes, and whether a decision is a key decision."""
+"""Answers on a form: yes or no, ticked boxes, and whether a decision is a key decision.
+
+Each reader returns None or "" for a form that was not filled in, or whose ticks cannot be matched to their options.
+"""
 
 from __future__ import annotations
 
@@ -7,15 +10,34 @@ from agendaparse.grammar.reports.labels import LabelText, label_field, opening_f
 from agendaparse.grammar.text import fold
 
 _MAX_TYPE_WORDS = 3  # "For Key Decision"
-_BOXES = str.maketrans(  # those from U+F000 are Wingdings characters
-    dict.fromkeys("☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe", "☒") | dict.fromkeys("□▢◻\uf06f\uf071\uf0a8", "☐")
-)
+
+# Tick boxes. Every kind is first converted to ☒ or ☐; the characters from U+F000 are Wingdings.
+_TICKED = "☑✓✔√✗✘⊠\uf078\uf0fb\uf0fc\uf0fd\uf0fe"
+_UNTICKED = "□▢◻\uf06f\uf071\uf0a8"
+_BOXES = str.maketrans(dict.fromkeys(_TICKED, "☒") | dict.fromkeys(_UNTICKED, "☐"))
 _BOX = regex.compile(r"[☒☐]")
-_TYPED_TICK = regex.compile(r"\[[xX]\]|(?<!\S)[xX](?!\S)")
-_TICK_BEFORE = regex.compile(r"☒([^☒☐]+)")
-_TICK_AFTER = regex.compile(r"\b((?:(?:non|not?)[\s-]+(?:an?\s+)?)?\p{L}++(?:\s+decision)?)\s*☒", regex.IGNORECASE)
+_TYPED_TICK = regex.compile(r"\[[xX]\]|(?<!\S)[xX](?!\S)")  # "[x]", or an X by itself
+_OPTION_AFTER_TICK = regex.compile(r"☒([^☒☐]+)")  # up to the next box
+_OPTION_BEFORE_TICK = regex.compile(
+    r"""
+    \b( (?: (?:non|not?) [\s-]+ (?:an?\s+)? )?      # Not a
+        \p{L}++                                     # ... key (one word, because the question may come before it)
+        (?:\s+decision)?                            # ... decision
+    ) \s*☒
+    """,
+    regex.IX,
+)
+
+# Yes or no.
 _ADJACENT_OPTIONS = regex.compile(r"\byes\s+no\b", regex.IGNORECASE)
-_OPTION = regex.compile(r"(?:yes|no|y|n|(?:non[-\s]*)?key(?:\s+decision)?)\.?", regex.IGNORECASE)
+_OPTION = regex.compile(
+    r"""
+    (?: yes | no | y | n
+      | (?:non[-\s]*)? key (?:\s+decision)?         # Key, Non-key decision
+    ) \.?
+    """,
+    regex.IX,
+)
 _BOTH_OPTIONS = regex.compile(
     r"""
       y(?:es)? \s*(?:/|\ or\ |\ )\s* no? (?!\ ?[\w-])       # Yes / No
@@ -26,12 +48,21 @@ _BOTH_OPTIONS = regex.compile(
 _NO = regex.compile(
     r"""
       no\b (?!\s*\.?\s*\d) | n$ | nage\b                  # No, but not "No. 4"
-    | non\b | not\s+(?!app|known|yet)                     # Non-key, Not a key decision
+    | non\b | not\s+(?!app|known|yet)                     # Non-key, Not a key decision, but not "Not applicable"
     | (?:this|the)\s+(?:\w+\s+){0,4}(?:not?|never)\b      # This is not one
     """,
     regex.IX,
 )
-_YES = regex.compile(r"yes\b | y$ | ydy\b | oes\b | key\b | (?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b", regex.IX)
+_YES = regex.compile(
+    r"""
+      yes\b | y$ | ydy\b | oes\b                          # Yes, in English or Welsh
+    | key\b                                               # Key decision
+    | (?:this|the)\s+(?:\w+\s+){0,4}a\s+key\b             # This is a key decision
+    """,
+    regex.IX,
+)
+
+# Key decisions.
 _KEY_LINE = regex.compile(
     r"""
       (?P<label>key\ decision)\s+(?P<value>no|yes|y|n)                        # Key Decision No
@@ -39,14 +70,22 @@ _KEY_LINE = regex.compile(
     """,
     regex.IX,
 )
-_KEY_NUMBER = regex.compile(  # "Key Decision No. REG/04/31", "Key Decision Number: KD 5712"
-    r"key\s+decision\s+(?:no|number|ref|reference)\b\W*(?:(?-i:[A-Z]{2,4})\s)?[\p{L}/.-]*\d", regex.IGNORECASE
+_KEY_NUMBER = regex.compile(
+    r"""
+    key\s+decision\s+ (?:no|number|ref|reference)\b \W*     # Key Decision No.
+    (?:(?-i:[A-Z]{2,4})\s)? [\p{L}/.-]* \d                  # ... KD 5712, or REG/04/31
+    """,
+    regex.IX,
 )
 _DECISION_NUMBER = regex.compile(r"(?:[A-Z]{2,4}[ /-]?\d{3,6}|\d\d/\d{4,6})\.?")  # "KD 5712", "31/00012"
 _KEY_AND_REASON = regex.compile(r"key\s+decision\s+(?:&|and)\s+reason\W*", regex.IGNORECASE)
 _UNTICKED_KEY = regex.compile(r"^(?=[☒☐]).*?☐\s*key\b", regex.IGNORECASE)  # "☐ Key Decision ☒ Operational"
 _KEY_TYPE = regex.compile(
-    r"\b(?P<non>non[-–\s]*|not\s+(?:an?\s+)?)?key\b(?!\s+(?!decision|executive|urgent|non)\w)", regex.IGNORECASE
+    r"""
+    \b (?P<non> non[-–\s]* | not\s+(?:an?\s+)? )? key\b     # Key, Non-key, Not a key
+    (?! \s+ (?!decision|executive|urgent|non) \w )          # "Key decision", but not "Key issues"
+    """,
+    regex.IX,
 )
 _KEY_MARK = regex.compile(r"[(\[](?P<not>non[-\s]?|not\s+a\s+)?key\s+decision[)\]]\.?", regex.IGNORECASE)
 _NON_KEY = regex.compile(r"non[-–\s]*key(?:\s+decision)?", regex.IGNORECASE)
@@ -69,18 +108,26 @@ def ticked_option(text: str) -> str:
     text = text.translate(_BOXES).strip()
     if _ADJACENT_OPTIONS.search(text) and len(_BOX.findall(text)) > 1:
         return ""  # "Yes No ☐ ☒": the boxes were separated from their words
-    first_words = _BOX.split(text, maxsplit=1)[0].split()
-    boxes_first = not first_words or not (_BOX.match(text[-1:]) or _OPTION.fullmatch(first_words[-1]))
-    min_boxes = 2 if first_words else 1
-    tick = _TICK_BEFORE if boxes_first and len(_BOX.findall(text)) >= min_boxes else _TICK_AFTER
-    found = tick.findall(text)
-    return found[0].strip(" -") if len(found) == 1 else ""
+    pattern = _OPTION_AFTER_TICK if _are_boxes_before_options(text) else _OPTION_BEFORE_TICK
+    ticked = pattern.findall(text)
+    return ticked[0].strip(" -") if len(ticked) == 1 else ""
+
+
+def _are_boxes_before_options(text: str) -> bool:
+    """Whether a form prints "☒ Yes ☐ No", and not "Yes ☒ No ☐"."""
+    words_before = _BOX.split(text, maxsplit=1)[0].split()
+    if not words_before:
+        return True
+    if _BOX.match(text[-1]) or _OPTION.fullmatch(words_before[-1]):  # "Open ☒ Exempt ☐", "Yes ☒ No ☐ If so, why?"
+        return False
+    # The first words are the question in "Type ☒ Open ☐ Exempt", but the answer in "Open ☒ Exempt".
+    return len(_BOX.findall(text)) > 1
 
 
 def parse_yes_no(text: str) -> bool | None:
     """Read "Yes - it affects two wards", "Non-key", "☒ Yes ☐ No" or "Yes No X"; None for an unanswered "Yes / No"."""
     text = _TYPED_TICK.sub("☒", text).replace("[ ]", "☐").translate(_BOXES).lstrip(" -")
-    if text.strip() == "☒":
+    if text.strip() == "☒":  # a question with one box
         return True
     words = fold(ticked_option(text) if _BOX.search(text) else text).strip(" .:-")
     if _BOTH_OPTIONS.match(words):
@@ -107,16 +154,19 @@ def read_key_decision(label: str, value: str) -> bool | None:
     Besides a yes or no, this reads a type of decision ("Non-key") and a key decision's number, with or without a label.
     """
     field = label_field(label) or opening_field(label)
-    if field == "key_decision" and _DECISION_NUMBER.fullmatch(value):
+    is_question = field == "key_decision"
+    if is_question and _DECISION_NUMBER.fullmatch(value):  # "Key decision: KD 5712"
         return True
-    if field == "key_decision" and _TICK_BETWEEN_OPTIONS.match(value):
+    if is_question and _TICK_BETWEEN_OPTIONS.match(value):
         return None
-    has_reason = _KEY_AND_REASON.fullmatch(label) is not None
-    if (field == "key_decision" or has_reason) and (answer := parse_yes_no(value.rpartition("?")[2])) is not None:
-        return answer
-    if "key" not in f"{label} {value}".casefold():
+    if is_question or _KEY_AND_REASON.fullmatch(label):
+        answer = parse_yes_no(value.rpartition("?")[2])  # the value may start with the rest of the question
+        if answer is not None:
+            return answer
+    line = f"{label} {value}".strip()
+    if "key" not in line.casefold():
         return None
-    if _KEY_NUMBER.match(f"{label} {value}".strip()):
+    if _KEY_NUMBER.match(line):
         return True
     by_type = _key_by_type(field, label, value)
     return states_key_decision(value) if by_type is None else by_type
@@ -124,16 +174,25 @@ def read_key_decision(label: str, value: str) -> bool | None:
 
 def _key_by_type(field: str | None, label: str, value: str) -> bool | None:
     """Read a type of decision, printed ("Non-Key") or ticked; None if the value names neither type or both."""
-    is_short_purpose = field == "purpose" and len(value.split()) <= _MAX_TYPE_WORDS
-    names_type = field in ("status", "classification", "key_decision") or is_short_purpose
-    if names_type and _UNTICKED_KEY.search(value.translate(_BOXES)) and ticked_option(value):
+    holds_type = _may_hold_type(field, value)
+    if not holds_type and not fold(label or value).endswith("key decision"):
+        return None
+    ticked = ticked_option(value)
+    if holds_type and ticked and _UNTICKED_KEY.search(value.translate(_BOXES)):
         return False
-    if names_type or fold(label or value).endswith("key decision"):
-        types = {match["non"] is None for match in _KEY_TYPE.finditer(ticked_option(value) or value)}
-        may_be_label = not label and types == {True} and len(value.split()) <= 2  # "Key Decision" without its answer
-        if len(types) == 1 and not may_be_label:
-            return types.pop()
-    return None
+    answers = {match["non"] is None for match in _KEY_TYPE.finditer(ticked or value)}
+    if len(answers) != 1:
+        return None
+    is_key = answers.pop()
+    may_be_label = is_key and not label and len(value.split()) <= 2  # "Key Decision" without its answer
+    return None if may_be_label else is_key
+
+
+def _may_hold_type(field: str | None, value: str) -> bool:
+    """Whether a field is one that gives the type of decision. A long purpose is prose, which may use "key" freely."""
+    if field == "purpose":
+        return len(value.split()) <= _MAX_TYPE_WORDS
+    return field in ("status", "classification", "key_decision")
 
 
 def is_key_decision_mark(text: str) -> bool:
@@ -148,5 +207,7 @@ def is_non_key(text: str) -> bool:
 
 def states_key_decision(text: str) -> bool | None:
     """What "This is not a Key Decision" or "(Key Decision)" says; None for any other text."""
-    match = _KEY_SENTENCE.search(text) or _KEY_MARK.fullmatch(text) if "ey " in text or "EY " in text else None
+    if "ey " not in text and "EY " not in text:  # most paragraphs lack "key", "Key" and "KEY", and need no search
+        return None
+    match = _KEY_SENTENCE.search(text) or _KEY_MARK.fullmatch(text)
     return None if match is None else match["not"] is None

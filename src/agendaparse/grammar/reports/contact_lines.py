@@ -176,23 +176,31 @@ def _cut_to_contact(line: ContactLine[T], only_contacts: bool) -> tuple[ContactL
     text, details = line.text, find_details(line.text)
     before = text[: details[0].start] if details else text
     name_start = max((match.end() for match in BEFORE_NAME.finditer(before)), default=None)
-    is_sentence = (
-        not only_contacts
-        and len(text.split()) > _MAX_FORM_LINE_WORDS
-        and not (LABEL.match(text) or officer_label_end(text))
-    )
     if name_start == len(text) and LABEL_ALONE.fullmatch(text) is None:  # "Enquiries about the reports to:"
         return None, replace(line, text="")
-    if not is_sentence:
-        is_request = name_start and (
-            details or text.endswith(":") or BEFORE_NAME.match(text) or is_name(text[name_start:])
-        )
-        name = text[name_start:] if is_request and not LABEL.search(text) else ""
+    if only_contacts or _is_form_line(text):
+        name = _requested_name(text, name_start, has_details=bool(details))
         return ContactLine(name, line.sources, "name") if name else line, None
+    # A sentence has a contact if it says whom to ask, or if little more than a name comes before the details.
     if details and (name_start is not None or len(before.split()) <= _MAX_FORM_LINE_WORDS):
         return ContactLine(text[name_start or 0 : details[-1].end], line.sources, "name"), None
-    ends_with_name = name_start is not None and len(text[name_start:].split()) <= _MAX_NAME_WORDS
-    return None, replace(line, text=text[name_start:]) if ends_with_name else None
+    if name_start is not None and len(text[name_start:].split()) <= _MAX_NAME_WORDS:
+        return None, replace(line, text=text[name_start:])  # "... please contact Ann Ash", with her number below
+    return None, None
+
+
+def _is_form_line(text: str) -> bool:
+    """Whether a line is short or starts with a label, unlike a sentence."""
+    return len(text.split()) <= _MAX_FORM_LINE_WORDS or bool(LABEL.match(text) or officer_label_end(text))
+
+
+def _requested_name(text: str, name_start: int | None, *, has_details: bool) -> str:
+    """The rest of a line such as "Please contact Ann Ash". Empty if it has labels, which are read field by field."""
+    if not name_start or LABEL.search(text):
+        return ""
+    rest = text[name_start:]
+    is_request = has_details or text.endswith(":") or BEFORE_NAME.match(text) or is_name(rest)
+    return rest if is_request else ""  # "Customer Contact Manager" asks nothing
 
 
 class _ContactReader(Generic[T]):

@@ -246,10 +246,8 @@ def read_heading(text: str) -> HeadingText | None:
     Args:
         text: The heading without its number; a colon or full stop at its end does not matter.
     """
-    tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
-    if tidied[1:2] == " " and not tidied[1::2].strip():  # letter-spaced: "S U M M A R Y"
-        tidied = tidied[::2]
-    if tidied.startswith(("F", "f")) and _ASK_FOR_MORE.fullmatch(tidied):
+    tidied = _without_decoration(text)
+    if tidied.startswith(("F", "f")) and _ASK_FOR_MORE.fullmatch(tidied):  # it may be longer than any other heading
         return HeadingText("contacts")
     if len(tidied.split()) > _MAX_HEADING_WORDS:
         return None
@@ -258,25 +256,55 @@ def read_heading(text: str) -> HeadingText | None:
         return None
     if tidied.casefold() == "proposal(s)":  # a form's prompt, unlike the "Proposal" of a planning report
         return HeadingText("recommendations")
-    singular = _PLURAL.sub("", tidied) if "(" in tidied or "/" in tidied else tidied
-    plain = singular.replace("’", "'").rstrip("? ")
-    addressed = _ADDRESSED.fullmatch(plain)
-    if addressed is not None and _KINDS.read(words_of(addressed["head"])) == "recommendations":
-        return None if text.endswith(".") else HeadingText("recommendations", addressed["to"].strip())
-    rest = _LAW.sub("", plain) if contains_any(plain.lower(), ("section", "government")) else plain
-    rest = plain if rest == plain else rest.strip(" :()–-") or "background papers"
-    kind = _KINDS.read(words_of(rest))
-    if kind == "contacts" and rest.lower().startswith("report title"):  # not a job title: "Report title and author"
-        return None
-    if _GROUP_HEADING.fullmatch(rest):
-        kind = "implications"
-    elif kind is None and _IMPLICATION_HEADING.fullmatch(rest):
-        kind = "implication"
-    elif kind is None and (bracketed := _IN_BRACKETS.search(rest)) is not None:
-        kind = _KINDS.read(words_of(bracketed["heading"]))
-    if kind == "implication" and _STATEMENT.match(rest):
-        return None
+    plain = _plain_spelling(tidied)
+    if (body := _addressed_body(plain)) is not None:
+        is_sentence = text.endswith(".")  # "Recommended to the Council for approval."
+        return None if is_sentence else HeadingText("recommendations", body)
+    kind = _kind_by_words(_without_law(plain))
     return None if kind is None else HeadingText(kind)
+
+
+def _without_decoration(text: str) -> str:
+    """Remove a form's advice in brackets, closing punctuation, and the spaces of "S U M M A R Y"."""
+    tidied = tidy_heading(_REMARK.sub("", text) if ")" in text[-2:] else text)
+    is_letter_spaced = tidied[1:2] == " " and not tidied[1::2].strip()
+    return tidied[::2] if is_letter_spaced else tidied
+
+
+def _plain_spelling(heading: str) -> str:
+    """Spell a heading as the vocabulary does: "Officer’s reason(s)?" is "Officer's reason"."""
+    singular = _PLURAL.sub("", heading) if "(" in heading or "/" in heading else heading
+    return singular.replace("’", "'").rstrip("? ")
+
+
+def _addressed_body(heading: str) -> str | None:
+    """The body in "Recommendation to Cabinet", but not in "Reason for the recommendation to Cabinet"."""
+    match = _ADDRESSED.fullmatch(heading)
+    if match is None or _KINDS.read(words_of(match["head"])) != "recommendations":
+        return None
+    return match["to"].strip()
+
+
+def _without_law(heading: str) -> str:
+    """Remove the Act that requires a list of background papers. Cited alone, it is the heading of that list."""
+    rest = _LAW.sub("", heading) if contains_any(heading.lower(), ("section", "government")) else heading
+    if rest == heading:
+        return heading
+    return rest.strip(" :()–-") or "background papers"
+
+
+def _kind_by_words(heading: str) -> PartKind | None:
+    """Look a heading up in `COMPOSED`; failing that, go by the word "implications", or by its words in brackets."""
+    if _GROUP_HEADING.fullmatch(heading):
+        return "implications"
+    kind = _KINDS.read(words_of(heading))
+    if kind == "contacts" and heading.lower().startswith("report title"):  # not a job title: "Report title and author"
+        return None
+    if kind is None and _IMPLICATION_HEADING.fullmatch(heading):
+        kind = "implication"
+    if kind is None and (bracketed := _IN_BRACKETS.search(heading)) is not None:
+        kind = _KINDS.read(words_of(bracketed["heading"]))
+    return None if kind == "implication" and _STATEMENT.match(heading) else kind
 
 
 def heading_kind(text: str) -> PartKind | None:
