@@ -25,8 +25,8 @@ from agendaparse.grammar.reports.nil_values import NOTHING
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
 
-MAX_CHARS = 600  # of a line that are read. A converter may run a whole title block together
-MAX_TITLE_WORDS = 30  # of a title with the body, the date and the venue
+MAX_CHARS = 600  # read from each line; enough for a title block that a converter has run together
+MAX_TITLE_WORDS = 30  # enough for a title that names the body, the date and the venue
 MIN_SENTENCE_WORDS = 5  # with fewer, a line that ends in a full stop may be a title
 MAX_HEADING_CHARS = 80
 
@@ -97,7 +97,8 @@ END_LABELS: Features = frozenset(Labelled(f"{field}:") for field in CLOSING_FIEL
 END_FEATURES: Features = END_LABELS | {Feature.CONTACT}
 """Those labels, and an e-mail address or a telephone number without one."""
 
-_STEMS = ("presen", "attend", "sederunt", "chair", "conven", "report ", "subject")  # of titles with a full stop
+# A line with one of these may be part of a title block although it ends with a full stop: "Cllr Ann Ash in the chair."
+_STEMS = ("presen", "attend", "sederunt", "chair", "conven", "report ", "subject")
 _KIND_CUES = frozenset({"minutes title", "decisions title", "report title", "agenda title", "held"})
 _MEETING_SENTENCE = regex.compile(
     r"""
@@ -107,15 +108,43 @@ _MEETING_SENTENCE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _MINUTES = regex.compile(r"\b(?:Minutes?|MINUTES?)\b")
-_PRESENT_INSIDE = regex.compile(r"\b(?:Present|PRESENT|Attendees) ?:")
-_PRESENT_HEADING = regex.compile(r"(?i:(?:\w+ ){1,2}(?:present|in attendance)|roll call)\W*$")
-_CHAIR_LISTED = regex.compile(rf"\((?:in the )?{CHAIR}\)|\bin the chair\b|^{CHAIR}[ :–-]+(?-i:\p{{Lu}})", regex.I)
+_PRESENT_INSIDE = regex.compile(r"\b(?:Present|PRESENT|Attendees) ?:")  # "Held on 4 May Present: Cllr Ash"
+_PRESENT_HEADING = regex.compile(
+    r"""
+    (?: (?:\w+\ ){1,2} (?: present | in\ attendance )                       # Board Members Present
+      | roll\ call                                                          # ROLL CALL:
+    ) \W*$
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_CHAIR_LISTED = regex.compile(
+    rf"""
+      \( (?:in\ the\ )? {CHAIR} \)                                          # Ann Ash (Chair)
+    | \b in\ the\ chair \b                                                  # Cllr Ash in the chair
+    | ^ {CHAIR} [ :–-]+ (?-i:\p{{Lu}})                                      # Chairman: Ann Ash
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _MINUTE_NUMBER = regex.compile(r"^\d\d[./]\d\d[./]\d\d (?=\p{Lu})")  # "31.05.04 Allotments" has no date
-_CONTACT = regex.compile(r"\w@\w|\b0\d{2,4} ?\d{3,4} ?\d{3}")
-_CLOSING = regex.compile(rf"(?:{CHAIR}|mayor|dated|{NOTHING})\W*$|signed\b|.{{0,30}}[.…_]{{5}}\W*\w", regex.IGNORECASE)
+_CONTACT = regex.compile(
+    r"""
+      \w@\w                                                                 # clerk@example.org
+    | \b 0\d{2,4} \ ? \d{3,4} \ ? \d{3}                                     # 01632 960 123
+    """,
+    regex.VERBOSE,
+)
+_CLOSING = regex.compile(
+    rf"""
+      (?: {CHAIR} | mayor | dated ) \W*$                                    # CHAIRMAN, under a signature
+    | (?: {NOTHING} ) \W*$                                                  # None, under a report's last heading
+    | signed \b                                                             # Signed as a true record
+    | .{{0,30}} [.…_]{{5}} \W* \w                                           # Chair .......... Date
+    """,
+    regex.IGNORECASE | regex.VERBOSE,
+)
 END_HEADING = regex.compile(
     r"""
-    (?:\d{1,2}(?:\.\d{1,2})?\W*\s)?
+    (?:\d{1,2}(?:\.\d{1,2})?\W*\s)?                                       # 9.1
     (?:
         audit\ trail                                                      # AUDIT TRAIL
       | (?:final\ )?(?:report\ )?(?:clearance|sign[- ]?off|history|tracking)  # Final report clearance
@@ -123,7 +152,8 @@ END_HEADING = regex.compile(
       | consultation\ with\ other\ officers.*                             # Consultation with other officers
       | (?:list\ of\ )?background\ (?:papers|documents).*                 # Background documents
       | (?:list\ of\ )?appendices                                         # Appendices
-      | (?:officer\ )?contact\ details | (?:report\ )?(?:author|approval)s?\ and\ \w+.*
+      | (?:officer\ )?contact\ details                                    # Contact details
+      | (?:report\ )?(?:author|approval)s?\ and\ \w+.*                    # Report author and director
     )\W*
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -143,6 +173,7 @@ def line_features(text: str) -> Features:
     if is_prose and ":" not in line and not (_MEETING_SENTENCE.match(line) or contains_any(line.lower(), _STEMS)):
         return frozenset({Feature.PROSE})  # most of a paper
     found = {*_labels(line), *_opening_features(line, is_prose=is_prose)}
+    # A date or a committee in an ordinary sentence is no sign of a title, except in "At a meeting of the Cabinet ...".
     is_sentence = is_prose and found <= {Feature.FIRST_SECTION, Labelled.PURPOSE}
     if not is_sentence or _MEETING_SENTENCE.match(line):
         found.update(_title_features(line))
@@ -186,13 +217,16 @@ def labels_in(features: Set[AnyFeature]) -> set[AnyFeature]:
 def _labels(line: str) -> Iterator[AnyFeature]:
     """The label that a line starts with, and those with a colon inside it."""
     first = read_label(line) if line[:1].isupper() and not named_item(line) else None
+    # One word with no colon may only start a sentence, as in "Contact was made". A title's label counts even so.
     if first is not None and (first.marked or not first.value or " " in first.label or first.field == "title"):
         yield Labelled(f"{first.field}:")
         if not first.value:
             yield Feature.AWAITS_VALUE
-    line = first.value if first is not None and first.marked else line
-    inner = (read_label(f"{label}:") for label, _ in split_labels(line) if label) if ":" in line else ()
-    yield from (Labelled(f"{label.field}:") for label in inner if label is not None)
+    rest = first.value if first is not None and first.marked else line
+    if ":" in rest:  # "To: Cabinet Date: 4 May"
+        for words, _ in split_labels(rest):
+            if words and (inner := read_label(f"{words}:")):
+                yield Labelled(f"{inner.field}:")
 
 
 def _starts_report_text(heading: str) -> bool:
@@ -200,34 +234,56 @@ def _starts_report_text(heading: str) -> bool:
 
 
 def _title_features(line: str) -> Iterator[AnyFeature]:
+    """What a line says about its paper, apart from its labels: the kind, the date, the body, or that it ends here."""
     if counted_page(line) and line.count(" ") < MIN_SENTENCE_WORDS:
         return  # "Page 4 of 4" is the foot of the paper before
     cues = cues_in(line)
     if "closed" in cues or "next meeting" in cues or _CLOSING.match(line):
         yield Feature.CLOSING
-        return
+        return  # the date of a signature or of the next meeting is not that of a new paper
     dates = find_dates(_MINUTE_NUMBER.sub("", line))
-    yield from (found.date for found in dates[:1])
-    tests = {
-        Feature.END_MATTER: END_HEADING.fullmatch(line) and ":" not in line.rstrip(":"),
-        Feature.KIND_OF_PAPER: not _KIND_CUES.isdisjoint(cues) or _MINUTES.search(line),
-        Feature.MINUTES: "minutes title" in cues or _MINUTES.search(line),
-        Feature.FORM: is_generic_title(line)
-        or is_release_status(line)
-        or named_item(line)
-        or (line.isupper() and "report title" in cues),
-        Feature.DECISION_RECORD: names_decision_record(line),
-        Feature.SUPPLEMENT: is_supplement_heading(line),
-        Feature.APPENDIX: heads_appendix(line),
-        Feature.AGENDA: is_agenda_heading(line),
-        Feature.SUMMONS: "summons" in cues,
-        Feature.CHAIR: "members listed" in cues,
-        Feature.CONTACT: _CONTACT.search(line),
-        Feature.DATE: dates,
-        Feature.BODY: may_name_body(line),
-        Feature.ISSUER: _is_issuer(line),
-    }
-    yield from (feature for feature, found in tests.items() if found)
+    if dates:
+        yield Feature.DATE
+        yield dates[0].date
+    yield from _kind_features(line, cues)
+    if END_HEADING.fullmatch(line) and ":" not in line.rstrip(":"):  # with a value, it may be in a title block
+        yield Feature.END_MATTER
+    if "members listed" in cues:
+        yield Feature.CHAIR
+    if _CONTACT.search(line):
+        yield Feature.CONTACT
+    if may_name_body(line):
+        yield Feature.BODY
+    if _is_issuer(line):
+        yield Feature.ISSUER
+
+
+def _kind_features(line: str, cues: Set[str]) -> Iterator[Feature]:
+    """The kinds of paper that a line names. `Feature` has an example of each."""
+    names_minutes = "minutes title" in cues or _MINUTES.search(line)
+    if names_minutes:
+        yield Feature.MINUTES
+    if names_minutes or not _KIND_CUES.isdisjoint(cues):
+        yield Feature.KIND_OF_PAPER
+    if _heads_report_form(line, cues):
+        yield Feature.FORM
+    if names_decision_record(line):
+        yield Feature.DECISION_RECORD
+    if is_supplement_heading(line):
+        yield Feature.SUPPLEMENT
+    if heads_appendix(line):
+        yield Feature.APPENDIX
+    if is_agenda_heading(line):
+        yield Feature.AGENDA
+    if "summons" in cues:
+        yield Feature.SUMMONS
+
+
+def _heads_report_form(line: str, cues: Set[str]) -> bool:
+    """Whether a line is fixed text from the top of a report's template: "Committee Report", "Agenda Item 5"."""
+    if is_generic_title(line) or is_release_status(line) or named_item(line):
+        return True
+    return line.isupper() and "report title" in cues  # in lower case, the words may only refer to a report
 
 
 def _is_issuer(line: str) -> bool:

@@ -35,18 +35,32 @@ def add_contexts(tables: Tables, rows: Mapping[str, Sequence[Row]], query: Query
             row["context"] = _context(row, minute, position)
             is_elsewhere = _is_other_subject(position.part, with_words, minute["title"], query)
             row["other_subject"] = is_elsewhere and not query.is_in(f"{position.lead} {row['text'] or ''}")
-    motions = {row["id"]: row for row in rows["motions"]}
-    for decision in rows["decisions"]:
-        if motion := motions.get(decision["motion"]):
-            if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
-                decision["context"] += (motion["text"] or "", *motion["context"])
-            motion["context"] += (decision["text"] or "", *(() if motion["text"] else decision["context"]))
-    decisions = {(row["minute"], row["text"]): row for row in rows["decisions"] if row["text"]}
-    for row in rows["interests"]:
-        row["context"] = (row["title"] or "",)
-        if decided := decisions.get((row["minute"], row["decision"])):
-            row["context"] += (decided["text"], *decided["context"])
-            row["other_subject"] = decided["other_subject"]
+    _share_with_motions(rows["decisions"], rows["motions"])
+    _share_with_interests(rows["decisions"], rows["interests"])
+
+
+def _share_with_motions(decisions: Sequence[Row], motions: Sequence[Row]) -> None:
+    """A motion and its decision have one subject, but often only one of them names it."""
+    by_id = {motion["id"]: motion for motion in motions}
+    for decision in decisions:
+        motion = by_id.get(decision["motion"])
+        if motion is None:
+            continue
+        if "motion" in terms_of(decision["text"]):  # "that the motion be adopted"
+            decision["context"] += (motion["text"] or "", *motion["context"])
+        motion["context"] += (decision["text"] or "",)
+        if not motion["text"]:  # "Proposed by Cllr Ash and carried"
+            motion["context"] += decision["context"]
+
+
+def _share_with_interests(decisions: Sequence[Row], interests: Sequence[Row]) -> None:
+    """A declaration such as "as a neighbour" names no subject, so it takes that of its item and its decision."""
+    by_text = {(decision["minute"], decision["text"]): decision for decision in decisions if decision["text"]}
+    for interest in interests:
+        interest["context"] = (interest["title"] or "",)
+        if decision := by_text.get((interest["minute"], interest["decision"])):
+            interest["context"] += (decision["text"], *decision["context"])
+            interest["other_subject"] = decision["other_subject"]
 
 
 def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:

@@ -1,4 +1,12 @@
-"""The timeline of a matter or of a search: the reports, recommendations, votes and decisions at each meeting."""
+"""The timeline of a matter or of a search: the reports, recommendations, votes and decisions at each meeting.
+
+1. Choose the items: those with a hit, the other items of their matters, and decisions taken between meetings.
+2. List the steps of each item, in the order of a meeting.
+3. Keep the steps that concern the query, because an item such as "Correspondence" also decides unrelated things.
+4. If no step shows why an item is listed, add a mention: the passage that has the words.
+
+The timeline of a matter uses an empty query, which every text matches.
+"""
 
 from __future__ import annotations
 
@@ -22,6 +30,7 @@ from agendaparse.archive.query.rows import Row
 from agendaparse.archive.query.search import Hit, SearchResults
 from agendaparse.archive.query.search.snippets import SNIPPET_CHARS
 from agendaparse.archive.query.search.terms import Query
+from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.query.subjects import add_contexts, shares_topic
 from agendaparse.archive.query.tables import Tables, cited_files
 from agendaparse.display.tidy import tidy_frame
@@ -36,11 +45,14 @@ if TYPE_CHECKING:
     import pandas as pd
 
 
-MAX_MENTIONS = 3  # of one item
-MIN_MENTION_CHARS = 80
-MIN_REPEATED_SHARE = 0.8  # of the words of a text that only repeats another
+MAX_MENTIONS = 3  # passages quoted for one item
+MIN_MENTION_CHARS = 80  # a shorter passage says little, so longer ones are quoted first
+MIN_REPEATED_SHARE = 0.8  # a passage is not quoted if this share of its words is already shown
 
 _SIDES = {"ayes": "for", "noes": "against", "abstentions": "abstained"}
+
+_ItemRecords = Mapping[tuple[str, str], list[Row]]
+"""Rows by the name of their table and their `item_id`."""
 
 
 @unpickled_with_defaults
@@ -114,6 +126,8 @@ class Timeline(ArchiveResult):
 
 
 class _Step(NamedTuple):
+    """A possible event. `row` has its citation, and `context` the headings and sentences that name its subject."""
+
     kind: str
     row: Row
     text: str | None
@@ -126,7 +140,7 @@ def find_timeline(tables: Tables, key: str | None) -> Timeline | None:
     items = tables["items"].filter((pc.field("id") == key) | (pc.field("matter_id") == key)).rows() if key else []
     if items and (matter := items[0]["matter_id"]):
         items = tables["items"].where(matter_id=matter).rows()
-    items = _with_records(tables, items, lambda report: report["id"] == key)
+    items = _with_delegated_decisions(tables, items, lambda report: report["id"] == key)
     return _timeline(tables, items, {}, Query()) if items else None
 
 
@@ -140,7 +154,7 @@ def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timelin
     def is_match(report: Row) -> bool:
         return report["pack"] in unlinked and hits.query.is_in(f"{report['title']}\n{report['decision']}")
 
-    items = {item["id"]: item for item in _with_records(tables, list(items.values()), is_match)}
+    items = {item["id"]: item for item in _with_delegated_decisions(tables, list(items.values()), is_match)}
     if not items:
         return None
     found = _timeline(tables, list(items.values()), by_item, hits.query)
@@ -154,25 +168,27 @@ def timeline_of_hits(tables: Tables, words: str, hits: SearchResults) -> Timelin
 def _related_items(tables: Tables, matching: Sequence[Row], query: Query) -> list[Row]:
     """All items of the matters of the items that have a hit.
 
-    An item that only mentions the words is followed only if no title has them, and its matter is not a running one.
+    If some titles have the words, only their matters are followed: a budget that mentions the pier should not bring in
+    every meeting on the budget. Otherwise all matters are followed except recurring ones, whose subjects vary.
     """
     named = [item for item in matching if _is_named(item, query)]
     matters = {item["matter_id"] for item in named or matching}
     related = tables["items"].filter(is_in("matter_id", filter(None, matters))).rows()
     if named:
         return related
-    running = {item["matter_id"] for item in related if item["matter_evidence"] == RECURRING}
-    return [item for item in related if item["matter_id"] not in running]
+    recurring = {item["matter_id"] for item in related if item["matter_evidence"] == RECURRING}
+    return [item for item in related if item["matter_id"] not in recurring]
 
 
-def _with_records(tables: Tables, items: Sequence[Row], is_wanted: Callable[[Row], bool]) -> list[Row]:
-    """Add the decisions of single members and officers that are published under some items, or are wanted.
+def _with_delegated_decisions(tables: Tables, items: Sequence[Row], is_wanted: Callable[[Row], bool]) -> list[Row]:
+    """Add the decisions of single members and officers that are published under the items, or that pass `is_wanted`.
 
-    Each is listed in `records` of its item if that has its date. Otherwise it is given an item of its own.
+    A decision with the date of its item goes in that item's `records`. Any other becomes an item of its own, so that
+    it is listed on the day it was taken, and not at a later meeting whose pack reprints it.
     """
     found: dict[str, Row] = {item["id"]: item | {"records": []} for item in items}
     for record in recorded_decisions(tables, {}):
-        under = [found[one["item_id"]] for one in record["editions"] if one["item_id"] in found]
+        under = [found[edition["item_id"]] for edition in record["editions"] if edition["item_id"] in found]
         if under and under[0]["meeting_date"] == record["meeting_date"]:
             under[0]["records"].append(record)
         elif under or any(map(is_wanted, record["editions"])):
@@ -194,36 +210,60 @@ def check_linked(tables: Tables) -> None:
 def _timeline(tables: Tables, items: list[Row], hits: Mapping[str | None, Sequence[Hit]], query: Query) -> Timeline:
     items = _in_order_taken(tables, items)
     records = _records_of(tables, [key for item in items for key in (item["id"], item["taken_with"]) if key], query)
-    subjects = {_subject(item) for item in items if _is_named(item, query)}
-    titles = group_pairs((_subject(item), title) for item in items for title in _titles_with(item, query))
-    steps = []
-    deciding = set()
+    named_matters = {_matter_key(item) for item in items if _is_named(item, query)}
+    titles = group_pairs((_matter_key(item), title) for item in items for title in _titles_with(item, query))
+    steps: dict[str, list[_Step]] = {}
     for item in items:
-        heading, *rest = _steps(item, records)
-        is_on_subject = _is_on_subject(item, titles[_subject(item)], query)
-        if is_on_subject:
-            rest = [step for step in rest if not step.row.get("other_subject")]
+        matter = _matter_key(item)
+        own_hits = hits.get(item["id"], ())
+        if _is_on_subject(item, titles[matter], query):
+            steps[item["id"]] = _whole_item(item, records, own_hits, query)
         else:
-            rest = _steps_about(query, item, rest, all_papers=_subject(item) in subjects or not subjects)
-        if any(step.kind == "decision" for step in rest):
-            deciding.add(item["id"])
-        mentions = _mentions(item, (heading, *rest), hits.get(item["id"], ()), query)
-        if is_on_subject and not any(step.kind in ("vote", "decision") for step in rest):
-            minutes = records["minutes", item["taken_with"] or item["id"]]
-            if minuted := _minuted_text(minutes, hits.get(item["id"], ()), query):
-                mentions = []
-                rest.append(minuted)
-        steps += [(item, step) for step in (heading, *mentions, *rest)]
-    files = cited_files(tables.catalogue, {step.row["pack"] for _, step in steps})
-    events = tuple(
-        TimelineEvent(
-            item["meeting_date"], item["committee"], item["id"], step.kind, step.text, step.outcome,
-            citation(step.row, files), item["matter_id"], item["council"],
-            _subject(item) in subjects or item["id"] in deciding,
+            all_papers = matter in named_matters or not named_matters  # the matters that `_related_items` follows
+            steps[item["id"]] = _part_of_item(item, records, own_hits, query, all_papers=all_papers)
+    files = cited_files(tables.catalogue, {step.row["pack"] for own in steps.values() for step in own})
+    events: list[TimelineEvent] = []
+    for item in items:
+        events += _events(item, steps[item["id"]], files, in_named_matter=_matter_key(item) in named_matters)
+    return Timeline(_shared(items, "matter_id"), _shared(items, "council"), items[0]["title"], tuple(events))
+
+
+def _whole_item(item: Row, records: _ItemRecords, hits: Sequence[Hit], query: Query) -> list[_Step]:
+    """The steps of an item that is about the query. If it decided nothing, its minute says what happened."""
+    heading, *steps = _steps(item, records)
+    steps = [step for step in steps if not step.row.get("other_subject")]  # the benches in "Drains and Benches"
+    has_outcome = any(step.kind in ("vote", "decision") for step in steps)
+    if not has_outcome and (minute := _minuted_text(records["minutes", _minuted_id(item)], hits, query)):
+        return [heading, *steps, minute]
+    return [heading, *_mentions(item, (heading, *steps), hits, query), *steps]
+
+
+def _part_of_item(
+    item: Row, records: _ItemRecords, hits: Sequence[Hit], query: Query, *, all_papers: bool
+) -> list[_Step]:
+    """The heading of an item with a wider subject, and those of its passages and steps that concern the query."""
+    heading, *steps = _steps(item, records)
+    steps = _steps_about(query, item, steps, all_papers=all_papers)
+    return [heading, *_mentions(item, (heading, *steps), hits, query), *steps]
+
+
+def _events(
+    item: Row, steps: Sequence[_Step], files: Mapping[str, PackFile], *, in_named_matter: bool
+) -> Iterator[TimelineEvent]:
+    is_about = in_named_matter or any(step.kind == "decision" for step in steps)
+    for step in steps:
+        yield TimelineEvent(
+            date=item["meeting_date"],
+            committee=item["committee"],
+            item_id=item["id"],
+            kind=step.kind,
+            text=step.text,
+            outcome=step.outcome,
+            citation=citation(step.row, files),
+            matter_id=item["matter_id"],
+            council=item["council"],
+            is_about=is_about,
         )
-        for item, step in steps
-    )  # fmt: skip
-    return Timeline(_shared(items, "matter_id"), _shared(items, "council"), items[0]["title"], events)
 
 
 def _shared(items: Sequence[Row], column: str) -> str | None:
@@ -244,11 +284,18 @@ def _item_order(item: Row, time: str) -> tuple[dt.date, str, str, int, str]:
     return item["meeting_date"] or dt.date.min, time, item["meeting"] or "", item["position"] or 0, item["id"]
 
 
-def _subject(item: Row) -> str:
+def _minuted_id(item: Row) -> str:
+    """The item that has this one's minute. It is another if the meeting took the two together."""
+    return str(item["taken_with"] or item["id"])
+
+
+def _matter_key(item: Row) -> str:
+    """An item without a matter counts as a matter of its own."""
     return str(item["matter_id"] or item["id"])
 
 
 def _is_named(item: Row, query: Query) -> bool:
+    """Whether the words are in an item's title or reference, and not only in its text."""
     return bool(_titles_with(item, query)) or query.is_in(item["reference"])
 
 
@@ -259,15 +306,19 @@ def _titles_with(item: Row, query: Query) -> list[str]:
 def _is_on_subject(item: Row, titles: Sequence[str], query: Query) -> bool:
     """Whether a whole item is about some words, given the titles in its matter that have them.
 
-    What one agenda lists under a topic such as a street need not be what other meetings discuss under it.
+    A title usually applies to the whole matter. The exception is a topic with a detail: "Mill Lane – drains" at one
+    meeting does not show that "Mill Lane" was about drains at the next.
     """
     return bool(_titles_with(item, query)) or any(not shares_topic(item["title"], title) for title in titles)
 
 
 def _steps_about(query: Query, item: Row, steps: Sequence[_Step], *, all_papers: bool) -> list[_Step]:
-    """The steps that concern some words, in an item whose title does not have them."""
+    """The steps that concern some words, in an item whose title does not have them.
+
+    With `all_papers`, an item of a matter keeps its reports and recommendations, even if they lack the words.
+    """
     if query.is_in(item["reference"]) and sum(step.kind == "decision" for step in steps) < 2:
-        return list(steps)
+        return list(steps)  # with more decisions, the item may cover other applications too
     is_recommended = any(step.kind == "recommendation" and query.is_in(step.text) for step in steps)
 
     def is_about(step: _Step) -> bool:
@@ -319,7 +370,7 @@ def _new_texts(hits: Sequence[Hit], steps: Sequence[_Step], query: Query) -> Ite
             yield hit
 
 
-def _records_of(tables: Tables, items: Sequence[str], query: Query) -> dict[tuple[str, str], list[Row]]:
+def _records_of(tables: Tables, items: Sequence[str], query: Query) -> _ItemRecords:
     """The rows of some items, by table and `item_id`."""
     wanted = is_in("item_id", items)
     rows = {name: tables[name].filter(wanted).rows() for name in ("reports", "recommendations", *DECISION_SOURCES)}
@@ -334,23 +385,18 @@ def _records_of(tables: Tables, items: Sequence[str], query: Query) -> dict[tupl
     return group_pairs(((name, row["item_id"]), row) for name, found in rows.items() for row in found)
 
 
-def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[_Step]:
+def _steps(item: Row, records: _ItemRecords) -> Iterator[_Step]:
     """The steps of an item at its meeting."""
     yield _Step("item", item, item["title"], item["not_held"])
     recommendations = records["recommendations", item["id"]]
-    # An appendix in the form of a report is not a step, but a report that recommends nothing may be the only one.
-    reports = [row for row in records["reports", item["id"]] if row["written_for"] or row["report_date"]]
-    reports += [
-        row for row in records["reports", item["id"]]
-        if row not in reports and any(one["report"] == row["id"] for one in recommendations)
-    ]  # fmt: skip
-    for report in sorted(reports or records["reports", item["id"]][:1], key=_report_order):
+    for report in _main_reports(records["reports", item["id"]], recommendations):
         yield _Step("report", report, report["title"])
         for row in recommendations:
             if row["report"] == report["id"]:
                 yield _Step("recommendation", row, Recommendation(lead_in=row["lead_in"], text=row["text"]).full_text)
-    minuted = item["taken_with"] or item["id"]
-    for row in {row["declaration"]: row for row in records["interests", minuted]}.values():
+    minuted = _minuted_id(item)
+    declarations = {row["declaration"]: row for row in records["interests", minuted]}  # the view repeats them by vote
+    for row in declarations.values():
         text = ": ".join(filter(None, (row["name"], row["interest"])))
         yield _Step("interest", row, text, describe_interest(row["kind"], row["withdrew"]), row["context"])
     for motion in records["motions", minuted]:
@@ -358,6 +404,15 @@ def _steps(item: Row, records: Mapping[tuple[str, str], list[Row]]) -> Iterator[
             yield _Step("vote", motion["vote"] or motion, motion["text"], _result(motion), motion.get("context", ()))
     for decision in (*item["records"], *filter(is_business, records["decisions", minuted])):
         yield _Step("decision", decision, decision["text"], decision["kind"], decision.get("context", ()))
+
+
+def _main_reports(reports: Sequence[Row], recommendations: Sequence[Row]) -> Sequence[Row]:
+    """The reports that have a committee, a date or a recommendation; or else the first. The rest are appendices."""
+    recommending = {row["report"] for row in recommendations}
+    main = [
+        report for report in reports if report["written_for"] or report["report_date"] or report["id"] in recommending
+    ]
+    return sorted(main, key=_report_order) or reports[:1]
 
 
 def _report_order(report: Row) -> tuple[dt.date, str]:
