@@ -64,24 +64,36 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
     """
     items = [item for item in minutes.items if not item.level]  # sub-items may count from 1 under each item
     parts = stems_and_counts([item.number for item in items])
-    numbered = [_Numbered(item, *one) for item, one in zip(items, parts, strict=True) if one]
-    repeats = sum(before.item.number == one.item.number for before, one in pairwise(numbered))
-    times = Counter((one.stem, one.serial) for one in numbered)
+    numbered = [_Numbered(item, *number) for item, number in zip(items, parts, strict=True) if number]
+    times = Counter((entry.stem, entry.serial) for entry in numbered)
     are_references = 2 * len(numbered) < len(items)  # to reports, which the meeting need not take all or in order
-    for at, (before, one) in enumerate(pairwise(numbered)):
-        if one.stem != before.stem or one.serial == before.serial + 1:
+    has_lone_repeat = _has_lone_repeat(numbered)
+    for at, (before, after) in enumerate(pairwise(numbered)):
+        if after.stem != before.stem or after.serial == before.serial + 1:
             continue
-        if (message := _gap_message(before.item, one.item, before.serial, one.serial)) is not None:
-            is_misnumbered = (
-                (one.serial == before.serial and repeats == 1 and len(numbered) >= MIN_ITEMS_AROUND_REPEAT)
-                or (are_references and one.serial != before.serial)
-                or _has_misprint(numbered[max(0, at - 1) : at + 3])
-                or _is_reordered(before, one, times)
-                or (one.serial <= before.serial and _are_emphasised((before.item, one.item), blocks))
-                or _is_skipped(before, one, times, without_ignored(blocks))
-            )
-            severity: Severity = "info" if is_misnumbered else "warning"
-            yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=one.item.where)
+        message = _gap_message(before.item, after.item, before.serial, after.serial)
+        if message is None:
+            continue
+        is_expected = has_lone_repeat if after.serial == before.serial else are_references
+        neighbours = numbered[max(0, at - 1) : at + 3]
+        is_as_printed = is_expected or _has_misprint(neighbours) or _is_printed_step(before, after, times, blocks)
+        severity: Severity = "info" if is_as_printed else "warning"
+        yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=after.item.where)
+
+
+def _has_lone_repeat(numbered: Sequence[_Numbered]) -> bool:
+    """Whether a long sequence repeats just one number, which is then the writer's slip."""
+    repeats = sum(before.item.number == after.item.number for before, after in pairwise(numbered))
+    return repeats == 1 and len(numbered) >= MIN_ITEMS_AROUND_REPEAT
+
+
+def _is_printed_step(before: _Numbered, after: _Numbered, times: Counter[tuple[str, int]], blocks: Blocks) -> bool:
+    """Whether the paper itself goes from one number to the other, so that no item was missed or invented."""
+    if _is_reordered(before, after, times):
+        return True
+    if after.serial <= before.serial and _are_emphasised((before.item, after.item), blocks):
+        return True
+    return _is_skipped(before, after, times, without_ignored(blocks))
 
 
 def _has_misprint(run: Sequence[_Numbered]) -> bool:

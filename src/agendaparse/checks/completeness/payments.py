@@ -299,21 +299,35 @@ class _Scope:
         return _SETTLES.search(text) is not None or (is_row and _LISTED_AMOUNT.search(text) is not None)
 
     def _read_words(self, text: str) -> None:
+        """Read a text that is no row. It may start a list, end one, or only lengthen the distance from its heading."""
         is_heading = _is_heading(text)
         if is_heading and not self._is_finance:
             self._is_finance = is_about_finance(text)  # perhaps of an item that was not found
         leads_in = is_heading or introduces_list(text)
         subject = subject_under(text, self._title) if leads_in or may_introduce_payments(text) else None
-        if split_header(text)[0]:
+        if split_header(text)[0]:  # "Payee Details Amount"
             self._set_subject(subject or self._subject or "payments")
-        elif subject and (is_heading or introduces_list(sentence_on_money(text)) or not self._has_payments):
+        elif subject and (is_heading or not self._is_remark_on_payments(text)):
             self._set_subject(subject)
-        elif leads_in and (self._subject != "payments" or self._has_rows) and suggests_other_amounts(text):
+        elif leads_in and not self._awaits_payments and suggests_other_amounts(text):  # "Charges for next year:"
             self._set_subject("other")
-        elif is_heading and self._has_rows and not (self.is_payments or self._is_in_cells) and " " in text:
+        elif is_heading and self._ends_other_list(text):
             self._set_subject(None)
         elif not has_money(text):
             self._pass_words(text)
+
+    @property
+    def _awaits_payments(self) -> bool:
+        """Whether a heading about payments has no amount yet. A line such as "Annual fees" then only groups them."""
+        return self.is_payments and not self._has_rows
+
+    def _is_remark_on_payments(self, text: str) -> bool:
+        """Whether a sentence looks back at a list, and starts no other: "The cheques were signed"."""
+        return self._has_payments and not introduces_list(sentence_on_money(text))
+
+    def _ends_other_list(self, heading: str) -> bool:
+        """Whether a heading with no subject ends a list such as receipts. One word may only be the rest of a row."""
+        return self._has_rows and not self.is_payments and not self._is_in_cells and " " in heading
 
     def _pass_words(self, text: str) -> None:
         """A heading lapses after many words without an amount, unless the whole item is about payments."""

@@ -51,13 +51,27 @@ def with_blocks(records: Sequence[Record], sections: Iterable[Section], kind: st
         return
     by_page = group_pairs((block.where[0].page, block) for paper in papers for block in paper.blocks if block.where)
     for record in records:
-        cited: list[Where] = [one.where[0] for one in record.items if one.where] if isinstance(record, Minutes) else []
-        if cited and cited[0].bbox:  # minutes that resume may share a page with those that are bound into them
-            own = {id(section_at(papers, where)) for where in cited}
-            yield record, [block for paper in papers if id(paper) in own for block in paper.blocks]
-            continue
-        pages = sorted({citation.page for citation in record.where if citation.page is not None})
-        yield record, [block for page in pages for block in by_page.get(page, ())]
+        if positions := _item_positions(record):
+            yield record, _blocks_of_papers_at(positions, papers)
+        else:
+            pages = sorted({citation.page for citation in record.where if citation.page is not None})
+            yield record, [block for page in pages for block in by_page.get(page, ())]
+
+
+def _item_positions(record: Minutes | Report) -> list[Where]:
+    """Where each item of some minutes starts; empty for a report, or if the source has no boxes.
+
+    Pages are not enough, because minutes that resume may share a page with those that are bound into them.
+    """
+    if not isinstance(record, Minutes):
+        return []
+    starts = [item.where[0] for item in record.items if item.where]
+    return starts if starts and starts[0].bbox else []
+
+
+def _blocks_of_papers_at(positions: Sequence[Where], papers: Sequence[Section]) -> Blocks:
+    cited = {id(section_at(papers, where)) for where in positions}
+    return [block for paper in papers if id(paper) in cited for block in paper.blocks]
 
 
 def without_ignored(blocks: Blocks) -> Blocks:

@@ -180,27 +180,37 @@ def _is_first_subject(sentence: str, one: Subject) -> bool:
     return _CLAUSE_START.match(_before(sentence, one)) is not None
 
 
-def _is_next_subject(sentence: str, one: Subject, previous: Subject) -> bool:
+def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool:
     """After the first subject, a name is usually part of the interest: "as his wife, Cllr Elm, is a trustee"."""
-    before = _before(sentence, one)
-    if not one.people:
-        return one.kind == "pronouns" and previous.kind == "group" and not _DECLARES.match(sentence, previous.end)
-    if _DECLARES.match(sentence, one.end) or does_likewise(sentence, one):
+    if not subject.people:  # a pronoun can take over from a group that has not itself declared anything
+        return subject.kind == "pronouns" and previous.kind == "group" and not _DECLARES.match(sentence, previous.end)
+    if _DECLARES.match(sentence, subject.end) or does_likewise(sentence, subject):
         return True
+    before = _before(sentence, subject)
     if not previous.people and before.rstrip().endswith((":", "-", "–")):
-        return True
-    if previous.kind == "holder" and one.kind == "member" and before.endswith(" that "):  # the clerk speaks for them
-        return _HAD_INTEREST.match(sentence, one.end) is not None
-    if one.kind == "member" and _OWN_ITEM.match(sentence, one.end) and _ENTRY_END.match(before):
-        return True  # "... item 3 Cllr Elm item 4"
-    joined = _CONJUNCTION.match(before)
-    if joined is None or not (one.kind in ("member", previous.kind) or _OWN_ENTRY.match(sentence, previous.end)):
+        return True  # "Two members declared an interest: Cllr Elm ..."
+    if subject.kind == "member":
+        if previous.kind == "holder" and before.endswith(" that "):  # "The Clerk said that Cllr Elm had an interest"
+            return _HAD_INTEREST.match(sentence, subject.end) is not None
+        if _OWN_ITEM.match(sentence, subject.end) and _ENTRY_END.match(before):
+            return True  # "... item 3 Cllr Elm item 4"
+    conjunction = _CONJUNCTION.match(before)
+    return conjunction is not None and _starts_own_clause(sentence, subject, previous, conjunction)
+
+
+def _starts_own_clause(sentence: str, subject: Subject, previous: Subject, conjunction: regex.Match[str]) -> bool:
+    """Whether a name after "and" or a comma has a declaration of its own, although the verb is not repeated."""
+    is_peer = subject.kind in ("member", previous.kind)
+    if not (is_peer or _OWN_ENTRY.match(sentence, previous.end)):
         return False
-    link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, one.start - len(joined.group()))
-    is_parallel = link is not None and sentence.startswith(link["word"], one.end)
-    has_clause = is_parallel or (joined["word"] and _OWN_SENTENCE.match(sentence, one.end))
-    is_in_reason = joined["again"] and link is None  # "as he was lobbied by residents and by Cllr Elm"
-    return not is_in_reason and bool(has_clause or _OWN_ENTRY.match(sentence, one.end))
+    link = _LINK_TO_BUSINESS.fullmatch(sentence, previous.end, subject.start - len(conjunction.group()))
+    if link is None and conjunction["again"]:
+        return False  # "as he was lobbied by residents and by Cllr Elm"
+    if link is not None and sentence.startswith(link["word"], subject.end):
+        return True  # "an interest in the rents and Cllr Elm in the grants"
+    if conjunction["word"] and _OWN_SENTENCE.match(sentence, subject.end):
+        return True  # "and Cllr Elm said that she was a tenant"
+    return _OWN_ENTRY.match(sentence, subject.end) is not None
 
 
 def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[PersonText]) -> Iterator[Subject]:

@@ -219,17 +219,24 @@ def _open_label(text: str) -> tuple[AttendanceKind, int] | None:
     words = [word.lower() for word in _LETTERS.findall(match["label"])]
     if match["colon"] and (absence := _absence_in(words)) is not None:
         return absence, match.end()
-    if _GROUPS.isdisjoint(words) or not _NOT_IN_LABELS.isdisjoint(words) or words[0] in _NEVER_FIRST:
+    ends_with_status = words[-1] in ("present", "absent") or words[-2:] == ["in", "attendance"]
+    if not (match["colon"] or ends_with_status) or not _names_attendees(match["label"], words):
         return None
-    if "," in match["label"] or ("voting" in words and "non" not in words):
-        return None
-    if not match["colon"] and words[-1] not in ("present", "absent") and words[-2:] != ["in", "attendance"]:
-        return None
-    says_who = not _STATUS_WORDS.isdisjoint(words) or _MEMBERS_OF_BODY.fullmatch(match["label"]) is not None
-    if not says_who or "public" in words or "was" in words:  # "Member Ash was absent"
-        return None
-    kind = "also_present" if _BY_RIGHT.search(match["label"]) else _kind([one for one in words if one in _VOCABULARY])
+    if _BY_RIGHT.search(match["label"]):  # "Members present under Standing Order 9:" are visitors
+        return "also_present", match.end()
+    kind = _kind([word for word in words if word in _VOCABULARY])
     return (kind, match.end()) if kind is not None else None
+
+
+def _names_attendees(label: str, words: Sequence[str]) -> bool:
+    """Whether a label names a group of members or officers, and says whether they came or whose members they are."""
+    if _GROUPS.isdisjoint(words) or "public" in words:
+        return False
+    if words[0] in _NEVER_FIRST or "was" in words or "," in label or not _NOT_IN_LABELS.isdisjoint(words):
+        return False  # a sentence or a list: "Member Ash was absent", "Members present agreed:"
+    if "voting" in words and "non" not in words:
+        return False  # "Members present and voting:" heads a recorded vote
+    return not _STATUS_WORDS.isdisjoint(words) or _MEMBERS_OF_BODY.fullmatch(label) is not None
 
 
 def _absence_in(words: Sequence[str]) -> AttendanceKind | None:

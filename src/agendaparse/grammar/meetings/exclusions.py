@@ -205,24 +205,34 @@ def _exclusion_in(entry: Business, minuted: bool) -> str:
 
 def _excluded_items(business: Sequence[Business], index: int, minuted: bool) -> list[int]:
     """The items that an exclusion covers: those that it names or counts, or else all until the public return."""
-    title, exclusion = business[index].title, _exclusion_in(business[index], minuted)
+    exclusion = _exclusion_in(business[index], minuted)
     if not exclusion:
         return []
     following = [at for at in _until_reopened(business, index) if business[at].level is not None]
-    if named := set(_named_numbers(exclusion)):
-        looks_back = not minuted and (not following or " above" in exclusion) and excludes_named_items(exclusion)
+    if named := set(_named_numbers(exclusion)):  # "for items 8 and 9"
+        looks_back = not minuted and _may_name_earlier_items(exclusion, following)
         return _items_numbered(named, business, 0 if looks_back else index, following)
-    if _NO_CERTAIN_ITEM.search(exclusion):
+    if _NO_CERTAIN_ITEM.search(exclusion):  # "to identify any items"
         return []
-    if counted := _NEXT_ITEMS.search(exclusion):
+    if counted := _NEXT_ITEMS.search(exclusion):  # "for the next two items", not counting their sub-items
         peers = [at for at in following if business[at].level == business[following[0]].level]
         return peers[: look_up(_COUNTS, counted[1])]
     if _THIS_ITEM.search(exclusion):
         return [index]
-    if not (minuted or is_exclusion_motion(exclusion) or considers_exclusion(title) or is_closed_title(title)):
-        return [index] if find_ground(exclusion) else []  # a note under an ordinary item of an agenda
+    if not minuted and _is_note_on_item(exclusion, business[index].title):
+        return [index] if find_ground(exclusion) else []
     is_formality = "possible exclusion" in exclusion.lower() or _is_before_open_business(business, following)
     return [] if is_formality and not _REMAINING.search(exclusion) else following
+
+
+def _may_name_earlier_items(exclusion: str, following: Sequence[int]) -> bool:
+    """Whether a notice in an agenda can refer back: it is at the foot, or it says "items 8 and 9 above"."""
+    return (not following or " above" in exclusion) and excludes_named_items(exclusion)
+
+
+def _is_note_on_item(exclusion: str, title: str) -> bool:
+    """Whether the words are only a note under an ordinary item of an agenda, and so do not close the later items."""
+    return not (is_exclusion_motion(exclusion) or considers_exclusion(title) or is_closed_title(title))
 
 
 def _items_numbered(numbers: set[str], business: Sequence[Business], start: int, following: list[int]) -> list[int]:

@@ -115,21 +115,31 @@ def _without_firms(text: str, people: list[PersonText]) -> list[PersonText]:
     That is so if everybody else has an honorific or an initial, and each is followed by a post or by such a name:
     "Mrs A Ash, Director, Mr B Elm, Hazel Moor". After a post, the name may be a person's and is kept.
     """
-    firms = {
-        at
-        for at, (before, one) in enumerate(pairwise(people), start=1)
-        if one.raw.rstrip(".") == one.name and not (is_confirmed(one) or before.position)
-        if f"{before.raw}, {one.raw}" in text
-    }
-    others = {at: one for at, one in enumerate(people) if at not in firms}
-    if not firms or not all(is_formal(one) and not one.office for one in others.values()):
+    firms = {at for at in range(1, len(people)) if _may_be_firm(people[at], people[at - 1], text)}
+    others = {at: person for at, person in enumerate(people) if at not in firms}
+    if not firms or not _are_formal_visitors(list(others.values())):
         return people
-    described = all(one.position or one.notes or "," in one.raw or at + 1 in firms for at, one in others.items())
-    if not described or not any(one.position for one in others.values()):
-        return people
-    return [
-        replace(one, notes=(*one.notes, people[at + 1].name)) if at + 1 in firms else one for at, one in others.items()
-    ]
+    kept = []
+    for at, person in others.items():
+        if at + 1 in firms:
+            kept.append(replace(person, notes=(*person.notes, people[at + 1].name)))
+        elif person.position or person.notes or "," in person.raw:
+            kept.append(person)
+        else:
+            return people  # the list does not describe everybody, so a bare name may be another person
+    return kept
+
+
+def _may_be_firm(entry: PersonText, before: PersonText, text: str) -> bool:
+    """Whether a bare name is where the post of the person before it would be: "Mr B Elm, Hazel Moor"."""
+    is_bare = entry.raw.rstrip(".") == entry.name and not is_confirmed(entry)
+    return is_bare and not before.position and f"{before.raw}, {entry.raw}" in text
+
+
+def _are_formal_visitors(people: Sequence[PersonText]) -> bool:
+    """Whether all have an honorific or an initial, none is a councillor, and at least one has a post."""
+    are_formal = all(is_formal(person) and not person.office for person in people)
+    return are_formal and any(person.position for person in people)
 
 
 def is_formal(person: PersonText) -> bool:

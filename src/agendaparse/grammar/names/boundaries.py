@@ -215,7 +215,7 @@ def _class_of(word: str, following: str) -> str:
 def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
     """Find the boundaries between the entries in a text that has no comma or "and"."""
     tokens = tokenise(text)
-    names = [one for name in tokens.names for one in _in_pairs(text, tokens, name, style)]
+    names = [name for words in tokens.names for name in _in_pairs(text, tokens, words, style)]
     if names and _ends_earlier_entry(text, tokens, first := names[0][0]):
         yield Boundary(tokens.spans[first - 1][1], tokens.spans[first][0], "\n")
     if len(names) < 2:
@@ -229,11 +229,25 @@ def boundaries_in(text: str, style: ListStyle) -> Iterator[Boundary]:
         if punctuated is not None and (is_dashed or _separates(punctuated["mark"], tokens, before, name, style)):
             at = before[1] + punctuated.start("mark")
             yield Boundary(tokens.spans[at - 1][1], tokens.spans[at + 1][0], ",")
-        elif (start := _entry_start(text, tokens, before, name)) is not None:
-            if gap and _leads_name(text, tokens, before, name, style):
-                start = before[1] + len(gap) - len(gap.lstrip("BK"))
-            is_plain = gap in ("", "B") and tokens.classes[start] != "T" and start == name[0]
-            yield Boundary(tokens.spans[start - 1][1], tokens.spans[start][0], "," if is_plain else "\n")
+        elif boundary := _unpunctuated_boundary(text, tokens, before, name, style):
+            yield boundary
+
+
+def _unpunctuated_boundary(
+    text: str, tokens: Tokens, before: tuple[int, int], name: tuple[int, int], style: ListStyle
+) -> Boundary | None:
+    """The boundary between two names that no punctuation separates; None if the second starts no entry.
+
+    In "Cllrs Ann Ash Bo Elm" it stands for a comma. Before a new title or a post, it stands for a new line.
+    """
+    start = _entry_start(text, tokens, before, name)
+    if start is None:
+        return None
+    gap = tokens.classes[before[1] : name[0]]
+    if gap and _leads_name(text, tokens, before, name, style):
+        start = name[0] - len(gap.lstrip("BK"))  # brackets and initials stay with the first name: "Ann Ash (AA)"
+    is_same_list = gap in ("", "B") and tokens.classes[start] != "T" and start == name[0]
+    return Boundary(tokens.spans[start - 1][1], tokens.spans[start][0], "," if is_same_list else "\n")
 
 
 def _ends_earlier_entry(text: str, tokens: Tokens, name: int) -> bool:

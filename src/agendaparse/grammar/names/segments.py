@@ -233,8 +233,9 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     if match is None or built is None:
         return _after_plural_office(unclassified, match) or _as_job(unclassified) or unclassified
     name_end = built.end - start
-    if not is_titled and not match.start() and (job := _as_job(unclassified)) and not _POST_NEXT.match(part, name_end):
-        return job
+    is_bare = not is_titled and match.start() == 0
+    if is_bare and (job := _as_job(unclassified)) and not _POST_NEXT.match(part, name_end):
+        return job  # a job title can start with words that look like a name, but then no dash or bracket follows them
     name_end += _closes_bracket(part, 0, name_end)
     person, consumed, prose_follows, confirmed = read_trailing(built, part[name_end:])
     is_known = is_titled or MEMBERS.is_added(person.name)
@@ -246,7 +247,7 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
         kind="person",
         value="",
         person=person,
-        plural=match["office"] if match["office"] and is_plural_office(match["office"]) else None,
+        plural=_plural_office(match),
         role=role,
         position=position,
         evident=is_known or confirmed or follows_post,
@@ -255,9 +256,15 @@ def _read_name(text: str, unclassified: NameSegment) -> NameSegment:
     )
 
 
+def _plural_office(name: regex.Match[str]) -> str | None:
+    """The office before a name if it also applies to the next names, as in "Cllrs Ash and Elm"."""
+    office = name["office"]
+    return office if office and is_plural_office(office) else None
+
+
 def _after_plural_office(unclassified: NameSegment, match: regex.Match[str] | None) -> NameSegment | None:
     """Keep the office of "Cllrs Senior, Ash and Elm" although its first name is uncertain. The list decides that."""
-    if match is None or not is_plural_office(match["office"] or ""):
+    if match is None or not _plural_office(match):
         return None
     *initials, surname = match["name"].split()
     if not all(map(str.isupper, initials)) or not may_be_surname(surname):
@@ -290,25 +297,48 @@ def _find_name(part: str) -> tuple[regex.Match[str] | None, bool, str | None, st
 
 def _titled_name(part: str) -> tuple[regex.Match[str] | None, str | None, str | None]:
     """Find a name with an office or honorific, and any role or post printed before it."""
-    bracket = part.find("(")
-    titled = TITLED_NAME.search(part, 0, bracket if bracket > 0 else len(part))
-    if titled is None and bracket > 0 and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
-        titled = TITLED_NAME.search(part)
+    titled = _search_titled_name(part)
     if titled is None or titled.start() == 0:
         return titled, None, None
     before = part[: titled.start()].strip(" -–:(")
-    last = before.split()[-1] if before.split() else ""
     if titled["office"] and _STYLE.fullmatch(before):  # "His Worship Mayor Ash"
         return titled, None, None
-    role = parse_role(before)
-    is_post = is_job_title(before) if not last.islower() else ARTICLE.match(before) is not None and last in JOB_WORDS
-    if role is None and is_post and len(before.split()) < _MAX_LEAD_WORDS:
+    if role := parse_role(before):  # "Chair Cllr Ash"
+        return titled, role, None
+    if _is_leading_post(before):
         return titled, None, clean_title(before)
-    if role is None and not (
-        last.islower() or last.lower() in _LEAD_WORDS or not last or _BODY_FIRST.fullmatch(before)
-    ):
-        return None, None, None
-    return titled, role, None
+    if _may_lead_into_name(before):
+        return titled, None, None
+    return None, None, None
+
+
+def _search_titled_name(part: str) -> regex.Match[str] | None:
+    """A name in brackets counts only after a role or post: "The Mayor (Cllr Ash)", not "Bo Elm (for Cllr Ash)"."""
+    bracket = part.find("(")
+    if bracket <= 0:
+        return TITLED_NAME.search(part)
+    titled = TITLED_NAME.search(part, 0, bracket)
+    if titled is None and (parse_role(part[:bracket]) or is_job_title(part[:bracket])):
+        return TITLED_NAME.search(part)
+    return titled
+
+
+def _is_leading_post(before: str) -> bool:
+    """Whether the words before a name are a post: "Town Clerk" or, in lower case, "the clerk"."""
+    words = before.split()
+    if not 0 < len(words) < _MAX_LEAD_WORDS:
+        return False
+    if words[-1].islower():
+        return ARTICLE.match(before) is not None and words[-1] in JOB_WORDS
+    return is_job_title(before)
+
+
+def _may_lead_into_name(before: str) -> bool:
+    """Whether the words before a name can be skipped: "Apologies From". Other capitalised words may be a name too."""
+    words = before.split()
+    if not words:
+        return True
+    return words[-1].islower() or words[-1].lower() in _LEAD_WORDS or _BODY_FIRST.fullmatch(before) is not None
 
 
 def read_among_words(text: str, segment: NameSegment) -> NameSegment | None:
@@ -320,27 +350,40 @@ def read_among_words(text: str, segment: NameSegment) -> NameSegment | None:
         return None
     is_titled = classes[first] == "T"
     lead = part[: spans[first][0]]
-    described = _DESCRIBES_NAME.search(classes, 0, first)
-    is_description = described is not None and (not described["plural"] or lead.rstrip().endswith("s"))  # "Members"
-    if first > _MAX_LEAD_WORDS or not (is_titled or (is_description and not _OBJECT_OF.search(lead))):
+    if first > _MAX_LEAD_WORDS or not (is_titled or _describes_person(lead, classes[:first])):
         return None
     match = ANY_NAME.match(text, segment.start + len(lead), segment.end)
     built = build_person(match, titled=is_titled)
     if match is None or built is None or not (is_titled or name_shaped(built.name) or classes[first] == "I"):
         return None
     person, used, prose_follows, _ = read_trailing(built, text[built.end : segment.end])
-    role, post = parse_role(lead), lead.strip(" -–:(")
-    position = clean_title(post) if role is None and is_job_title(post) and classes[first - 1] != "C" else None
+    role = parse_role(lead)
+    position = None if role else _post_in(lead, last_class=classes[first - 1])
     return segment._replace(
         kind="person",
         person=_with_raw(person, text, segment.start if role or position else person.start, person.end + used),
-        plural=match["office"] if match["office"] and is_plural_office(match["office"]) else None,
+        plural=_plural_office(match),
         role=role or segment.role,
         position=position or segment.position,
         evident=is_titled,
         untitled=not is_titled,
         prose_follows=prose_follows,
     )
+
+
+def _describes_person(lead: str, classes: str) -> bool:
+    """Whether the words before an untitled name say who it is. After "resident of", the name is that of a place."""
+    described = _DESCRIBES_NAME.search(classes)
+    if described is None or _OBJECT_OF.search(lead):
+        return False
+    must_be_plural = described["plural"] is not None  # "Members"; another capitalised word may be part of the name
+    return not must_be_plural or lead.rstrip().endswith("s")
+
+
+def _post_in(lead: str, last_class: str) -> str | None:
+    """The post before a name. If it ends with an unknown capitalised word, its end is uncertain and it is left out."""
+    post = lead.strip(" -–:(")
+    return clean_title(post) if last_class != "C" and is_job_title(post) else None
 
 
 def with_remark(text: str, person: PersonText, end: int) -> PersonText:
@@ -493,12 +536,11 @@ def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[Pers
         return None
     roles = [parse_role(part) for part in parts]
     parties = [part for part in parts if part.lower() in PARTIES]
-    key = next((part for part in (parts[0], parts[-1]) if _KEY.fullmatch(part) and not is_job_title(part)), None)
+    key = _key_among(parts)
     if key is not None and not parties:  # "AB, Clerk"
         parts.remove(key)
         return apply_qualifier(replace(person, notes=(*person.notes, key)), ", ".join(parts), post=post)
-    names_body = is_committee if "/" in words else names_other_body  # "Vice Chair / Planning" is a role and a remit
-    if any(roles) and any(names_body(part) for part in parts if part not in parties):
+    if any(roles) and _is_role_elsewhere(words, [part for part in parts if part not in parties]):
         return replace(person, position=words), True
     if not any(roles) and not parties:
         return None
@@ -506,6 +548,17 @@ def _apply_compound(person: PersonText, words: str, *, post: bool) -> tuple[Pers
     role = "chair" if "chair" in roles else next(filter(None, roles), person.role)
     party = parties[0] if parties else person.party
     return replace(person, role=role, party=party, notes=(*person.notes, *others)), True
+
+
+def _key_among(parts: list[str]) -> str | None:
+    """The person's initials at either end of a qualifier. "RFO" has the same form, but is a post."""
+    return next((part for part in (parts[0], parts[-1]) if _KEY.fullmatch(part) and not is_job_title(part)), None)
+
+
+def _is_role_elsewhere(words: str, parts: list[str]) -> bool:
+    """Whether a role is held in another body, and not at this meeting: "Chair, Planning Committee"."""
+    names_body = is_committee if "/" in words else names_other_body  # "Vice Chair / Planning" is a role and a remit
+    return any(map(names_body, parts))
 
 
 def apply_post(person: PersonText, post: str) -> PersonText:

@@ -308,19 +308,26 @@ def _fits_line(label: Label, token: regex.Match[str]) -> bool:
     line = token.string
     end = token.end()
     is_joined = token["joined"] is not None
-    if token["item"]:
+    if token["item"]:  # "Item 4 Trees", but not "Item 4 was deferred"
         return label.kind == "number" and not is_joined and _TITLE_START.match(line, end) is not None
-    if label.style == "(":
+    if label.style == "(":  # "(a)" and "(12)", but not "(2031)"
         return label.kind in _LETTERED or (label.kind == "number" and _number_rank(label.value)[0] <= MAX_ENCLOSED)
     if label.kind == "decimal":
-        word = _FIRST_WORD.match(line, end)
-        is_quantity = starts_with_date(line.lstrip()) or (word and _is_unit(word[0])) or _RANGE_END.match(line, end)
-        return not is_quantity and not (is_joined and _CAPITALISED.match(line, end) is None)
-    if label.kind == "reference":
+        has_suffix = is_joined and _CAPITALISED.match(line, end) is None  # "2.5MW", unlike "2.5Trees"
+        return not (has_suffix or _is_date_or_quantity(line, end))
+    if label.kind == "reference":  # before a dash, it is part of a title
         return label.style == "." or (not label.style and line[end : end + 2] not in ("- ", "– ", "— "))
-    if label.style in (".", ")"):
+    if label.style in (".", ")"):  # "4.Trees", but not the initial in "A.Elm"
         return label.kind == "number" or not is_joined
     return label.kind == "number" and not is_joined and (_is_year(label) or _is_unpunctuated_label(token))
+
+
+def _is_date_or_quantity(line: str, end: int) -> bool:
+    """Whether the decimal number that starts a line is a value: "4.5.2031", "2.5 million", "7.30 to 9.00"."""
+    if starts_with_date(line.lstrip()) or _RANGE_END.match(line, end):
+        return True
+    word = _FIRST_WORD.match(line, end)
+    return word is not None and _is_unit(word[0])
 
 
 def _may_be_text(label: Label, token: regex.Match[str]) -> bool:

@@ -179,8 +179,7 @@ def read_money(
     subject = grid.subject
     totals = PaymentTotals(may_be_wrong=paid_column is not None and grid.has_labels)
     all_amounts = list(grid.amounts())
-    lists_firms = bool(headers) and _FIRM_HEADER.match(headers[0]) is not None  # "Total Play" may be the last of them
-    budget_totals = BudgetTotals(rows, all_amounts, lists_firms=lists_firms) if paid_column is None else None
+    budget_totals = BudgetTotals(rows, all_amounts, lists_firms=_lists_firms(headers)) if paid_column is None else None
     for index, (row, amounts) in enumerate(zip(rows, all_amounts, strict=True)):
         is_last = index == len(rows) - 1
         labels = [text for text, amount in zip(row, amounts, strict=True) if text and amount is None]
@@ -193,9 +192,18 @@ def read_money(
         if budget_totals is not None:
             total = budget_totals.read(index, is_total=total)
         totals.add(pounds, is_total=total)
-        paid = subject == "payments" and not total and pounds is not None and not is_receipt_label(" ".join(labels))
-        paid = paid and not any(map(is_unpaid_label, labels))
+        paid = subject == "payments" and not total and pounds is not None and not _is_labelled_unpaid(labels)
         yield [MoneyCell(amount, total, paid and column == paid_column) for column, amount in enumerate(amounts)]
+
+
+def _lists_firms(headers: Sequence[str]) -> bool:
+    """Whether the first column names firms, so that a last row "Total Play" may be one of them."""
+    return bool(headers) and _FIRM_HEADER.match(headers[0]) is not None
+
+
+def _is_labelled_unpaid(labels: Sequence[str]) -> bool:
+    """Whether a row in a list of payments says that it is none: "Hall income", "On hold"."""
+    return is_receipt_label(" ".join(labels)) or any(map(is_unpaid_label, labels))
 
 
 def _is_labelled_total(labels: Sequence[str], before_amount: Sequence[str]) -> bool:

@@ -99,19 +99,30 @@ class BudgetTotals:
             if row:
                 self._rows.append(row)
             return False
-        label = next((text for text, amount in zip(cells, amounts, strict=True) if text and amount is None), "")
-        group = self._rows[self._starts[-1] :][-MAX_LIST_ROWS:]
         if row:
+            label = next((text for text, amount in zip(cells, amounts, strict=True) if text and amount is None), "")
+            group = self._rows[self._starts[-1] :][-MAX_LIST_ROWS:]
             adds_up = self._adds_up(row, label)
-            is_named = bool(self._rows and _STARTS_TOTAL.match(label)) and (is_last or _is_largest(row, group))
-            is_total = is_total or adds_up or (is_named and not self._lists_firms)
+            is_total = is_total or adds_up or self._is_called_total(row, label, group, is_last=is_last)
             if is_total:
                 self._totals.append(row)
             if not is_total or not (adds_up or group):  # a later total includes a balance that is brought forward
                 self._rows.append(row)
-        if (is_total or not any(amounts)) and self._starts[-1] < len(self._rows):
-            self._starts.append(len(self._rows))
+        is_heading = not any(amounts)
+        if is_total or is_heading:
+            self._start_group()
         return is_total
+
+    def _is_called_total(self, row: _Row, label: str, group: Sequence[_Row], *, is_last: bool) -> bool:
+        """Whether "Total ..." is a total although it does not add up. It may also be the name of a firm or a cost."""
+        if self._lists_firms or not self._rows or not _STARTS_TOTAL.match(label):
+            return False
+        return is_last or _is_largest(row, group)
+
+    def _start_group(self) -> None:
+        """Start the rows that the next subtotal covers, unless the current group is still empty."""
+        if self._starts[-1] < len(self._rows):
+            self._starts.append(len(self._rows))
 
     def _adds_up(self, row: _Row, label: str) -> bool:
         """Whether a row is the sum of the last groups. The less its words suggest that, the more digits must agree."""
