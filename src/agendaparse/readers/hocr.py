@@ -149,20 +149,29 @@ def _alto_words(
     top, height = parse_float(line.get("VPOS")), parse_float(line.get("HEIGHT"))
     for word in line.iter("{*}String"):
         text = normalise(word.get("CONTENT") or "")
-        x, y = parse_float(word.get("HPOS")), parse_float(word.get("VPOS"))
-        width, tall = (max(parse_float(word.get(name)) or 0.0, 0.0) for name in ("WIDTH", "HEIGHT"))
-        if text and (x is None or y is None):
-            lost.append(text)
-        if not text or x is None or y is None:
+        if not text:
             continue
-        names = f"{word.get('STYLEREFS') or ''} {line.get('STYLEREFS') or ''}".split()
-        font = next((fonts[name] for name in names if name in fonts), (None, ""))
-        style = f"{font[1]} {(word.get('STYLE') or '').lower()}"
-        base = y + tall if top is None or height is None else top + height
-        size = font[0] / scale if font[0] else (height or tall)
-        text += "\u00ad" if word.get("SUBS_TYPE") == "HypPart1" else ""
+        x, y = parse_float(word.get("HPOS")), parse_float(word.get("VPOS"))
+        if x is None or y is None:
+            lost.append(text)
+            continue
+        width, tall = (max(parse_float(word.get(name)) or 0.0, 0.0) for name in ("WIDTH", "HEIGHT"))
+        points, style = _alto_font(word, line, fonts)
+        base = y + tall if top is None or height is None else top + height  # the line's, so that its words align
+        size = points / scale if points else (height or tall)
+        if word.get("SUBS_TYPE") == "HypPart1":  # the first half of a word that is broken at the end of the line
+            text += "\N{SOFT HYPHEN}"
         confidence = 100 * (parse_float(word.get("WC")) or 0.0)
         yield Word(text, x, y, x + width, y + tall, base, size, confidence, number, "bold" in style, "italic" in style)
+
+
+def _alto_font(
+    word: etree._Element, line: etree._Element, fonts: dict[str | None, tuple[float | None, str]]
+) -> tuple[float | None, str]:
+    """A word's size in points and its style, such as "bold italics". Without a font of its own, it has its line's."""
+    names = f"{word.get('STYLEREFS', '')} {line.get('STYLEREFS', '')}".split()
+    points, style = next((fonts[name] for name in names if name in fonts), (None, ""))
+    return points, f"{style} {word.get('STYLE', '').lower()}"
 
 
 def _add_page(document: Document, width: float, height: float, scale: float, words: Iterable[Word]) -> None:

@@ -170,10 +170,26 @@ def read_files(catalogue: Catalogue, given: Collection[str] = ()) -> list[Stored
     misprints = find_misprints(list(parsed.values()), members, given)
     by_pack: dict[str, list[StoredFile]] = defaultdict(list)
     for chunk, row in rows:
-        if row["status"] != "failed" and (twin := row if row["json"] else parsed.get(row["pack"])):
-            council = misprints.get(twin["council"], twin["council"]) if twin["council_from"] != "pack" else None
-            known = row if twin is row else row | {"appendix": twin["appendix"], "notice": twin["notice"]}
-            by_pack[row["pack"]].append(StoredFile(known, chunk, twin["json"], council, council))
+        original = row if row["json"] else parsed.get(row["pack"])
+        if original and row["status"] != "failed":
+            by_pack[row["pack"]].append(_stored_file(row, chunk, original, misprints))
+    _add_records(by_pack, catalogue, parsed)
+    _add_replacements(by_pack)
+    files = (file for same in by_pack.values() for file in same)
+    return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))
+
+
+def _stored_file(row: Row, chunk: str, original: Row, misprints: Mapping[str, str]) -> StoredFile:
+    """Describe a file. A duplicate was not parsed, so what depends on its content comes from the original."""
+    is_inherited = original["council_from"] == "pack"  # from other papers, which may have changed since
+    council = None if is_inherited else misprints.get(original["council"], original["council"])
+    if row is not original:
+        row = row | {"appendix": original["appendix"], "notice": original["notice"]}
+    return StoredFile(row, chunk, original["json"], council, council)
+
+
+def _add_records(by_pack: Mapping[str, list[StoredFile]], catalogue: Catalogue, parsed: Mapping[str, Row]) -> None:
+    """Give each file and its duplicates the records that show which meeting they belong to."""
     for row in rows_in(catalogue, "meetings", *_MEETING_COLUMNS):
         for file in by_pack[row["pack"]]:
             _add_meeting(file, row, inherited=parsed[row["pack"]]["council"])
@@ -184,9 +200,6 @@ def read_files(catalogue: Catalogue, given: Collection[str] = ()) -> list[Stored
         if row["planned_date"]:
             for file in by_pack[row["pack"]]:
                 file.planned_dates.add(row["planned_date"])
-    _add_replacements(by_pack)
-    files = (file for same in by_pack.values() for file in same)
-    return sorted(files, key=lambda file: (file.row["source"] or "", file.row["pack"]))
 
 
 def _add_replacements(by_pack: Mapping[str, list[StoredFile]]) -> None:

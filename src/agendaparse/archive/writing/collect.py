@@ -188,24 +188,22 @@ class RowNode:
         if "table_cells" not in self.rows:
             return
         block, lead_in = self.table_blocks.get(table.rows[-1] if table.rows else (), (None, None))
-        pages = block.row_pages if block is not None and len(block.row_pages) == len(table.rows) else ()
-        row_evidence = _evidence_by_row(table, block)
+        row_evidence = _evidence_by_row(table, block) or _pages_by_row(table, block)
+        headers = dict(enumerate(table.columns))
         money = list(read_money(table.columns, table.rows, (table.title, table.notes), (lead_in, self.title)))
         title = table.title or self.title
         lists_payments = any(cell.payment for cells in money for cell in cells)
         for index, (row, cells) in enumerate(zip(table.rows, money, strict=True)):
-            title = row[0] if lists_payments and heading_subject(row) else title  # "Payments out" below "Payments in"
-            on_page = [place for place in table.where if pages and place.page == pages[index]]
-            where = row_evidence[index] if row_evidence else on_page or table.where
+            if lists_payments and heading_subject(row):  # "Payments out" below "Payments in"
+                title = row[0]
             row_text = table_text([row])
             colours = dict(enumerate(table.colours[index])) if index < len(table.colours) else {}
             for column, (text, (amount, total, payment)) in enumerate(zip(row, cells, strict=True)):
                 if not text and not colours.get(column):
                     continue
                 self.add(
-                    "table_cells", f"{path}/rows/{index}/{column}", where=where,
-                    table_title=title, row=index, column=column,
-                    header=(table.columns[column] or None) if column < len(table.columns) else None,
+                    "table_cells", f"{path}/rows/{index}/{column}", where=row_evidence[index],
+                    table_title=title, row=index, column=column, header=headers.get(column) or None,
                     text=text, number=amount and amount.number, unit=amount and amount.unit,
                     pounds=amount and amount.pounds, is_total=total, is_payment=payment, row_text=row_text,
                     record_table=self.table, record=self.record, colour=colours.get(column),
@@ -215,6 +213,13 @@ class RowNode:
 def table_text(rows: Iterable[Sequence[str]]) -> str:
     """One line per row, with " | " between the cells that have text."""
     return "\n".join(" | ".join(filter(None, row)) for row in rows if any(row))
+
+
+def _pages_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:
+    """For each row, the part of its table that is on its page; the whole table if that page is unknown."""
+    if block is None or len(block.row_pages) != len(table.rows):
+        return [table.where] * len(table.rows)
+    return [[where for where in table.where if where.page == page] or table.where for page in block.row_pages]
 
 
 def _evidence_by_row(table: models.Table, block: models.SectionBlock | None) -> list[Sequence[models.Where]]:

@@ -110,18 +110,24 @@ class _PlanFinder:
     def _planned_rows(self, table: Table) -> list[PlanRow]:
         """The planned items in a table. The less its surroundings say that it is a plan, the more its rows must."""
         heading = self._heading.text if self._heading is not None and self._heading is not self._title else ""
-        dated = is_planned_time(heading)
-        in_plan = self._is_plan or (self._title is not None and (not heading or dated or is_unscheduled(heading)))
+        in_plan = self._is_plan or self._is_under_plan_title(heading)
         expected = in_plan or self._is_decision_register(table, heading)
-        if not (expected or self._about_plan or self._year_heading):
+        is_announced = expected or self._about_plan
+        if not (is_announced or self._year_heading):
             return []
         if is_administrative([heading, *(cell.text for cell in _labels(table))]):
             return []
         rows = self._rows(table, forms=in_plan, heading=self._heading if heading else None)
-        for row in rows if dated else ():
-            row.group = row.group or heading
-        is_business = expected or self._about_plan or _lists_business(rows)
-        return rows if is_business and _are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2) else []
+        if is_planned_time(heading):  # a table for each meeting, under its date
+            for row in rows:
+                row.group = row.group or heading
+        if not (is_announced or _lists_business(rows)):  # a year alone may also head a calendar of meetings
+            return []
+        return rows if _are_planned_items(rows, expected=expected, is_form=len(table.rows) > 2) else []
+
+    def _is_under_plan_title(self, heading: str) -> bool:
+        """Whether a plan's title applies. "June 2031" and "To be scheduled" divide a plan; other headings end it."""
+        return self._title is not None and (not heading or is_planned_time(heading) or is_unscheduled(heading))
 
     def _rows(self, table: Table, *, forms: bool, heading: Block | None) -> list[PlanRow]:
         if rows := ticked_rows(table):

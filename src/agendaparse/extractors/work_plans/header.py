@@ -139,21 +139,35 @@ def _roles_by_content(
     named: dict[int, PlanRole], texts: dict[int, list[str]], dated: Sequence[int]
 ) -> dict[int, PlanRole]:
     """The roles that the cells correct or supply: a column of item numbers, and an unrecognised date or title."""
-    roles: dict[int, PlanRole] = {
-        column: "other"
-        for column, role in named.items()
-        if role == "title" and texts[column] and not any(map(has_words, texts[column]))
-    }
-    if dated and not any(named.get(column) == "date" for column in dated):
-        candidates = [column for column in dated if named.get(column) in (None, "decision_taker")]
-        roles |= dict.fromkeys(candidates[:1], "date")
-    if dated and "title" not in (named | roles).values():
-        worded = (column for column in texts if named.get(column) == "summary" or _can_be_titles(texts[column]))
-        free = [column for column in worded if column not in dated]
-        first = next((column for column in free if named.get(column) in (None, "summary", "other")), None)
-        if first is not None and first < 2 and len({*texts[first]}) == len(texts[first]):
-            roles[first] = "title"
+    roles: dict[int, PlanRole] = {}
+    for column, role in named.items():
+        if role == "title" and texts[column] and not any(map(has_words, texts[column])):
+            roles[column] = "other"  # "Item" above 1, 2, 3
+    if not dated:
+        return roles
+    if (date := _unnamed_date_column(named, dated)) is not None:
+        roles[date] = "date"
+    if "title" not in (named | roles).values() and (title := _unnamed_title_column(named, texts, dated)) is not None:
+        roles[title] = "title"
     return roles
+
+
+def _unnamed_date_column(named: dict[int, PlanRole], dated: Sequence[int]) -> int | None:
+    """The first column of dates, if no header calls one of them the date. Its header may name the body that meets."""
+    if any(named.get(column) == "date" for column in dated):
+        return None
+    return next((column for column in dated if named.get(column) in (None, "decision_taker")), None)
+
+
+def _unnamed_title_column(named: dict[int, PlanRole], texts: dict[int, list[str]], dated: Sequence[int]) -> int | None:
+    """The first column of words that has no other use. Titles are in one of the first two, and do not repeat."""
+    for column, cells in texts.items():
+        if column in dated:
+            continue
+        role = named.get(column)
+        if role == "summary" or (role in (None, "other") and _can_be_titles(cells)):
+            return column if column < 2 and len(set(cells)) == len(cells) else None
+    return None
 
 
 def _can_be_titles(texts: Sequence[str]) -> bool:

@@ -268,19 +268,33 @@ def _is_bold_or_has_full_stop(part: Cell) -> bool:
 def cell_parts(cell: Cell, lines: int = 0) -> list[Cell]:
     """A cell for each paragraph, split at deliberate line breaks, or at every line if it has `lines` of them."""
     parts: list[Block] = []
-    for block in (block for block in cell.blocks if has_words(block.text)):
-        printed = block.lines
-        broken = [cell.box is not None and next_word_fitted(*two, cell.box.x1) for two in pairwise(printed)]
-        starts = [0, *(n for n, is_break in enumerate(broken, 1) if is_break or len(printed) == lines)]
-        starts = [n for n in starts if n == 0 or not printed[n].text[:1].islower()]
-        if parts and block.label is None and block.text[0].islower() and ends_mid_phrase(parts[-1].text):
-            parts[-1] = replace(parts[-1], text=f"{parts[-1].text} {block.text}", lines=[*parts[-1].lines, *printed])
-        elif len(starts) == 1:
-            parts.append(replace(block, label=None))
-        else:
-            groups = (printed[start:end] for start, end in pairwise([*starts, len(printed)]))
+    for block in cell.blocks:
+        if not has_words(block.text):
+            continue
+        if parts and _continues_phrase(parts[-1], block):
+            last = parts.pop()
+            parts.append(replace(last, text=f"{last.text} {block.text}", lines=[*last.lines, *block.lines]))
+        elif breaks := _line_breaks(block, cell, at_every_line=len(block.lines) == lines):
+            groups = (block.lines[start:end] for start, end in pairwise([0, *breaks, len(block.lines)]))
             parts.extend(block.excerpt(join_lines(line.text for line in group), group) for group in groups)
+        else:
+            parts.append(replace(block, label=None))
     return [replace(cell, blocks=[part]) for part in parts]
+
+
+def _continues_phrase(above: Block, block: Block) -> bool:
+    """Whether two paragraphs are one title: "Review of the" and "harbour dues"."""
+    return block.label is None and block.text[0].islower() and ends_mid_phrase(above.text)
+
+
+def _line_breaks(block: Block, cell: Cell, *, at_every_line: bool) -> list[int]:
+    """The lines of a paragraph that start another entry. One that starts in lower case never does."""
+    breaks = []
+    for index, (above, line) in enumerate(pairwise(block.lines), 1):
+        is_deliberate = cell.box is not None and next_word_fitted(above, line, cell.box.x1)
+        if (at_every_line or is_deliberate) and not line.text[:1].islower():
+            breaks.append(index)
+    return breaks
 
 
 def _repeats_header(cells: Sequence[Cell], header: PlanHeader) -> bool:

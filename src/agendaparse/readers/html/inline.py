@@ -120,19 +120,27 @@ def make_block(
 
 
 def _set_style(block: Block, spans: Sequence[TextSpan]) -> None:
-    """Give a block the style of all its words. Only a figure, a symbol or a labelled value gives it a colour."""
-    words = [span for span in spans if any(map(str.isalpha, span.text))] or [s for s in spans if s.text.strip()]
-    styles = [span.style for span in words] or [HtmlStyle()]
+    """Give a block the style of all its words. A plain number or full stop does not stop a heading from being bold."""
+    visible = [span for span in spans if span.text.strip()]
+    words = [span for span in visible if any(map(str.isalpha, span.text))]
+    styles = [span.style for span in words or visible] or [HtmlStyle()]
     block.lead = _lead(spans)
     block.bold = all(style.bold for style in styles) and not block.lead
     block.italic = all(style.italic for style in styles)
     block.underlined = all(style.underlined for style in styles)
     block.bold_spans = () if block.bold else _bold_spans(spans)
     size = round(POINTS_PER_PIXEL * max(style.size for style in styles), 1)
-    *label, value = [span for span in spans if span.text.strip()] or [TextSpan("", HtmlStyle())]
-    is_value = label[-1].text.rstrip().endswith(":") if label else not any(map(str.isalpha, value.text))
     fill = next((span.style.fill for span in reversed(spans) if span.style.fill), None)
-    block.style = Style("", size, block.bold, block.italic, value.style.colour if is_value else 0, fill)
+    block.style = Style("", size, block.bold, block.italic, _colour_of_value(visible), fill)
+
+
+def _colour_of_value(visible: Sequence[TextSpan]) -> int:
+    """The colour of "84%", "●" or the value in "Status: Late", which may be a rating. Other text counts as black."""
+    if not visible:
+        return 0
+    *label, value = visible
+    is_value = label[-1].text.rstrip().endswith(":") if label else not any(map(str.isalpha, value.text))
+    return value.style.colour if is_value else 0
 
 
 def _join_addresses(text: str, links: Iterable[str]) -> str:

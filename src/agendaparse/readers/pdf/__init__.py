@@ -7,7 +7,7 @@ the pages on which PDFium finds no usable text. Each page is opened once and clo
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterator
 from contextlib import ExitStack, suppress
 from itertools import repeat
 from typing import Literal
@@ -90,17 +90,17 @@ def read_pdf(
             if engine != "pdfplumber":
                 counter.count_unless_scanned(page)
         repair_characters(read, structure)
-        garbled = {page.number for page in read if is_garbled(page)}
+        garbled = _garbled_pages(read, among=numbers)
         if engine != "pdfium":
+            all_pages = engine == "pdfplumber"
             notes += reread_with_pdfplumber(
-                shown, password, read, garbled, counter.count_unless_scanned, all_pages=engine == "pdfplumber"
+                shown, password, read, garbled, counter.count_unless_scanned, all_pages=all_pages
             )
-            garbled = {p.number for p in read if (p.number in garbled or engine == "pdfplumber") and is_garbled(p)}
+            garbled = _garbled_pages(read, among=numbers if all_pages else garbled)  # only these were read again
         faults = copier_faults(read)
         if ocr:
             notes += _read_scans(document, read, garbled, faults, counter, anew=ocr is True)
-        if all(page.problem and not page.runs for page in read):
-            raise DamagedError(f"{source.called} has no readable page: {read[0].problem}")
+        _check_readable(read, source)
         notes += _unmapped_text([page for page in read if page.number in garbled and page.confidence is None])
         notes += copier_notices(read, faults)
         notes += outlined_text_notices(read)
@@ -190,6 +190,17 @@ def _unread_page(document: c.FPDF_DOCUMENT, number: int, problem: str | None) ->
     known = c.FPDF_GetPageSizeByIndexF(document, number - 1, size)
     width, height = (size.width, size.height) if known else A4
     return Page(number, width, height, problem=problem)
+
+
+def _garbled_pages(pages: list[Page], among: Container[int]) -> set[int]:
+    """The numbers of the pages whose text is unusable. They are tried with pdfplumber, and then with OCR."""
+    return {page.number for page in pages if page.number in among and is_garbled(page)}
+
+
+def _check_readable(pages: list[Page], source: Source) -> None:
+    """Raise `DamagedError` if every page failed. One page that is intact or has some text is worth a result."""
+    if all(page.problem and not page.runs for page in pages):
+        raise DamagedError(f"{source.called} has no readable page: {pages[0].problem}")
 
 
 def _read_scans(

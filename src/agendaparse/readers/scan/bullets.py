@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from statistics import median
+from typing import NamedTuple
 
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
@@ -13,6 +14,27 @@ MIN_SIZE, MAX_SIZE = 0.2, 0.55  # in font sizes: a full stop is smaller, and a l
 MIN_FILL = 0.66  # the share of its box that a disc fills, allowing for scanning loss
 RISE = (0.08, 0.62)  # in font sizes: the height of a bullet's centre above the baseline
 MAX_GAP = 5.0  # in font sizes: the widest gap between a bullet and its text
+MAX_STOP_GAP = 0.8  # in font sizes: a dot that is closer to the word on its left is punctuation
+MIN_ASPECT, MAX_ASPECT = 0.7, 1.43  # the width of a disc, divided by its height
+MIN_FONT, MAX_FONT = 0.7, 2  # the size of a list's font, relative to the page's usual one
+CONFIDENCE = 90.0  # of a bullet that was found by its shape
+
+
+class _Dot(NamedTuple):
+    """The box of a solid, round component, in pixels."""
+
+    x0: int
+    top: int
+    x1: int
+    bottom: int
+
+    @property
+    def width(self) -> int:
+        return self.x1 - self.x0
+
+    @property
+    def middle(self) -> float:
+        return (self.top + self.bottom) / 2
 
 
 def find_bullets(words: Sequence[Word], components: Components, lines: Pixels) -> list[Word]:
@@ -25,36 +47,47 @@ def find_bullets(words: Sequence[Word], components: Components, lines: Pixels) -
     """
     if not words:
         return []
-    size = median(word.size for word in words)
-    _, _, width, height, area = components.boxes.T
-    round_ = (width >= 0.7 * height) & (width <= 1.43 * height) & (area >= MIN_FILL * width * height)
-    sized = (height >= MIN_SIZE * size * 0.7) & (height <= MAX_SIZE * size * 2)
     firsts = [line[0] for line in by_line(words)]
     added: list[Word] = []
-    for x0, top, wide, high, _ in components.boxes[round_ & sized].tolist():
-        x1 = x0 + wide
-        bottom = top + high
-        middle = top + high / 2
-        line = [
-            word
-            for word in firsts
-            if RISE[0] * word.size <= word.baseline - middle <= RISE[1] * word.size
-            and MIN_SIZE * word.size <= high <= MAX_SIZE * word.size
-            and -2 * wide < word.x0 - x1 < MAX_GAP * word.size
-        ]
-        same_height = [word for word in words if word not in line and word.top <= middle <= word.bottom]
-        if not line or any(word.x0 - 1 <= x0 and x1 <= word.x1 + 1 for word in same_height):
-            continue  # it is part of a word
-        first = min(line, key=lambda word: word.x0)
-        if lines[int(middle), x1 : max(int(first.x0), x1)].any():
-            continue  # it is in another cell
-        if first.x0 > x1 and not any(0 <= x0 - word.x1 < 0.8 * first.size for word in same_height):  # not a full stop
-            added.append(Word("•", x0, top, x1, bottom, first.baseline, first.size, 90.0, first.line))
-        elif first.x0 <= x1 and first.x1 <= x1 + wide:
+    for dot in _find_dots(components, median(word.size for word in words)):
+        candidates = [word for word in firsts if _fits_as_bullet(dot, word)]
+        if not candidates:
+            continue
+        others = [word for word in words if word.top <= dot.middle <= word.bottom and word not in candidates]
+        first = min(candidates, key=lambda word: word.x0)
+        is_in_other_cell = lines[int(dot.middle), dot.x1 : max(int(first.x0), dot.x1)].any()
+        if is_in_other_cell or _is_inside_word(dot, others):
+            continue
+        if first.x0 > dot.x1:  # OCR skipped the dot
+            if not _is_full_stop(dot, others, first.size):
+                added.append(Word("•", *dot, first.baseline, first.size, CONFIDENCE, first.line))
+        elif first.x1 <= dot.x1 + dot.width:  # OCR read it as a character, such as "e" or "*"
             first.text = "•"
-            first.x0 = x0
-            first.top = top
-            first.x1 = x1
-            first.bottom = bottom
-            first.confidence = max(first.confidence, 90.0)
+            first.x0, first.top, first.x1, first.bottom = dot
+            first.confidence = max(first.confidence, CONFIDENCE)
     return [*words, *added]
+
+
+def _find_dots(components: Components, font_size: float) -> list[_Dot]:
+    """The components that have the shape of a bullet, and roughly its size."""
+    _, _, width, height, area = components.boxes.T
+    is_round = (width >= MIN_ASPECT * height) & (width <= MAX_ASPECT * height) & (area >= MIN_FILL * width * height)
+    is_sized = (height >= MIN_SIZE * font_size * MIN_FONT) & (height <= MAX_SIZE * font_size * MAX_FONT)
+    return [_Dot(x, y, x + wide, y + high) for x, y, wide, high, _ in components.boxes[is_round & is_sized].tolist()]
+
+
+def _fits_as_bullet(dot: _Dot, first: Word) -> bool:
+    """Whether a dot has the height, size and position of a bullet for the line that starts with a word."""
+    return (
+        RISE[0] * first.size <= first.baseline - dot.middle <= RISE[1] * first.size
+        and MIN_SIZE * first.size <= dot.bottom - dot.top <= MAX_SIZE * first.size
+        and -2 * dot.width < first.x0 - dot.x1 < MAX_GAP * first.size  # the word may be the misread dot itself
+    )
+
+
+def _is_inside_word(dot: _Dot, same_height: Sequence[Word]) -> bool:
+    return any(word.x0 - 1 <= dot.x0 and dot.x1 <= word.x1 + 1 for word in same_height)
+
+
+def _is_full_stop(dot: _Dot, same_height: Sequence[Word], font_size: float) -> bool:
+    return any(0 <= dot.x0 - word.x1 < MAX_STOP_GAP * font_size for word in same_height)

@@ -178,19 +178,13 @@ def paragraph_formatting(properties: Element | None) -> Formatting:
     for child in () if properties is None else properties:
         tag = child.tag
         if tag == f"{W}ind":
-            left = parse_twips(attribute_of(child, "left") or attribute_of(child, "start"))
-            right = parse_twips(attribute_of(child, "right") or attribute_of(child, "end"))
-            hanging, first = parse_twips(attribute_of(child, "hanging")), parse_twips(attribute_of(child, "firstLine"))
-            result.update({k: v for k, v in (("left", left), ("right", right)) if v is not None})
-            if hanging is not None or first is not None:
-                result["first"] = -hanging if hanging is not None else first
+            result.update(_indents(child))
         elif tag == f"{W}jc":
             result["alignment"] = attribute_of(child)
         elif tag == f"{W}spacing":
             result.update(_spacing(child))
         elif tag == f"{W}tabs":
-            stops = ((parse_twips(attribute_of(tab, "pos")), attribute_of(tab) or "left") for tab in child)
-            result["tabs"] = {position: kind for position, kind in stops if position is not None}
+            result["tabs"] = _tab_stops(child)
         elif tag == f"{W}shd":
             result["fill"] = shading(child)
         elif tag == f"{W}pageBreakBefore":
@@ -206,6 +200,24 @@ def merge_formatting(result: Formatting, more: Formatting) -> None:
     result.update(more)
     if stops:
         result["tabs"] = {position: kind for position, kind in stops.items() if kind != "clear"}
+
+
+def _indents(element: Element) -> Iterator[tuple[str, float]]:
+    """The indents that a `w:ind` element sets. The others are inherited from the style."""
+    for side, strict_name in (("left", "start"), ("right", "end")):  # Strict OOXML has other names for them
+        indent = parse_twips(attribute_of(element, side) or attribute_of(element, strict_name))
+        if indent is not None:
+            yield side, indent
+    if (hanging := parse_twips(attribute_of(element, "hanging"))) is not None:  # it overrides `firstLine`
+        yield "first", -hanging
+    elif (first := parse_twips(attribute_of(element, "firstLine"))) is not None:
+        yield "first", first
+
+
+def _tab_stops(element: Element) -> dict[float, str]:
+    """The alignment of each tab stop, by its position."""
+    stops = ((parse_twips(attribute_of(tab, "pos")), attribute_of(tab) or "left") for tab in element)
+    return {position: kind for position, kind in stops if position is not None}
 
 
 def _spacing(element: Element) -> Iterator[tuple[str, float]]:
