@@ -386,3 +386,12 @@ def test_a_sub_heading_between_clauses_is_part_of_the_resolution(after, reported
 def test_attendance_that_is_read_as_printed_has_no_warning(printed, instead):
     pack = agendaparse.parse(MINUTES.replace(printed, instead).encode())
     assert [one.message for one in pack.diagnostics if one.severity != "info"] == []
+
+
+@pytest.mark.parametrize(
+    ("actual", "is_reported"),
+    [("44 trees in 12 of the 15 wards", False), ("44 Planting was delayed by frost in early spring", True)],
+)
+def test_a_result_as_long_as_a_sentence_has_the_text_of_another_cell(actual, is_reported):
+    found = check_completeness(with_fault(RAG, "rag_tables.0.rows.0.actual", actual))
+    assert any("another cell" in diagnostic.message for diagnostic in found) == is_reported

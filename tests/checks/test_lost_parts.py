@@ -95,3 +95,15 @@ def test_a_row_that_is_left_under_its_table(line, count):
 def test_agenda_items_with_ratings_are_not_a_lost_table():
     pack = parse_text("Agenda\n1. Apologies\n2. Gates (Red)\n3. Weir (Amber)\n4. Towpath (Green)")
     assert list(check_parts(pack)) == []
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_table"),
+    [
+        (["Projects", "Pier\tMay\tRed", "Lido\tJune\tAmber", "Weir\tJuly\tGreen"], True),
+        (["Key", "A month late\t3\tRed", "A week late\t2\tAmber", "On time\t1\tGreen"], False),
+        (["Ratings", "Red\tA month late", "Amber\tA week late", "Green\tOn time"], False),
+    ],
+)
+def test_a_key_to_the_statuses_is_not_a_lost_table(lines, is_table):
+    assert any(find_marks("rag_tables", lines)) == is_table

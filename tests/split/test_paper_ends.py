@@ -1,6 +1,10 @@
 """Lines that look like the end of a paper, and are not."""
 
+import pytest
+
 from agendaparse.grammar.meetings.closing_words import closes_meeting
+from agendaparse.split.boundaries import _lacks_furniture
+from tests.split.build import TEXT, page
 from tests.split.test_inner_papers import CLOSE, OUTER, parse
 
 
@@ -12,3 +16,13 @@ def test_a_closed_meeting_is_not_the_close_of_a_meeting():
 def test_lone_minutes_keep_their_action_list():
     pack = parse(OUTER + CLOSE + "## Action list\nThe Clerk will mend the gate.\n")
     assert [section.kind for section in pack.sections] == ["minutes"]
+
+
+@pytest.mark.parametrize(("later_number", "has_ended"), [(4, False), (1, True), (None, True)])
+def test_a_page_without_furniture_ends_a_paper_unless_its_numbers_resume(later_number, has_ended):
+    pages = [
+        page(2, *TEXT, own=2, running_head="Harbour Plan"),
+        page(3, *TEXT, heading="Map"),
+        page(4, *TEXT, own=later_number),
+    ]
+    assert _lacks_furniture(pages, 1) == has_ended

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
+import io
 import pickle
 
 import pyarrow as pa
@@ -17,6 +18,7 @@ from agendaparse.archive.storage.migrations import upgrade
 from agendaparse.archive.writing.rows import rows_of, to_arrow
 from agendaparse.archive.writing.writer import commit_tables, read_part, write_chunk
 from agendaparse.errors import SourceError, UsageError
+from agendaparse.utils import atomic
 
 
 @pytest.fixture(params=["local", "elsewhere"])
@@ -26,7 +28,28 @@ def store(request, tmp_path):
     return open_store(f"memory://{tmp_path.name}-{request.node.name}", create=True)
 
 
-def test_writes_are_atomic_and_temporary_files_are_not_listed(store):
+@pytest.mark.parametrize("name", ["a/old.json", "a/new.json"])
+def test_writes_are_atomic_if_they_are_interrupted(store, monkeypatch, name):
+    store.write("a/old.json", b"old")
+    pipe_file = store.filesystem.pipe_file
+
+    class InterruptedFile(io.FileIO):
+        def write(self, data):
+            super().write(data[:4])
+            raise KeyboardInterrupt
+
+    def interrupted_upload(path, data):
+        pipe_file(path, data[:4])
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(atomic, "open", InterruptedFile, raising=False)
+    monkeypatch.setattr(store.filesystem, "pipe_file", interrupted_upload)
+    with pytest.raises(KeyboardInterrupt):
+        store.write(name, b"new content")
+    assert {found: store.read(found) for found in store.names("a")} == {"a/old.json": b"old"}
+
+
+def test_files_are_replaced_and_removed_and_temporary_files_are_not_listed(store):
     store.write("a/b/one.json", b"1")
     store.write("a/two.json", b"2", flush=True)
     store.write("a/b/one.json", b"3")

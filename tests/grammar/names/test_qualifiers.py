@@ -4,6 +4,7 @@
 import pytest
 
 from agendaparse.grammar.names.parse import parse_people
+from agendaparse.grammar.names.segments import read_segment, with_remark
 
 
 def test_post_nominals_and_party_after_a_comma() -> None:
@@ -82,3 +83,13 @@ def test_a_word_before_an_office_is_not_part_of_a_name():
 
 def test_a_colon_after_a_name_is_not_part_of_it():
     assert [one.raw for one in parse_people("Councillor Ash:", listed=True)] == ["Councillor Ash"]
+
+
+@pytest.mark.parametrize(
+    ("rest", "raw", "notes"),
+    [(" arrived late", "Cllr Ann Ash", ("arrived late",)), (" AA", "Cllr Ann Ash AA", ("AA",))],
+)
+def test_initials_are_part_of_a_printed_name_but_a_remark_is_not(rest, raw, notes):
+    name = "Cllr Ann Ash"
+    person = with_remark(name + rest, read_segment(name, 0, len(name), "").person, len(name + rest))
+    assert (person.raw, person.notes) == (raw, notes)
