@@ -82,6 +82,15 @@ def _is_known_title(text: str) -> bool:
     return is_standing_title(text) or is_last_title(text) or is_other_business(text)
 
 
+def _is_apologies(entry: Block) -> bool:
+    return entry.text.lower().rstrip(".") in ("apologies", "apologies for absence")
+
+
+def _heads_membership(entry: Block) -> bool:
+    label = read_list_label(entry.text)
+    return label is not None and label.is_heading
+
+
 def _has_title_form(entry: Block) -> bool:
     """Whether an entry has no number and is worded like a title: not a sentence, a lead-in or a note."""
     text = entry.text
@@ -129,7 +138,10 @@ class EntryClassifier:
             self._advance(entry)
 
     def is_leading_item(self, index: int) -> bool:
-        """Whether an entry above the first number is an item."""
+        """Whether an entry above the first number is set as an item of the same list."""
+        entry = self.entries[index]
+        if _is_apologies(entry) and self.titles.aligned(entry) is False:  # an item wherever it is set
+            return False
         return index >= self.start and (self._is_listed_row(index) or self._is_unnumbered_item(index))
 
     def _role(self, index: int) -> Role | None:
@@ -140,6 +152,8 @@ class EntryClassifier:
             return Role(RoleName.ITEM, "is a row of the meeting page's list of items", RoleName.PART)
         if self._is_exclusion_item(index):
             return Role(RoleName.ITEM, "has the style of the titles, with its motion below", RoleName.PART)
+        if index < self.first and entry.position.wide and _is_apologies(entry):
+            return Role(RoleName.ITEM, "is the usual first item, in a row of its own", RoleName.PART)
         if reason := self._part_reason(index):
             return Role(RoleName.PART, reason, RoleName.ITEM if entry.label else RoleName.DESCRIPTION)
         if self._is_column_heading(entry):
@@ -246,7 +260,9 @@ class EntryClassifier:
         entry = self.entries[index]
         if not entry.emphasised or index in self.numbers or has_page_range(entry) or entry.position.follows_in_row:
             return False
-        if _is_known_title(entry.text) or is_unnumbered_example(entry.text) or self._is_column_heading(entry):
+        if _is_known_title(entry.text) and not self.numbers[index + 1].value.endswith(".1"):  # it heads 1.1, 1.2
+            return False
+        if is_unnumbered_example(entry.text) or self._is_column_heading(entry):
             return False
         if has_digits(entry.text) or names_building(entry.text.partition(",")[0]):  # the meeting's time or place
             return False
@@ -331,7 +347,7 @@ class EntryClassifier:
             return not entry.position.follows_in_row and (entry.position.table is first.position.table or standing)
         aligned = self.titles.aligned(entry)
         if aligned is False:  # other titles at the margin may head a group of items, or a note for the public
-            return entry.text.lower().rstrip(".") in ("apologies", "apologies for absence")
+            return _is_apologies(entry)
         return is_standing_title(entry.text) or (self.after_heading and aligned is True)
 
     def _is_outside(self, index: int) -> bool:
@@ -360,6 +376,8 @@ class EntryClassifier:
         entry, last = self.entries[index], self.entries[self.last]
         is_closing_note = ends_agenda(entry.text) and not (self.has_contacts and names_contact(entry.text))
         if last.position.table is not None or is_closing_note or names_part(entry) or self._is_signature(index):
+            return False
+        if _heads_membership(entry):
             return False
         if entry.position.follows_in_row or (entry.label is not None and parse_lone_number(entry.label) is None):
             return True

@@ -52,6 +52,8 @@ _TITLE_END = regex.compile(
     """,
     regex.VERBOSE,
 )
+# A bold label that starts the description, and that a converter joined to the bold title: "FEES Purpose of report:"
+_BOLD_PURPOSE = regex.compile(r" Purpose(?: of (?:the )?\p{L}+)?:$")
 _DASH_BEFORE_NAME = regex.compile(r"\s[-–—]\s*(?=\p{Lu})")
 
 
@@ -145,7 +147,7 @@ def split_by_style(block: Block) -> list[Block]:
     """
     bold = block.bold
     underlined = block.underlined
-    end = len(block.lead)
+    end = len(_BOLD_PURPOSE.sub("", block.lead))
     if block.lead:
         printed = next((run for line in block.lines for run in line.runs if any(map(str.isalpha, run.text))), None)
         bold, underlined = printed is None or printed.style.bold, printed is not None and printed.underlined

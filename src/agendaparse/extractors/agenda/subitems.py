@@ -123,7 +123,12 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
         found.append(position)
         last = label
     is_only_point = len(found) == 1 and len(entries) == found[0] + 1 == 2  # nothing but "a. Replacement of the clerk"
-    return found if len(found) > 1 or is_only_point or partial else []
+    return found if len(found) > 1 or is_only_point or partial or _has_own_pages(entries, found) else []
+
+
+def _has_own_pages(entries: Sequence[Block], points: Sequence[int]) -> bool:
+    """Whether a point directly under the title has a page range, beside it or on the next line."""
+    return 1 in points and any(map(has_page_range, entries[1:3]))
 
 
 def _is_slip(last: Label, label: Label) -> bool:

@@ -295,7 +295,7 @@ def _mentions_in(blocks: Iterable[Block], front: FrontMatter) -> _Mentions:
         text = block.text
         if "@" in text:
             found.domains.update(email.value.partition("@")[2].casefold() for email in find_emails(text))
-        if not contains_any(text, ("ouncil", "OUNCIL", "Borough of")) or front.lists_member(block):
+        if not contains_any(text, ("ouncil", "OUNCIL", "Borough of", "BOROUGH OF")) or front.lists_member(block):
             continue
         if name := find_council_name(text):
             key = fold(name)

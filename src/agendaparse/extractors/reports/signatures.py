@@ -9,6 +9,7 @@ from agendaparse.document.blocks import Table
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, rows_of, section_kind_of
 from agendaparse.extractors.reports.structure import ReportSignature
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.members import members_in
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.reports.contact_names import name_with_role
@@ -133,6 +134,7 @@ def _closing_signatures(rows: Sequence[Sequence[Block]]) -> tuple[list[ReportSig
         and not last[0].label
         and last[0].word_count < _MAX_NAME_WORDS
         and starts_with_person(last[0].text)
+        and len(members_in(last[0].text, trusted=True)) < 2  # "Cllrs. Ash, Elm and Oak" ends a list of memberships
     ):
         return [ReportSignature(last[0].text, None, last)], len(rows) - 1  # a member under their report
     return found, index

@@ -199,6 +199,9 @@ def is_column_heading(text: str) -> str | None:
     folded = _KEY_LEGEND.sub("", fold(text)).strip(" .:")
     if folded in EITHER:
         return "either"
+    first, _, last = folded.rpartition(" ")
+    if first.startswith("item n") and last in COLUMNS["title"]:  # a converter joined two cells: "Item No Subject"
+        return "title"
     return next((role for role, words in COLUMNS.items() if folded in words), None)
 
 

@@ -132,6 +132,9 @@ _RANGE_END = regex.compile(r"(?:to|[-–—])\s*\d")
 _ROMAN = regex.compile(r"(?=[ivxlc])(?:xc|xl|l?x{0,3})(?:ix|iv|v?i{0,3})", regex.IGNORECASE)
 _INSERTED_ROMAN = regex.compile(r"([IVX]{1,5})([AB])")
 _ADDRESS = regex.compile(r"\d{1,3}\p{L}?\s+\p{Lu}")  # "19 High Street"
+_LETTERED_CASE = regex.compile(
+    r"\s*\d\d?[a-f] (?:\d{2,4}/\d{3}|\d{1,3} \p{Lu})"
+)  # "4a 31/0044/FUL", "4b 19 High Street"
 _YEAR = regex.compile(r"(?:19|20)\d\d")
 _FIRST_WORD = regex.compile(r"[^\s,;:()]+")
 _NAME_REST = regex.compile(  # what follows an initial: "J.", "Ash, ...", "Ash and Mr Elm"
@@ -355,6 +358,8 @@ def _is_unpunctuated_label(match: regex.Match[str]) -> bool:
     if word is None:
         return rest[0] == "(" and not rest[1:2].isdecimal()
     if word.group() not in COUNT_NOUNS and (rest[0].isupper() or rest[0] in "\"'“‘"):
+        return True
+    if _LETTERED_CASE.match(match.string):
         return True
     after_wide_gap = len(match["gap"] or "") > 2  # "4    2031 Budget"
     return after_wide_gap and rest[0].isdecimal() and not _AMOUNT.match(rest)

@@ -18,6 +18,7 @@ POINTS_PER_PIXEL = 2 / 3
 LineBreak = Literal["manual", "wrapped", "paragraph"]
 """What a `<br>` stands for: the author's line break, a line that was wrapped in print, or the end of a paragraph."""
 
+_LETTERED_NUMBER = regex.compile(r"\d{1,3}(?:[a-z][.)]?| ?\([a-z]\))")  # "4a", "4a.", "4 (a)"
 _ENTITY = regex.compile(r"&(?:[a-zA-Z][a-zA-Z0-9]{1,30}|#\d{1,7}|#[xX][0-9a-fA-F]{1,6});")
 # The space that a line end left inside an e-mail address.
 _SPACE_IN_ADDRESS = regex.compile(
@@ -159,11 +160,17 @@ def _lead(spans: Sequence[TextSpan]) -> str:
     has_words = False
     for span in spans:
         emphasised = span.style.bold or span.style.underlined
-        if not emphasised and any(map(str.isalnum if has_words else str.isalpha, span.text)):
+        is_text = any(map(str.isalnum, span.text)) if has_words else _has_word(span.text)
+        if is_text and not emphasised:
             return normalise(lead) if has_words else ""
         has_words = has_words or (emphasised and any(map(str.isalpha, span.text)))
         lead += span.spaced_text
     return ""
+
+
+def _has_word(text: str) -> bool:
+    """Whether a text has a letter, other than that of a number such as "4a"."""
+    return any(map(str.isalpha, text)) and not _LETTERED_NUMBER.fullmatch(text.strip())
 
 
 def _bold_spans(spans: Sequence[TextSpan]) -> tuple[str, ...]:
