@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
+from typing import NamedTuple
 
 from agendaparse.document import (
     Block,
@@ -15,13 +17,8 @@ from agendaparse.document import (
     PageLayout,
     Table,
 )
-from agendaparse.matching.items import ItemList
-from agendaparse.matching.papers import MeetingName
-from agendaparse.models import AgendaItem
-from agendaparse.pipeline.label import label_reports
-from agendaparse.pipeline.paper_items import match_items
-from agendaparse.pipeline.stages import context_of
-from agendaparse.split import Listing, initial_starts, papers, papers_to_match
+from agendaparse.pipeline.stages import split_pack
+from agendaparse.split import initial_starts, papers
 
 BOX = Box(0, 0, 10, 10)
 REPORT = ("Flood Relief", "Report of: Parks", "Status: For Decision", "Key Decision: No", "Recommendation: to note")
@@ -75,17 +72,29 @@ def document(
     return DocumentLayout(source, list(pages))
 
 
-def split(layout, ranges, titles=None, agenda_end=0):
-    """Split a document whose agenda has these page ranges and titles."""
-    items = ItemList()
-    items.add_agenda([AgendaItem(number=number, title=title) for number, title in (titles or {}).items()])
-    ctx = context_of(layout)
+class Split(NamedTuple):
+    papers: list
+    notes: list
 
-    def match(found):
-        reports = label_reports(papers_to_match(found), (), ctx)
-        return match_items(found, reports, items, MeetingName(None, None, None), ctx)
 
-    return papers.split(layout, initial_starts(layout), Listing(ranges, titles or {}, (), agenda_end, match))
+def split(layout, ranges, titles=None):
+    """Split a document as `parse` does. Items with these page ranges and titles are first printed on its first page."""
+    titles = titles or {}
+    if ranges or titles:
+        layout = replace(layout, pages=[_with_agenda(layout.pages[0], ranges, titles), *layout.pages[1:]])
+    found = split_pack(layout)
+    return Split(list(found.papers), list(found.diagnostics))
+
+
+def _with_agenda(front, ranges, titles):
+    """A page with an agenda in place of its text. Other items fill the gaps in the numbers."""
+    numbers = {*ranges, *titles}
+    last = max(2, *(int(number.rstrip("ab")) for number in numbers))
+    items = [block("Agenda", heading=True), block("Apologies for absence")]
+    for number in sorted({*numbers, *map(str, range(1, last + 1))}, key=lambda text: (int(text.rstrip("ab")), text)):
+        pages = " (Pages {} - {})".format(*ranges[number]) if number in ranges else ""
+        items.append(Block("list_item", titles.get(number, f"Matter {number}") + pages, label=f"{number}."))
+    return replace(front, items=items, blank=False)
 
 
 def front_paper(layout):

@@ -112,10 +112,13 @@ class TestSourcesOfStarts:
         assert found == [(None, 1, 1), ("4", 2, 3), ("5", 4, 4)]
 
     def test_a_page_of_the_agenda_that_names_an_item_starts_no_paper(self) -> None:
-        pages = [page(1, *AGENDA), page(2, "Order of business", "5.1 Urgent matters"), page(3, *REPORT)]
-        titles = {"5": "Order of business", "6": "Flood Relief"}
-        assert [p.first_page for p in split(document(*pages), {}, titles, agenda_end=2).papers] == [1, 3]
-        assert [p.first_page for p in split(document(*pages), {}, titles).papers] == [1, 2, 3]
+        front = page(1, "Harbour Committee", "Agenda", "1. Apologies for absence", "2. Minutes", "3. Harbour Byelaws")
+        continued = page(2, "Harbour Byelaws", "4. Flood Relief")
+        for line in continued.items:
+            line.pages = (2,)
+        assert [p.first_page for p in split(document(front, continued, page(3, *REPORT)), {}).papers] == [1, 3]
+        paper = page(2, "Harbour Byelaws", "Urgent matters")
+        assert [p.first_page for p in split(document(front, paper, page(3, *REPORT)), {}).papers] == [1, 2, 3]
 
     def test_a_paper_of_an_item_needs_two_features_of_a_report(self) -> None:
         texts = ("Item 4", "Letting of the Mill", "Report of the Steward", "Recommendation: that it be let")
@@ -254,7 +257,7 @@ class TestReconciling:
     def test_notes(self, ranges: Ranges, expected: list[str]) -> None:
         result = split(document(*pack()), ranges)
         messages = [note.message for note in result.notes]
-        assert all(note.code == "page-range-mismatch" and note.page is not None for note in result.notes)
+        assert all(note.code in ("page-range-mismatch", "paper-missing") and note.where for note in result.notes)
         assert len(messages) >= len(expected)
         assert all(any(part in message for message in messages) for part in expected)
         assert bool(messages) == bool(expected)

@@ -207,7 +207,7 @@ def without_prefix(text: str) -> str:
 
 def subject_words(title: str) -> frozenset[str]:
     """The words that say what a title is about: "Report 2: The Harbour Plan" gives "harbour" and "plan"."""
-    words = folded_words(without_prefix(title[:MAX_CHARS]))
+    words = folded_words(without_prefix(title[:MAX_CHARS]).lower().replace("workplan", "work plan"))
     return frozenset(word for word in words if len(word) > 1 and not word.isdecimal()) - _NOT_IN_SUBJECT
 
 

@@ -77,6 +77,7 @@ def term_counts(text: str) -> Counter[str]:
 
 @lru_cache(maxsize=65_536)
 def _terms_in_word(word: str) -> tuple[str, ...]:
+    word = word.replace("workplan", "work plan")  # one pack may have both spellings
     return tuple(filter(None, map(_term, _TOKEN.findall(_CENTURY.sub(r"\1 \2", word)))))
 
 

@@ -237,7 +237,10 @@ def _is_new_case(here: Boundary, before: PageLayout) -> bool:
     paper = here.open_paper
     case = case_of(here.top)
     open_case = here.open_case or case_of(paper.top)
-    if case is None or (open_case is None and any(case in text for text in opening_texts(paper.top))):
+    if case is None:
+        return False
+    is_agenda = paper.first == 0 and here.scan.starts_with_agenda  # which lists the application, but is not about it
+    if open_case is None and not is_agenda and any(case in text for text in opening_texts(paper.top)):
         return False
     return case != open_case and not (paper.is_minutes and not closes_minutes(before))
 

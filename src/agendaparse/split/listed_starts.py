@@ -13,7 +13,7 @@ from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, DocumentLayout, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.paper_lines import MAIN_LABELS, Feature
+from agendaparse.grammar.paper_lines import END_FEATURES, MAIN_LABELS, Feature
 from agendaparse.grammar.paper_marks import Mark, cites_minute, names_minute_extract, subject_words
 from agendaparse.grammar.reports.case_labels import LEADING_CASE_DETAILS
 from agendaparse.runtime.deadline import checkpoint
@@ -23,14 +23,16 @@ from agendaparse.split.contents import Contents, Entry, Mention, title_key
 from agendaparse.split.pages.last_pages import ends_paper
 from agendaparse.split.paper_ends import after_end_matter
 from agendaparse.split.scan import first_from
-from agendaparse.split.second_pass.headings import letterhead_start
 from agendaparse.split.second_pass.marks import Marks
 from agendaparse.split.starts import Start
 
 MIN_CASE_DETAILS = 2  # such as "Location:" and "Proposal:", under a reference that heads a report
 
 _TEXT_MARKS = frozenset({Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE})
-_TOP_OF_PAPER = MAIN_LABELS | {Feature.ISSUER, Feature.FORM, Feature.APPENDIX, Feature.MINUTES}
+_MEETING = frozenset({Feature.BODY, Feature.DATE})
+_LETTERHEAD = MAIN_LABELS | {Feature.ISSUER, Feature.FORM}
+_TOP_OF_PAPER = _LETTERHEAD | {Feature.APPENDIX, Feature.MINUTES}
+_END_OF_PAPER = END_FEATURES | {Feature.CLOSING, Feature.NUMBER}
 
 
 def with_listed_starts(layout: DocumentLayout, starts: Sequence[Start], agenda: Listing) -> Sequence[Start]:
@@ -99,7 +101,8 @@ class _Search:
     def _mention(self, at: int) -> Mention | None:
         item = self._items[at]
         if isinstance(item, Table):
-            return None if Feature.TABLE in self._lines.features(at) else self._contents.named_at_top([item])
+            is_form = item.width == 2 or Feature.TABLE not in self._lines.features(at)
+            return self._contents.named_at_top([item]) if is_form else None
         return None if item.text.endswith(".") else self._contents.named_by(item)
 
     def _pass_start(self, at: int, start: Start) -> None:
@@ -121,9 +124,9 @@ class _Search:
 
     def _add_start(self, at: int, mention: Mention | None) -> None:
         """Start a paper at the letterhead above a line. A start further down in its title block moves up there."""
-        top = after_end_matter(self._lines, letterhead_start(self._marks, at, self._first + 1), at)
+        top = self._letterhead(at)
         page, index = self._lines.places[top]
-        start = Start(page.number, "context")
+        start = Start(page.number, "context", mention.entry.number if mention else None)
         for below in self._title_block(at):
             start = self._starts.pop(below, start)
         self._starts[top] = replace(start, page=page.number, index=index)
@@ -141,6 +144,17 @@ class _Search:
 
     def _is_in_title_block(self, at: int) -> bool:
         return self._first > 0 and not any(map(self._is_text, range(self._first, at)))
+
+    def _letterhead(self, at: int) -> int:
+        """The highest of the lines just above a title that names the council, the meeting or the kind of paper."""
+        top = at
+        for above in range(at - 1, max(self._first, at - TITLE_LINES - 1), -1):
+            features = self._lines.features(above)
+            if self._is_text(above) or features & _END_OF_PAPER or self._lines.starts_page(above + 1):
+                break
+            if features & _LETTERHEAD or features >= _MEETING:
+                top = above
+        return after_end_matter(self._lines, top, at)
 
     def _title_block(self, at: int) -> list[int]:
         """The lines between a title and its text, on its page."""
@@ -228,9 +242,9 @@ class _Search:
     def _has_title_block(self, at: int) -> bool:
         """A title with its meeting, "Cabinet - 4 May 2031", and with an author or a recommendation."""
         below = self._title_block(at)
-        block = [*range(letterhead_start(self._marks, at, self._first + 1), at), *below]
+        block = [*range(self._letterhead(at), at), *below]
         features = {feature for line in block for feature in self._lines.features(line)}
-        if not {Feature.BODY, Feature.DATE} <= features or self._is_in_index(at):
+        if not features >= _MEETING or self._is_in_index(at):
             return False
         if any(line in self._starts for line in below):  # the last line of one paper, above the top of the next
             return False
@@ -244,7 +258,7 @@ class _Search:
         if title is None:
             return False
         if self._is_above(Mark.PRESENT, at):
-            return self._is_above(Mark.CLOSE, at)
+            return self._is_above(Mark.CLOSE, at) or self._quotes_minute(at)
         if self._first == 0:
             return title.emphasised and self._is_followed_by(at, Feature.TABLE)
         if self._open_entry is None:  # it may be this item's own report, under another title
@@ -261,13 +275,14 @@ class _Search:
         return self._stands_out(at, title) and self._is_followed_by(at, Feature.TABLE)
 
     def _bare_title(self, at: int, mention: Mention) -> Block | None:
-        """The line, if it has only words of the item's title, and is outside any numbered series."""
+        """The line, if it can be a title by itself, and does not interrupt a numbered series."""
         title = self._items[at]
         if not isinstance(title, Block) or title.label:
             return None
-        if not (mention.is_exact or subject_words(title.text) <= subject_words(mention.entry.title)):
+        words = subject_words(title.text)
+        if len(words) < 2:  # "Finance" heads sections too
             return None
-        if len(subject_words(mention.entry.title) | subject_words(title.text)) < 2:  # "Finance" heads sections too
+        if not (title.emphasised or words <= subject_words(mention.entry.title)):  # such as a background paper
             return None
         resumes = self._marks.numbering.resumption(self._first + 1, at, self._paper_end(at))
         return title if resumes is None or self._is_above(Mark.CLOSE, at) else None

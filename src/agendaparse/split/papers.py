@@ -14,10 +14,12 @@ from agendaparse.document.texts import OPENING_BLOCKS, blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
+from agendaparse.grammar.paper_marks import names_minute_extract
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.models.section import FRONT_KINDS, SectionKind
 from agendaparse.split.assignment import Listing, assign_by_ranges, assign_items
 from agendaparse.split.bound_minutes import resume_minutes
+from agendaparse.split.candidates import TITLE_LINES
 from agendaparse.split.contents import Contents
 from agendaparse.split.page_runs import cut_pages, filler_pages, is_blank_verso
 from agendaparse.split.pages.agenda_pages import last_agenda_page
@@ -166,6 +168,8 @@ def _find_listed_titles(papers: Sequence[Paper], agenda: Listing) -> None:
         mention = contents.named_at_top(paper.items)
         if mention and paper.agenda_item in (None, mention.entry.number):
             paper.listed_title = mention.entry.title
+            if any(names_minute_extract(item.text) for item in paper.items[:TITLE_LINES]):
+                paper.agenda_item = mention.entry.number  # the matcher would choose the item "Minutes"
 
 
 def paging_before(second_pack: Place, layout: DocumentLayout, agenda: Listing) -> Paging:

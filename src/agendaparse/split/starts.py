@@ -38,7 +38,7 @@ _REASONS = {
     "markup": "the markup of the web page",
     "marks": "a heading with marks of its own, such as an author, a recommendation or a list of those present",
     "notice": "the notice of another meeting, above its agenda",
-    "context": "the page is headed with an agenda item, or follows the end of a paper",
+    "context": "it is headed with an agenda item, or follows the end of a paper",
     "model": "the language model",
 }
 

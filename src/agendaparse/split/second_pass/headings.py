@@ -6,7 +6,7 @@ from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Table
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.paper_lines import END_FEATURES, Feature, Labelled, labels_in
+from agendaparse.grammar.paper_lines import END_FEATURES, Feature, Labelled, labels_in, line_features
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import starts_with_report_of
@@ -96,10 +96,21 @@ def _of_minutes(marks: Marks, at: int, floor: int) -> Heading | None:
     if marks.has(Mark.PRESENT, at, at + ATTENDANCE_LINES):
         if item.text.endswith(".") and marks.has(Mark.MINUTES_HEADING, at + 1, present):
             return None  # the last sentence of the paper before
-        return Heading("minutes", letterhead_start(marks, at, floor), present + 1, {Mark.PRESENT})
+        return Heading("minutes", _letterhead(marks, at, floor), present + 1, {Mark.PRESENT})
     if marks.has(Mark.DECISION, at, at + MAX_BLOCK_LINES) and is_title_line(marks, at):
-        return Heading("minutes", letterhead_start(marks, at, floor), at + 1)
+        return Heading("minutes", _letterhead(marks, at, floor), at + 1)
+    if _is_above_members(marks, at):
+        return Heading("minutes", _letterhead(marks, at, floor), at + 1, {Mark.PRESENT})
     return None
+
+
+def _is_above_members(marks: Marks, at: int) -> bool:
+    """Whether a dated heading has "Ann Ash (Chair)" below it without "Present:", and decisions further down."""
+    if Feature.DATE not in marks.lines.features(at):
+        return False
+    end = min(at + TITLE_LINES, marks.find(Mark.MINUTES_HEADING, at + 1))
+    names_chair = any(Feature.CHAIR in line_features(item.text) for item in marks.items[at + 1 : end])
+    return names_chair and marks.has(Mark.DECISION, at, min(at + PAGE_LINES, marks.find(Mark.PRESENT, at)))
 
 
 def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | None:
@@ -110,7 +121,7 @@ def _of_untitled_minutes(marks: Marks, titles: Titles, at: int, floor: int) -> H
         return None
     for top in range(at, max(floor - 1, at - TITLE_LINES), -1):
         if marks.lines.starts_page(top) or _dates_meeting(marks, top):
-            return Heading("minutes", letterhead_start(marks, top, floor), at + 1)
+            return Heading("minutes", _letterhead(marks, top, floor), at + 1)
     return None
 
 
@@ -139,13 +150,13 @@ def _of_report(marks: Marks, titles: Titles, at: int, floor: int) -> Heading | N
     heading = _read_down(marks, titles, at)
     if heading is None:
         return None
-    heading.first = letterhead_start(marks, at, floor)
+    heading.first = _letterhead(marks, at, floor)
     if Mark.AUTHOR in heading.marks and (top := _page_top(marks, heading.first, floor)) is not None:
         return replace(heading, first=top)
     if heading.entry or Mark.SUBJECT in heading.marks or (is_title and not _is_label(marks, at)):
         return heading
     if heading.first > floor and _may_be_title(marks, heading.first - 1):
-        heading.first = letterhead_start(marks, heading.first - 1, floor)
+        heading.first = _letterhead(marks, heading.first - 1, floor)
         return heading
     return heading if heading.is_named else None
 
@@ -228,7 +239,7 @@ def _page_top(marks: Marks, first: int, floor: int) -> int | None:
     return None
 
 
-def letterhead_start(marks: Marks, top: int, floor: int) -> int:
+def _letterhead(marks: Marks, top: int, floor: int) -> int:
     """The first of the lines above a line that name the council, the meeting or the item, or are labels."""
     for at in range(top - 1, max(floor, top - MAX_BLOCK_LINES) - 1, -1):
         found = marks.lines.features(at)

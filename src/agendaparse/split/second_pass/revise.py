@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
+from agendaparse.grammar.attendance.membership import read_list_label
+from agendaparse.grammar.names.members import is_certain_member
 from agendaparse.grammar.paper_lines import MAIN_LABELS, Feature
 from agendaparse.grammar.paper_marks import Mark
 from agendaparse.grammar.part_marks import find_marks
@@ -54,6 +56,7 @@ class _Revision:
         self._titles = titles
         self._total = len(scan.lines.items)
         self._starts = {scan.lines.line_at(start.place): start for start in starts}
+        self._front_end = first_from(sorted(self._starts), titles.end, self._total)
         self._headings: dict[int, Heading] = {}
         for heading in find_headings(self._marks, self._titles):
             self._add(heading)
@@ -161,10 +164,15 @@ class _Revision:
         return any(self._marks.of[at] & names_paper or self._titles.repeated_by(at) for at in above)
 
     def _is_membership(self, start: int, heading: Heading) -> bool:
-        """Whether the lines from a start to a heading list the members, under the last item of the agenda."""
+        """Whether the lines from a start to a heading list the members, at the end of the front sheet."""
         lines = self._scan.lines
-        if not 0 < self._titles.end <= start < self._titles.end + MAX_LINES or lines.starts_page(start):
+        if not self._titles.end or start > heading.first or start != self._front_end or lines.starts_page(start):
             return False
+        label = read_list_label(lines.items[start].text)
+        if label and label.is_heading:  # "Members of the Committee" names a body, as a letterhead does
+            return True
+        if all(is_certain_member(item.text) for item in lines.items[start - 1 : start + 1]):  # it cuts the list
+            return True
         above = range(start, heading.first)
         if any(lines.features(at) & _LETTERHEAD for at in above):
             return False
