@@ -10,6 +10,7 @@ from agendaparse.checks.quality import warnings_in
 from agendaparse.display.columns import one_line
 from agendaparse.display.record_tables import (
     agenda_table,
+    applications_table,
     items_table,
     members_table,
     paragraphs_table,
@@ -99,6 +100,11 @@ def parts_of(pack: AgendaPack) -> Iterator[DisplayPart]:
         yield DisplayPart("Members", [members_table(pack.membership)], _members_summary(pack.membership)).folded()
     if pack.agenda:
         yield DisplayPart("Agenda", (agenda_table(pack.agenda),))
+    decided = [found for minutes in pack.minutes for item in minutes.items for found in item.applications]
+    if decided:
+        yield DisplayPart("Applications in the minutes", [applications_table(decided, "outcome")]).folded()
+    if proposed := [found for report in pack.reports for found in report.applications]:
+        yield DisplayPart("Applications in the reports", [applications_table(proposed, "recommended")]).folded()
     for record in (*pack.minutes, *pack.reports, *pack.rag_tables, *pack.work_plans):
         part = part_of(record)
         assert part is not None
@@ -201,13 +207,12 @@ def _item_papers(papers: ItemPapers) -> DisplayPart:
 @part_of.register
 def _minute(item: MinuteItem) -> DisplayPart:
     title = joined((f"Minute {item.number or ''}".strip(), item.title, item.exempt and "exempt", cited(item.where)))
-    applications = [(one.reference, one.site, one.proposal, one.outcome) for one in item.applications]
     return DisplayPart(
         title,
         [
             labelled([("Group", item.group), ("Agenda item", item.agenda_item)]),
             *map(Line, outcome_lines(item)),
-            DisplayTable(("application", "site", "proposal", "outcome"), applications),
+            applications_table(item.applications, "outcome"),
             DisplayPart("Text", [paragraphs_table(item.paragraphs)]) if item.paragraphs else None,
             *(_printed_table(table).folded() for table in item.tables),
         ],
@@ -252,6 +257,8 @@ def _report(report: Report) -> DisplayPart:
         ("Contacts", [contact_line(contact) for contact in report.contact_officers]),
     ]
     body: list[Content] = [labelled([*opening, *proposals, ("Reason", report.reason_for_recommendation), *header])]
+    if report.applications:
+        body.append(applications_table(report.applications, "recommended"))
     if report.implications:
         implications = DisplayTable((), [(one.kind, one.text) for one in report.implications])
         body.append(DisplayPart("Implications", [implications]).folded())

@@ -17,6 +17,7 @@ from agendaparse.display.wording import (
 )
 from agendaparse.models import (
     AgendaItem,
+    Application,
     Attendance,
     Declaration,
     Diagnostic,
@@ -72,6 +73,15 @@ def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
     """Minutes with what was declared, moved and decided in each."""
     rows = [(item.number, item.title, list(outcome_lines(item)), cited(item.where)) for item in items]
     return DisplayTable(("", "minute", "decisions", ""), rows)
+
+
+def applications_table(applications: Sequence[Application], outcome_header: str) -> DisplayTable:
+    """Applications with their outcomes, or with the printed comment where there is none."""
+    rows = [
+        (case.reference, case.site, case.proposal, case.outcome or case.outcome_raw, cited(case.where))
+        for case in applications
+    ]
+    return DisplayTable(("application", "site", "proposal", outcome_header, ""), rows)
 
 
 def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
