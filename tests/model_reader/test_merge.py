@@ -5,6 +5,8 @@ from copy import deepcopy
 import pytest
 
 import agendaparse
+from agendaparse.model_reader.merge.records import completed_applications
+from agendaparse.models import Application
 from agendaparse.pipeline import stages
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
@@ -138,3 +140,12 @@ def test_a_new_start_leaves_the_structure_of_other_papers():
     )
     assert len(after.pack.sections) == 3
     assert after.labelled.minutes[0][1] is before.labelled.minutes[0][1]
+
+
+def test_the_models_applications_keep_the_rules_applicants():
+    ours = [Application(reference="31/0412/F"), Application(site="9 Ash Road"), Application(site="Fernlea")]
+    rules = [
+        Application(site="9 Ash Road", applicant="Mr Lee"),
+        Application(reference="31/0412/F", site="Quay", applicant="Ms Roe"),
+    ]
+    assert [case.applicant for case in completed_applications(ours, rules)] == ["Ms Roe", "Mr Lee", None]

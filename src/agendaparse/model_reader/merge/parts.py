@@ -28,6 +28,7 @@ from agendaparse.model_reader.merge.records import (
     by_page,
     completed,
     completed_agenda,
+    completed_applications,
     completed_items,
     completed_recommendations,
     name_key,
@@ -162,7 +163,7 @@ class _Merge:
         self._offer("recommendations", completed_recommendations, _by("text"), compare)
         contacts = partial(completed, key=lambda contact: text_key(contact.name), keep=["name"])
         self._offer("contacts", contacts, with_omitted_contacts)
-        self._offer("applications", lambda ours, _: tuple(ours), _by("reference"))
+        self._offer("applications", completed_applications, _by("reference"))
         self._heading("reports", main="recommendations")
 
     def _offer(self, name: str, complete: Combine, restore: Combine, compare: Compare = lambda *_: ()) -> None:

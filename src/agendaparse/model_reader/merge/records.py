@@ -92,6 +92,14 @@ def completed_agenda(
     return completed(items, rules, title_key, keep=["number", "title", "level"])
 
 
+def completed_applications(
+    ours: Sequence[models.Application], rules: Sequence[models.Application]
+) -> tuple[models.Application, ...]:
+    """Give the model's applications the rules' applicants, which it is not asked for."""
+    applicants = {case.reference or case.site: case.applicant for case in rules}
+    return tuple(case.model_copy(update={"applicant": applicants.get(case.reference or case.site)}) for case in ours)
+
+
 def completed_recommendations(
     ours: Sequence[models.Recommendation], rules: Sequence[models.Recommendation]
 ) -> tuple[models.Recommendation, ...]:
@@ -171,7 +179,7 @@ def _with_draft(
             keep=["text", "proposer", "seconder", "outcome", "vote"],
         ),
         "actions": completed(given["actions"], base.actions, lambda action: text_key(action.text), keep=["owner"]),
-        "applications": given["applications"],
+        "applications": completed_applications(given["applications"], base.applications),
     }
     return base.model_copy(update=values)
 
