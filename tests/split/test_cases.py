@@ -7,6 +7,7 @@ import pytest
 from agendaparse.split.cases import cases_in
 from agendaparse.split.pages.cases import case_of
 from agendaparse.split.paper import Paper
+from tests.extractors.reports.build import table
 from tests.split.build import AGENDA, TEXT, document, page, split
 
 FIRST = ("ITEM 1", "Application No: 31/0005/FUL", "Site: 12 Station Road", "Proposal: Two dwellings", "Ward: Moor")
@@ -53,3 +54,26 @@ def test_an_application_may_begin_in_the_middle_of_a_page() -> None:
     parts = cases_in(Paper("report", None, "5", [run], run.items))
     assert [part.items[0].text for part in parts] == ["Schedule of applications", "ITEM 2"]
     assert cases_in(parts[1]) == [parts[1]]
+
+
+@pytest.mark.parametrize(
+    ("texts", "starts"),
+    [
+        (("31/0005/FUL", *FIRST[2:], "31/0007/OUT", *SECOND[2:]), ["31/0005/FUL", "31/0007/OUT"]),
+        ((*FIRST, "29/0001/FUL Porch", *SECOND), ["ITEM 1", "ITEM 2"]),
+        (("Location: Moor", *FIRST[1:], *TEXT, "Location: Quay", *SECOND[1:]), ["Location: Moor", "Location: Quay"]),
+        ((*FIRST, "29/0001/FUL Porch", *TEXT), ["ITEM 1"]),
+    ],
+)
+def test_a_number_starts_a_report_only_above_its_details(texts, starts) -> None:
+    run = page(1, *texts)
+    assert [part.items[0].text for part in cases_in(Paper("report", None, "5", [run], run.items))] == starts
+
+
+@pytest.mark.parametrize(
+    ("listed", "parts"), [(["31/0005/FUL", "31/0007/OUT"], 2), (["31/0005/FUL"], 1), (["29/0001/F", "29/0002/F"], 1)]
+)
+def test_a_cover_with_an_index_is_a_report_of_its_own(listed, parts) -> None:
+    run = page(1, *FIRST)
+    index = table(*([number, "Mill Lane"] for number in listed))
+    assert len(cases_in(Paper("report", None, "5", [run], [index, *run.items]))) == parts

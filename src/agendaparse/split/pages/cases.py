@@ -23,10 +23,18 @@ def case_of(page: PageLayout) -> str | None:
 
 def case_number(texts: Sequence[str]) -> str | None:
     """The number of the application whose details these texts are; None if there is none or it has been decided."""
+    return if_described(labelled_number(texts), texts)
+
+
+def labelled_number(texts: Sequence[str]) -> str | None:
+    """The first application number that is beside its label or directly after it."""
     labelled = ((text, following) for text, following in pairwise([*texts, ""]) if CASE_NUMBER.match(text))
-    number = next(
-        filter(None, (find_reference(text) or find_reference(following) for text, following in labelled)), None
-    )
+    numbers = (find_reference(text) or find_reference(following) for text, following in labelled)
+    return next(filter(None, numbers), None)
+
+
+def if_described(number: str | None, texts: Sequence[str]) -> str | None:
+    """The number of an application, if the texts have enough of its details and no decision on it."""
     if number is None or any(map(DECIDED_CASE.match, texts)):
         return None
     details = sum(any(map(label.match, texts)) for label in CASE_DETAILS)
