@@ -232,3 +232,36 @@ def test_a_recommendation_accepted_in_the_narrative():
     text = "The scheme was recommended for refusal.\nMembers approved the recommendation."
     title = "31/00412/FUL - Goat shed and log store, 4 Mill Lane, Overton"
     assert summary(title, text) == [("31/00412/FUL", "4 Mill Lane, Overton", "refused")]
+
+
+@pytest.mark.parametrize(
+    ("rest", "comments"),
+    [
+        ("No objection. 2.2 31/0500/F Garage at 9 Ash Road. Support.", ["No objection", "Support"]),
+        ("No objection. Decisions received: 31/0500/F, garage at 9 Ash Road. Refused.", ["No objection", "Refused"]),
+        ("No objection. 29/0100/F was for a garage.", ["No objection"]),
+        ("It was shown. A neighbour objected. Support.", ["Support"]),
+        ("It was shown. No comments were made by the public. Support.", ["Support"]),
+        ("It was shown. Residents and the council objected.", ["Residents and the council objected"]),
+    ],
+)
+def test_each_application_has_the_councils_own_comment(rest, comments):
+    found = applications("Planning", f"31/0412/F Porch at 4 Mill Lane. {rest}", meeting=PARISH)
+    assert [application.outcome_raw for application in found] == comments
+
+
+def test_each_application_has_its_own_applicant():
+    body = ("**31/0412/F - 4 Mill Lane**", "Applicant: Ms A Roe", GRANTED, "**31/0500/F - 9 Ash Road**", GRANTED)
+    assert [application.applicant for application in applications("Applications", *body)] == ["Ms A Roe", None]
+
+
+@pytest.mark.parametrize(
+    "title",
+    [
+        "Report on an Application for a Premises Licence under the Licensing Act 2003 for The Ash, Mill Lane N99 1AB",
+        "The Ash, Mill Lane N99 1AB. Second Hearing",
+    ],
+)
+def test_the_site_is_only_the_premises(title):
+    found = summary(title, "RESOLVED that the licence be granted.", meeting=LICENSING)
+    assert found == [(None, "The Ash, Mill Lane N99 1AB", "granted")]

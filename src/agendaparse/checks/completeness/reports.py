@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator
 from itertools import pairwise, permutations
 from string import ascii_lowercase
 
+from agendaparse.checks.completeness.applications import check_applications
 from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields, quoted
 from agendaparse.checks.completeness.printed import Blocks, first_line_with, key_of, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short
@@ -130,6 +131,7 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
         if not any((*usual.values(), *printed.values())):
             yield from missing_fields("report", usual, report.where, "info")
     yield from _check_title(report, () if is_statement else blocks)  # a statement's second line is its period
+    yield from check_applications(report, lines)
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
     for contact in report.contact_officers:

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.applicants import read_applicant
 from agendaparse.grammar.applications.outcomes import (
     ApplicationOutcome,
     StatedOutcome,
+    are_opposite,
     decision_sentences,
     passes_motion,
     read_decision,
@@ -27,9 +29,11 @@ from agendaparse.grammar.applications.subjects import (
 )
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.sentences import first_sentence
+from agendaparse.grammar.text import contains_any
 
 _BEFORE_REFERENCE = regex.compile(
-    r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?",
+    r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?"
+    r"(?:application for (?:\w+ ){1,2}(?:permission|consent) )?",
     regex.I,
 )
 _NARRATIVE = regex.compile(
@@ -60,6 +64,8 @@ _REMARK = regex.compile(
 )
 _ASIDE_START = regex.compile(r"\(|\b(?:which|where|that)\b")
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
+_NEXT_VERDICT = regex.compile(r"(?<=ed),? and (?=\S+ )")  # "permission be granted and consent be refused"
+_LETTERED = regex.compile(r"(?P<letter>\[[A-Z]\]) (?P<number>\S+)")
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
 MAX_ADDRESS_WORDS = 25
 WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
@@ -117,11 +123,11 @@ class Draft:
         known = {one.text for one in self.references}
         self.references += [one for one in references if one.text not in known]
         self.lines.append(line)
-        text = line.text
-        if references:
-            text = f"{text[: references[0].start]} - {text[references[-1].end :]}"
-            text = regex.sub(r"\(\s+-\s+\)", " - ", text)
-        if line.field == "site" and _describes_site(text):
+        self._read(line, references, is_title=is_title)
+
+    def _read(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool) -> None:
+        text = without_references(line.text, references)
+        if line.field == "site" and is_prose(text):
             self.remarks.append(line)
         elif line.field in ("site", "proposal") and (value := clean(text)):
             self.labelled.setdefault(line.field, value)
@@ -129,9 +135,9 @@ class Draft:
             follows_reference = bool(references) or (bool(self.references) and len(self.lines) == 2)
             if not self._read_subject(line, text, named=follows_reference) and not references and not is_title:
                 self.remarks.append(line)
-        elif line.field == "applicant":
-            self.applicant = self.applicant or line.text
-        elif line.field != "other":
+        elif line.field in ("applicant", "applicant_or_agent"):
+            self.applicant = self.applicant or applicant_in(line)
+        elif line.field not in ("agent", "case_officer", "other"):
             self.remarks.append(line)
 
     def _may_be_detail(self, line: FieldLine) -> bool:
@@ -150,7 +156,7 @@ class Draft:
             subject.site
         ):
             subject = Subject(None, subject.proposal)
-        elif subject == Subject() and self.site and self.references and not self.remarks and _is_description(heading):
+        elif subject == Subject() and self.site and self.references and not self.remarks and is_description(heading):
             subject = Subject(None, clean(heading))
         if subject.site and not (self.site and address_score(self.site)):  # an address replaces a parish's name
             self.site = subject.site if address_score(subject.site) else self.site or subject.site
@@ -190,20 +196,64 @@ class Draft:
         references: Sequence[ApplicationNumber | None] = self.references or [None]
         found = []
         for reference in references:
-            own = _own_outcome(reference, decisions) if reference and len(self.references) > 1 else None
-            outcome, raw, conflicts = own or stated or (None, None, False)
+            own = self._own_outcome(reference, stated, decisions) if reference and len(self.references) > 1 else stated
+            outcome, raw, conflicts = own or (None, None, False)
             number = reference.text if reference else None
             found.append(ApplicationText(number, site, proposal, outcome, raw, sources, conflicts, self.applicant))
         return found
 
+    def _own_outcome(
+        self, reference: ApplicationNumber, shared: StatedOutcome | None, decisions: str
+    ) -> StatedOutcome | None:
+        """The outcome of one of several applications. A clause that names only another one does not decide it."""
+        clauses = [clause for sentence in decision_sentences(decisions) for clause in _NEXT_VERDICT.split(sentence)]
+        names = self._names(reference)
+        if named := _outcomes(clause for clause in clauses if contains_any(clause, names)):
+            return named[0]
+        others = [name for other in self.references if other != reference for name in self._names(other)]
+        of_its_type = _outcomes(
+            clause
+            for clause in clauses
+            if not contains_any(clause, others)
+            and bool(_LISTED_BUILDING.search(clause)) == reference.is_listed_building
+        )
+        if are_opposite(*(stated.outcome for stated in of_its_type)):
+            return StatedOutcome(None, of_its_type[0].raw, conflicts=True)
+        if of_its_type:
+            return of_its_type[0]
+        if shared and contains_any(shared.raw, others) and not contains_any(shared.raw, names):
+            return None
+        return shared
 
-def _describes_site(text: str) -> bool:
-    """Whether the text under a heading such as "The site" is a sentence about the place, and not its address."""
+    def _names(self, reference: ApplicationNumber) -> list[str]:
+        """What a decision may call an application: its number, or the letter in "[A] 31/0412/FUL"."""
+        letters = (match for line in self.lines for match in _LETTERED.finditer(line.text))
+        return [reference.text, *(match["letter"] for match in letters if match["number"] == reference.text)]
+
+
+def _outcomes(clauses: Iterable[str]) -> list[StatedOutcome]:
+    return list(filter(None, map(read_decision, clauses)))
+
+
+def without_references(text: str, references: Sequence[ApplicationNumber]) -> str:
+    """A heading with a dash in place of its references."""
+    if not references:
+        return text
+    return regex.sub(r"\(\s+-\s+\)", " - ", f"{text[: references[0].start]} - {text[references[-1].end :]}")
+
+
+def applicant_in(line: FieldLine) -> str | None:
+    """The applicant's name in the value of a label."""
+    return read_applicant(line.text, may_be_agent=line.field == "applicant_or_agent")
+
+
+def is_prose(text: str) -> bool:
+    """Whether a text is a sentence about a site or a proposal, and not the address or the description itself."""
     verbs = _NARRATIVE.finditer(_ASIDE_START.split(first_sentence(text), maxsplit=1)[0])
-    return not starts_site(text) and any(verb.group().islower() for verb in verbs)
+    return not (starts_site(text) or starts_proposal(text)) and any(verb.group().islower() for verb in verbs)
 
 
-def _is_description(text: str) -> bool:
+def is_description(text: str) -> bool:
     """Whether the line after a site can be a proposal, although it has none of the usual words."""
     return len(text.split()) > 2 and not _NOT_A_DESCRIPTION.search(text)
 
@@ -211,14 +261,3 @@ def _is_description(text: str) -> bool:
 def _split_remark(text: str) -> tuple[str, str]:
     match = _REMARK.search(text)
     return (text[: match.start()], text[match.end() :]) if match else (text, "")
-
-
-def _own_outcome(reference: ApplicationNumber, decisions: str) -> StatedOutcome | None:
-    clauses = [
-        clause
-        for sentence in decision_sentences(decisions)
-        for clause in regex.split(r"(?<=ed),? and (?=\S+ )", sentence)
-    ]
-    own = [clause for clause in clauses if reference.text in clause]
-    own = own or [one for one in clauses if bool(_LISTED_BUILDING.search(one)) == reference.is_listed_building]
-    return next(filter(None, map(read_decision, own)), None)

@@ -17,6 +17,12 @@ from agendaparse.utils.grouping import join_consecutive
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
+_NEXT_ENTRY = regex.compile(
+    r"""(?<=\p{L}{4}\.|\breceived:)[ ]           # the end of a sentence or a run-in heading, but not "No."
+        (?:[\d.]{2,8}\ |\(?\w{1,3}\)\ )?         # "2.2", "(b)"
+        (?=(?P<number>[A-Z\d]{1,10}/\S{3,30})(?:,\ (?!which)|\ \W{0,2}[\p{Lu}\d]))  # not "31/0412/F was refused" """,
+    regex.VERBOSE,
+)
 MAX_ROW_LINES = 8  # from a column header to the text below it
 MAX_REFERENCE_CELL_CHARS = 60
 EDGE_TOLERANCE = 4.0  # points
@@ -47,12 +53,18 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
         yield from table_lines(block.table)
         return
     if text is None:
-        is_house_number = (block.label or "").isdecimal() and address_score(block.text[:MAX_STREET_CHARS]) > 0
         is_reference = "/" in (block.label or "") and any(one.certain for one in find_references(block.label or ""))
-        text = block.full_text if is_house_number or is_reference else block.text
+        text = block.full_text if has_house_number(block) or is_reference else block.text
     text = _ITEM_LETTER.sub("", text) if block.emphasised else text
-    for field, value in (pair for entry in _entries(block, text) for pair in split_labelled(entry)):
+    entries = (entry for lines in _entries(block, text) for entry in _numbered_entries(lines))
+    for field, value in (pair for entry in entries for pair in split_labelled(entry)):
         yield FieldLine(value, field, block, block.emphasised)
+
+
+def has_house_number(block: Block) -> bool:
+    """Whether the number before a block is part of an address: "4 Mill Lane", but not "4 Land at Mill Lane"."""
+    is_number = (block.label or "").isdecimal()
+    return is_number and address_score(block.text[:MAX_STREET_CHARS]) > 0 and not starts_site(block.text)
 
 
 def _entries(block: Block, text: str) -> Iterator[str]:
@@ -68,6 +80,16 @@ def _entries(block: Block, text: str) -> Iterator[str]:
             yield before
             text = reference.lstrip() + after
     yield text
+
+
+def _numbered_entries(text: str) -> Iterator[str]:
+    """Split a paragraph where a sentence heads another application: "No objection. 2.2 31/0412/F Porch"."""
+    start = 0
+    for match in _NEXT_ENTRY.finditer(text) if "/" in text else ():
+        if any(reference.certain for reference in find_references(match["number"])):
+            yield text[start : match.start()]
+            start = match.end()
+    yield text[start:]
 
 
 def table_lines(table: Table) -> Iterator[FieldLine]:

@@ -10,7 +10,13 @@ from agendaparse.document import Block
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, mentions_permission
+from agendaparse.grammar.applications.labels import (
+    CONSULTEE,
+    OTHER_BUSINESS,
+    PARTY_FIELDS,
+    REGULATORY_BODY,
+    mentions_permission,
+)
 from agendaparse.grammar.applications.outcomes import (
     StatedOutcome,
     accepts_recommendation,
@@ -175,7 +181,7 @@ def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], dr
         site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
         return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
     is_address = line.emphasised and line.field is None and address_score(line.text) > 1
-    is_detail = line.field in ("site", "proposal", "applicant", "other")
+    is_detail = line.field in ("site", "proposal", *PARTY_FIELDS, "case_officer", "other")
     return line.decision is None and (is_address or is_detail) and _is_decided(draft)
 
 

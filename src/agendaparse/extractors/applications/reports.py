@@ -3,23 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import islice, takewhile
+from itertools import chain, pairwise, takewhile
 
-from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.document import Item, Table
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
-from agendaparse.extractors.applications.lines import FieldLine, block_lines, schedule_columns, table_lines, with_values
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.labels import OTHER_BUSINESS, field_of, mentions_permission
-from agendaparse.grammar.applications.outcomes import StatedOutcome, decision_sentences, read_decision
-from agendaparse.grammar.applications.subjects import address_score
-from agendaparse.grammar.text import words_in
-
-OPENING_LINES = 40  # at the start of a report, among which an application's details are printed
-_BODY_HEADING = regex.compile(
-    r"(?:relevant |planning |site )*"
-    r"(?:history|background|introduction|(?:executive )?summary|consultations?|purpose)\b.{0,30}",
-    regex.IGNORECASE,
+from agendaparse.extractors.applications.lines import FieldLine, schedule_columns, table_lines
+from agendaparse.extractors.applications.opening import (
+    Details,
+    Opening,
+    numbered_lines,
+    read_details,
+    read_opening,
 )
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import (
+    OTHER_BUSINESS,
+    PARTY_FIELDS,
+    REGULATORY_BODY,
+    decides_permission,
+    mentions_permission,
+)
+from agendaparse.grammar.applications.outcomes import (
+    StatedOutcome,
+    decision_sentences,
+    is_about_application,
+    read_decision,
+)
+from agendaparse.grammar.applications.references import ApplicationNumber
+from agendaparse.grammar.applications.subjects import address_score
+
+_ADVISES = regex.compile(r"(?:the )?(?:(?:it|application) is recommended|officers recommend)\b", regex.IGNORECASE)
 _LICENSING = regex.compile(r"\b(?:licen[cs](?:e|ing act)|temporary event notice|street trading consent)\b", regex.I)
 
 
@@ -36,79 +49,144 @@ def label_report_applications(
     """
     if OTHER_BUSINESS.match(title or ""):
         return []
-    scheduled = [one for item in items if isinstance(item, Table) for one in _scheduled(item)]
+    scheduled = [row for item in items if isinstance(item, Table) for row in _scheduled(item)]
     if scheduled:
         return scheduled
-    opening = with_values(islice((line for item in items for line in _lines(item)), OPENING_LINES))
-    opening = list(takewhile(lambda line: not (line.emphasised and _BODY_HEADING.fullmatch(line.text)), opening))
-    if not opening:
+    opening = read_opening(items, title or "", header)
+    if not opening.lines:
         return []
-    details = _details(opening, title, header)
-    if not _is_application(details, opening, title or ""):
+    return _described(opening, ". ".join(text.rstrip(".") for text in recommendations))
+
+
+def _described(opening: Opening, advice: str) -> list[ApplicationText]:
+    """The applications whose details open a report."""
+    is_case = _is_case(opening, advice)
+    numbered = numbered_lines(opening, is_case=is_case)
+    references = [reference for draft in numbered for reference in draft.references]
+    if not (references or is_case or _LICENSING.search(opening.title)):
         return []
-    advice = " ".join(recommendations)
-    if not read_decision(advice, recommending=True):  # the outcome may be among the opening details instead
-        advice = " ".join([*(line.text for line in opening if line.field == "recommendation"), *recommendations])
-    stated = read_decision(advice, recommending=True) or next(
-        (StatedOutcome(None, one) for one in decision_sentences(advice)), None
-    )
-    proposals = _own_proposals(opening) if len(details.references) > 1 else {}
-    found = details.applications(stated, advice)
-    return [one._replace(proposal=proposals.get(one.reference) or one.proposal) for one in found]
+    is_case = is_case or any(reference.is_planning for reference in references)
+    details = read_details(opening, numbered, is_case=is_case)
+    if not _is_application(opening, references, details, is_case=is_case):
+        return []
+    details = _with_advice(details, opening, advice)
+    own = _listed(opening.head, numbered, details) if len(numbered) > 1 else [details]
+    if len(own) > 1 and not any({"proposal", "recommendation"} & own_details.keys() for own_details in own):
+        return []  # an index of the reports that follow
+    return [
+        application
+        for draft, own_details in zip(numbered or [Draft()], own, strict=True)
+        for application in _applications(draft, own_details, references)
+    ]
 
 
-def _lines(item: Item) -> Iterator[FieldLine]:
-    return block_lines(item) if isinstance(item, Block) else table_lines(item)
+def _is_case(opening: Opening, advice: str) -> bool:
+    """Whether a report is on a planning or licensing case, whatever its number looks like.
 
-
-def _details(opening: Sequence[FieldLine], title: str | None, header: Mapping[str, str]) -> Draft:
-    """The references, site and proposal in the title block, and in the title if no label gives them."""
-    draft = Draft()
-    for label, value in header.items():
-        field = field_of(label)
-        if field in ("site", "proposal") and value:
-            line = FieldLine(value, field, _source_of(value, opening))
-            draft.add(line, [one for one in heading_references(line) if one.certain and not draft.references])
-    for line in opening:
-        references = [one for one in heading_references(line) if one.certain]
-        if references or line.field in ("site", "proposal", "applicant"):
-            is_list = line.field is None and references and references[0].start == 0 and not line.text[0].isalpha()
-            draft.add(line, references if not draft.references or is_list else [])
-    if title:
-        line = FieldLine(title, None, _source_of(title, opening))
-        references = [one for one in heading_references(line, is_title=True) if one.certain]
-        draft.add(line, [] if draft.references else references, is_title=True)
-    return draft
-
-
-def _source_of(value: str, opening: Sequence[FieldLine]) -> Block | Cell:
-    """The first block or cell with the most words of a value of the title block."""
-    words = set(words_in(value))
-    return max(opening, key=lambda line: len(words.intersection(words_in(line.text)))).source
-
-
-def _is_application(draft: Draft, opening: Sequence[FieldLine], title: str) -> bool:
-    """Whether a report is about one application.
-
-    With a reference, it needs a site or a proposal, and either a planning or licensing subject or labels for both.
-    Without one, it needs an address and a title about a licence.
+    Applications for grants have applicants and are approved too, so these count only if the top of the report names
+    planning or licensing.
     """
-    site, proposal = draft.subject
-    if not draft.references:
-        return bool(site and address_score(site) > 1 and _LICENSING.search(title))
-    on_topic = draft.references[0].is_planning or any(mentions_permission(line.text) for line in opening)
-    return bool(site or proposal) and (on_topic or len(draft.labelled) == 2)
+    if decides_permission(advice) or opening.labelled("agent", "case_officer"):
+        return True
+    if not (opening.labelled(*PARTY_FIELDS) or _decides_application(advice)):
+        return False
+    return any(REGULATORY_BODY.search(line.text.lower().replace("applications", "")) for line in opening.head)
 
 
-def _own_proposals(opening: Sequence[FieldLine]) -> dict[str | None, str | None]:
-    """The proposal printed after each reference, where a report lists several."""
-    proposals: dict[str | None, str | None] = {}
-    for line in opening:
-        if len(references := heading_references(line)) == 1:
-            draft = Draft()
-            draft.add(line, references)
-            proposals.setdefault(references[0].text, draft.proposal)
-    return proposals
+def _decides_application(advice: str) -> bool:
+    return is_about_application(advice) and read_decision(advice, recommending=True) is not None
+
+
+def _is_application(
+    opening: Opening, references: Sequence[ApplicationNumber], details: Details, *, is_case: bool
+) -> bool:
+    """Whether enough details were found. The less certain it is what the report is, the more are needed."""
+    has_address = "site" in details and address_score(details["site"].text) > 1
+    if not references:
+        if _LICENSING.search(opening.title) and has_address:
+            return True
+        return is_case and sum((has_address, "proposal" in details, "applicant" in details)) > 1
+    if references[0].is_other_case:
+        return False
+    # Advice to sell land may depend on a planning permission.
+    texts = (line.text for line in opening.head if line.field != "recommendation" or "application" in line.text)
+    if is_case or any(map(mentions_permission, texts)):
+        return "site" in details or "proposal" in details
+    return bool(opening.labelled("site") and opening.labelled("proposal"))
+
+
+def _recommended(advice: str) -> StatedOutcome | None:
+    """The outcome that officers recommend; failing that, the first sentence of their advice."""
+    unclassified = (StatedOutcome(None, sentence) for sentence in decision_sentences(advice))
+    return read_decision(advice, recommending=True) or next(unclassified, None)
+
+
+def _with_advice(details: Details, opening: Opening, advice: str) -> Details:
+    """Add the recommendation. If the report's own states no outcome, its opening may."""
+    if not read_decision(advice, recommending=True):
+        advice = ". ".join(filter(None, (_advice_in(opening.lines), advice)))
+    if not advice:
+        return details
+    labelled = (line for line in opening.lines if line.field == "recommendation")
+    cited = next(chain(labelled, details.values(), opening.lines))
+    return {**details, "recommendation": cited._replace(text=advice)}
+
+
+def _advice_in(lines: Sequence[FieldLine]) -> str:
+    """The recommendation among some opening details or, failing that, in a sentence of the summary."""
+    labelled = [line.text for line in lines if line.field == "recommendation"]
+    narrated = (sentence for line in lines for sentence in decision_sentences(line.text) if _ADVISES.match(sentence))
+    return ". ".join(labelled) or next(narrated, "")
+
+
+def _listed(head: Sequence[FieldLine], numbered: Sequence[Draft], shared: Details) -> list[Details]:
+    """The details of applications that each have a line of their own. They share only what is printed once."""
+    starts = [head.index(draft.lines[0]) for draft in numbered]
+    above = _details_of_part(head[: starts[0]], [])
+    below = [
+        _details_of_part(_until_repeated(head[start:end], draft, numbered), [draft])
+        for draft, (start, end) in zip(numbered, pairwise([*starts, len(head)]), strict=True)
+    ]
+    is_one_site = len({part["site"].text for part in (above, *below) if "site" in part}) < 2
+    found: list[Details] = [{} for _ in numbered]
+    for field in shared:
+        if field in above and field in below[0] and field not in below[-1]:  # this form prints it above each number
+            parts = [above, *below[:-1]]
+        elif any(field in part for part in below[:-1]):
+            parts = below
+        elif is_one_site or numbered[0].references[0].text in shared[field].text:  # advice may name each application
+            parts = [shared] * len(below)
+        else:
+            parts = below
+        for details, part in zip(found, parts, strict=True):
+            if field in part:
+                details[field] = part[field]
+    return found
+
+
+def _until_repeated(lines: Sequence[FieldLine], own: Draft, numbered: Sequence[Draft]) -> list[FieldLine]:
+    """The lines above any that heads another application again, as its report does below an index."""
+    others = {reference.text for draft in numbered if draft is not own for reference in draft.references}
+    return list(takewhile(lambda line: others.isdisjoint(found.text for found in heading_references(line)), lines))
+
+
+def _details_of_part(lines: Sequence[FieldLine], numbered: Sequence[Draft]) -> Details:
+    if not lines:
+        return {}
+    part = Opening("", {}, lines, lines)
+    return _with_advice(read_details(part, numbered, is_case=True), part, "")
+
+
+def _applications(numbered: Draft, details: Details, references: list[ApplicationNumber]) -> Iterator[ApplicationText]:
+    """The applications that one line numbers. `references` are all those of the report, which its advice may name."""
+    values = {field: line.text for field, line in details.items()}
+    lines = [*numbered.lines, *details.values()]
+    draft = Draft(
+        references, lines, site=values.get("site"), proposal=values.get("proposal"), applicant=values.get("applicant")
+    )
+    advice = values.get("recommendation", "")
+    others = {reference.text for reference in references if reference not in numbered.references}
+    return (found for found in draft.applications(_recommended(advice), advice) if found.reference not in others)
 
 
 def _scheduled(table: Table) -> Iterator[ApplicationText]:

@@ -27,6 +27,7 @@ from agendaparse.extractors.reports.title_block.exemption import find_exempt
 from agendaparse.extractors.reports.title_block.fields import read_fields, unused_lines
 from agendaparse.extractors.reports.title_block.listed import listed_title_in_body
 from agendaparse.extractors.reports.title_block.readings import choose_reading
+from agendaparse.extractors.reports.title_block.site_title import named_after_site
 
 _LISTING_SECTIONS = ("appendices", "background_papers", "contacts")  # their tables fill fields of their own
 
@@ -60,6 +61,8 @@ def label_report(
     table_notes = [note for _, caption in tables if caption for note in caption.notes]
     recommendations = find_recommendations(sections, title_block.committee)
     advice = [one.text for one in recommendations]
+    applications = label_report_applications(items, title_block.title or listed_title, title_block.header, advice)
+    title_block = named_after_site(title_block, applications, listed_title)
     return ReportStructure(
         title_block=title_block,
         blocks=blocks,
@@ -80,7 +83,7 @@ def label_report(
         closing_lines=closing_lines(segments),
         signatures=signatures,
         tables=tables,
-        applications=label_report_applications(items, title_block.title or listed_title, title_block.header, advice),
+        applications=applications,
     )
 
 

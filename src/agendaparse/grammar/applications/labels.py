@@ -2,35 +2,53 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.applicants import names_party
 from agendaparse.grammar.applications.references import LEAD_IN
-from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.applications.subjects import address_score, starts_proposal
+from agendaparse.grammar.text import contains_any, lower_case_words
 
-Field = Literal["reference", "site", "proposal", "applicant", "recommendation", "decision", "other"]
-"""What a label introduces; "other" is a known detail that the model has no field for, such as the agent."""
+Field = Literal[
+    "reference", "site", "proposal", "recommendation", "decision", "applicant", "agent", "applicant_or_agent",
+    "case_officer", "other",
+]  # fmt: skip
+"""What a label introduces; "other" is a known detail that the model has no field for, such as the ward."""
+PARTY_FIELDS: tuple[Field, ...] = ("applicant", "agent", "applicant_or_agent")
 
+_PARTY_ENDING = r"(?:['’]?s|\ ?\(s\))?(?:\ name(?:\ (?:and|&)\ address)?)?"  # "Applicant(s) name"
 _LABELS: dict[Field, str] = {
     "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
-    "proposal": r"""proposals? | (?:proposed\ )?development | (?:nature|description|details)\ of\ (?:the\ )?
-                (?:development|proposal|works|application) | description | proposed\ works | bwriad
+    "proposal": r"""(?:application\ )?(?:proposals?|description) | (?:proposed\ )?development | development\ proposed
+                | (?:nature|description|details)\ of\ (?:the\ )?(?:development|proposal|works|application)
+                | proposed\ works | bwriad
                 | (?:development|proposal)(?:\ ?/\ ?|\ and\ |\ &\ )(?:locus|location|site|address)
                 | (?:locus|location|site|address)(?:\ ?/\ ?|\ and\ |\ &\ )(?:development|proposal)""",
     "recommendation": r"(?:(?:officers?['’]?s?|summary\ of|summary)\ )?recommendations?(?:\(s\))? | argymhelliad",
     "decision": r"""(?:committee(?:['’]s)?\ )?decision | outcome | resolution | penderfyniad
                 | (?:(?:parish\ |town\ )?council(?:['’]s)?\ |pc\ )?(?:comments?|response|observations?)""",
     "reference": LEAD_IN,
-    "applicant": r"applicants?(?:\ name)?",
-    "other": r"""agent | wards?(?:\(s\))? | parish | (?:case|planning)\ officer
+    "applicant": rf"(?:name\ of\ )?applicant{_PARTY_ENDING}",
+    "agent": rf"agent{_PARTY_ENDING}",
+    "applicant_or_agent": rf"(?:applicant|agent){_PARTY_ENDING}\ ?/\ ?(?:applicant|agent){_PARTY_ENDING}",
+    "case_officer": r"(?:case|planning)\ officer",
+    "other": r"""wards?(?:\(s\))? | parish | grid\ ref(?:erence)? | (?:applicant|agent)(?:['’]?s)?\ address
                 | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
 _LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", regex.IX)
 _INLINE_LABEL = regex.compile(
     rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", regex.IX
+)
+_RUN_ON_LABEL = regex.compile(rf"(?:{_ANY_LABEL})\ (?=(?-i:[\p{{Lu}}\d]))", regex.IX)
+_FORM_WORDS = frozenset(
+    "a and applicant application applications building committee consent description detailed details development "
+    "for full householder information its listed local location major matters minor of outline permission plan "
+    "planning proposal proposals proposed report reserved site summary surroundings the type".split()
 )
 MAX_LABEL_CHARS = 45  # characters
 
@@ -46,6 +64,12 @@ _SUBJECT_MATTER = regex.compile(
     r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
             | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act
             | temporary\ event\ notice | street\ trading\ (?:consent|licen[cs]e) | ceisiadau\ cynllunio )""",
+    regex.IX,
+)
+_PERMISSION = r"(?:planning\ (?:permission|consent)|(?:listed\ building|advertisement)\ consent)"
+_DECIDES_PERMISSION = regex.compile(
+    rf"""\b(?:grant|refuse)\ (?:(?!of\b)\w+\ )?{_PERMISSION}   # Grant outline planning permission
+       | \b{_PERMISSION}\ (?:\w+\ )?be\ (?:granted|refused)    # That planning permission be refused""",
     regex.IX,
 )
 _SUBJECT_STEMS = ("permission", "planning app", "consent", "reserved", "licen", "event notice", "ceisiadau")
@@ -71,6 +95,31 @@ def field_of(label: str) -> Field | None:
 def mentions_permission(text: str) -> bool:
     """Whether a text is about a planning or licensing application, as opposed to one for a grant or a job."""
     return contains_any(text.lower(), _SUBJECT_STEMS) and _SUBJECT_MATTER.search(text) is not None
+
+
+def decides_permission(advice: str) -> bool:
+    """Whether a recommendation is to grant or refuse a permission, and does not only depend on one."""
+    return contains_any(advice.lower(), ("permission", "consent")) and _DECIDES_PERMISSION.search(advice) is not None
+
+
+def is_form_wording(text: str) -> bool:
+    """Whether a text could be printed on any application's report: "Site and Proposal", "Full Planning Permission"."""
+    return _FORM_WORDS.issuperset(lower_case_words(text))
+
+
+def split_run_on(text: str) -> tuple[Field, str] | None:
+    """Split a line whose label has no colon, if the value fits the label: "Site 4 Mill Lane" but not "Site Visit"."""
+    match = _RUN_ON_LABEL.match(text)
+    if match is None:
+        return None
+    field = _field(match)
+    value = text[match.end() :]
+    fits: dict[Field, Callable[[str], object]] = {
+        "site": address_score,
+        "proposal": starts_proposal,
+        "applicant": names_party,
+    }
+    return (field, value) if field in fits and fits[field](value) else None
 
 
 def split_labelled(text: str) -> list[tuple[Field | None, str]]:

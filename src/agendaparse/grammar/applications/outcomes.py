@@ -22,9 +22,13 @@ from agendaparse.grammar.text import contains_any
 ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
 _CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESOLVED: a) That"
-    r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )"
+    r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )|\s(?=\[[A-Z]\] )"
 )
 _OPENING = regex.compile(r"^(?:\(?\w{1,3}[.)]\s+|that\b[\s,:]*)+", regex.IGNORECASE)
+_NEXT_NUMBER = regex.compile(  # a sentence seems to end at the stop after the next clause's number
+    r"""(?<= [:;][-–]? | ;\ and | following\ \w{1,12} ) \ \d{1,2}\.\s*$   # "... the following conditions: 1." """,
+    regex.IX,
+)
 _RECOMMENDATION = r"(?:the\ )?(?:[\w'’]+\ ){0,3}recommendations?"
 
 _VERBS: dict[str, ApplicationOutcome] = {
@@ -45,7 +49,7 @@ _IDIOMS = regex.compile(  # outcomes without a verb of deciding
       | (?P<granted> (?:permission|consent|approval|licen[cs]e|certificate)\ (?:(?!to\ |not\ )\w+\ )?(?:be|is)
               \ (?:given|issued|renewed|varied)
             | (?=app)(?<={_AS_VERDICT})(?P<noun>approval)
-            | (?P<noun>conditional\ (?:permission|consent)) | ^permission(?=\W*$)
+            | (?P<noun>conditional\ (?:permission|consent)) | ^permission(?=\W*$|\ subject\ to)
             | (?P<noun>grant)(?=\ of\ [^.;]{{0,60}}\ be\ delegated)
             | development\ (?:\S+\ )?be\ authorised | would\ be\ acceptable\ subject\ to | caniat[aá]u | cymeradwyo )
       | (?P<deferred> (?=def)(?<={_AS_VERDICT})(?P<noun>defer(?:ral|ment)) | gohirio
@@ -115,6 +119,14 @@ _ADVISORY = regex.compile(
             | dim\ gwrthwynebiad )""",
     regex.IX,
 )
+_OTHERS = r"(?:the\ |any\ )?(?:members?\ of\ the\ )?(?:public|residents?|neighbours?)\b"
+_OTHERS_VIEW = regex.compile(
+    rf"""^(?!.*\b(?:council|councillors|committee|agreed|resolved)\b)(?:
+          (?:\w+\ ){{0,3}}(?:comments?|objections?)\ (?:(?:w\w+|ha\w+|been|made|r\w+ed)\ ){{0,3}}(?:by|from)\ {_OTHERS}
+        | (?:an?\ )?{_OTHERS}  # "No comments were made by the public", "A neighbour objected"
+    )""",
+    regex.IX,
+)
 _FOLLOWS_OFFICERS = regex.compile(
     rf"""\b(?:accept|agree|approv|adopt|endors)\w*\ (?:with\ )?{_RECOMMENDATION}
        | \brecommendations?\b.{{0,60}}\b{CARRIED}\b
@@ -170,7 +182,8 @@ class _Verdict(NamedTuple):
 def decision_sentences(text: str) -> Iterator[str]:
     """The sentences and numbered clauses of a text, without their labels and a leading "That"."""
     clauses = (clause for _, sentence in sentences(text) for clause in _CLAUSE_BREAK.split(sentence))
-    return filter(None, (_OPENING.sub("", f"{clause} ").strip(" .;:-–") for clause in clauses))
+    without_labels = (_OPENING.sub("", f"{_NEXT_NUMBER.sub('', clause)} ") for clause in clauses)
+    return filter(None, (clause.strip(" .;:-–") for clause in without_labels))
 
 
 def read_outcome(sentence: str) -> ApplicationOutcome | None:
@@ -333,7 +346,8 @@ def accepts_recommendation(text: str) -> str | None:
 
 def read_comment(text: str) -> str | None:
     """The first sentence with a consultee's comment or with the decision that it was notified of, or one of each."""
-    for one, following in pairwise([*decision_sentences(text), ""]):
+    own = (sentence for sentence in decision_sentences(text) if not _OTHERS_VIEW.search(sentence))
+    for one, following in pairwise([*own, ""]):
         if _ADVISORY.search(one) or _names_outcome(one):
             is_notice = any(verb.verb in _VERBS and verb.is_narrated for verb in find_predicates(following))
             return f"{one}. {following}" if is_notice and not (read_outcome(one) or find_references(following)) else one

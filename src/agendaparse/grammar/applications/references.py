@@ -8,8 +8,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.utils.grouping import group_consecutive
 
 _TOKEN = regex.compile(
-    r"""\m(?=[A-Z\d])(?<![/.£$-])(?:
+    r"""\m(?=[A-Z\d])(?<![/.£$-]|\b[A-Z]&)(?:
           (?:[A-Z]{1,3}\.)?[A-Z\d]{1,10}(?:[/_\\](?:[A-Z\d]{1,10}|[a-z]{1,4}\b)|\.\d{1,5}(?=/)){1,6}  # 31/00412/FUL
+          (?:(?<=/\d{4})\ /\d{4}\b)?                                                # P/2031 /0412
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
         | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
@@ -37,13 +38,13 @@ _OTHER_CASE = regex.compile(r"APP/[A-Z]\d{4}/|(?:^|/)ENF\w?(?:$|/)")
 _LISTED_BUILDING = regex.compile(r"(?:^|/)(?:LBC?|LBA|LIS|L)(?:$|/)")
 LEAD_IN = r"""(?:
     (?:(?:planning|licensing|listed\ building|full|outline|major|the)\ )*
-    (?:applications?|app\b\.?|case|cais|ref(?:erence)?s?\b\.?)
-    (?:\ (?:ref(?:erence)?s?|numbers?|nos?|rhif)\b\.?){0,2}
+    (?:applications?|app(?:l|ln|lic)?\b\.?|case|cais|ref(?:erence)?s?\b\.?)
+    (?:(?:\ |(?<=\.))(?:ref(?:erence)?s?|numbers?|nos?|rhif)\b\.?){0,2}
 )"""
 """The words that introduce a reference, for a verbose pattern: "Planning Application No."."""
 _INTRODUCED = regex.compile(rf"\b{LEAD_IN}[\s:.–—(-]*$", regex.IGNORECASE | regex.VERBOSE)
 _OTHER_NUMBER = regex.compile(
-    r"\b(?:reports?|minutes?|item(?= n)|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?)"
+    r"\b(?:reports?|minutes?|item(?= n)|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?|grid)"
     r"(?: (?:nos?|numbers?|ref))?[\s.:]*$",
     regex.IGNORECASE,
 )
@@ -72,6 +73,11 @@ class ApplicationNumber(NamedTuple):
     def is_planning(self) -> bool:
         """Whether it has the code of a type of planning application, such as FUL or LBC."""
         return self.certain and _TYPED.search(self.text) is not None
+
+    @property
+    def leading_digits(self) -> int:
+        """The length of its first run of digits, usually the year. It is the same for all of an authority's."""
+        return len(_DIGITS.findall(self.text)[0])
 
     @property
     def is_other_case(self) -> bool:

@@ -25,7 +25,8 @@ _LOCATION = r"""(?:
 )"""
 _STARTS_LOCATION = regex.compile(_LOCATION, regex.IX)
 _STARTS_SITE = regex.compile(
-    rf"""{_LOCATION} | \d{{1,4}}[a-z]?(?:\ ?(?:[-–/,&]|to|and)\ ?\d{{1,4}}[a-z]?)*,?\ (?!no\b|x\b)(?-i:\p{{Lu}})""",
+    rf"""{_LOCATION} | \d{{1,4}}[a-z]?(?:\ ?(?:[-–/,&]|to|and)\ ?\d{{1,4}}[a-z]?)*,?[ ]
+        (?!no\b|x\b|\w+\ (?:19|20)\d\d\b)(?-i:\p{{Lu}})   # not a quantity or a date""",
     regex.IX,
 )
 _PROPOSAL_WORD = r"""(?:
@@ -35,7 +36,8 @@ _PROPOSAL_WORD = r"""(?:
     | creation | provision | display | sub-?division | refurbish\w+ | renewal | use\ of | fell(?:ing)? | tree\ ?works?
     | (?:full|outline|hybrid|householder|major|local|section\ 73)\ (?:planning\ )?(?:application|permission)
     | outline | reserved\ matters | approval\ of | listed\ building\ consent | (?:planning\ )?permission\ (?:in|for)
-    | (?:single|two|three|one|first|second|ground|\d)[\ -](?:stor(?:e?y|ies)|floor) | (?:loft|garage|barn)\ conversion
+    | (?:single|two|three|one|first|second|ground|\d)[\ -](?:stor(?:e?y|ies)|floor(?!,|\ \d))  # not "First Floor,"
+    | (?:loft|garage|barn)\ conversion
     | (?:rear|side|front|roof)\ (?:extension|dormer) | (?:residential|mixed[\ -]use)\ development
     | (?:new|detached)\ (?:\w+\ ){0,2}(?:dwelling|house|garage|access|premises|building)\w*
     | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
@@ -56,22 +58,26 @@ _SITE_AFTER_PROPOSAL = regex.compile(
        | ,?\ (?:at|for\ premises\ known\ as|in\ respect\ of)\ (?=(?-i:[\p{{Lu}}\d]))        # a porch at 4 Mill Lane""",
     regex.IX,
 )
-_AFTER_LICENCE = regex.compile(r"(?<=\b(?:licen[cs]e|consent|certificate|notice))(?:,| for) (?=[\p{L}\d])", regex.I)
+_AFTER_LICENCE = regex.compile(
+    r"(?<=\b(?:licen[cs]e|consent|certificate|notice|act \d{4}))(?:,| for) (?=[\p{L}\d])", regex.I
+)
+_AFTER_LEAD_IN = regex.compile(r"(?<=\b(?:on|consider) an )application for\b", regex.I)  # "Report on an application"
 _SEPARATOR = regex.compile(
     r"""  (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
-        | \ ?[:;|]\  | (?<=[\p{Ll})]{3})\.\                             # a colon, or a full stop after a word""",
+        | \ ?[:;|]\  | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                # a colon, or the end of a sentence""",
     regex.VERBOSE,
 )
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
-      | \ for\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
+      | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b",
     regex.I,
 )
+_BEFORE_SITE = regex.compile(r" (?:at|on|for) (?:the )?$", regex.IGNORECASE)
 _TRIM = " ,;:.–—-"
 MAX_NAME_WORDS = 8  # of a site that is only a name, with no word that marks an address
 
@@ -92,6 +98,13 @@ def address_score(text: str) -> int:
     if _POSTCODE.search(text):
         score += 2
     return score
+
+
+def is_address(text: str) -> bool:
+    """Whether a text is an address wherever it is printed, unlike "8 Week Date" or "Castle Hill"."""
+    if _STARTS_LOCATION.match(text) or _POSTCODE.search(text):
+        return True
+    return _PLACE_WORD.search(text) is not None and ("," in text or starts_site(text))
 
 
 def starts_site(text: str) -> bool:
@@ -130,9 +143,19 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
     return Subject(site, max(described, key=len, default=None))
 
 
+def split_description(text: str) -> Subject:
+    """Split a description of works before any address at its end. Unlike a heading, it keeps all its sentences."""
+    site = split_subject(text).site
+    if site is None or not address_score(site):
+        return Subject(None, clean(text))
+    return Subject(site, clean(_BEFORE_SITE.sub("", text.partition(site)[0])))
+
+
 def _split_segment(text: str) -> Subject:
     """Split a text that has no dash or colon between its site and its proposal; it may be only one of the two."""
     text = text.removeprefix("for ").removeprefix("& ")
+    if applied := _AFTER_LEAD_IN.search(text):
+        text = text[applied.start() :]
     if not starts_proposal(text):
         split = _PROPOSAL_AFTER_SITE.search(text) or _SENTENCE_AFTER_SITE.search(text)
         if split is not None and _is_name(text[: split.start()]):

@@ -32,6 +32,8 @@ _APPLICATION_LABELS: dict[applications.Field | None, Label] = {
     "site": "site",
     "proposal": "proposal",
     "applicant": "application detail",
+    "agent": "application detail",
+    "case_officer": "application detail",
     "other": "application detail",
 }
 

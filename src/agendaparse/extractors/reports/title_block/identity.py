@@ -18,6 +18,7 @@ from agendaparse.extractors.reports.title_block.unlabelled import (
     is_running_head,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import field_of
 from agendaparse.grammar.dates import find_dates, parse_date
 from agendaparse.grammar.field_types import FieldChooser
 from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
@@ -49,6 +50,7 @@ _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
 )
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
 _MEETING_DATE = regex.compile(rf"meeting|{BODY_NOUN}", regex.IGNORECASE)
+_CASE_EVENT = regex.compile(r"\b(?:site visit|(?:amended|revised) (?:\w+ )?(?:plan|drawing))", regex.IGNORECASE)
 _SIGNATURE_LINES = 6
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
@@ -88,7 +90,8 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     if choice.title is not None:
         title, title_blocks = chooser.choose("title", [full_title(choice.title, lines)], itemgetter(0)) or (None, [])
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
-    identity = Identity(title, committee, date or _unlabelled_date(loose, committee), title_blocks, used)
+    date = date or _unlabelled_date(_outside_case_details(loose, labels), committee)
+    identity = Identity(title, committee, date, title_blocks, used)
     return _with_date_split_from_title(_completed_from_other_labels(identity, labels, chooser), listed_title)
 
 
@@ -235,6 +238,22 @@ def _may_address_body(entry: LabelledValue) -> bool:
     return entry.kind == "status" or label == "report" or label.endswith("executive report of the")
 
 
+def _outside_case_details(lines: Sequence[Block], labels: Sequence[LabelledValue]) -> Sequence[Block]:
+    """Leave out the lines among an application's details, where a stray date is that of a site visit or a deadline.
+
+    A line stays if it or the one above names the meeting.
+    """
+    details = [entry for entry in labels if field_of(entry.label)]
+    if not {"site", "proposal"} <= {field_of(entry.label) for entry in details}:
+        return lines
+    first_row = min(entry.label_block.position.row for entry in details)
+    return [
+        line
+        for above, line in pairwise([*lines[:1], *lines])
+        if line.position.row <= first_row or _MEETING_DATE.search(f"{above.text} {line.text}")
+    ]
+
+
 def _unlabelled_date(lines: Sequence[Block], committee: str | None) -> dt.date | None:
     """The date in a running head, after the committee's name, or on its own line unless the line above labels it."""
     if lines and is_running_head(lines[0]):
@@ -283,7 +302,8 @@ def _signing_date(sections: Sequence[ReportSection]) -> dt.date | None:
     """The date on a line of its own at the end, where a decision is signed, or after "Decision made:"."""
     blocks = sections[-1].blocks if sections else []
     unlabelled = [block for block in blocks if not (block.value_of or block).has_role(RoleName.REPORT_LABEL)]
-    last = unlabelled[-_SIGNATURE_LINES:]
+    of_case = [block for above, block in pairwise(blocks[-_SIGNATURE_LINES - 1 :]) if _CASE_EVENT.search(above.text)]
+    last = [block for block in unlabelled[-_SIGNATURE_LINES:] if block not in of_case]
     last += [block for section in sections[:1] if section.kind == "recommendations" for block in section.blocks[:1]]
     dates = {parse_date(block.text) for block in last if is_date_line(block.text)}
     return dates.pop() if len(dates) == 1 else None

@@ -1,0 +1,271 @@
+"""The details at the top of a report on an application.
+
+Every authority has its own form, so no list of labels is complete. Each detail is taken from a known label if there is
+one, and otherwise from a line that has its shape: a number, an address or a description of works.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from itertools import islice, pairwise, takewhile
+
+from agendaparse.document import Block, Item
+from agendaparse.extractors.applications.drafts import (
+    Draft,
+    applicant_in,
+    heading_references,
+    is_description,
+    is_prose,
+    without_references,
+)
+from agendaparse.extractors.applications.lines import (
+    FieldLine,
+    block_lines,
+    has_house_number,
+    table_lines,
+    with_values,
+)
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.applicants import names_party
+from agendaparse.grammar.applications.labels import PARTY_FIELDS, Field, field_of, is_form_wording, split_run_on
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references
+from agendaparse.grammar.applications.subjects import (
+    Subject,
+    address_score,
+    clean,
+    is_address,
+    split_description,
+    starts_proposal,
+)
+from agendaparse.grammar.text import words_in
+
+OPENING_LINES = 60  # at the start of a report, among which an application's details are printed
+_SUMMARY_HEADING = regex.compile(r"(?:background|introduction|(?:executive )?summary|purpose)\b.{0,30}", regex.I)
+_HISTORY_HEADING = regex.compile(
+    r"(?:relevant |planning |site )*(?:history|(?<= )background|consultations?)\b.{0,30}", regex.IGNORECASE
+)
+_UNKNOWN_LABEL = regex.compile(r"^(?:[\p{L} ./()]{2,30}: |(?:At|AT) )")  # "Property: 4 Mill Lane", "AT 4 Mill Lane"
+_EARLIER_CASES = regex.compile(r"(?:\w+ ){0,2}(?:history|previous|related)\b", regex.IGNORECASE)
+_ON_BEHALF = regex.compile(r"on behalf of\W*", regex.IGNORECASE)
+_FOR = regex.compile(r"(?:For|FOR):? ")  # "FOR Ms A Roe", under the proposal and the site
+_PAPER_LABEL = regex.compile(r"(?:report|paper)\b(?: (?:no|number|ref\w*)\b|$)", regex.IGNORECASE)
+_OTHER_NUMBER_LABEL = regex.compile(r"\b(?:drawings?|plans?|history|previous)\b", regex.IGNORECASE)
+
+Details = dict[Field, FieldLine]
+"""The value of each field of an application that is printed, with its source."""
+
+
+@dataclass(frozen=True)
+class Opening:
+    """The top of a report.
+
+    Attributes:
+        title: Its title, which is empty if it has none.
+        header: The labels of its title block with their values. These are whole even where they wrap or form a grid.
+        head: Its lines above the first heading of the body.
+        lines: Its lines above the site's history, since some forms give the details under "Summary".
+    """
+
+    title: str
+    header: Mapping[str, str]
+    head: Sequence[FieldLine]
+    lines: Sequence[FieldLine]
+
+    def labelled(self, *fields: Field) -> list[FieldLine]:
+        """The values under the labels of some fields, the most reliable first."""
+        labels = sorted(self.header, key=lambda label: label.lower() == "address")  # it may be the applicant's
+        values = [
+            self.line_of(self.header[label])._replace(field=field_of(label))
+            for label in labels
+            if field_of(label) in fields and self.header[label]
+        ]
+        return values + [line for line in self.lines if line.field in fields]
+
+    def line_of(self, value: str) -> FieldLine:
+        """A value of the title block, cited to the first block or cell with the most of its words."""
+        words = set(words_in(value))
+        nearest = max(self.lines, key=lambda line: len(words.intersection(words_in(line.text))))
+        return FieldLine(value, None, nearest.source)
+
+
+def read_opening(items: Sequence[Item], title: str, header: Mapping[str, str]) -> Opening:
+    """Flatten the top of a report into lines."""
+    lines = with_values(islice((line for item in items for line in _lines(item)), OPENING_LINES))
+    lines = _above(_HISTORY_HEADING, lines)
+    numbered = (item for item in items[:OPENING_LINES] if isinstance(item, Block) and item.text == title)
+    title = next((block.full_text for block in numbered if has_house_number(block)), title)
+    return Opening(title, header, _above(_SUMMARY_HEADING, lines), lines)
+
+
+def _above(heading: regex.Pattern[str], lines: Iterable[FieldLine]) -> list[FieldLine]:
+    return list(takewhile(lambda line: not (line.emphasised and heading.fullmatch(line.text)), lines))
+
+
+def _lines(item: Item) -> Iterator[FieldLine]:
+    for line in block_lines(item) if isinstance(item, Block) else table_lines(item):
+        if line.field is None and (run_on := split_run_on(line.text)):
+            yield line._replace(field=run_on[0], text=run_on[1])
+        else:
+            yield line
+
+
+def numbered_lines(opening: Opening, *, is_case: bool) -> list[Draft]:
+    """The line that gives the application's number, and those that add further applications, each read on its own.
+
+    Args:
+        opening: The top of the report.
+        is_case: Whether the report is known to be on an application. Its number then needs no label or usual shape.
+    """
+    of_paper = [value for label, value in opening.header.items() if _PAPER_LABEL.match(label)]
+    of_others = [value for label, value in opening.header.items() if _OTHER_NUMBER_LABEL.search(label)]
+    if numbered := _certain_numbers(opening.head, " ".join([*of_paper, *of_others])):
+        return numbered
+    candidates = opening.labelled("reference")
+    if find_references(opening.title):
+        candidates.append(opening.line_of(opening.title))
+    if is_case:  # some authorities number the report after the application
+        candidates += [*opening.labelled("proposal")[:1], *map(opening.line_of, of_paper)]
+    for line in candidates:
+        found = heading_references(line, is_title=line.field is None)
+        if references := [number for number in found if number.certain or is_case]:
+            return [_read_line(line, references)]
+    return []
+
+
+def _certain_numbers(head: Sequence[FieldLine], excluded: str) -> list[Draft]:
+    """The lines whose numbers are an application's by their label or their shape, and are not in `excluded`."""
+    numbered: list[Draft] = []
+    for line in head:
+        if numbered and _EARLIER_CASES.match(line.text):
+            break
+        references = [number for number in heading_references(line) if number.certain and number.text not in excluded]
+        if references and (not numbered or _continues_list(line, references[0], numbered[0].references[0])):
+            numbered.append(_read_line(line, references))
+            excluded += " ".join(number.text for number in references)
+    return numbered
+
+
+def _continues_list(line: FieldLine, reference: ApplicationNumber, first: ApplicationNumber) -> bool:
+    """Whether a line gives another application. A file or a drawing has a number of another form."""
+    starts_line = line.field == "reference" or reference.start == 0
+    return starts_line and reference.leading_digits == first.leading_digits and not is_prose(line.text)
+
+
+def _read_line(line: FieldLine, references: list[ApplicationNumber]) -> Draft:
+    draft = Draft()
+    draft.add(line, references, is_title=True)
+    return draft
+
+
+def read_details(opening: Opening, numbered: Sequence[Draft], *, is_case: bool) -> Details:
+    """The site, the proposal and the applicant, as far as they are printed."""
+    details: Details = {}
+    for (site, proposal), line in _subjects(opening, numbered, is_case=is_case):
+        if site:
+            details.setdefault("site", line._replace(text=site))
+        if proposal:
+            details.setdefault("proposal", line._replace(text=proposal))
+        if len(details) == len(Subject._fields):
+            site, works = split_description(details["proposal"].text)
+            if works and site == details["site"].text:  # "Proposal: Porch at 4 Mill Lane"
+                details["proposal"] = details["proposal"]._replace(text=works)
+            break
+    if applicant := _applicant(opening):
+        details["applicant"] = applicant
+    return details
+
+
+def _subjects(opening: Opening, numbered: Sequence[Draft], *, is_case: bool) -> Iterator[tuple[Subject, FieldLine]]:
+    """What each line gives as the site or the proposal, the most reliable first."""
+    labelled = [line for line in opening.labelled("site", "proposal") if not is_form_wording(line.text)]
+    yield from ((_labelled_subject(line), line) for line in labelled if not is_prose(line.text))
+    title = opening.line_of(opening.title)
+    headings = [*numbered[:1], _read_line(title, heading_references(title, is_title=True))]
+    in_headings = [(_without_form_wording(draft.subject), draft.lines[0]) for draft in headings]
+    yield from ((_certain_part(subject), line) for subject, line in in_headings)
+    if is_case:
+        yield from _by_shape(opening.head)
+    yield from ((_read_line(line, []).subject, line) for line in labelled)  # a paragraph under "The proposal"
+    yield from in_headings
+
+
+def _labelled_subject(line: FieldLine) -> Subject:
+    """The value of a label, without the application's number in "Proposal: (31/0412) Porch"."""
+    references = [number for number in heading_references(line) if number.certain]
+    values = _read_line(line, references).labelled
+    return Subject(values.get("site"), values.get("proposal"))
+
+
+def _without_form_wording(subject: Subject) -> Subject:
+    return Subject(*(None if is_form_wording(text or "") else text for text in subject))
+
+
+def _certain_part(subject: Subject) -> Subject:
+    """Leave out what may be another name, such as the parish or applicant in "31/0412/FUL - Quay Homes"."""
+    return Subject(
+        subject.site if address_score(subject.site or "") else None,
+        subject.proposal if starts_proposal(subject.proposal or "") else None,
+    )
+
+
+def _by_shape(head: Sequence[FieldLine]) -> Iterator[tuple[Subject, FieldLine]]:
+    """The addresses and descriptions of works that have no known label."""
+    under_site: list[FieldLine] = []
+    for line in _unlabelled(head):
+        text = _UNKNOWN_LABEL.sub("", line.text)
+        if is_form_wording(without_references(text, find_references(text))):
+            continue
+        if starts_proposal(text):
+            yield split_description(text), line
+        elif is_address(text):
+            under_site = [below for above, below in pairwise(head) if above is line]
+            yield _read_line(line._replace(text=text, field=None), []).subject, line
+        elif line in under_site and _may_describe_works(line.text):
+            yield Subject(None, clean(text)), line  # it has none of the usual words, but is directly under the site
+
+
+def _may_describe_works(text: str) -> bool:
+    """Whether a line is in sentence case, unlike a name, a labelled value or the rest of an address."""
+    words = text.split()
+    is_sentence_case = not text[0].islower() and 2 * sum(map(str.islower, words)) > len(words)
+    return is_sentence_case and ":" not in text and is_description(text)
+
+
+def _unlabelled(head: Sequence[FieldLine]) -> Iterator[FieldLine]:
+    """The lines that may describe the application, down to its first paragraph.
+
+    Plain lines at the very top are the council's address, and those under an applicant or an agent are theirs.
+    """
+    is_letterhead = True
+    is_party = False
+    for line in head:
+        if line.field or line.emphasised or find_references(line.text) or starts_proposal(line.text):
+            is_letterhead = False
+            is_party = line.field in PARTY_FIELDS
+        if is_prose(line.text):
+            if not is_letterhead:
+                return
+        elif line.field in (None, "reference") and not (is_letterhead or is_party):
+            yield line
+
+
+def _clients(head: Sequence[FieldLine]) -> Iterator[FieldLine]:
+    """The values of labels that only sometimes give the applicant: a report is also "For decision"."""
+    for index, (above, line) in enumerate(pairwise(head), 1):
+        if above.field == "agent" and (label := _ON_BEHALF.match(line.text)):
+            if name := line.text[label.end() :]:
+                yield line._replace(text=name)
+            else:
+                yield from head[index + 1 : index + 2]
+        elif (label := _FOR.match(line.text)) and names_party(name := line.text[label.end() :]):
+            yield line._replace(text=name)
+
+
+def _applicant(opening: Opening) -> FieldLine | None:
+    """The applicant's name, with its source."""
+    lines = [*opening.labelled("applicant", "applicant_or_agent"), *_clients(opening.head)]
+    names = [line._replace(text=found) for line in lines if (found := applicant_in(line))]
+    # The title block joins the name to an address below it, which the first printed line leaves out.
+    starts = [line for line in names if names[0].text.startswith(line.text)]
+    return min(starts, key=lambda line: address_score(line.text), default=None)

@@ -1,0 +1,43 @@
+"""Name a report on an application. Most are forms without a title, where the likeliest line is a label or a heading."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from agendaparse.document import Role, RoleName
+from agendaparse.extractors.applications import ApplicationText
+from agendaparse.extractors.reports.structure import TitleBlock
+from agendaparse.grammar.applications.labels import split_labelled
+from agendaparse.grammar.text import fold
+
+
+def named_after_site(
+    block: TitleBlock, applications: Sequence[ApplicationText], listed_title: str | None
+) -> TitleBlock:
+    """Make the site name a report on one site, unless its title is labelled, is on the agenda or names the case."""
+    sites = {application.site for application in applications}
+    if len(sites) != 1 or (site := sites.pop()) is None:
+        return block
+    title = block.title or ""
+    number = block.title_lines[0].label if block.title_lines else None
+    if f"{number} {title}".startswith(site):  # a house number, which layout took for the number of a heading
+        item = None if block.agenda_item == number else block.agenda_item
+        return replace(block, title=f"{number} {title}", agenda_item=item)
+    is_labelled = any(value.endswith(title) for value in block.header.values())
+    if title and (is_labelled or fold(title) == fold(listed_title or "") or _names_case(title, applications[0])):
+        return block
+    for line in block.title_lines:
+        line.set_role(Role(RoleName.PARAGRAPH, "does not name the application"))
+    return replace(block, title=None, title_lines=(), site=site)
+
+
+def _names_case(title: str, application: ApplicationText) -> bool:
+    """Whether a title has the application's number, site or proposal, and is not just a field of the form."""
+    if [field for field, _ in split_labelled(title)] == ["reference"] and fold(application.site or "") not in fold(
+        title
+    ):
+        return False
+    first_of_address = (application.site or "").partition(",")[0]
+    names = filter(None, (application.reference, first_of_address, application.proposal))
+    return any(fold(name) in fold(title) for name in names)
