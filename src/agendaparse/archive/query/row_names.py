@@ -45,10 +45,7 @@ _FILE: Final = Lookup("pack", "files", "name")
 _MINUTE_OR_REPORT: Final = _minute("record") | {"report_title": Lookup("record", "reports", "title")}
 _LOOKUPS: Final = {
     "members": {"person_name": _person()},
-    "attendance": {
-        "person_name": _person(),
-        "substituting_for_name": _person("substituting_for_id", "substituting_for"),
-    },
+    "attendance": {"person_name": _person()},
     "declarations": _minute("minute") | {"person_name": _person()},
     "resolutions": _minute("minute"),
     "motions": {
