@@ -35,3 +35,8 @@ def test_a_column_is_numeric_only_if_nothing_is_lost(header, cells, expected, un
 @pytest.mark.parametrize(("header", "expected"), [("Task", "1.10"), ("FTE", 1.1), ("Fee £", 1.1)])
 def test_a_first_column_has_references_unless_it_measures(header, expected):
     assert Table(columns=(header, "Site"), rows=[("1.10", "Quay")]).to_frame()[header].tolist() == [expected]
+
+
+def test_a_count_of_staff_below_sums_of_money_is_not_in_pounds():
+    frame = Table(rows=[("Revenue", "£2.5m"), ("Capital", "£1m"), ("Full-time equivalent posts", "61.5")]).to_frame()
+    assert (frame["column 2"].tolist(), frame.attrs["units"]) == ([2.5, 1, 61.5], {})

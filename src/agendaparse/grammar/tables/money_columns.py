@@ -79,6 +79,7 @@ _ROW_NUMBER = regex.compile(r"[1-9]\d?(?:\.\d\d?)?")
 _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE" is a saving
     rf"""(?ix) ^(?: (?: total | average | council )\  )?
                (?: (?: number | no\.? | proportion | ratio )\ of\b | (?: {_MEASURE} ) s? (?: $ | \ \( ) )
+    | ^ full [\ -] time \ equivalents?\b
     | \( (?: {_MEASURE} | number | no\.? ) s? \)$"""
 )
 _LABEL_UNIT = regex.compile(r"(?i)^(?:%|percentage\b)|\bas an? (?:%|percentage)|(?<!\d )(?<![^ (])(?:%\)?|£.{0,10})$")
