@@ -79,6 +79,7 @@ def test_text_stays_text_and_figures_are_numbers(book):
         ("#N/A", 1_200_000, "-", 4.5, "4%", "2m", None, "pier.pdf"),
         ("'=1+1", 2_000_000, 5, 3, 5, None, None, "pier.pdf"),
     ]
+    assert [cell.alignment.horizontal for cell in sheet[2][:2]] == ["left", "right"]
     assert sheet["A2"].data_type == "s"
     assert sheet["D2"].number_format == '"£"#,##0.0"k"'
     assert cells_under(book["resolutions"], "minute_number")[0].value == "1.10"

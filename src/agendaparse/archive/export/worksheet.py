@@ -107,7 +107,9 @@ class Worksheet:
     def _register(self, style: Style) -> Any:
         """Add a style to the workbook. This is slow, so cells share the result."""
         cell = WriteOnlyCell(self._sheet)
-        cell.alignment = Alignment(vertical="top", wrap_text=True)
+        # On the right, a page number would run into the text beside it. Only formatted figures belong there.
+        is_figure = "0" in style.number_format
+        cell.alignment = Alignment(horizontal="right" if is_figure else "left", vertical="top", wrap_text=True)
         cell.font = Font(name="Calibri", size=11, bold=style.bold, color=style.colour, underline=style.underline)
         cell.number_format = style.number_format
         if style.fill:
