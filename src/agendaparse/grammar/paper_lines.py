@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Iterator, Set
+from collections.abc import Collection, Iterator, Set
 from enum import StrEnum, auto
 
 from agendaparse.grammar import lazy_regex as regex
@@ -258,7 +258,7 @@ def _title_features(line: str) -> Iterator[AnyFeature]:
         yield Feature.ISSUER
 
 
-def _kind_features(line: str, cues: Set[str]) -> Iterator[Feature]:
+def _kind_features(line: str, cues: Collection[str]) -> Iterator[Feature]:
     """The kinds of paper that a line names. `Feature` has an example of each."""
     names_minutes = "minutes title" in cues or _MINUTES.search(line)
     if names_minutes:
@@ -279,7 +279,7 @@ def _kind_features(line: str, cues: Set[str]) -> Iterator[Feature]:
         yield Feature.SUMMONS
 
 
-def _heads_report_form(line: str, cues: Set[str]) -> bool:
+def _heads_report_form(line: str, cues: Collection[str]) -> bool:
     """Whether a line is fixed text from the top of a report's template: "Committee Report", "Agenda Item 5"."""
     if is_generic_title(line) or is_release_status(line) or named_item(line):
         return True
