@@ -5,8 +5,10 @@ import datetime as dt
 import pytest
 
 from agendaparse.checks.completeness.applications import check_applications
-from agendaparse.models import Application, Recommendation, Report
-from tests.extractors.reports.build import report
+from agendaparse.checks.completeness.reports import check_report
+from agendaparse.extractors.applications import label_report_applications
+from agendaparse.models import Application, Recommendation, Report, SectionBlock
+from tests.extractors.reports.build import items, report
 
 SITE = "Fernlea, Pound Lane"
 PORCH = "Erection of a porch"
@@ -44,6 +46,8 @@ def values(text, field):
         ("Subject: 4 Mill Lane\nCase Officer: Jo Reed", 0),
         (f"Subject: Licence for huts\nProposal: {PORCH}\nApplicant: Ms Roe", 0),
         ("Subject: Licence for huts\nSite: The beach", 0),
+        (f"31/0412/FUL {PORCH}\n31/0500/FUL Erection of a shed", 2),
+        (f"21/0412/FUL\n{PORCH} - withdrawn\n31/0500/FUL\nErection of a shed", 0),
         ("| Application | Address |\n| 31/0412/FUL | 4 Mill Lane |\n| 31/0500/FUL | 9 Ash Road |", 0),
     ],
 )
@@ -68,6 +72,11 @@ def test_an_application_is_recognised_by_what_the_report_is(text, count):
         (f"{NUMBER}Revised scheme (29/0100/FUL)", ["31/0412/FUL"]),
         ("Previous item: none\n31/0412/FUL", ["31/0412/FUL"]),
         ("Application for Planning Permission 31/0412/FUL", ["31/0412/FUL"]),
+        ("PDU/0553/01\nplanning application no. 310412", ["310412"]),
+        ("PDU/0553/01\nApplication No: 310412", ["310412"]),
+        ("31/0412\nPDU/0553/01", ["31/0412"]),
+        ("31/0412/FUL\nFile Ref: PDU/0553/01", ["31/0412/FUL"]),
+        ("Application No: 31/0412\nFile Ref: PDU/0553/01", ["31/0412"]),
         ("Grid Reference: 412300", [None]),
     ],
 )
@@ -99,6 +108,7 @@ def test_the_reference_is_the_applications_own_number(top, references):
         (f"{PORCH}\n{SITE}\n{NUMBER}", SITE, PORCH),
         (f"{NUMBER}{PORCH}\nThese neighbours were told.\n9 Ash Road", None, PORCH),
         (f"{NUMBER}Site Visit\n9 July 2031\nCastle Hill\nLand at Overton", "Land at Overton", None),
+        (f"{NUMBER}{SITE}\n# Background\nIt is old.\n# Proposal\nIt is small.", SITE, None),
         (f"{NUMBER}Fernlea HN1 4AB", "Fernlea HN1 4AB", None),
         (f"{NUMBER}Roe, Lee\n9 Ash Road", "9 Ash Road", None),
         (f"{NUMBER}{SITE}\nStables and a yard", SITE, "Stables and a yard"),
@@ -202,6 +212,39 @@ def test_the_last_entry_of_an_index_takes_nothing_from_the_report_below():
     assert not any(case.outcome for case in report(text).applications if case.reference == "31/0500/FUL")
 
 
+@pytest.mark.parametrize(
+    ("number", "found"),
+    [(NUMBER, ("31/0412/FUL", "Revised porch (29/0100/FUL)")), ("", ("29/0100/FUL", "Revised porch"))],
+)
+def test_a_number_in_the_proposal_is_the_reference_only_if_there_is_no_other(number, found):
+    (application,) = report(f"Proposal: Revised porch (29/0100/FUL)\n{number}Site: {SITE}").applications
+    assert (application.reference, application.proposal) == found
+
+
+@pytest.mark.parametrize(
+    ("in_title", "site"),
+    [
+        ("4 Mill Lane and Barn", "4 Mill Lane and Barn"),
+        ("Update", "4 Mill Lane"),
+        ("4 Mill Lane 31/0412/FUL Porch", "4 Mill Lane"),
+    ],
+)
+def test_an_address_that_wraps_inside_the_title_is_whole(in_title, site):
+    (found,) = label_report_applications(items(f"{NUMBER}Address: 4 Mill Lane"), f"Address: {in_title}", {}, [])
+    assert found.site == site
+
+
+def test_the_field_below_the_site_does_not_continue_the_title():
+    blocks = [SectionBlock(kind="paragraph", text=text) for text in ("Location 4 Mill Lane", "Applicant Ms Roe")]
+    warnings = check_report(Report(title="4 Mill Lane", applications=[Application(site="4 Mill Lane")]), blocks)
+    assert "value-implausible" not in [warning.code for warning in warnings]
+
+
+def test_a_listed_proposal_continues_after_a_line_break():
+    text = f"31/0412/FUL\nErection of a mast of\n12.5 Metres\n31/0413/FUL\nRemoval of sign A and\nSite: {SITE}"
+    assert values(text, "proposal") == ["Erection of a mast of 12.5 Metres", "Removal of sign A and"]
+
+
 def test_the_agendas_title_outranks_the_site():
     assert report(f"# Northern Gateway\n{NUMBER}{DETAILS}", title="Northern Gateway").title == "Northern Gateway"
 
@@ -230,6 +273,8 @@ def test_a_house_number_is_not_the_number_of_the_item(heading, site, item):
         (f"9 July 2031\n{NUMBER}{DETAILS}", True),
         (f"{NUMBER}# Planning Committee\n9 July 2031\n{DETAILS}", True),
         ("Ward: Quay\n# Mooring Fees\n9 July 2031\nReport of: Clerk", True),
+        (f"{NUMBER}{DETAILS}Date: Plans Received: 9 July 2031", False),
+        ("Title: Pier\nCommittee: Site Visit Panel - 9 July 2031", True),
         (f"{NUMBER}# Inspected\n9 July 2031\n{DETAILS}", False),
         (f"{NUMBER}{DETAILS}{GRANT}\n# Drawings\nAmended site plan\n9 July 2031", False),
     ],

@@ -212,6 +212,8 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
 
 def _next_title_line(report: Report, blocks: Blocks) -> str | None:
     """A short line under the title, in the same style, that no other field holds."""
+    if any(application.site == report.title for application in report.applications):
+        return None  # the next field of the form follows it
     title = key_of(report.title)
     headings = (part.heading for part in report.content)
     fields = (report.title, *report.header, *report.header.values(), report.author, report.committee, *headings)

@@ -28,7 +28,14 @@ from agendaparse.extractors.applications.lines import (
 )
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import names_party
-from agendaparse.grammar.applications.labels import PARTY_FIELDS, Field, field_of, is_form_wording, split_run_on
+from agendaparse.grammar.applications.labels import (
+    PARTY_FIELDS,
+    Field,
+    field_of,
+    is_form_wording,
+    split_labelled,
+    split_run_on,
+)
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references
 from agendaparse.grammar.applications.subjects import (
     Subject,
@@ -124,8 +131,9 @@ def numbered_lines(opening: Opening, *, is_case: bool) -> list[Draft]:
     candidates = opening.labelled("reference")
     if find_references(opening.title):
         candidates.append(opening.line_of(opening.title))
+    candidates += opening.labelled("proposal")[:1]
     if is_case:  # some authorities number the report after the application
-        candidates += [*opening.labelled("proposal")[:1], *map(opening.line_of, of_paper)]
+        candidates += map(opening.line_of, of_paper)
     for line in candidates:
         found = heading_references(line, is_title=line.field is None)
         if references := [number for number in found if number.certain or is_case]:
@@ -139,11 +147,24 @@ def _certain_numbers(head: Sequence[FieldLine], excluded: str) -> list[Draft]:
     for line in head:
         if numbered and _EARLIER_CASES.match(line.text):
             break
+        if line.field == "proposal":  # it may cite the permission that it would vary
+            continue
         references = [number for number in heading_references(line) if number.certain and number.text not in excluded]
-        if references and (not numbered or _continues_list(line, references[0], numbered[0].references[0])):
-            numbered.append(_read_line(line, references))
-            excluded += " ".join(number.text for number in references)
+        if not references:
+            continue
+        draft = _read_line(line, references)
+        if not numbered or _continues_list(line, references[0], numbered[0].references[0]):
+            numbered.append(draft)
+        elif _is_labelled(draft) and not (_is_labelled(numbered[0]) or numbered[0].references[0].is_planning):
+            numbered = [draft]  # the number above was the paper's own
+        excluded += " ".join(number.text for number in references)
     return numbered
+
+
+def _is_labelled(numbered: Draft) -> bool:
+    """Whether a number follows a label, or words such as "application no."."""
+    reference = numbered.references[0]
+    return numbered.lines[0].field == "reference" or reference.end - reference.start > len(reference.text)
 
 
 def _continues_list(line: FieldLine, reference: ApplicationNumber, first: ApplicationNumber) -> bool:
@@ -179,20 +200,27 @@ def read_details(opening: Opening, numbered: Sequence[Draft], *, is_case: bool) 
 def _subjects(opening: Opening, numbered: Sequence[Draft], *, is_case: bool) -> Iterator[tuple[Subject, FieldLine]]:
     """What each line gives as the site or the proposal, the most reliable first."""
     labelled = [line for line in opening.labelled("site", "proposal") if not is_form_wording(line.text)]
-    yield from ((_labelled_subject(line), line) for line in labelled if not is_prose(line.text))
+    own = {reference.text for draft in numbered for reference in draft.references}
+    for field, text in split_labelled(opening.title):  # the title has the whole of an address that wraps
+        if field == "site" and is_address(text) and not find_references(text):
+            yield Subject(clean(text)), opening.line_of(text)
+    yield from ((_labelled_subject(line, own), line) for line in labelled if not is_prose(line.text))
     title = opening.line_of(opening.title)
     headings = [*numbered[:1], _read_line(title, heading_references(title, is_title=True))]
     in_headings = [(_without_form_wording(draft.subject), draft.lines[0]) for draft in headings]
     yield from ((_certain_part(subject), line) for subject, line in in_headings)
     if is_case:
         yield from _by_shape(opening.head)
-    yield from ((_read_line(line, []).subject, line) for line in labelled)  # a paragraph under "The proposal"
+    in_body = opening.lines[len(opening.head) :]
+    for line in labelled:  # a paragraph under "The proposal", or a site at the end of the proposal
+        if line not in in_body:
+            yield _read_line(line, []).subject, line
     yield from in_headings
 
 
-def _labelled_subject(line: FieldLine) -> Subject:
-    """The value of a label, without the application's number in "Proposal: (31/0412) Porch"."""
-    references = [number for number in heading_references(line) if number.certain]
+def _labelled_subject(line: FieldLine, own: set[str]) -> Subject:
+    """The value of a label, without the application's own number in "Proposal: (31/0412) Porch"."""
+    references = [number for number in heading_references(line) if number.text in own]
     values = _read_line(line, references).labelled
     return Subject(values.get("site"), values.get("proposal"))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain, pairwise, takewhile
 
-from agendaparse.document import Item, Table
+from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, schedule_columns, table_lines
 from agendaparse.extractors.applications.opening import (
@@ -31,6 +31,8 @@ from agendaparse.grammar.applications.outcomes import (
 )
 from agendaparse.grammar.applications.references import ApplicationNumber
 from agendaparse.grammar.applications.subjects import address_score
+from agendaparse.grammar.line_breaks import ends_mid_phrase
+from agendaparse.utils.grouping import join_consecutive
 
 _ADVISES = regex.compile(r"(?:the )?(?:(?:it|application) is recommended|officers recommend)\b", regex.IGNORECASE)
 _LICENSING = regex.compile(r"\b(?:licen[cs](?:e|ing act)|temporary event notice|street trading consent)\b", regex.I)
@@ -65,14 +67,15 @@ def _described(opening: Opening, advice: str) -> list[ApplicationText]:
     references = [reference for draft in numbered for reference in draft.references]
     if not (references or is_case or _LICENSING.search(opening.title)):
         return []
-    is_case = is_case or any(reference.is_planning for reference in references)
+    if references and not is_case:
+        is_case = references[0].is_planning or _mentions_permission(opening.head)
     details = read_details(opening, numbered, is_case=is_case)
     if not _is_application(opening, references, details, is_case=is_case):
         return []
     details = _with_advice(details, opening, advice)
     own = _listed(opening.head, numbered, details) if len(numbered) > 1 else [details]
-    if len(own) > 1 and not any({"proposal", "recommendation"} & own_details.keys() for own_details in own):
-        return []  # an index of the reports that follow
+    if len(own) > 1 and not _puts_forward(own):
+        return []
     return [
         application
         for draft, own_details in zip(numbered or [Draft()], own, strict=True)
@@ -93,6 +96,12 @@ def _is_case(opening: Opening, advice: str) -> bool:
     return any(REGULATORY_BODY.search(line.text.lower().replace("applications", "")) for line in opening.head)
 
 
+def _mentions_permission(head: Sequence[FieldLine]) -> bool:
+    """Whether the top of a report mentions a permission or a licence. Advice to sell land may only depend on one."""
+    texts = (line.text for line in head if line.field != "recommendation" or "application" in line.text)
+    return any(map(mentions_permission, texts))
+
+
 def _decides_application(advice: str) -> bool:
     return is_about_application(advice) and read_decision(advice, recommending=True) is not None
 
@@ -108,9 +117,7 @@ def _is_application(
         return is_case and sum((has_address, "proposal" in details, "applicant" in details)) > 1
     if references[0].is_other_case:
         return False
-    # Advice to sell land may depend on a planning permission.
-    texts = (line.text for line in opening.head if line.field != "recommendation" or "application" in line.text)
-    if is_case or any(map(mentions_permission, texts)):
+    if is_case:
         return "site" in details or "proposal" in details
     return bool(opening.labelled("site") and opening.labelled("proposal"))
 
@@ -164,6 +171,14 @@ def _listed(head: Sequence[FieldLine], numbered: Sequence[Draft], shared: Detail
     return found
 
 
+def _puts_forward(listed: Sequence[Details]) -> bool:
+    """Whether a list is of applications to decide. An index has no proposals, and a site's history has decisions."""
+    if any("recommendation" in details for details in listed):
+        return True
+    proposals = [details["proposal"].text for details in listed if "proposal" in details]
+    return bool(proposals) and not any(text.lower().endswith(("granted", "refused", "withdrawn")) for text in proposals)
+
+
 def _until_repeated(lines: Sequence[FieldLine], own: Draft, numbered: Sequence[Draft]) -> list[FieldLine]:
     """The lines above any that heads another application again, as its report does below an index."""
     others = {reference.text for draft in numbered if draft is not own for reference in draft.references}
@@ -173,8 +188,17 @@ def _until_repeated(lines: Sequence[FieldLine], own: Draft, numbered: Sequence[D
 def _details_of_part(lines: Sequence[FieldLine], numbered: Sequence[Draft]) -> Details:
     if not lines:
         return {}
+    lines = join_consecutive(  # the title block has joined none of these lines, and a figure can start a new block
+        lines,
+        lambda above, line: line.field is None and ends_mid_phrase(above.text),
+        lambda above, line: above._replace(text=f"{above.text} {_with_label(line)}"),
+    )
     part = Opening("", {}, lines, lines)
     return _with_advice(read_details(part, numbered, is_case=True), part, "")
+
+
+def _with_label(line: FieldLine) -> str:
+    return line.source.full_text if isinstance(line.source, Block) else line.text
 
 
 def _applications(numbered: Draft, details: Details, references: list[ApplicationNumber]) -> Iterator[ApplicationText]:

@@ -50,7 +50,9 @@ _DATE_OF_BODY = regex.compile(  # "Scrutiny Panel meeting date"
 )
 _NAMES_MEETING = regex.compile(r"committee|meeting|decision", regex.IGNORECASE)
 _MEETING_DATE = regex.compile(rf"meeting|{BODY_NOUN}", regex.IGNORECASE)
-_CASE_EVENT = regex.compile(r"\b(?:site visit|(?:amended|revised) (?:\w+ )?(?:plan|drawing))", regex.IGNORECASE)
+_CASE_EVENT = regex.compile(
+    r"\b(?:site visit|received:|(?:amended|revised) (?:\w+ )?(?:plan|drawing))", regex.IGNORECASE
+)
 _SIGNATURE_LINES = 6
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
@@ -165,6 +167,8 @@ def _labelled_meeting(labels: Sequence[LabelledValue], chooser: FieldChooser) ->
     writing_dates: list[dt.date | None] = []
     for entry in sorted(labels, key=_is_run_on_heading):
         value = _DOTTED_DATE.sub(r"\1/\2/\3", entry.value)
+        if entry.kind == "date" and _CASE_EVENT.search(value):  # a longer label: "Date" and "Plans Received: 4/3/31"
+            continue
         if entry.kind == "committee":
             bodies.append(_first_of_meetings(entry, labels))
             bodies.append(read_decision_maker(_BEFORE_SUBJECT.split(value)[0] if _subject_after_body(entry) else value))
