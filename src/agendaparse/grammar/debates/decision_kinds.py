@@ -1,4 +1,11 @@
-"""What a decision does: resolve, recommend to another body, or only note."""
+"""What a decision does: resolve, recommend to another body, or only note.
+
+Its opening words give the kind. But many decisions note a report and then act on it, and somebody who skips the
+`noted` ones must not miss those. So a decision is `noted` only if none of its other verbs is an act of the meeting:
+
+    That the report be noted and the plan approved.     resolved
+    To note the plan approved in May.                   noted
+"""
 
 from __future__ import annotations
 
@@ -54,15 +61,31 @@ _NOTES = regex.compile(
     )""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_STARTS_CLAUSE = regex.compile(  # before a verb: "... and to", "; (b)"
-    r"(?ir)(?:^|(?:\band|\bor|[;,)•]|\b\w\.)\s+)(?:(?:\w+ly|also|further|not|to)\s+){0,3}"
+_FIRST_LABEL = regex.compile(  # which hides the opening words from the patterns above
+    r"""
+      ^ (?: (?i:that|to) \b [\s:,;–-]* )?                               # "That:", if a label follows
+        (?: \(?\w{1,3}\) | \w\. | \d[\d.]*\.\d+ | [•·] ) \s+            # "(a)", "1.", "7.2" or a bullet
+    | ^ (?i:that) [:,;] [\s–-]*                                         # "That:-" without a label
+    """,
+    regex.VERBOSE,
 )
-_BEFORE_VERB = regex.compile(rf"(?r)\b(?:is|are|(?i:that|and) (?:the )?(?:{BODY}|Members)) (?:\w+ly |hereby )?")
-_SHARES_AUXILIARY = regex.compile(r"(?r)\bnoted(?:,?\sand|[;,])\s(?:\w+\s){2,6}")  # "be noted and the plan| approved"
-_NOUN_END = regex.compile(r"\s*(?:$|[.,;]|(?:of|from|and|\w+ed|given)\b)")  # "the advice and support| given"
-_DIRECTS = regex.compile(r"(?i)\band\s+that\s+(?:\w+\s+){1,5}(?:should|shall)\s+(?!be\s+noted)")
-_FIRST_LABEL = regex.compile(
-    r"^(?:(?i:that|to)\b[\s:,;–-]*)?(?:\(?\w{1,3}\)|\w\.|\d[\d.]*\.\d+|[•·])\s+|^(?i:that)[:,;][\s–-]*"
+_DIRECTS = regex.compile(  # "... and that the Clerk should reply"
+    r"\b and \s+ that \s+ (?:\w+\s+){1,5} (?:should|shall) \s+ (?!be\s+noted)", regex.IGNORECASE | regex.VERBOSE
+)
+_AFTER_NOUN = regex.compile(r"\s*(?:$|[.,;]|(?:of|from|and|\w+ed|given)\b)")  # "given" in "advice and support given"
+
+# These three match backwards, with (?r), from the start of a verb. In the examples, that verb is in brackets.
+_STARTS_CLAUSE = regex.compile(
+    r"""(?irx)
+    (?: ^ | (?: \band | \bor | [;,)•] | \b\w\. ) \s+ )                  # "and [approve]", "(b) [approve]"
+    (?: (?: \w+ly | also | further | not | to ) \s+ ){0,3}              # "and also to [approve]"
+    """
+)
+_SHARES_AUXILIARY = regex.compile(  # "be noted and the plan [approved]"
+    r"(?rx) \b noted (?: ,?\sand | [;,] ) \s (?:\w+\s){2,6}"
+)
+_ENACTS = regex.compile(  # "is hereby [approved]", "and the Committee [approves]"
+    rf"(?r)\b(?:is|are|(?i:that|and) (?:the )?(?:{BODY}|Members)) (?:\w+ly |hereby )?"
 )
 
 
@@ -82,27 +105,33 @@ def recommended_to(text: str) -> str | None:
 
 def _notes(text: str) -> bool:
     """Return whether a decision starts by noting, receiving or commenting on something."""
+    # `_NOTES` is slow, and needs one of these words.
     may_note = contains_any(text[:OPENING_WINDOW].lower(), ("note", "noting", "receiv", "comment", "nod"))
     return may_note and _NOTES.match(text.lstrip("“\"' ")) is not None
 
 
 def _does_more(text: str) -> bool:
     """Return whether a decision does anything but note."""
-    if not _NOTING.issuperset(subjunctives(text)) or _DIRECTS.search(text):
+    has_other_subjunctive = not _NOTING.issuperset(subjunctives(text))  # "... and the fees be raised"
+    if has_other_subjunctive or _DIRECTS.search(text):
         return True
-    return any(_is_act(one, sentence) for _, sentence in sentences(text) for one in find_predicates(sentence))
+    return any(_is_act(verb, sentence) for _, sentence in sentences(text) for verb in find_predicates(sentence))
 
 
-def _is_act(one: Predicate, sentence: str) -> bool:
+def _is_act(predicate: Predicate, sentence: str) -> bool:
     """Return whether a verb is an act of the meeting, and not a part of what it notes."""
-    if one.verb in _NOTING or one.status in ("earlier", "conditional"):
+    if predicate.verb in _NOTING or predicate.status in ("earlier", "conditional"):  # "had agreed", "if approved"
         return False
-    if _STARTS_CLAUSE.match(sentence, 0, one.start):
-        return sentence[: one.end].lower().endswith("ed") or not _NOUN_END.match(one.rest)
-    if starts_with_past_form(sentence[one.start : one.end]) and _SHARES_AUXILIARY.match(sentence, 0, one.start):
+    printed = sentence[predicate.start : predicate.end]
+    if _STARTS_CLAUSE.match(sentence, 0, predicate.start):
+        # "and support the bid" is an act, but in "the advice and support of officers" the word is a noun.
+        return printed.lower().endswith("ed") or not _AFTER_NOUN.match(predicate.rest)
+    if starts_with_past_form(printed) and _SHARES_AUXILIARY.match(sentence, 0, predicate.start):
         return True
-    if one.status != "stated":
-        return one.verb == "agree" and " that " not in sentence[: one.start] and one.rest.startswith(" to ")
-    if one.form == "operative":
-        return _BEFORE_VERB.match(sentence, 0, one.start) is not None
-    return one.form in ("active", "passive") and has_past_form(sentence[one.start : one.end])
+    if predicate.status != "stated":
+        # Only "agree to" counts here, and not after "note that", where somebody else is agreeing.
+        is_in_noted_clause = " that " in sentence[: predicate.start]
+        return predicate.verb == "agree" and predicate.rest.startswith(" to ") and not is_in_noted_clause
+    if predicate.form == "operative":  # not the infinitive in "note the plan to approve it"
+        return _ENACTS.match(sentence, 0, predicate.start) is not None
+    return predicate.form in ("active", "passive") and has_past_form(printed)  # "The plan was approved."

@@ -453,28 +453,49 @@ def _is_impersonal_cue(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a paragraph that starts with the verb ("RESOLVED that") or with "It was"."""
     printed = _printed_verb(match)
     verb = _verb(match)
-    punctuated = _is_punctuated(match)
     rest = _rest(match) if verb == "recommended" else match.string[_decision_start(match) :]
-    if _NO_DECISION.match(rest):
+    if _NO_DECISION.match(rest):  # "Decisions: none"
         return False
-    if _TO_RECOMMEND.match(match.string, match.end()):
+    if _TO_RECOMMEND.match(match.string, match.end()):  # "AGREED TO RECOMMEND that"
         return verb != "noted"
-    introduces = punctuated or _DECISION_START.match(rest) is not None
-    if VERBS.is_added(match["verb"]):
-        return introduces or not rest or match["verb"].isupper()
+    if VERBS.is_added(match["verb"]):  # a profile's cue, whose grammar is unknown
+        return _introduces(match, rest) or not rest or match["verb"].isupper()
     if match["was"]:
-        return verb != "noted" and (introduces or not rest or (printed == "resolved" and bool(_CLAUSE.match(rest))))
+        return _is_cue_after_it_was(match, rest)
     if printed in _PRESENT_TENSE:  # "RECOMMEND that", but not "Recommend approval"
         return match["verb"] == "RECOMMEND" and (rest.lower().startswith("that") or bool(_ADDRESSEE.match(rest)))
     if not rest:
         return _announces_text_below(match, emphasised=emphasised)
-    if printed in _NOUNS:  # "Decision notices were sent"
-        return punctuated
-    if verb == "noted":
+    if printed in _NOUNS:  # "Decision: to let it", but not "Decision notices were sent"
+        return _is_punctuated(match)
+    if verb == "noted":  # "Noted: the report", but not the remark "Noted that it had rained"
         return ":" in match["after"]
-    if introduces or printed == "penderfynwyd" or (verb == "recommended" and _ADDRESSEE.match(rest)):
+    return _introduces(match, rest) or _runs_into_decision(match, rest)
+
+
+def _introduces(match: regex.Match[str], rest: str) -> bool:
+    """Check for punctuation after a verb, or for a word that starts a decision, such as "that" or "to"."""
+    return _is_punctuated(match) or _DECISION_START.match(rest) is not None
+
+
+def _is_cue_after_it_was(match: regex.Match[str], rest: str) -> bool:
+    """Check a verb after "It was", which also starts narrative: "It was resolved the next day"."""
+    if _verb(match) == "noted":  # "It was noted that" reports the discussion
+        return False
+    omits_that = _printed_verb(match) == "resolved" and _CLAUSE.match(rest) is not None
+    return not rest or _introduces(match, rest) or omits_that
+
+
+def _runs_into_decision(match: regex.Match[str], rest: str) -> bool:
+    """Check a verb that has neither punctuation nor a word such as "that" after it."""
+    verb = _verb(match)
+    if _printed_verb(match) == "penderfynwyd":  # Welsh needs no "to": "Penderfynwyd derbyn yr adroddiad"
         return True
-    return match["verb"].isupper() and (verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None))
+    if verb == "recommended":  # to a body that is named next
+        return _ADDRESSEE.match(rest) is not None
+    if not match["verb"].isupper():  # an adjective: "Resolved complaints fell"
+        return False
+    return verb == "resolved" or (verb == "agreed" and _OBJECT.match(rest) is not None)  # "AGREED the budget"
 
 
 def _announces_text_below(match: regex.Match[str], *, emphasised: bool) -> bool:

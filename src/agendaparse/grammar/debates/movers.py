@@ -260,21 +260,35 @@ class _Paragraph:
         end = lead.start() if lead else cue.start
         if adjacent:
             return self._name_until(end)
-        last = self._acts[-1] if self._acts and self._acts[-1].end > first else None
-        follows_seconder = last is not None and last.cue is not None and last.cue.seconds and not cue.seconds
-        if last is not None and follows_seconder and _NO_WORDS.fullmatch(self._text, last.end, end):
-            end = len(self._text[: last.start].rstrip())  # "Cllr Ash, seconded by Cllr Elm, moved"
-            if (name := self._name_until(len(self._text[:end].rstrip(" ,(")))) is not None and self._is_subject(name):
+        earlier = self._acts[-1] if self._acts and self._acts[-1].end > first else None  # in the same sentence
+        if earlier is not None and self._is_inserted_seconder(earlier, cue, end):
+            end = len(self._text[: earlier.start].rstrip())
+            name = self._name_until(len(self._text[:end].rstrip(" ,(")))
+            if name is not None and self._is_subject(name):
                 return name
         elif cue.form != "offer" and not _LINK_TO_SUBJECT.match(self._text, first, end):
+            return None  # "Cllr Ash said that the club proposed", unlike "Cllr Ash spoke and proposed"
+        name = self._distant_subject(first, end)
+        if name is not None and cue.seconds and earlier is not None:
+            # After a mover, only a description may part a seconder from the verb: "Cllr Elm, the Leader, seconded".
+            return name if _APPOSITION.fullmatch(self._text[name.person.end : end]) else None
+        return name
+
+    def _is_inserted_seconder(self, act: Act, cue: MoveCue, cue_start: int) -> bool:
+        """Return whether an act is between a mover and the verb: "Cllr Ash, seconded by Cllr Elm, moved"."""
+        if act.cue is None or not act.cue.seconds or cue.seconds:
+            return False
+        return _NO_WORDS.fullmatch(self._text, act.end, cue_start) is not None
+
+    def _distant_subject(self, first: int, end: int) -> _Name | None:
+        """Return the last subject in a part of a sentence, unless it is too far back or another has taken over."""
+        people = [person for person in self._people if first <= person.start < end and self._is_free(person)]
+        names = (_Name(person, True) for person in reversed(people))
+        name = next(filter(self._is_subject, names), None) or self._sentence_subject(first, end)
+        if name is None:
             return None
-        names = [_Name(one, True) for one in self._people if first <= one.start < end and self._is_free(one)]
-        name = next((one for one in reversed(names) if self._is_subject(one)), None)
-        name = name or self._sentence_subject(first, end)
-        gap = self._text[name.person.end : end] if name is not None else ""
-        if len(gap) > MAX_CHARS_FROM_SUBJECT or _OTHER_SUBJECT.search(gap):
-            return None
-        return None if cue.seconds and last is not None and not _APPOSITION.fullmatch(gap) else name
+        gap = self._text[name.person.end : end]
+        return None if len(gap) > MAX_CHARS_FROM_SUBJECT or _OTHER_SUBJECT.search(gap) else name
 
     def _sentence_subject(self, first: int, end: int) -> _Name | None:
         """Return the attendee or the office that a sentence starts with, or whom its "He" or "She" stands for."""

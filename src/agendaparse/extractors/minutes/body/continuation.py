@@ -117,27 +117,34 @@ class Continuation:
             return self._judge_table(block)
         if not block.text:  # struck through, or a page number
             return _Judgement.UNSURE
-        if block.has_role(RoleName.CLOSING) or self._is_next_field(block) or is_footnote(block, self.intro.size):
+        if self._is_outside_text(block):
             return _Judgement.STOP
-        if self.is_aside(block.text):
+        if self.is_aside(block.text):  # "Action: Clerk" ends the text, unless another clause follows
             return _Judgement.UNSURE if self._labels else _Judgement.STOP
-        is_verb = block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
-        if is_afterword(block.text) and not is_verb:
+        if is_afterword(block.text) and not self._is_note_a_verb(block):
             return self._judge_afterword(block)
         if self._ends_payments(block):
             return _Judgement.STOP
         if block.number is not None:
             return self._judge_numbered(block, block.number)
-        if (
-            self._is_parallel(block)
-            or self._is_next_bullet(block)
-            or self._completes_verb
-            or self._is_next_letter(block)
-        ):
+        if self._continues_despite_cue(block):
             return _Judgement.INCLUDE
         if self.interrupts(block) and not (self._expects_more and is_operative(block.text)):
             return _Judgement.STOP
         return self._judge_bullet(block) if block.bullet or block.label else self._judge_paragraph(block)
+
+    def _is_outside_text(self, block: Block) -> bool:
+        """Whether a block is another part of the paper: the closing words, a form's next field or a footnote."""
+        return block.has_role(RoleName.CLOSING) or self._is_next_field(block) or is_footnote(block, self.intro.size)
+
+    def _is_note_a_verb(self, block: Block) -> bool:
+        """Whether "Notes:" starts a clause, as it does under "That the Council", and is not the label of a remark."""
+        return block.text[:4].lower() == "note" and (self._expects_more or block.label is not None)
+
+    def _continues_despite_cue(self, block: Block) -> bool:
+        """Whether the form of the text calls for a block, even one whose words would start another decision."""
+        is_next_clause = self._is_parallel(block) or self._is_next_bullet(block) or self._is_next_letter(block)
+        return is_next_clause or self._completes_verb
 
     def _ends_payments(self, block: Block) -> bool:
         """Whether a block under a list of payments is the heading of the receipts, a sentence or numbered business."""
@@ -250,26 +257,36 @@ class Continuation:
         return _Judgement.STOP if next_point or restyled else _Judgement.INCLUDE
 
     def _judge_paragraph(self, block: Block) -> _Judgement:
-        text, last = block.text, self._blocks[-1] if self._blocks else None
-        if self._expects_more and not (last is not None and last.bullet):
+        """Judge a block without a label: by how it joins the text above, and then by its own words."""
+        follows_bullet = bool(self._blocks) and self._blocks[-1].bullet  # whose "and" calls only for another bullet
+        if self._expects_more and not follows_bullet:
             return _Judgement.INCLUDE
         if self._is_wrapped_line(block) or self._has_same_emphasis(block):
             return _Judgement.INCLUDE
-        if self.is_narrative(text):
+        if self.is_narrative(block.text):
             return _Judgement.STOP
-        if self._is_next_entry(block) or self._is_announced(block):
+        if self._is_next_entry(block) or self._is_announced(block) or self._is_quoted_under_label(block):
             return _Judgement.INCLUDE
-        if self._unsure and self._unsure[-1].text.endswith(":") and text.startswith("“"):  # a labelled field
-            return _Judgement.INCLUDE
-        if not self._is_displayed:
-            return _Judgement.INCLUDE if text.startswith("That ") and not self._unsure else _Judgement.UNSURE
-        if self._is_plain_after_bold(block) or (block.emphasised and _is_caption(block)):
+        if self._is_displayed:
+            return self._judge_under_displayed_text(block)
+        # A text that is run into its cue's paragraph ends there, unless another "That ..." follows at once.
+        return _Judgement.INCLUDE if block.text.startswith("That ") and not self._unsure else _Judgement.UNSURE
+
+    def _judge_under_displayed_text(self, block: Block) -> _Judgement:
+        """A text that is set out below its cue may have several paragraphs, which are worded or set alike."""
+        is_subheading = block.emphasised and _is_caption(block)
+        if is_subheading or self._is_plain_after_bold(block):
             return _Judgement.UNSURE
         if self._is_value_of_caption(block):
             return _Judgement.STOP
-        if is_operative(text) or (not self._unsure and (self._is_indented(block) or self._is_next_sentence(block))):
+        if is_operative(block.text):  # "The lease be renewed."
             return _Judgement.INCLUDE
-        return _Judgement.UNSURE
+        is_set_alike = not self._unsure and (self._is_indented(block) or self._is_next_sentence(block))
+        return _Judgement.INCLUDE if is_set_alike else _Judgement.UNSURE
+
+    def _is_quoted_under_label(self, block: Block) -> bool:
+        """Whether a block is the quotation under a label such as "New wording:"."""
+        return bool(self._unsure) and self._unsure[-1].text.endswith(":") and block.text.startswith("“")
 
     def _is_announced(self, block: Block) -> bool:
         """Whether a block is one of "the following" payments or conditions."""

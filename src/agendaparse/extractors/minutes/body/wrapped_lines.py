@@ -46,9 +46,10 @@ def _joined(blocks: Sequence[Block]) -> Block:
 
 
 def _wraps(above: Block, below: Block, right_edge: float) -> bool:
+    """Whether a block continues the sentence above. The less its first word shows, the more evidence is needed."""
     if ends_clause(above.text) or above.word_count < MIN_CLAUSE_WORDS or not _could_be_one_paragraph(above, below):
         return False
-    if above.text.endswith(("; and", "; or", " that", "-", "–")) or is_standalone_cue(above) or opening_cue_of(below):
+    if _is_break_in_decision(above, below):
         return False
     if above.text.endswith((" of", " on", " the")) and not below.text[0].isupper():  # "a budget of" above "£500"
         return True
@@ -57,13 +58,25 @@ def _wraps(above: Block, below: Block, right_edge: float) -> bool:
     if below.text[0].islower():
         return True
     if read_entries(above.lines[-1].text if above.lines else above.text) or read_entries(below.text):
-        return False
+        return False  # payments have a line each, and no full stops
     rest = first_sentence(below.text)
-    if _SENTENCE_OPENER.match(rest) or below.lead or has_subject_heading(rest) or mentions_move(rest):
+    if _starts_paragraph(below, rest):
         return False
     if judge_break(above.text, rest) is Break.PHRASE:
         return True
     return is_finished(rest) and _is_full_line_above(above, below, right_edge)
+
+
+def _is_break_in_decision(above: Block, below: Block) -> bool:
+    """Whether the author broke a sentence on purpose: between two clauses, or before or after "RESOLVED"."""
+    leads_to_clause = above.text.endswith(("; and", "; or", " that", "-", "–"))
+    return leads_to_clause or is_standalone_cue(above) or opening_cue_of(below) is not None
+
+
+def _starts_paragraph(block: Block, sentence: str) -> bool:
+    """Whether a capital starts something new, and not just a name: a sentence, a run-in heading or the movers."""
+    has_heading = bool(block.lead) or has_subject_heading(sentence)
+    return has_heading or _SENTENCE_OPENER.match(sentence) is not None or mentions_move(sentence)
 
 
 def _could_be_one_paragraph(above: Block, below: Block) -> bool:

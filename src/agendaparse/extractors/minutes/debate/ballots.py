@@ -14,24 +14,38 @@ def join_ballots(events: Iterable[Event]) -> list[Event]:
     """Return the events with each run of ballots that describe the same vote joined, and linked to what follows."""
     joined: list[Event] = []
     for event in events:
-        last = joined[-1] if joined else None
-        if isinstance(last, Ballot) and isinstance(event, Ballot) and _are_sides_of_division(last, event):
-            supporters = [(one.reference, one.tally.sides["ayes"]) for one in (last, event)]
-            joined[-1] = Division(supporters, event.tally.sides.get("abstentions"), last.sources + event.sources)
-        elif isinstance(last, Ballot) and isinstance(event, Ballot) and _is_same_vote(last, event):
-            _merge_into(last, event)
-        elif isinstance(last, Ballot) and isinstance(event, Division) and not (last.tally or last.outcome):
-            joined[-1] = event  # "On a division there voted:" only announces it
-        elif isinstance(last, Division) and isinstance(event, Division) and _is_same_division(last, event):
-            joined[-1] = _with_counts(event, last) if _has_names(event) else _with_counts(last, event)
+        if joined and (vote := _as_one_vote(joined[-1], event)) is not None:
+            joined[-1] = vote
         else:
             joined.append(event)
     for event, following in pairwise(joined):
-        if isinstance(event, Ballot) and isinstance(following, Resolved):
-            event.resolution = following.text
-        elif isinstance(event, Ballot) and isinstance(following, Ballot):
-            event.precedes_main_vote = following.reference.kind != "amendment" and following.result is not None
+        if isinstance(event, Ballot):
+            _note_what_follows(event, following)
     return joined
+
+
+def _as_one_vote(first: Event, second: Event) -> Event | None:
+    """Return the vote that two consecutive events both describe, which may be the first, completed; otherwise None."""
+    match first, second:
+        case Ballot(), Ballot() if _are_sides_of_division(first, second):  # "For the motion 9", "For the amendment 4"
+            supporters = [(side.reference, side.tally.sides["ayes"]) for side in (first, second)]
+            return Division(supporters, second.tally.sides.get("abstentions"), first.sources + second.sources)
+        case Ballot(), Ballot() if _is_same_vote(first, second):  # "The motion was put", "Carried"
+            _merge_into(first, second)
+            return first
+        case Ballot(), Division() if not (first.tally or first.outcome):
+            return second  # "On a division there voted:" only announces it
+        case Division(), Division() if _is_same_division(first, second):
+            return _with_counts(second, first) if _has_names(second) else _with_counts(first, second)
+    return None
+
+
+def _note_what_follows(ballot: Ballot, following: Event) -> None:
+    """Record the resolution or the further vote after a ballot, which helps to show what the ballot was on."""
+    if isinstance(following, Resolved):
+        ballot.resolution = following.text
+    elif isinstance(following, Ballot):
+        ballot.precedes_main_vote = following.reference.kind != "amendment" and following.result is not None
 
 
 def _are_sides_of_division(first: Ballot, second: Ballot) -> bool:

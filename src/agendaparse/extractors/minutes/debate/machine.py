@@ -7,7 +7,7 @@ so no event requires an earlier one.
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import reduce
 from operator import add
@@ -343,47 +343,65 @@ class Debate:
 
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
         """Yield the questions that a ballot can be about, the most likely first."""
-        reference, last = ballot.reference, self._last_put
-        if ballot.with_movers and self._last_named is not None:
+        if ballot.with_movers and self._last_named is not None:  # "Proposed Ash, seconded Elm, all in favour"
             yield self._last_named
-        yield from self._named(reference)
+        yield from self._named(ballot.reference)
         if _is_vote_on_resolution(ballot) and (closest := self._closest_in_wording(ballot.resolution)):
             yield closest
         if self._defeats_amendment(ballot):
             yield self._pending[-1]
-        is_only_tally = bool(ballot.tally) and not (ballot.put or reference.kind or ballot.resolution)
-        if is_only_tally and (resolved := self._last_resolved) and not resolved.tally and _restates(resolved, ballot):
-            yield resolved  # the votes below a resolution
-        if last is not None and last.inferred and not ballot.put and reference.kind in (None, last.kind):
-            yield last  # the outcome that follows a tally
-        stack = sorted(self._pending, key=lambda one: one.formal)[::-1]
-        fitting = [one for one in stack if _matches_reference(one, reference)]
-        yield from sorted(fitting, key=lambda one: reference.aim not in (None, one.aim))
-        rivals = [one for one in stack if one.kind == "original"]
+        if not ballot.put:  # "was put to the vote" starts a new vote
+            yield from self._just_decided(ballot)
+        yield from self._pending_that_fit(ballot.reference)
+
+    def _just_decided(self, ballot: Ballot) -> Iterator[Question]:
+        """Yield the questions just decided whose counts or outcome a ballot may add."""
+        kind = ballot.reference.kind
+        resolved = self._last_resolved
+        is_only_tally = bool(ballot.tally) and not (kind or ballot.resolution)
+        if is_only_tally and resolved and not resolved.tally and _restates(resolved, ballot):
+            yield resolved  # "RESOLVED that it be let." above "For 4, against 1"
+        counted = self._last_put
+        if counted is not None and counted.inferred and kind in (None, counted.kind):
+            yield counted  # "For 4, against 1" above "The motion was carried"
+
+    def _pending_that_fit(self, reference: QuestionReference) -> Iterator[Question]:
+        """Yield the pending questions of a reference's kind: by its aim, then the formally moved, then the latest."""
+        stack = sorted(self._pending, key=lambda question: question.formal)[::-1]
+        fitting = [question for question in stack if _matches_reference(question, reference)]
+        yield from sorted(fitting, key=lambda question: reference.aim not in (None, question.aim))
+        rivals = [question for question in stack if question.kind == "original"]
         if reference.kind == "amendment" and not fitting and len(rivals) > 1:
             rivals[0].kind = "amendment"  # a second motion that only the vote calls an amendment
             yield rivals[0]
 
     def _named(self, reference: QuestionReference) -> list[Question]:
         """Return the questions that a reference identifies by a name or a number, the latest first."""
-        questions = [
-            one for one in reversed(self._questions) if _matches_reference(one, reference) or reference.kind == "motion"
-        ]
-        if reference.paragraph is not None:
-            return [one for one in questions if one.label == reference.paragraph and one.proposer is not None]
-        if reference.mover is not None:
-            mover = reference.mover.split()[-1]
-            named = [one for one in questions if one.proposer and one.proposer.name.split()[-1] == mover]
-            return sorted(named, key=lambda one: one not in self._pending)
-        if reference.nominee is not None:
-            return [one for one in questions if _words_of(one).issuperset(folded_words(reference.nominee))]
-        if reference.group is not None and (named := [one for one in questions if one.group == reference.group]):
-            return sorted(named, key=lambda one: one not in self._pending)
-        if reference.ordinal is not None:
-            questions = [one for one in questions if _matches_reference(one, reference)]
-            numbered = questions[::-1][reference.ordinal - 1 : reference.ordinal]
-            return [one for one in numbered if one in self._pending or one is self._last_put]
-        return []
+        of_its_kind = [question for question in self._questions if _matches_reference(question, reference)]
+        # "Councillor Ash's motion" may be an amendment.
+        questions = (self._questions if reference.kind == "motion" else of_its_kind)[::-1]
+        if reference.paragraph is not None:  # "the motion in paragraph 4"
+            return [question for question in questions if question.label == reference.paragraph and question.proposer]
+        if reference.mover is not None:  # "Councillor Ash's amendment"
+            return self._pending_first(question for question in questions if _is_moved_by(question, reference.mover))
+        if reference.nominee is not None:  # "the nomination of Councillor Elm"
+            name = folded_words(reference.nominee)
+            return [question for question in questions if _words_of(question).issuperset(name)]
+        return self._of_group(questions, reference.group) or self._at_ordinal(of_its_kind, reference.ordinal)
+
+    def _of_group(self, questions: list[Question], group: str | None) -> list[Question]:
+        """Return the questions that "the Green amendment" may mean."""
+        if group is None:
+            return []
+        return self._pending_first(question for question in questions if question.group == group)
+
+    def _at_ordinal(self, questions: list[Question], ordinal: int | None) -> list[Question]:
+        """Return the question that "the second amendment" means, unless the meeting has moved on from it."""
+        numbered = [] if ordinal is None else questions[ordinal - 1 : ordinal]
+        return [question for question in numbered if question in self._pending or question is self._last_put]
+
+    def _pending_first(self, questions: Iterable[Question]) -> list[Question]:
+        return sorted(questions, key=lambda question: question not in self._pending)
 
     def _question_in_division(self, reference: QuestionReference, assigned: list[Question]) -> Question:
         """Return one question of a division. The winner of one division takes part in the next."""
@@ -429,6 +447,11 @@ class Debate:
         same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
         in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
         return event.recalled and same_pair and (is_under_debate or in_summary)
+
+
+def _is_moved_by(question: Question, name: str) -> bool:
+    """Return whether a question's proposer has the surname of a printed name."""
+    return question.proposer is not None and question.proposer.name.split()[-1] == name.split()[-1]
 
 
 def _matches_reference(question: Question, reference: QuestionReference) -> bool:

@@ -70,7 +70,7 @@ _Row = list[Block]
 def has_forms(tables: Sequence[Table]) -> bool:
     """Whether some rows of the tables are labelled as a subject and others as a decision."""
     rows = [_row_blocks(row) for table in tables for row in table.rows]
-    return any(_has_label(row, _DECISION) for row in rows) and any(_is_subject(row) for row in rows)
+    return _has_decision(rows) and any(_is_subject(row) for row in rows)
 
 
 def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
@@ -84,29 +84,46 @@ def read_form(table: Table, *, among_forms: bool = False) -> list[Block] | None:
         Its blocks; None if it is not such a form.
     """
     rows = [blocks for row in table.rows if (blocks := _row_blocks(row))]
-    decides = any(_has_label(row, _DECISION) for row in rows)
+    has_decision = _has_decision(rows)
     subjects = [index for index, row in enumerate(rows) if _is_subject(row)]
-    if decides and not subjects and _is_numbered_title(rows[0]) and (table.ruled or _has_decision_cell(table)):
+    if has_decision and not subjects and _is_headed_by_title(table, rows[0]):
         subjects = _numbered_titles(rows)
-    if not (decides and subjects) and not (among_forms and (decides or subjects)):
+    is_whole_form = has_decision and subjects
+    is_part_of_form = among_forms and (has_decision or subjects)
+    if not (is_whole_form or is_part_of_form):
         return None
-    starts = [index - 1 if index > 0 and _number_in(rows[index - 1]) is not None else index for index in subjects]
-    if len(starts) == 1 and all(not _has_label(row, _DECISION) for row in rows[: starts[0]]):
-        starts = [0]  # the rows above the subject belong to its form
+    starts = _form_starts(rows, subjects)
     blocks = [block for row in rows[: starts[0] if starts else None] for block in _field_blocks(row)]
     for subject, (start, end) in zip(subjects, pairwise([*starts, len(rows)]), strict=True):
         blocks += _read_one_form(rows[start:end], rows[subject])
     return blocks
 
 
+def _has_decision(rows: Sequence[_Row]) -> bool:
+    return any(_has_label(row, _DECISION) for row in rows)
+
+
+def _is_headed_by_title(table: Table, first_row: _Row) -> bool:
+    """Whether a form starts with "5. Pier Repairs" in place of a row for its subject.
+
+    Ordinary minutes that are laid out in a table start so too, but have neither rules nor a cell for "Decision".
+    """
+    return _is_numbered_title(first_row) and (table.ruled or _has_decision_cell(table))
+
+
+def _form_starts(rows: Sequence[_Row], subjects: Sequence[int]) -> list[int]:
+    """The first row of each form: its subject, or the row above that if it gives the item's number."""
+    starts = [index - 1 if index > 0 and _number_in(rows[index - 1]) is not None else index for index in subjects]
+    # The rows above the only subject belong to its form, unless they end the form of the page before.
+    if len(starts) == 1 and not _has_decision(rows[: starts[0]]):
+        return [0]
+    return starts
+
+
 def _numbered_titles(rows: Sequence[_Row]) -> list[int]:
     """The first row, and each later numbered title that has a decision of its own before the next one."""
     titles = [index for index, row in enumerate(rows) if _is_numbered_title(row)]
-    return [
-        start
-        for start, end in pairwise([*titles, len(rows)])
-        if start == 0 or any(_has_label(row, _DECISION) for row in rows[start:end])
-    ]
+    return [start for start, end in pairwise([*titles, len(rows)]) if start == 0 or _has_decision(rows[start:end])]
 
 
 def _split_status(blocks: Sequence[Block]) -> tuple[list[Block], list[Block]]:

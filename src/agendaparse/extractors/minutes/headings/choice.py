@@ -33,6 +33,7 @@ from agendaparse.grammar.numbers.references import find_reference
 POSSIBLE = LIKELY / 2  # the probability that is enough where the place of a title supports it
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
 MAX_QUANTITIES = 4  # lines that start with one, between two minutes
+NEARBY_HEADINGS = 3  # on each side of a number, among which its series is looked for
 MIN_FOR_SECOND_PASS = 0.006  # the probability in the first pass from which the second is worth running
 
 
@@ -107,15 +108,19 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     for one in _with_levels([chosen[index] for index in sorted(chosen)]):
         blocks[one.index].level = one.level
     lettered = lettered_business(blocks, sorted(chosen), business) - vetoes.keys()
-    for index in lettered:
-        blocks[index].set_role(Role(RoleName.ITEM, "a lettered title with its own business", RoleName.PARAGRAPH))
-        blocks[index].level = 1
-        chance[index] = 1.0
+    _mark_sub_items(blocks, lettered)
+    chance |= dict.fromkeys(lettered, 1.0)
     headings = chosen.keys() | lettered
     return HeadingScores(
         tuple(ScoredBlock(blocks[at], chance[at], at in headings) for at in sorted(chance.keys() - ignored)),
         tuple((blocks[at], reason) for at, reason in vetoes.items() if at not in listed or at in ignored),
     )
+
+
+def _mark_sub_items(blocks: Sequence[Block], lettered: Set[int]) -> None:
+    for index in lettered:
+        blocks[index].set_role(Role(RoleName.ITEM, "a lettered title with its own business", RoleName.PARAGRAPH))
+        blocks[index].level = 1
 
 
 def score(candidates: Sequence[Candidate]) -> dict[int, float]:
@@ -247,26 +252,52 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
 
 def _with_numbers(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
     """Remove each number that is only the start of a title, as in "3 Mills Way" among unnumbered headings."""
-    shapes = Counter(one.shape for one in headings)
-    labelled = sum(blocks[one.index].number is not None for one in headings)
-    steps = Counter(after.shape for before, after in pairwise(headings) if _is_next(before, after))
+    habits = _numbering_habits(blocks, headings)
     found = []
-    for at, one in enumerate(headings):
-        block, number = blocks[one.index], one.number
-        if number is not None and not (block.number is not None and (number.style or block.position.hanging)):
-            others = [other.number for other in headings[max(0, at - 3) : at + 4] if other is not one and other.number]
-            counts = any(max(continuity(number, other), continuity(other, number)) > 0 for other in others)
-            if block.number is not None:
-                is_number = counts or 2 * labelled > len(headings)
-            else:
-                is_code = number.value[0].isalpha() and len(number.parts) > 1  # "FIN-2031.8"
-                is_usual = counts or is_code or 2 * shapes[one.shape] > len(headings) or bool(number.style)
-                counts_items = counts and 2 * steps[one.shape] > len(headings)  # "H 30/011", "H 30/012", ...
-                is_application = not counts_items and find_reference(number.value) is not None
-                is_number = is_usual and (counts or bool(one.title)) and not is_application
-            number = number if is_number else None
-        found.append(one if number is one.number else replace(one, number=None))
+    for at, heading in enumerate(headings):
+        nearby = [*headings[max(0, at - NEARBY_HEADINGS) : at], *headings[at + 1 : at + 1 + NEARBY_HEADINGS]]
+        is_numbered = _has_item_number(blocks[heading.index], heading, nearby, habits)
+        found.append(heading if is_numbered else replace(heading, number=None))
     return found
+
+
+class _NumberingHabits(NamedTuple):
+    """What more than half of a paper's headings do."""
+
+    are_labelled: bool  # layout found their numbers
+    usual_shapes: set[str]  # of their numbers
+    counting_shapes: set[str]  # in which their numbers go up by one
+
+
+def _numbering_habits(blocks: Sequence[Block], headings: Sequence[HeadingCandidate]) -> _NumberingHabits:
+    half = len(headings) / 2
+    shapes = Counter(heading.shape for heading in headings)
+    steps = Counter(after.shape for before, after in pairwise(headings) if _is_next(before, after))
+    return _NumberingHabits(
+        are_labelled=sum(blocks[heading.index].number is not None for heading in headings) > half,
+        usual_shapes={shape for shape, count in shapes.items() if count > half},
+        counting_shapes={shape for shape, count in steps.items() if count > half},
+    )
+
+
+def _has_item_number(
+    block: Block, heading: HeadingCandidate, nearby: Sequence[HeadingCandidate], habits: _NumberingHabits
+) -> bool:
+    """Whether a heading starts with the number of its item, and not with that of a house or an application."""
+    number = heading.number
+    if number is None:
+        return False
+    others = (other.number for other in nearby if other.number)
+    is_in_series = any(max(continuity(number, other), continuity(other, number)) > 0 for other in others)
+    if block.number is not None:
+        is_set_off = bool(number.style) or block.position.hanging  # "3. Fees", or a 3 in the margin
+        return is_set_off or is_in_series or habits.are_labelled
+    if find_reference(number.value) is not None:  # an application's, unless the items go "H 30/011", "H 30/012"
+        return is_in_series and heading.shape in habits.counting_shapes
+    if is_in_series:
+        return True
+    is_code = number.value[0].isalpha() and len(number.parts) > 1  # "FIN-2031.8"
+    return bool(heading.title) and (is_code or bool(number.style) or heading.shape in habits.usual_shapes)
 
 
 def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
