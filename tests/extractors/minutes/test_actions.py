@@ -32,7 +32,7 @@ def owners(*ending):
     [
         [(72, 6, "THE MEETING WAS CONCLUDED AT 8.10 PM"), (470, 7, "CHAIRMAN"), (72, 8, "Copies are at the library.")],
         [(470, 6, "Chair"), (72, 7, "The meeting ended at 8.10 pm.")],
-        [(470, 6, "Lord Mayor")],
+        [(470, 6, "Deputy Lord Mayor")],
     ],
 )
 def test_a_signature_at_the_right_margin_owns_no_action(ending):

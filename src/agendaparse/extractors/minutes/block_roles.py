@@ -61,7 +61,7 @@ _TITLE = regex.compile(
 )
 MAX_TITLE_BLOCKS = 6  # above a table of attendees
 ACTION_LINE: regex.Pattern[str] = regex.compile(rf"actions?{ACTION_NUMBER}\s*:\s*\S", regex.IGNORECASE)
-_SIGNER = regex.compile(rf"(?:\w+\s)?(?:{PRESIDER})\.?", regex.IGNORECASE)  # "CHAIRMAN", "Lord Mayor"
+_SIGNER = regex.compile(rf"(?:\w+\s){{0,2}}(?:{PRESIDER})\.?", regex.IGNORECASE)  # "CHAIRMAN", "Lord Mayor"
 _DIGITS = regex.compile(r"\d+")
 
 

@@ -3,7 +3,11 @@
 import pytest
 
 import agendaparse
+from agendaparse.extractors.minutes.blocks import working_copy
+from agendaparse.extractors.minutes.headings.business import Business
+from agendaparse.extractors.minutes.headings.lettered import lettered_business
 from tests.archive.papers import archive_of, report
+from tests.extractors.minutes.build import block
 
 HEAD = """# Elmbury District Council
 # Minutes of the Council held on 4 June 2030
@@ -29,6 +33,14 @@ def paper(*lines):
 
 def items(*lines):
     return agendaparse.parse(paper(*lines).encode()).minutes[0].items
+
+
+def lettered(lines, levels):
+    """The positions of the sub-items, given the level of each heading that the scores chose."""
+    blocks = [working_copy(block(line)) for line in lines]
+    for index, level in levels.items():
+        blocks[index].level = level
+    return lettered_business(blocks, list(levels), Business(blocks))
 
 
 def sub_items(*lines):
@@ -99,6 +111,7 @@ NOT_BUSINESS = {
     "sentences with other verbs": ["a) The fees fell.", RESOLVED, "b) The pier sank.", RESOLVED],
     "long paragraphs": ["a) Fees" + " for boats and for vans" * 15, RESOLVED],
     "a lone letter below text": [TALK, *FEES],
+    "labels": ["a) Decisions:-", RESOLVED, "b) Discussion:-", TALK],
     "no first letter": PIER,
     "topics": [*FEES, "b) Pier Repairs", TALK, "c) Ferry Lease", TALK],
 }
@@ -119,6 +132,26 @@ def test_among_lettered_topics_only_a_fully_decided_series_gives_sub_items():
 
 def test_an_emphasised_title_may_end_with_a_full_stop():
     assert sub_items("**a) Mooring Fees.**", MOVED, RESOLVED) == ["a Mooring Fees."]
+
+
+def test_letters_under_a_sub_item_stay_in_it():
+    lines = ["13. Referrals", "13.1 Cabinet", *FEES, *PIER]
+    assert lettered(lines, {0: 0}) == {2, 5}
+    assert lettered(lines, {0: 0, 1: 1}) == set()
+
+
+def test_a_series_is_completed_if_the_scores_chose_a_part_of_it():
+    assert lettered(["13. Referrals", *FEES, *PIER], {0: 0, 1: 1}) == {1, 4}
+
+
+def test_minutes_that_are_numbered_with_letters_stay_items():
+    assert lettered(["Welcome", *FEES, *PIER], {0: 0, 1: 0, 4: 0}) == set()
+
+
+def test_a_title_that_the_profile_ignores_is_no_sub_item():
+    profile = agendaparse.Profile(ignore={"headings": ["Pier Repairs"]})
+    found = agendaparse.parse(paper(*FEES, *PIER).encode(), profile=profile).minutes[0].items
+    assert [item.title for item in found if item.level] == ["Mooring Fees"]
 
 
 AGENDA = """# Elmbury District Council

@@ -105,8 +105,8 @@ def _letter_of(block: Block) -> Label | None:
 
 
 def _is_part_of_decision(block: Block) -> bool:
-    """Whether a lettered block is like "b) the owners be told", "b) That it be let" or "b) Reasons"."""
-    return block.text[:1].islower() or is_label_within_item(block.text)
+    """Whether a lettered block is like "b) the owners be told", "b) That it be let" or "b) Reasons:-"."""
+    return block.text[:1].islower() or is_label_within_item(block.text.rstrip("-"))
 
 
 def _is_title(block: Block) -> bool:
