@@ -174,3 +174,12 @@ def test_details_after_a_portfolio_holder_are_not_those_of_the_contact(between, 
 @pytest.mark.parametrize("below", ["She retires in May.\n01632 960111", "Parks Manager\nShe retires in May."])
 def test_a_name_starts_no_contacts_without_details_directly_below_it_or_its_post(below):
     assert report(f"{TOP}# Jo Fir\n{below}").content[-1].heading == "Jo Fir"
+
+
+@pytest.mark.parametrize(
+    ("rest", "is_contact"), [("contact: Jo Fir", True), ("Letter: Jo Fir", False), ("Contact: a guide", False)]
+)
+def test_a_contact_on_the_line_of_a_heading_is_not_in_its_list(rest, is_contact):
+    found = report(f"{TOP}1. They cost little.\nBackground papers: {rest}\nSurvey")
+    assert papers(found) == (["Survey"] if is_contact else [rest, "Survey"])
+    assert contacts(found) == ([("Jo Fir", None)] if is_contact else [])

@@ -38,3 +38,31 @@ def test_the_heading_of_the_first_paragraph_is_the_title_only_if_the_author_line
 
 def test_a_report_that_prints_no_title_has_that_of_the_agenda():
     assert report("Report of the Clerk\n# Summary\nFees are low.", title="Mooring Fees").title == "Mooring Fees"
+
+
+@pytest.mark.parametrize(
+    ("first", "line", "title"),
+    [
+        ("# Report of the Leader", "Cllr. Ann Ash", "Report of the Leader"),
+        ("# Report of the Leader", "Subject: Cllr. Ann Ash", "Cllr. Ann Ash"),
+        ("# Report of the Leader", "# Tribute to Cllr. Ann Ash", "Tribute to Cllr. Ann Ash"),
+        ("# Report of the Leader", "# Councillor Allowances", "Councillor Allowances"),
+        ("# Report of the Leader", "# Councillor Training Plan", "Councillor Training Plan"),
+        ("# Report of the Leader", "# Rose Hill", "Rose Hill"),
+    ],
+)
+def test_a_members_report_is_named_by_its_heading_and_not_by_their_name(first, line, title):
+    assert report(f"{first}\n# Cabinet - 4 June 2030\n{line}\n# Summary\nFees are low.").title == title
+
+
+@pytest.mark.parametrize(
+    ("top", "author"),
+    [
+        ("# Report of the Leader", "Cllr. Ann Ash"),
+        ("From: Leader", "Leader"),
+        ("| Report of | Leader |", "Leader"),
+        ("Report of the Town Clerk\nWards: All", "Town Clerk"),
+    ],
+)
+def test_the_member_is_the_author_unless_a_field_gives_one(top, author):
+    assert report(f"{top}\n# Cabinet - 4 June 2030\nCllr. Ann Ash\n# Summary\nFees are low.").author == author

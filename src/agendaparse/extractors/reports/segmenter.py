@@ -45,13 +45,18 @@ from agendaparse.extractors.reports.title_block.unlabelled import is_likely_titl
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.names.parse import is_job_title, starts_with_person
-from agendaparse.grammar.names.posts import starts_contact
+from agendaparse.grammar.names.posts import is_name, starts_contact
 from agendaparse.grammar.names.titles import CHAIR
 from agendaparse.grammar.numbers.labels import integers_in, is_next_label, parse_label
 from agendaparse.grammar.reports.contact_labels import TRAILING_LABEL
 from agendaparse.grammar.reports.contact_names import PUNCTUATION
 from agendaparse.grammar.reports.contacts import find_details
-from agendaparse.grammar.reports.headings import is_opening_heading, may_head_recommendations, read_heading
+from agendaparse.grammar.reports.headings import (
+    heading_kind,
+    is_opening_heading,
+    may_head_recommendations,
+    read_heading,
+)
 from agendaparse.grammar.reports.labels import is_generic_title, read_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES
 from agendaparse.grammar.reports.paper_lists import is_appendix_entry
@@ -434,8 +439,17 @@ class _Segmenter(LabelReader):
         if in_options and fold(split[0]) == "recommended" and not block.lead and self._has_recommendations_heading:
             return False  # the verdict on one option
         section = ReportSection(heading.kind, block, block.numeral, split[0], heading.to, run_in=True)
-        self.open_section(section, with_text(block, split[1]))
+        self._open_run_in(section, with_text(block, split[1]))
         return True
+
+    def _open_run_in(self, section: ReportSection, rest: Block) -> None:
+        """Start a section with the rest of its line, unless that is a second column: "Papers:  Contact: Jo Fir"."""
+        label, _, name = rest.text.partition(": ")
+        if heading_kind(label) == "contacts" and is_name(name):
+            self.open_section(ReportSection("contacts"), with_text(rest, name))
+            self.open_section(section)
+        else:
+            self.open_section(section, rest)
 
     def read_bold_run_in(self, index: int, block: Block) -> bool:
         """Start a section at any bold words with a colon that are aligned with the previous heading."""

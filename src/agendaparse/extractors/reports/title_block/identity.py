@@ -20,14 +20,14 @@ from agendaparse.extractors.reports.title_block.unlabelled import (
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import field_of
 from agendaparse.grammar.dates import find_dates, parse_date
-from agendaparse.grammar.field_types import FieldChooser
+from agendaparse.grammar.field_types import FieldChooser, names_member
 from agendaparse.grammar.listed import COMMITTEES, REPORT_LABELS
 from agendaparse.grammar.meetings.bodies import is_committee, may_name_body
 from agendaparse.grammar.meetings.names import is_generic_body
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import find_people
-from agendaparse.grammar.names.posts import has_job_word
-from agendaparse.grammar.reports.labels import is_generic_title, label_field
+from agendaparse.grammar.names.posts import has_job_word, is_name
+from agendaparse.grammar.reports.labels import is_generic_title, label_field, starts_with_report_of
 from agendaparse.grammar.reports.meeting_lines import body_and_date, is_date_line, parse_author_line
 from agendaparse.grammar.reports.title_lines import (
     body_in_form_name,
@@ -90,11 +90,21 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
         body, line_date = read_meeting_line(text)
         committee, date = chooser.choose("committee", [body or body_in_form_name(text) or text]), date or line_date
     if choice.title is not None:
-        title, title_blocks = chooser.choose("title", [full_title(choice.title, lines)], itemgetter(0)) or (None, [])
+        printed = _title_at(choice.title, lines, labels)
+        title, title_blocks = chooser.choose("title", [printed], itemgetter(0)) or (None, [])
     used = [line for line in (*title_blocks, choice.meeting) if line is not None]
     date = date or _unlabelled_date(_outside_case_details(loose, labels), committee)
     identity = Identity(title, committee, date, title_blocks, used)
     return _with_date_split_from_title(_completed_from_other_labels(identity, labels, chooser), listed_title)
+
+
+def _title_at(line: Block, lines: Sequence[Block], labels: Sequence[LabelledValue]) -> tuple[str, list[Block]]:
+    """The title that a line starts. A councillor's name is the author instead, under "Report of the Leader"."""
+    if len(labels) == 1 and names_member(line.text) and is_name(line.text):
+        heading = labels[0].label_block
+        if starts_with_report_of(heading.text) and labels[0].blocks == [heading]:
+            return heading.text, [heading]
+    return full_title(line, lines)
 
 
 def _with_date_split_from_title(identity: Identity, listed_title: str | None) -> Identity:
