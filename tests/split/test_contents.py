@@ -17,6 +17,10 @@ CONTENTS = Contents(TITLES.items())
     ("line", "item", "has_number"),
     [
         ("PIER REPAIRS", "3", False),
+        ("DC-30-00123", "4.1", False),
+        ("Pier Repairs 2030/31", "3", False),
+        ("Pier Repairs 04.05.30", "3", False),
+        ("Pier Repairs 2030", "3", False),
         ("Workplan", "5a", False),
         ("Budget Quarter 2", "7", False),
         ("Item 5 (a) - Work Plan", "5a", True),
@@ -44,6 +48,10 @@ def test_a_line_names_an_item_by_its_title_or_reference(line, item, has_number):
 )
 def test_an_ambiguous_line_a_letterhead_and_running_text_name_no_item(line):
     assert CONTENTS.named_by(line) is None
+
+
+def test_an_item_without_a_number_is_not_named_by_one():
+    assert not Contents([(None, "Work Plan")]).named_by(block("Item 3 - Work Plan")).has_number
 
 
 def test_a_word_of_very_many_titles_is_not_looked_up():

@@ -29,6 +29,7 @@ BEGUN = ["=*Mooring Fees", AUTHOR, SENTENCE]
 ADVISED = [*BEGUN, ADVICE]
 ENDED = [*BEGUN, "Background papers: None"]
 DETAILS = ["Proposal: A porch", "Location: Tanners Barn"]
+FORM = ["=30/00123/FUL", *DETAILS, "Ward: Quay"]
 CITED = "Cabinet (5 March 2030, Minute 74)"
 EXTRACT = "Extract from the minutes of the Cabinet"
 TABLE = "North|8|£40"
@@ -56,12 +57,25 @@ def starts_in(lines, source="title"):
 CASES = {
     "a reference with details": [*ADVISED, ">30/00123/FUL", *DETAILS, ADVICE],
     "a reference in a form": [*ADVISED, ">Application No:|30/00123/FUL;Location|Tanners Barn;Proposal|A porch", ADVICE],
-    "a wide form": [*ADVISED, ">Ref: 30/00123/FUL|Date: 9 July 2030|Wards: All", *DETAILS, ADVICE],
-    "a reference in a table of data": [*ADVISED, "30/00123/FUL|8|£40", *DETAILS, ADVICE],
+    "a wide form": [*ADVISED, ">30/00123/FUL|Ward: Quay|Proposal: A porch|Recommendation: Refuse"],
+    "a table of several references": [*ADVISED, "30/00123/FUL|8;30/00456/FUL|9", *DETAILS, ADVICE],
+    "a title in a table": [*ADVISED, "Slipway Lease|8", *DETAILS, ADVICE],
+    "details above the reference": [*ADVISED, ">Applicant: Ann Ash", "30/00123/FUL", *DETAILS, SENTENCE, ADVICE],
+    "a form above a known start": [*CLOSED, ">30/00123/FUL|8", "-Tanners Barn", ADVICE],
+    "a table far above a known start": [*CLOSED, "30/00123/FUL|8", SENTENCE, "=Tanners Barn", ADVICE],
+    "a background paper above its own report": [*ENDED, "Slipway Lease", *LATER],
+    "a start inside a form": [*FORM, "-Date: 9 July 2030"],
+    "a start after a form and text": [*FORM, SENTENCE, "=Date: 9 July 2030"],
+    "another item after a form": [*FORM, "=Proposal: A barn", "Slipway Lease"],
+    "an appendix after a form": [*FORM, "=*Appendix A: Plans"],
+    "a heading after a form": [*FORM, "=*Quay Matters"],
+    "a reference in place of a number": [*ADVISED, ">DC/30/0012/3 Ann Ash", *DETAILS, ADVICE],
+    "a start after an unlisted form": ["=29/00999/FUL", *FORM[1:], "=Date: 9 July 2030"],
+    "a start after other labels": [*BEGUN[:2], "=Date: 9 July 2030"],
     "a reference in a sentence": [*ADVISED, "See also 30/00123/FUL.", *DETAILS, ADVICE],
     "a reference without details": [*ADVISED, "30/00123/FUL", DETAILS[0], ADVICE],
-    "a site's history": [*ADVISED, "30/00123/FUL", *DETAILS, SENTENCE],
-    "details under a mere title": [*BEGUN, "Ferry Timetable", *DETAILS, ADVICE],
+    "a site's history": [*ADVISED, "30/00123/FUL", *FORM[1:], SENTENCE],
+    "a site with details": [*BEGUN, ">Quay House", *DETAILS, ADVICE],
     "an index of references": [*ADVISED, "30/00456/FUL", ">30/00123/FUL", *DETAILS, ADVICE],
     "an index of items": [*ADVISED, "5.2 30/00456/FUL", ">5.1 30/00123/FUL", SENTENCE],
     "a start in the title block moves up": [*CLOSED, ">5.1 30/00123/FUL", "-Location: Tanners Barn", ADVICE],
@@ -102,6 +116,10 @@ CASES = {
     "a title without text": [*ENDED, "*Slipway Lease"],
     "a title in an unidentified report": ["=*Quay Matters", *ENDED[1:], "*Slipway Lease", SENTENCE],
     "a title after an appendix": [*BEGUN, "=*Appendix A", *ENDED[2:], ">*Slipway Lease", SENTENCE],
+    "a title in the next, unidentified report": [*BEGUN, "=*Quay", *ENDED[1:], "*Slipway Lease", SENTENCE],
+    "a short recommendation is text": ["=*Mooring Fees", "Recommendation: Agree", ">Item 4 - Slipway Lease", SENTENCE],
+    "an extract after minutes without a close": [*OPEN, ">*" + EXTRACT, DECISION],
+    "a table that mentions an extract": [*CLOSED, EXTRACT + "|8", DECISION],
     "a promised paper after a recommendation": [*ADVISED, ">*Slipway Lease", SENTENCE],
     "a plain line after a recommendation": [*ADVISED, "Slipway Lease", SENTENCE],
     "a subheading after a recommendation": [*ADVISED, "*Ferry Timetable", SENTENCE],
@@ -137,6 +155,35 @@ CASES = {
 def test_a_line_that_names_an_item_starts_a_paper_only_in_its_context(case):
     lines = [*FRONT, *CASES[case]]
     assert starts_in(lines) == [at for at, line in enumerate(lines) if line[0] in "=>@"]
+
+
+def starts_on_pages(*pages, known=(2,), listing=LISTING):
+    """The starts in printed pages. A paper is known to start at the top of some."""
+    layout = document(*(replace(page(at), items=list(map(item_of, lines))) for at, lines in enumerate(pages, 1)))
+    starts = with_listed_starts(layout, [Start(number, "title") for number in known], listing)
+    return [(*start.place, start.item) for start in starts]
+
+
+def test_a_title_block_does_not_cross_a_page_break():
+    assert starts_on_pages(FRONT, [SENTENCE, MEETING], ["Item 4 - Slipway Lease", SENTENCE])[1] == (3, 0, "4")
+    assert len(starts_on_pages(FRONT, [SENTENCE, "Item 4 - Slipway Lease"], ["*Quay"], known=(2, 3))) == 3
+    assert len(starts_on_pages(FRONT, ["30/00123/FUL", *FORM[1:]], ["Date: 9 July 2030"], known=(2, 3))) == 2
+
+
+@pytest.mark.parametrize(("title", "item"), [("Item 4 - Slipway Lease", "4"), ("Slipway Lease", None)])
+def test_a_known_start_gets_its_item_from_a_number_with_a_title(title, item):
+    assert starts_on_pages(FRONT, [MEETING, title, SENTENCE]) == [(2, 0, item)]
+
+
+def test_the_items_of_an_agenda_after_a_cover_are_no_papers():
+    items = [SENTENCE, "Item 4 - Slipway Lease", SENTENCE, "6. Finance"]
+    assert len(starts_on_pages([MEETING], items, listing=replace(LISTING, list_end=2))) == 1
+
+
+def test_a_web_page_of_a_meeting_is_not_searched():
+    layout = document(replace(page(1), items=list(map(item_of, [*FRONT, "*Slipway Lease", TABLE]))))
+    layout.source.is_meeting_page = True
+    assert not with_listed_starts(layout, [], LISTING)
 
 
 def test_the_last_item_of_the_agenda_is_no_paper():

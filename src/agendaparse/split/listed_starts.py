@@ -11,27 +11,27 @@ from dataclasses import replace
 from functools import cached_property
 from itertools import islice, pairwise, takewhile
 
-from agendaparse.document import Block, DocumentLayout, Table
+from agendaparse.document import Block, DocumentLayout, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.paper_lines import END_FEATURES, MAIN_LABELS, Feature
-from agendaparse.grammar.paper_marks import Mark, cites_minute, names_minute_extract, subject_words
-from agendaparse.grammar.reports.case_labels import LEADING_CASE_DETAILS
+from agendaparse.grammar.paper_lines import END_FEATURES, MAIN_LABELS, Feature, Labelled
+from agendaparse.grammar.paper_marks import Mark, cites_minute, marks_in, names_minute_extract, subject_words
+from agendaparse.grammar.reports.case_labels import CASE_DETAILS, LEADING_CASE_DETAILS
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.assignment import Listing
 from agendaparse.split.candidates import MAX_LINES, TITLE_LINES, Lines, read_candidate
 from agendaparse.split.contents import Contents, Entry, Mention, title_key
+from agendaparse.split.pages.cases import MIN_DETAILS
 from agendaparse.split.pages.last_pages import ends_paper
 from agendaparse.split.paper_ends import after_end_matter
 from agendaparse.split.scan import first_from
 from agendaparse.split.second_pass.marks import Marks
 from agendaparse.split.starts import Start
 
-MIN_CASE_DETAILS = 2  # such as "Location:" and "Proposal:", under a reference that heads a report
-
 _TEXT_MARKS = frozenset({Mark.RECOMMENDATION, Mark.DECISION, Mark.PRESENT, Mark.CLOSE})
 _MEETING = frozenset({Feature.BODY, Feature.DATE})
 _LETTERHEAD = MAIN_LABELS | {Feature.ISSUER, Feature.FORM}
 _TOP_OF_PAPER = _LETTERHEAD | {Feature.APPENDIX, Feature.MINUTES}
+_OPENS_PAPER = _TOP_OF_PAPER - {Labelled.DATE} | {Labelled.REFERENCE}  # a form has many dates
 _END_OF_PAPER = END_FEATURES | {Feature.CLOSING, Feature.NUMBER}
 
 
@@ -40,7 +40,15 @@ def with_listed_starts(layout: DocumentLayout, starts: Sequence[Start], agenda: 
     is_marked = layout.source.is_meeting_page or any(start.source == "outline" for start in starts)
     if is_marked or not agenda.entries:
         return starts
-    return _Search(layout, starts, agenda).run()
+    # A start above the end of the agenda, such as after a cover, does not end the front sheet.
+    above = [start for start in starts if start.place <= (agenda.list_end, 0)]
+    return [*above, *_Search(layout, starts[len(above) :], agenda).run()]
+
+
+def _has_case_details(items: Sequence[Item]) -> bool:
+    """Whether some lines have several of an application's labels, such as "Proposal", "Applicant" and "Ward"."""
+    texts = [block.text for block in islice(blocks_in(items), 2 * MAX_LINES)]
+    return sum(any(map(label.match, texts)) for label in CASE_DETAILS) >= MIN_DETAILS
 
 
 class _Search:
@@ -101,19 +109,34 @@ class _Search:
     def _mention(self, at: int) -> Mention | None:
         item = self._items[at]
         if isinstance(item, Table):
-            is_form = item.width == 2 or Feature.TABLE not in self._lines.features(at)
-            return self._contents.named_at_top([item]) if is_form else None
+            return self._contents.named_in_form(item)
         return None if item.text.endswith(".") else self._contents.named_by(item)
 
     def _pass_start(self, at: int, start: Start) -> None:
-        """Open the paper of a known start. A converter drops some stamps, so the first one left may be in mid-paper."""
-        is_late_stamp = start.source == "stamp" and self._open_entry and start.item == self._open_entry.number
-        if is_late_stamp and read_candidate(self._lines, at).features.isdisjoint(_TOP_OF_PAPER):
+        """Open the paper of a known start, or drop the start if it is inside the paper of a listed item."""
+        if self._is_late_stamp(at, start) or self._is_inside_form(at):
             del self._starts[at]
             return
         self._first = at
         if Feature.APPENDIX not in self._lines.features(at):
             self._open_entry = self._headed.get(at)
+
+    def _is_late_stamp(self, at: int, start: Start) -> bool:
+        """Whether a stamp has the open paper's item, and no title block. A converter dropped the earlier ones."""
+        if start.source != "stamp" or self._open_entry is None or start.item != self._open_entry.number:
+            return False
+        return read_candidate(self._lines, at).features.isdisjoint(_TOP_OF_PAPER)
+
+    def _is_inside_form(self, at: int) -> bool:
+        """Whether a start is at one more label of an application's form, which may be longer than any title block."""
+        if self._open_entry is None or at in self._headed or self._lines.starts_page(at):
+            return False
+        unlabelled = [line for line in range(self._first, at + 1) if ":" not in self._items[line].text]
+        if at in unlabelled or any(Feature.PROSE in self._lines.features(line) for line in unlabelled):
+            return False
+        if self._lines.features(at) & _OPENS_PAPER:
+            return False
+        return _has_case_details(self._items[self._first : at])
 
     def _name_open_paper(self, mention: Mention) -> None:
         """Record the item of the open paper. A mere title is left to the matcher, which weighs all the evidence."""
@@ -146,13 +169,14 @@ class _Search:
         return self._first > 0 and not any(map(self._is_text, range(self._first, at)))
 
     def _letterhead(self, at: int) -> int:
-        """The highest of the lines just above a title that names the council, the meeting or the kind of paper."""
+        """The highest of the lines just above a title that names the council, the meeting or the site."""
         top = at
         for above in range(at - 1, max(self._first, at - TITLE_LINES - 1), -1):
             features = self._lines.features(above)
             if self._is_text(above) or features & _END_OF_PAPER or self._lines.starts_page(above + 1):
                 break
-            if features & _LETTERHEAD or features >= _MEETING:
+            is_detail = any(label.match(self._items[above].text) for label in LEADING_CASE_DETAILS)
+            if is_detail or features & _LETTERHEAD or features >= _MEETING:
                 top = above
         return after_end_matter(self._lines, top, at)
 
@@ -169,7 +193,7 @@ class _Search:
 
     def _is_listing(self, at: int, entry: Entry) -> bool:
         """Whether a line of the front sheet is the first with an item's title, and so is that item itself."""
-        return self._first == 0 and at <= self._first_line_with(entry.title)
+        return at <= self._first_line_with(entry.title)
 
     def _is_in_minutes(self, at: int) -> bool:
         """Whether the open paper lists those present, and its meeting has not closed."""
@@ -196,8 +220,8 @@ class _Search:
         if mention.entry == self._open_entry:
             return self._follows_cover_sheet(at)
         if mention.entry in self._found:
-            return self._heads_cover_sheet(at, mention) or self._heads_table(at, mention)
-        if mention.has_reference and self._heads_application(at):
+            return self._precedes_own_paper(at, mention) or self._heads_table(at, mention)
+        if self._heads_application(at):
             return True
         if mention.has_number:
             return self._heads_numbered_paper(at, mention)
@@ -213,11 +237,15 @@ class _Search:
         return self._has_ended(at) and self._marks.has(Mark.DECISION, at, self._paper_end(at))
 
     def _heads_application(self, at: int) -> bool:
-        """A reference above "Location:" and "Proposal:", and a recommendation. A site's history has no such advice."""
-        texts = self._texts_from(at, 2 * TITLE_LINES)
-        details = sum(any(map(label.match, texts)) for label in LEADING_CASE_DETAILS)
-        if details < MIN_CASE_DETAILS or self._is_in_index(at):
+        """A line among labels such as "Location:", with a recommendation below. A site's history has no such advice."""
+        end = max(self._title_block(at), default=at) + 2  # with the first line of text, which may be the advice
+        form = self._items[self._letterhead(at) : end]
+        if not _has_case_details(form) or self._is_in_index(at):
             return False
+        if any(
+            Mark.RECOMMENDATION in marks_in(block.text) for block in blocks_in(form)
+        ):  # in a form too wide to have marks
+            return True
         return self._marks.has(Mark.RECOMMENDATION, at, self._paper_end(at + TITLE_LINES))
 
     def _heads_numbered_paper(self, at: int, mention: Mention) -> bool:
@@ -231,9 +259,12 @@ class _Search:
         others = filter(None, map(self._mention, self._title_block(at)))
         return own is not None and any(other.entry != own.entry for other in others)
 
-    def _heads_cover_sheet(self, at: int, mention: Mention) -> bool:
-        """The line "Item 5 - Fees" and a few paragraphs, in front of the report on fees."""
-        return mention.has_number and self._headed.get(self._paper_end(at)) == mention.entry
+    def _precedes_own_paper(self, at: int, mention: Mention) -> bool:
+        """A sheet headed "Item 5 - Fees" in front of the report on fees, or a form whose second half was a start."""
+        following = self._paper_end(at)
+        if self._headed.get(following) != mention.entry:
+            return False
+        return mention.has_number or (isinstance(self._items[at], Table) and following in self._title_block(at))
 
     def _follows_cover_sheet(self, at: int) -> bool:
         """The title again with a title block, after a sheet that quotes a minute."""

@@ -16,7 +16,7 @@ Range = tuple[int, int]
 
 def usable_ranges(layout: DocumentLayout, starts: Sequence[Start], agenda: Listing, paging: Paging) -> dict[str, Range]:
     """The agenda's page ranges without the impossible ones. A range that misses its item's title is moved there."""
-    if paging.shift is None or not agenda.ranges:
+    if paging.shift is None:
         return {}
     pack = _PrintedPages(layout, starts, agenda, paging.shift)
     checked = {item: pack.checked_range(item, *pages) for item, pages in agenda.ranges.items()}
