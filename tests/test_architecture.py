@@ -102,7 +102,7 @@ def test_layout_knows_nothing_about_meetings() -> None:
     """Layout may use the grammar of any document. It gets the words of meetings in a `Wording`."""
     general = (
         "dates", "lazy_regex", "line_breaks", "numbers.examples", "numbers.labels", "numbers.pages", "sentences",
-        "tables.periods", "tables.typed_rows", "text", "text_widths", "values", "vocabulary",
+        "tables.periods", "tables.typed_rows", "text", "text_widths", "values", "vocabulary", "furniture.lines",
     )  # fmt: skip
     allowed = tuple(f"{module}." for module in existing_modules(*(f"grammar.{name}" for name in general)))
     found = [

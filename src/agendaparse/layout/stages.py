@@ -70,13 +70,11 @@ def lay_out(document: Document, wording: Wording = NO_WORDING) -> DocumentLayout
         if document.paged:
             take_repeated_openings(layout.pages, wording)
             return layout
-        # Plain text without form feeds has its furniture between the lines, like Markdown.
+        # Plain text without form feeds gets its pages from its furniture, like Markdown.
         document.items = [_without_position(item) for page in layout.pages for item in page.items]
     else:
         document.items = with_typed_tables(document.items, wording)
     layout.pages = lay_out_conversion(document, wording)
-    if document.paged:
-        take_repeated_openings(layout.pages, wording)
     return layout
 
 
@@ -138,7 +136,7 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
 def _furniture(
     document: Document, halves: dict[int, list[Page]], grids: GridCache, wording: Wording
 ) -> dict[int, list[Furniture]]:
-    """The furniture of each page. A source without pages has no margins, so `lay_out_conversion` finds it there."""
+    """The furniture of each page. A source without pages gets its own from `lay_out_conversion`."""
     found = document.furniture or []
     if document.paged and document.furniture is None:
         traits = SourceTraits(document.drawn, document.measured, ids_exclude_furniture(document))

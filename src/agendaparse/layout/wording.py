@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.document import Item
+from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedTable
 
 
@@ -20,11 +21,13 @@ class Wording(NamedTuple):
 
     Attributes:
         split_lines: The printed lines of an item that a converter ran together; otherwise only the item.
+        find_furniture: The furniture among lines that have no positions, by index.
+        find_title_echoes: Of some indices, those of the lines that only repeat the title of their document.
         find_typed_tables: The tables that the words of some lines show, whatever separates their cells.
         mentions_status: Whether a text may contain such a table.
         mentions_issuer: Whether a text contains an issuer's name.
         is_issuer: Whether a text is an issuer's name.
-        is_issuer_before_date: The same for the text before a date, as in "CABINET - 22.4.32".
+        is_issuer_and_date: Whether it is such a name and a date, as in "CABINET - 22.4.32".
         may_be_header: Whether a text may head a column of a table.
         is_usual_header: Whether it is a header that a cell in the body seldom resembles.
         is_specific_header: Whether it is a header that is never a value.
@@ -32,7 +35,7 @@ class Wording(NamedTuple):
         is_list_header: Whether it heads a column beside a list, which is not a table.
         is_field_name: Whether it is the label of a field in a form, such as "Date".
         is_section_heading: Whether it is a usual heading inside a document, such as "Recommendations".
-        is_opening_line: Whether it belongs at the top of a document, such as "Subject: ..." or "1. Purpose".
+        is_title_block: Whether some lines are the top of a document, with "Subject: ..." or "1. Purpose".
         is_resolution: Whether it records a decision, such as "Resolved: That the report be noted."
         is_unit: Whether it gives the unit of a column, such as "£000".
         is_status: Whether it is a status and nothing else.
@@ -40,11 +43,13 @@ class Wording(NamedTuple):
     """
 
     split_lines: Callable[[Item], list[Item]] = lambda item: [item]
+    find_furniture: Callable[[Sequence[TextLine]], Mapping[int, FurnitureText]] = lambda _lines: {}
+    find_title_echoes: Callable[[Sequence[str], Iterable[int]], Iterable[int]] = lambda _texts, _indices: ()
     find_typed_tables: Callable[[Sequence[str], Aligner | None], list[TypedTable]] = lambda _lines, _align: []
     mentions_status: Callable[[str], bool] = _never
     mentions_issuer: Callable[[str], bool] = _never
     is_issuer: Callable[[str], bool] = _never
-    is_issuer_before_date: Callable[[str], bool] = _never
+    is_issuer_and_date: Callable[[str], bool] = _never
     may_be_header: Callable[[str], bool] = _never
     is_usual_header: Callable[[str], bool] = _never
     is_specific_header: Callable[[str], bool] = _never
@@ -52,7 +57,7 @@ class Wording(NamedTuple):
     is_list_header: Callable[[str], bool] = _never
     is_field_name: Callable[[str], bool] = _never
     is_section_heading: Callable[[str], bool] = _never
-    is_opening_line: Callable[[str], bool] = _never
+    is_title_block: Callable[[Iterable[str]], bool] = lambda _lines: False
     is_resolution: Callable[[str], bool] = _never
     is_unit: Callable[[str], bool] = _never
     is_status: Callable[[str], bool] = _never

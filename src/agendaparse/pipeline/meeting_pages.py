@@ -35,7 +35,7 @@ def with_printed_page_read(layout: DocumentLayout, wording: Wording) -> Document
         return layout
     if layout.paged:
         return _interleaved(layout, page)
-    source = _as_two_papers(replace(layout.source, paged=False), page)
+    source = _as_two_papers(replace(layout.source, paged=False, furniture=[]), page)
     return replace(layout, source=source, pages=lay_out_conversion(source, wording))
 
 

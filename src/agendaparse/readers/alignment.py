@@ -21,6 +21,7 @@ from itertools import accumulate, chain, groupby
 from agendaparse.document import Block, Document, Page, Run, SourceLine
 from agendaparse.document.texts import blocks_in
 from agendaparse.utils.grouping import group_pairs
+from agendaparse.utils.sequences import longest_increasing
 
 MAX_MOVE_WORDS = 150  # how far a match may be from its expected position, for each word that it has
 MAX_CANDIDATES = 20  # occurrences of a word that are tried on each side of that position
@@ -118,22 +119,7 @@ def _anchors(read: Sequence[str], printed: Sequence[str], words: set[str]) -> di
     positions = group_pairs([(word, position) for position, word in enumerate(printed) if word in words])
     unpaired = {word: iter(found) for word, found in positions.items()}
     pairs = [(index, next(unpaired[word])) for index, word in enumerate(read) if word in unpaired]
-    ends: list[int] = []  # the lowest last position of a subsequence of each length
-    ranks = []  # the place of each pair in the longest subsequence that ends with it
-    for _, position in pairs:
-        if not ends or position > ends[-1]:
-            ranks.append(len(ends))
-            ends.append(position)
-        else:
-            ranks.append(bisect_left(ends, position))
-            ends[ranks[-1]] = position
-    anchors = {}
-    wanted = len(ends) - 1
-    for (index, position), rank in zip(reversed(pairs), reversed(ranks), strict=True):
-        if rank == wanted:
-            anchors[index] = position
-            wanted -= 1
-    return anchors
+    return dict(pairs[index] for index in longest_increasing(position for _, position in pairs))
 
 
 def _part_of(line: SourceLine, words: Sequence[str]) -> SourceLine:

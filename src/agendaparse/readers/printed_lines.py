@@ -15,7 +15,6 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.numbers.pages import item_stamp
 from agendaparse.grammar.reports.field_lines import starts_field
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text_widths import printed_length
@@ -33,7 +32,6 @@ BOLD_WIDTH = 1.08  # times that of plain type
 _MARKUP = regex.compile(r"\*+|\\(?=\W)|</?(?:b|i|u|sup)>|\]\([^()\s]*\)")
 _BLOCK_SYNTAX = regex.compile(r"\s*(?:#{1,6} |\||<(?![biu]>)|!\[|```|[-*_]{3,}\s*$)|.*\t")
 _PAGE_RULE = regex.compile(r"-{3,5}")
-_PAGE_NUMBER = regex.compile(r"(?:Page )?\d{1,3}(?: of \d{1,3})?")
 _LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]|(?i:item) \d{1,3}\.?|[•\ue000-\uf8ff]")
 _BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
 _STARTS_PARAGRAPH = regex.compile(r"\*\*\p{Lu}|\p{Lu}\p{L}+:|---$")
@@ -41,13 +39,6 @@ _NESTED_BLOCK = regex.compile(r" *+(?:>|<(?:div|table|ul|ol|pre)\b)|.*-\|")  # a
 _BULLET_SENTENCE = regex.compile(r"[-*+] .*\w{3}\.")
 _YEAR = regex.compile(r"(?:19|20)\d\d\b")
 _UPPER_CASE_LABEL = regex.compile(r"\p{Lu}[\p{Lu} /]{3,40}:")
-
-
-class PrintedParagraph(NamedTuple):
-    """The lines of one printed paragraph, with their markup, or a page number."""
-
-    lines: list[str]
-    is_page_number: bool = False
 
 
 class _MarkdownLine(NamedTuple):
@@ -92,16 +83,11 @@ def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
             is_in_bold = not (is_in_bold or above.rstrip().endswith("**"))
         is_field = not is_in_list and (_BOLD_LEAD.match(below) or starts_field(_MARKUP.sub("", below).rstrip()))
         is_after_list = width == inf and _BULLET_SENTENCE.fullmatch(above) and not below.startswith(above[:2])
-        is_at_stamp = is_long and (_is_stamp(above) or _is_stamp(below))
         may_end = (is_long or is_field or is_after_list) and not is_in_bold
         is_clear_field = is_field and (":" in below or ends_clause(above))  # prose may wrap before "Report of"
-        if is_at_stamp or (may_end and _ends_paragraph(above, below, inf if is_clear_field else width)):
+        if may_end and _ends_paragraph(above, below, inf if is_clear_field else width):
             yield ""
         yield below
-
-
-def _is_stamp(line: str) -> bool:
-    return line.lstrip("*").startswith("Agenda") and item_stamp(line.strip("* ")) is not None
 
 
 def _wrap_width(lines: Sequence[str]) -> float:
@@ -134,22 +120,19 @@ def _is_mid_sentence(above: str, below: str) -> bool:
     return verdict in (Break.PAUSE, Break.PHRASE) and above[-1].isalpha()
 
 
-def printed_paragraphs(text: str) -> list[PrintedParagraph]:
-    """Group the lines of a text into paragraphs. A page number that interrupts a paragraph is put after it."""
+def printed_paragraphs(text: str) -> list[list[str]]:
+    """Group the lines of a text into paragraphs. The lines keep their markup."""
     lines = list(_lines(text))
     usual_width = median([line.width for line in lines if _is_long_prose(line.text)] or [0.0])
-    paragraphs: list[PrintedParagraph] = []
+    paragraphs: list[list[str]] = []
     open_lines: list[str] = []  # of the paragraph that may continue
     last = 0  # the index of its last line
     for index, line in enumerate(lines):
         if _PAGE_RULE.fullmatch(line.source):
             continue
-        if _is_page_number(lines, index):
-            paragraphs.append(PrintedParagraph([line.text], is_page_number=True))
-            continue
         if not (open_lines and _continues(lines[last], line, max(_margin(lines, last), usual_width))):
-            paragraphs.append(PrintedParagraph([line.source]))
-            open_lines = [] if _BLOCK_SYNTAX.match(line.source) else paragraphs[-1].lines
+            paragraphs.append([line.source])
+            open_lines = [] if _BLOCK_SYNTAX.match(line.source) else paragraphs[-1]
         elif len(open_lines) == 1 and _LONE_NUMBER.fullmatch(lines[last].text):
             open_lines[0] += f" {line.source}"
         else:
@@ -167,11 +150,6 @@ def _lines(text: str) -> Iterator[_MarkdownLine]:
             plain = " ".join(_MARKUP.sub("", source).split()) or source
             bold = "**" in source and not any(map(str.isalpha, "".join(source.split("**")[::2])))
             yield _MarkdownLine(source, plain, bold, printed_length(plain) * (BOLD_WIDTH if bold else 1))
-
-
-def _is_page_number(lines: Sequence[_MarkdownLine], index: int) -> bool:
-    beside_rule = any(_PAGE_RULE.fullmatch(line.source) for line in lines[max(index - 1, 0) : index + 2])
-    return beside_rule and _PAGE_NUMBER.fullmatch(lines[index].text) is not None
 
 
 def _margin(lines: Sequence[_MarkdownLine], index: int) -> float:

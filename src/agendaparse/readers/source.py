@@ -17,6 +17,7 @@ from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
 from agendaparse.readers.streams import BinaryFile, Upload, base_name, is_stream, read_stream, stream_name
+from agendaparse.readers.text.pseudo_markdown import without_stray_bold
 from agendaparse.runtime.interruptions import is_from_signal_handler
 from agendaparse.utils.encoding import BYTE_ORDER_MARKS, detect_encoding
 from agendaparse.utils.paths import expand_home
@@ -151,10 +152,17 @@ def identify_text(text: str) -> str:
     if _is_code(text[:SAMPLE]):
         return CODE
     text = without_margin(text)
-    markdown_score = sum(min(len(pattern.findall(text, overlapped=False)), 5) for pattern in _MARKDOWN)
+    unmarked = without_stray_bold(text)
+    if unmarked != text and not _TAG.search(unmarked) and not _markdown_score(unmarked):
+        return "text/plain"
+    markdown_score = _markdown_score(text)
     if start.startswith("<") and _TAG.match(start) and markdown_score < 2:
         return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
     return "text/markdown" if markdown_score >= 2 else "text/plain"
+
+
+def _markdown_score(text: str) -> int:
+    return sum(len(pattern.findall(text)) for pattern in _MARKDOWN)
 
 
 def _identify_markup(text: str, opening: str) -> str | None:

@@ -8,7 +8,6 @@ from itertools import groupby
 from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
-from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.html.error_pages import error_title
 from agendaparse.readers.lost_breaks import has_lost_line_breaks
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
@@ -44,22 +43,20 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
             remedy="Download it again; its address may have changed.",
         )
     _check_size(text or "", kind, source.called)
-    document = None if text is None else _read(text, kind)
-    if document is None or not (document.items or document.pages):
+    reader = _read_lines if kind in LINE_FORMATS else _read_markup
+    document = None if text is None else reader(text, kind)
+    if document is None or not (document.items or document.pages or document.furniture):
         raise NotAPdfError.for_bytes(source.head, source.name or None)
     document.name = source.name
     document.sha256 = source.sha256
     document.media_type = kind
-    if text and kind in LINE_FORMATS:
-        set_source_lines(document, text)
-        if has_lost_line_breaks(text):
-            message = "The text has lost its line breaks. Parse the original file, or text that keeps them."
-            document.notes.append(Notice("line-breaks-missing", message))
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:
         document.pages = [page for page in document.pages if page.number in pages]
         document.items = [item for item in document.items if item.pages[0] is None or item.pages[0] in pages]
+        if document.furniture:
+            document.furniture = [furniture for furniture in document.furniture if furniture.page in pages]
         if not document.pages and not document.items:
             raise UsageError(f"None of the requested pages exists: the document has {document.page_count}.")
     return document
@@ -92,19 +89,26 @@ def _check_regular_tables(text: str) -> None:
                 limits.check_table_size(sum(rows))
 
 
-def _read(text: str, kind: str) -> Document:
+def _read_lines(text: str, kind: str) -> Document:
     if kind == "text/markdown":
         from agendaparse.readers.markdown.reader import read_markdown
 
-        return read_markdown(without_margin(text))
+        document = read_markdown(without_margin(text))
+    else:
+        from agendaparse.readers.text.reader import read_text
+
+        document = read_text(text)
+    if has_lost_line_breaks(text):
+        message = "The text has lost its line breaks. Parse the original file, or text that keeps them."
+        document.notes.append(Notice("line-breaks-missing", message))
+    return document
+
+
+def _read_markup(text: str, kind: str) -> Document:
     if kind in ("text/html", "application/pdf2xml+xml"):  # `pdftohtml -xml` has the same structure as its HTML
         from agendaparse.readers.html.reader import read_html
 
         return read_html(text)
-    if kind == "text/plain":
-        from agendaparse.readers.text.reader import read_text
-
-        return read_text(text)
     from agendaparse.readers.hocr import read_alto, read_hocr
 
     return read_alto(text) if kind == "application/alto+xml" else read_hocr(text)

@@ -6,9 +6,10 @@ import agendaparse
 from agendaparse.document import Table
 from agendaparse.layout import lay_out
 from agendaparse.pipeline.layout import MEETING_WORDING
+from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.text.covers import with_whole_heading
 from agendaparse.readers.text.lone_labels import with_labels_joined
-from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
+from agendaparse.readers.text.page_edges import page_parts
 from agendaparse.readers.text.reader import read_text
 from agendaparse.readers.text.side_labels import with_side_labels
 from agendaparse.readers.text.spaces import with_plain_spaces, with_whole_first_words, with_whole_ordinals
@@ -169,8 +170,8 @@ def test_repairs(repair, text, expected):
         (with_whole_first_words, "1. E bikes\nTo hire ten.\n2. B roads\nTo hear about the roads."),
         (with_plain_spaces, "Payee\tDetails\tAmount\nAsh\tpaint\t4.00"),
         (with_labels_joined, "For\n7\nAgainst\n2\nCarried"),
-        (with_furniture_apart, "Agenda\n1\nApologies\n2\nLamps\n3\nKiosks"),
-        (with_furniture_apart, f"1\nLamps\n{PROSE}2\nKiosks\n{PROSE}"),
+        (lambda text: separate_furniture(text).body, "Agenda\n1\nApologies\n2\nLamps\n3\nKiosks"),
+        (lambda text: separate_furniture(text).body, f"1\nLamps\n{PROSE}2\nKiosks\n{PROSE}"),
     ],
 )
 def test_text_that_needs_no_repair(repair, text):
@@ -381,7 +382,7 @@ def test_a_page_number_does_not_take_the_title_of_an_item():
 def test_a_repeated_table_header_keeps_its_columns():
     header = "Subject     Date     Officer     Ward\n"
     text = "".join(f"{header}{PROSE * 3}Page {page}\n" for page in (1, 2, 3))
-    assert with_furniture_apart(text).count(header) == 3
+    assert separate_furniture(text).body.count(header) == 3
 
 
 def test_a_table_ends_where_the_next_page_has_other_columns():

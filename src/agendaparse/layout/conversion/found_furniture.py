@@ -36,8 +36,6 @@ class FoundFurniture:
         self.items = items
         self._found: dict[int, list[Remnant]] = defaultdict(list)
         self._rest: dict[int, Item | None] = {}
-        self._stamped_items: set[str | None] = set()
-        self._repeated_stamps: set[int] = set()
 
     def at(self, index: int) -> list[Remnant]:
         """The furniture that an item is or contains."""
@@ -56,10 +54,6 @@ class FoundFurniture:
     def take(self, index: int, remnant: Remnant) -> None:
         """Record that a whole item is furniture."""
         self.cut(index, None, [replace(remnant, source_lines=source_lines_of([self.items[index]]))])
-        if remnant.kind == "item_stamp":
-            if remnant.value in self._stamped_items:
-                self._repeated_stamps.add(index)
-            self._stamped_items.add(remnant.value)
 
     def cut(self, index: int, rest: Item | None, remnants: Iterable[Remnant]) -> None:
         """Record the furniture that was inside an item, and what remains of the item."""
@@ -69,10 +63,6 @@ class FoundFurniture:
     def is_a(self, index: int, *kinds: FurnitureKind) -> bool:
         """Whether a whole item is furniture of one of these kinds."""
         return any(remnant.standalone and remnant.kind in kinds for remnant in self.at(index))
-
-    def is_repeated_stamp(self, index: int) -> bool:
-        """Whether an item repeats an earlier item stamp, and so is not on the first page of that item's papers."""
-        return index in self._repeated_stamps
 
     def stamps_end_pages(self) -> bool:
         """Whether page stamps are at the bottom of their pages: one ends the document, or item stamps follow most."""

@@ -1,7 +1,7 @@
 """Group blocks without geometry (Markdown, HTML) into pages.
 
 A converter leaves traces of the pages that it read: stamps and running heads in the middle of sentences and cells, and
-tables that stop and start again. The furniture is removed and page breaks are put in its place, so that later stages
+tables that stop and start again. Page breaks are put where the furniture was, so that later stages
 join sentences and tables, and split the pack, as they do for a PDF. These pages are never cited: the source has none.
 """
 
@@ -13,7 +13,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.document import Block, Box, Document, Furniture, Image, Item, PageLayout, Table
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.layout.conversion.found_furniture import Remnant
-from agendaparse.layout.conversion.furniture import find_furniture
+from agendaparse.layout.conversion.furniture import place_furniture
 from agendaparse.layout.conversion.labels import with_labels
 from agendaparse.layout.conversion.tables import repair_table
 from agendaparse.layout.headings import mark_headings
@@ -48,7 +48,7 @@ def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]
     Page breaks are the source's own if it has any (`document.paged`). Otherwise they are inferred.
     """
     lines = (line for item in document.items if not _is_empty(item) for line in wording.split_lines(item))
-    found = find_furniture(list(with_labels(lines)), wording)
+    found = place_furniture(list(with_labels(lines)), document.furniture, wording)
     stamps_end_pages = found.stamps_end_pages()
     open_pages = [_OpenPage()]
     for index, item in enumerate(found.items):

@@ -19,7 +19,6 @@ from agendaparse.layout.aligned_tables.header_lines import MIN_COLUMNS
 from agendaparse.layout.aligned_tables.rated import rated_header_runs
 from agendaparse.layout.furniture.stamps import DIGITS
 from agendaparse.layout.furniture.strips import MarginStrip
-from agendaparse.layout.furniture.title_blocks import has_title_block_at, is_title_block
 from agendaparse.layout.lines import lines_of
 from agendaparse.layout.tables.grid import GridCache
 from agendaparse.layout.tolerances import (
@@ -165,7 +164,7 @@ def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: W
         return False
     head = {run.text for run in before.runs if run.box.bottom <= HEADER_SHARE * before.height} if before else ()
     below = lines_of((run for run in page.runs if strip.box.bottom < run.baseline < page.height / 2), page.number)
-    return is_title_block((line.text for line in below if any(run.text not in head for run in line.runs)), wording)
+    return wording.is_title_block(line.text for line in below if any(run.text not in head for run in line.runs))
 
 
 def _title_rows(strips: Sequence[MarginStrip]) -> set[int]:
@@ -343,14 +342,33 @@ def take_repeated_openings(pages: Sequence[PageLayout], wording: Wording = NO_WO
         head = list(takewhile(lambda block: not wording.is_section_heading(block.text), copies))
         if sum(block.word_count for block in head) < MIN_HEAD_WORDS:
             continue
-        if _continues_paper(page, before, head) and not has_title_block_at(page.items, len(head), wording):
-            boxes = ((block, block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)) for block in head)
-            page.furniture.extend(
-                Furniture("running_head", block.text, page.number, box, source_lines=source_lines_of([block]))
-                for block, box in boxes
-            )
-            del page.items[: len(head)]
-            page.blank = not page.items
+        below = (block.full_text for block in blocks_in(page.items[len(head) :]))
+        if _continues_paper(page, before, head) and not wording.is_title_block(below):
+            _take_head(page, head)
+    _take_title_echoes(pages, wording)
+
+
+def _take_title_echoes(pages: Sequence[PageLayout], wording: Wording) -> None:
+    """Move to the furniture a page's first line, if it only repeats the title of its document."""
+    texts: list[str] = []
+    tops: dict[int, tuple[PageLayout, Block]] = {}
+    for page in pages:
+        if page.items and isinstance(first := page.items[0], Block):
+            tops[len(texts)] = page, first
+        texts += [block.full_text for block in blocks_in(page.items)]
+    for index in wording.find_title_echoes(texts, tops):
+        page, block = tops[index]
+        _take_head(page, [block])
+
+
+def _take_head(page: PageLayout, head: Sequence[Block]) -> None:
+    for block in head:
+        box = block.where[0][1] or Box(0.0, 0.0, 0.0, 0.0)
+        page.furniture.append(
+            Furniture("running_head", block.text, page.number, box, source_lines=source_lines_of([block]))
+        )
+    del page.items[: len(head)]
+    page.blank = not page.items
 
 
 def _is_first_page(page: PageLayout, wording: Wording) -> bool:

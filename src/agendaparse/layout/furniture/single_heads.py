@@ -87,20 +87,9 @@ def _is_head(head: Sequence[MarginStrip], page_number: Furniture | None, previou
     return bool(dates) and dates <= {date.date for date in find_dates(" ".join(r.text for r in previous.runs))}
 
 
-def is_issuer_and_date(text: str, wording: Wording) -> bool:
-    """Whether a text is like "CABINET - 22.4.32"."""
-    if not any(map(str.isdecimal, text)):
-        return False
-    date = _FINAL_DATE.search(text)
-    spans = [date.span()] if date else [(one.start, one.end) for one in find_dates(text)]
-    if len(spans) != 1 or spans[0][1] < len(text.rstrip()):
-        return False
-    return wording.is_issuer_before_date(text[: spans[0][0]].rstrip(" -–—,"))
-
-
 def _is_dated_line(head: Sequence[MarginStrip], page: Page, wording: Wording) -> bool:
     """Whether one line is an issuer and a date, above a sentence or a later number and not above a title."""
-    if head[0].row != head[-1].row or not is_issuer_and_date(" ".join(strip.text for strip in head), wording):
+    if head[0].row != head[-1].row or not wording.is_issuer_and_date(" ".join(strip.text for strip in head)):
         return False
     below = lines_of((run for run in page.runs if run.box.top >= head[-1].box.bottom and not run.rotation), page.number)
     if not below or _STARTS_PAPER.search(text := below[0].text):

@@ -55,7 +55,9 @@ def read_html(text: str) -> Document:
     document.language = root.get("lang") or root.get("xml:lang")
     plain = _plain_text(root)
     if plain is not None:
-        return replace(read_text(plain), properties=document.properties, language=document.language)
+        return replace(
+            read_text(plain), properties=document.properties, language=document.language, has_source_lines=False
+        )
     positioned = read_positioned(text, root)
     if positioned is not None:
         document.pages, document.outline = positioned

@@ -8,6 +8,7 @@ contain empty lines.
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 from functools import cache
 from html import escape
 
@@ -21,7 +22,9 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import is_wrapped_number
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.limits import check_table_size
+from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.cell_separators import with_tabs_restored
+from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.markdown.emphasis import tag_emphasis, with_explicit_emphasis
@@ -40,7 +43,7 @@ from agendaparse.readers.markdown.tables import (
 from agendaparse.readers.markdown.tex import without_tex
 from agendaparse.readers.numerals import BULLET
 from agendaparse.readers.part_headings import with_parts_apart
-from agendaparse.readers.printed_lines import PrintedParagraph, has_printed_lines, printed_paragraphs, with_empty_lines
+from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs, with_empty_lines
 from agendaparse.readers.tab_tables import TabTable, find_tab_tables
 from agendaparse.readers.text.pseudo_markdown import is_pseudo_markdown
 from agendaparse.readers.text.reader import read_text
@@ -63,7 +66,6 @@ _PICTURE_PLACEHOLDER = regex.compile(
 _RULE_UNDER_TEXT = regex.compile(r"(?m)^(?:\p{Ll}.*|.*[.,;)][* ]{0,4})\n(?=---+ *$)")
 _BREAK = regex.compile(r"<br\s*/?>", regex.IGNORECASE)
 _LONE_NUMBER = regex.compile(r" *+\d{1,9}\. *")
-_PAGE_NUMBER = regex.compile(r"\s*[-+]\s*\d{1,4}\s*[-+]\s*")
 # Word processors put a no-break space after the marker of a heading or list item; Markdown does not count it.
 _MARKER = regex.compile(r"^( {0,3}(?:#{1,6}|[-*+]|\d{1,9}[.)]))(?! )[^\S\n\t]+", regex.MULTILINE)
 # Some converters put a bullet before a numbered heading: "- **3. Budget**".
@@ -86,8 +88,11 @@ def read_markdown(text: str) -> Document:
     """
     text = _MARKER.sub(r"\1 ", text.replace("\r\n", "\n").replace("\r", "\n"))
     text = with_tabs_restored(text)
-    document = read_text(text) if is_pseudo_markdown(text) else read_html(to_html(text))
-    document.media_type = "text/markdown"
+    if is_pseudo_markdown(text):
+        return replace(read_text(text), media_type="text/markdown")
+    body, numbered_body, furniture = separate_furniture(text)
+    document = replace(read_html(to_html(body)), media_type="text/markdown", furniture=furniture)
+    set_source_lines(document, numbered_body)
     return document
 
 
@@ -113,11 +118,9 @@ def to_html(text: str) -> str:
     return head + "".join(_rendered(kind, chunk, by_line) for kind, chunk in _chunks(text.split("\n")))
 
 
-def _rejoined(paragraph: PrintedParagraph) -> str:
-    """A printed paragraph on one line, with its line ends marked; a page number as the comment that marks furniture."""
-    if paragraph.is_page_number:
-        return f'<!-- PageNumber="{paragraph.lines[0]}" -->'
-    return _WRAP.join(line if "\n" in line else tag_emphasis(line) for line in paragraph.lines)
+def _rejoined(paragraph: Sequence[str]) -> str:
+    """A printed paragraph on one line, with its line ends marked."""
+    return _WRAP.join(line if "\n" in line else tag_emphasis(line) for line in paragraph)
 
 
 def _picture(match: regex.Match[str]) -> str:
@@ -174,8 +177,6 @@ class _Renderer(RendererHTML):
 
 def _prose_lines(line: str) -> list[str]:
     """A line outside tables, rewritten where the parser would misread it."""
-    if _PAGE_NUMBER.fullmatch(line):
-        return ["", f"\\{line.strip()}", ""]  # "- 2 -" is not a list
     if rule := _PAGE_RULE.match(line):
         return ["", _PAGE_BREAK if rule[1] != "0" else "", ""]
     return [line if line.startswith("\t") else line.replace("\t", "    ")]

@@ -1,50 +1,20 @@
-"""Find the page numbers and running heads of a text that lost its layout.
+"""Set aside the numbered heads and feet of a text with form feeds, while its lost layout is repaired.
 
-They are lines like any other there, so they would become the number of a title or a part of a sentence. Without form
-feeds, each is made a paragraph of its own, which `layout.conversion` then takes as furniture. With form feeds, they are
-set aside while the rest of the text is repaired.
+A bare page number would otherwise become the number of a title. Layout later finds them in the margins.
 """
 
 from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from itertools import pairwise, takewhile
-from statistics import median
 from typing import NamedTuple
 
-from agendaparse.grammar.numbers.pages import bare_page_number, page_stamp
-from agendaparse.grammar.sentences import ends_clause
-from agendaparse.grammar.values import parse_int
 from agendaparse.readers.text.lone_labels import NUMBER
 from agendaparse.readers.text.typed_amounts import COLUMN_GAP_CHARS
 from agendaparse.utils.grouping import group_pairs
 
-MAX_NUMBER_CHARS = 20  # "Page 12 of 30"
-MAX_EDGE_LINES = 3  # of a header or footer, with its page number
+MAX_NUMBER_CHARS = 20
 MAX_RUNNING_LINES = 4  # between a page number and a form feed
-MAX_HEAD_COLUMNS = 3  # left, centre and right
-MIN_PAGE_LINES = 6
-FULL_PAGE_LINES = 20
-
-
-def with_furniture_apart(text: str) -> str:
-    """A text with empty lines around its page numbers, and around the lines that recur beside them."""
-    lines = text.split("\n")
-    rows = [row for row, line in enumerate(lines) if line.strip()]
-    texts = [" ".join(lines[row].split()) for row in rows]
-    numbers = _page_numbers(texts)
-    running = {at for at in _running_lines(texts, numbers) if not _is_table_header(lines[rows[at]])}
-    for at in {*numbers, *running}:
-        furniture = f"- {texts[at]} -" if texts[at].isdecimal() else texts[at]  # so that it is no item's number
-        lines[rows[at]] = f"\n\n{furniture}\n\n"
-    return "\n".join(lines)
-
-
-def _is_table_header(line: str) -> bool:
-    """Whether a line that recurs on each page has more columns than a running head has."""
-    cells = [cell for cell in line.split(" " * COLUMN_GAP_CHARS) if cell.strip()]
-    return len(cells) > MAX_HEAD_COLUMNS
 
 
 class PageParts(NamedTuple):
@@ -122,49 +92,3 @@ def _numbers_under_head(lines: Sequence[str]) -> Iterator[tuple[int, tuple[str, 
             head.append(text)
         if len(head) > MAX_RUNNING_LINES or "\0" in text:  # which stands in for a table
             return
-
-
-def _page_numbers(texts: Sequence[str]) -> list[int]:
-    """The positions of the page numbers. Bare ones must count the pages from the top or to the bottom of the text."""
-    # With a slash, it may be a financial year or the number of a minute.
-    short = {at: text for at, text in enumerate(texts) if len(text) <= MAX_NUMBER_CHARS and "/" not in text}
-    bare = {at: parse_int(text) or 0 for at, text in short.items() if text.isdecimal()}
-    worded = [at for at, text in short.items() if at not in bare and (bare_page_number(text) or page_stamp(text))]
-    if any(below - above < MIN_PAGE_LINES for above, below in pairwise(worded[:-1])):  # a list of contents
-        worded = []
-    from_top = [_series(bare, at, 1) for at in bare if at < MAX_EDGE_LINES]
-    from_bottom = [_series(bare, at, -1) for at in bare if at >= len(texts) - MAX_EDGE_LINES]
-    series = max([*from_top, *from_bottom], key=len, default=[])
-    return worded + series if _counts_pages(sorted(series), texts) else worded
-
-
-def _counts_pages(series: Sequence[int], texts: Sequence[str]) -> bool:
-    """Whether a series numbers pages and not items. Short pages need a running head, or a number that ends the text."""
-    lengths = [below - above for above, below in pairwise(series)]
-    if not lengths or median(lengths) < MIN_PAGE_LINES:
-        return False
-    return median(lengths) >= FULL_PAGE_LINES or series[-1] == len(texts) - 1 or bool(_running_lines(texts, series))
-
-
-def _series(numbers: dict[int, int], first: int, step: int) -> list[int]:
-    """The positions of the numbers that count up or down from one, while there is no doubt."""
-    positions = group_pairs((number, at) for at, number in numbers.items())
-    series = [first]
-    while True:
-        last = series[-1]
-        following = [at for at in positions.get(numbers[last] + step, ()) if (at - last) * step > 0]
-        if len(following) != 1:
-            return series
-        series += following
-
-
-def _running_lines(texts: Sequence[str], numbers: Sequence[int]) -> set[int]:
-    """The positions of the lines that are beside most page numbers."""
-    above = [range(at - 1, max(at - MAX_EDGE_LINES, -1), -1) for at in numbers]
-    below = [range(at + 1, min(at + MAX_EDGE_LINES, len(texts))) for at in numbers]
-    copies = Counter(texts[at] for at in {at for side in above + below for at in side})
-
-    def recurs(at: int) -> bool:
-        return copies[texts[at]] > max(1, len(numbers) / 2) and not ends_clause(texts[at])
-
-    return {at for side in above + below for at in takewhile(recurs, side)}

@@ -25,7 +25,7 @@ _MARKDOWN_SYNTAX = regex.compile(
 )
 # One "#" may also mark a footnote, so it counts only on the first line.
 _HEADING = regex.compile(r"(?m)(?:\A\s*#|^ *#{2,6}) (?P<words>[\p{Lu}\d](?: ?[^\s|])*+) *$")
-_BOLD_LEAD = regex.compile(r"(?m)^\*\*(\p{Lu}[^*\n]{1,60}+)\*\*(?=:? \S)")
+_BOLD = regex.compile(r"(?<!\*)\*\*(?P<words>[^*\s][^*\n]*+)\*\*|</?b>")
 _ROW = regex.compile(r"\|.*\|")
 _RULE = regex.compile(r"\|(?: ?:?-+:? ?\|)+")
 _BAR = regex.compile(r"(?<!\\)\|")
@@ -33,6 +33,7 @@ _BAR = regex.compile(r"(?<!\\)\|")
 
 def is_pseudo_markdown(text: str) -> bool:
     """Whether a text has no Markdown but pipe tables, and ends its paragraphs without an empty line."""
+    text = without_stray_bold(text)
     if _MARKDOWN_SYNTAX.search(text) is not None:
         return False
     lines = [line for line in text.split("\n") if _ROW.fullmatch(line) is None]
@@ -49,11 +50,6 @@ def with_underlined_headings(text: str) -> str:
     return _HEADING.sub(lambda found: f"\n{found['words']}\n{'=' * len(found['words'])}==", text)
 
 
-def without_bold_leads(text: str) -> str:
-    """Remove the stars from "**Report of** the Clerk". One such line does not make a text Markdown."""
-    return _BOLD_LEAD.sub(r"\1", text) if "**" in text else text
-
-
 def as_columns(text: str) -> str:
     """Replace the bars of pipe tables by spaces. Their cells are padded, so the columns line up."""
     if "|" not in text:
@@ -64,3 +60,11 @@ def as_columns(text: str) -> str:
         for line in lines
         if _RULE.fullmatch(line) is None
     )
+
+
+def without_stray_bold(text: str) -> str:
+    """Remove "**" and "<b>" if only one line has them. One such line does not make a text Markdown."""
+    first = _BOLD.search(text) if "**" in text or "b>" in text else None
+    if first is None or _BOLD.search(text[first.end() :].partition("\n")[2]):
+        return text
+    return _BOLD.sub(r"\g<words>", text)

@@ -15,7 +15,9 @@ from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
 from agendaparse.grammar.text_widths import printed_length
+from agendaparse.readers.alignment import set_source_lines
 from agendaparse.readers.cell_separators import with_tabs_restored, without_stray_bars
+from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.part_headings import with_parts_apart
 from agendaparse.readers.printed_lines import has_printed_lines, printed_paragraphs
 from agendaparse.readers.tab_tables import find_bar_tables, find_headed_tab_tables
@@ -25,9 +27,9 @@ from agendaparse.readers.text.items import BOLD, PLAIN, text_table
 from agendaparse.readers.text.lone_labels import with_labels_joined, with_numbers_raised
 from agendaparse.readers.text.member_tables import find_member_tables
 from agendaparse.readers.text.narrow_columns import with_whole_titles
-from agendaparse.readers.text.page_edges import page_parts, with_furniture_apart
+from agendaparse.readers.text.page_edges import page_parts
 from agendaparse.readers.text.pasted_pages import read_pasted_page
-from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings, without_bold_leads
+from agendaparse.readers.text.pseudo_markdown import as_columns, with_underlined_headings, without_stray_bold
 from agendaparse.readers.text.ragged_lines import is_ragged, ragged_paragraphs
 from agendaparse.readers.text.side_labels import lacks_layout, with_side_labels
 from agendaparse.readers.text.spaces import (
@@ -66,13 +68,25 @@ def read_text(text: str) -> Document:
         A document without name and hash, whose pages have the text on a grid. `paged` is False without form feeds.
         A pasted meeting page has `items` instead.
     """
-    text = with_plain_spaces(text).replace("\r\n", "\n").replace("\r", "\n").translate(_INVISIBLE)
+    text = text.replace("\r\n", "\n").replace("\r", "\n")
+    text = with_plain_spaces(without_stray_bold(text)).translate(_INVISIBLE)
+    if "\f" in text:  # its pages have margins, in which layout finds the furniture as it does in a PDF
+        document = _read_body(text)
+    else:
+        body, text, furniture = separate_furniture(text)
+        document = replace(_read_body(body), furniture=furniture)
+    set_source_lines(document, text)
+    return document
+
+
+def _read_body(text: str) -> Document:
     text = with_tabs_restored(without_stray_bars(text))
     if items := read_pasted_page(text):
         return Document("", "", "text/plain", items=items, paged=False, measured=False, drawn=False)
-    text, tables = _take_tables(with_parts_apart(without_bold_leads(text)))
+    text, tables = _take_tables(with_parts_apart(text))
     text = with_underlined_headings(as_columns(with_whole_ordinals(text)))
-    text = with_whole_heading(text) if "\f" in text else with_furniture_apart(text)
+    if "\f" in text:
+        text = with_whole_heading(text)
     if lacks_layout(text.replace(_TABLE, "\f")):
         text = _with_bodies_restored(text)
     else:
@@ -133,7 +147,7 @@ def _with_layout_restored(text: str) -> str:
         return "\f".join("\n\n\n".join(map(join_lines, ragged_paragraphs(page))) for page in text.split("\f"))
     if has_printed_lines(text):
         pages = map(printed_paragraphs, text.split("\f"))
-        text = "\f".join("\n\n".join(join_lines(paragraph.lines) for paragraph in page) for page in pages)
+        text = "\f".join("\n\n".join(map(join_lines, page)) for page in pages)
     text = with_whole_first_words(with_labels_joined(_SPACES.sub(" ", text)))
     return "\f".join(map(with_whole_titles, with_side_labels(text).split("\f")))
 

@@ -1,0 +1,105 @@
+"""Tell the page numbers of a text from the other numbers that have a line to themselves.
+
+Items, paragraphs and the cells of a table count up too. So a series must also be a page apart, and be printed where no
+item's number would be.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Container, Iterator, Sequence
+from itertools import accumulate, pairwise
+from statistics import median
+
+from agendaparse.grammar.furniture.lines import TextLine
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.sentences import ends_clause
+from agendaparse.utils.grouping import group_pairs
+
+MAX_DIGITS = 4
+MAX_EDGE_LINES = 3  # of a header or footer, with its page number
+MIN_PAGE_LINES = 6
+FULL_PAGE_LINES = 20
+FULL_PAGE_CHARS = 1000
+
+
+def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) -> set[int]:
+    """Return the indices of the lines that are only a page number. `stamps` has those of the other furniture."""
+    numbers = {
+        index: int(line.text)
+        for index, line in enumerate(lines)
+        if line.text.isdecimal() and len(line.text) <= MAX_DIGITS and not line.is_content
+    }
+    if not numbers:
+        return set()
+    found = {index for index in numbers if _is_at_marked_break(lines, index)}
+    from_edge = _series_from_edge(numbers, len(lines))
+    if _counts_pages(from_edge, lines):
+        found.update(from_edge)
+    beside_stamps = {index: number for index, number in numbers.items() if index - 1 in stamps or index + 1 in stamps}
+    apart = {index: number for index, number in numbers.items() if lines[index].is_paragraph}
+    offsets = list(accumulate(len(line.text) for line in lines))
+    for series in _all_series(apart | beside_stamps):
+        is_page_apart = median(offsets[below] - offsets[above] for above, below in pairwise(series)) >= FULL_PAGE_CHARS
+        stray = sum(index + 1 in stamps or _labels_nothing(lines, index) for index in series)
+        if is_page_apart and (3 * stray >= len(series) or _has_running_line(series, lines)):
+            found.update(series)
+    return found
+
+
+def _is_at_marked_break(lines: Sequence[TextLine], index: int) -> bool:
+    return lines[index].is_paragraph and any(line.starts_page for line in lines[index : index + 2])
+
+
+def _series_from_edge(numbers: dict[int, int], line_count: int) -> list[int]:
+    """The longest series that starts at the top of the text or ends at its bottom, as far as there is no doubt."""
+    indices = group_pairs((number, index) for index, number in numbers.items())
+
+    def follow(first: int, step: int) -> list[int]:
+        series = [first]
+        while True:
+            last = series[-1]
+            following = [index for index in indices.get(numbers[last] + step, ()) if (index - last) * step > 0]
+            if len(following) != 1:
+                return sorted(series)
+            series += following
+
+    from_top = [follow(index, 1) for index in numbers if index < MAX_EDGE_LINES]
+    from_bottom = [follow(index, -1) for index in numbers if index >= line_count - MAX_EDGE_LINES]
+    return max([*from_top, *from_bottom], key=len, default=[])
+
+
+def _counts_pages(series: Sequence[int], lines: Sequence[TextLine]) -> bool:
+    """Whether such a series numbers pages. Short pages need a running head, or a number that ends the text."""
+    lengths = [below - above for above, below in pairwise(series)]
+    if not lengths or median(lengths) < MIN_PAGE_LINES:
+        return False
+    return median(lengths) >= FULL_PAGE_LINES or series[-1] == len(lines) - 1 or _has_running_line(series, lines)
+
+
+def _all_series(numbers: dict[int, int]) -> Iterator[list[int]]:
+    """Yield each series of two or more. A number continues the latest that is one less."""
+    all_series: list[list[int]] = []
+    by_last_number: dict[int, list[int]] = {}
+    for index, number in sorted(numbers.items()):
+        series = by_last_number.pop(number - 1, [])
+        if not series:
+            all_series.append(series)
+        series.append(index)
+        by_last_number[number] = series
+    return (series for series in all_series if len(series) > 1)
+
+
+def _labels_nothing(lines: Sequence[TextLine], index: int) -> bool:
+    """Whether a number is above no title: the next line is a row, continues a sentence or has its own number."""
+    if index + 1 == len(lines):
+        return True
+    below = lines[index + 1]
+    label = parse_label(below.text)
+    return below.is_content or below.text[:1].islower() or (label is not None and label.end < len(below.text))
+
+
+def _has_running_line(series: Sequence[int], lines: Sequence[TextLine]) -> bool:
+    """Whether one line, which is not a sentence, is beside most numbers of a series."""
+    beside = Counter(line.text for index in series for line in lines[max(index - 1, 0) : index + 2])
+    return any(count > max(1, len(series) / 2) and not ends_clause(text) for text, count in beside.items())

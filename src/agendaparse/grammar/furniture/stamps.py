@@ -1,0 +1,86 @@
+"""Find the lines whose words show that they are furniture: "Page 7", "Agenda Item 4", "- 2 -", "DRAFT"."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
+from agendaparse.grammar.line_breaks import needs_next_word
+from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
+from agendaparse.utils.grouping import group_consecutive
+
+MAX_STAMP_CHARS = 40
+MIN_LISTED = 3  # "Page N" or "Agenda Item N" that make a list
+MAX_ENTRY_CHARS = 80  # of a title in a list of contents
+
+_AGENDA = regex.compile(r"\b(?:agenda|eitem)\b", regex.IGNORECASE)
+_WATERMARKS = ("DRAFT", "DRAFT MINUTES", "DRAFT COPY")
+
+
+def find_stamps(lines: Sequence[TextLine]) -> dict[int, FurnitureText]:
+    """Return the stamps, worded page numbers and notices, by the index of their lines."""
+    found = {
+        index: stamp for index, line in enumerate(lines) if not line.is_content and (stamp := read_stamp(line.text))
+    }
+    body = {index for index in found if _is_body_text(lines, index, found)}
+    body.update(_contents(lines, found), _item_headings(found))
+    return {index: stamp for index, stamp in found.items() if index not in body}
+
+
+def read_stamp(text: str) -> FurnitureText | None:
+    """Return the furniture that a line may be, by its words alone."""
+    if is_blank_notice(text):
+        return FurnitureText("blank_notice")
+    if len(text) > MAX_STAMP_CHARS or text.isdecimal():
+        return None
+    if text in _WATERMARKS:
+        return FurnitureText("watermark")
+    if (page := page_stamp(text)) is not None:
+        return FurnitureText("page_stamp", page)
+    if (item := item_stamp(text)) is not None:
+        is_field = ":" in text  # "Agenda Item: 4" in a title block
+        is_heading = bool(item) and not _AGENDA.search(text)  # "Item 4"
+        return None if is_field or is_heading else FurnitureText("item_stamp", item or None)
+    page = bare_page_number(text)
+    return None if page is None else FurnitureText("page_number", page)
+
+
+def _is_body_text(lines: Sequence[TextLine], index: int, found: Mapping[int, FurnitureText]) -> bool:
+    """Whether a line among wrapped lines only resembles furniture, such as the reference in "see / page 4"."""
+    line = lines[index]
+    if line.is_paragraph:
+        return False
+    if "/" in line.text:  # a financial year or the number of a minute: "30/31"
+        return True
+    if index - 1 in found or index + 1 in found:
+        return False
+    if found[index].kind == "watermark":  # a word of a title, or a report's status
+        return True
+    is_reference = line.text[0].islower() or found[index].kind == "item_stamp"
+    return is_reference and needs_next_word(lines[max(index - 1, 0)].text)
+
+
+def _contents(lines: Sequence[TextLine], found: Mapping[int, FurnitureText]) -> Iterator[int]:
+    """Yield the pages in a list of contents, which have only a title between them."""
+
+    def is_next_entry(entries: Sequence[int], index: int) -> bool:
+        between = range(entries[-1] + 1, index)
+        title = " ".join(lines[other].text for other in between)
+        has_page = any(other in found or lines[other].is_content for other in between)
+        return 0 < len(title) <= MAX_ENTRY_CHARS and not title.endswith(".") and not has_page
+
+    pages = (index for index, stamp in found.items() if stamp.kind == "page_stamp")
+    for entries in group_consecutive(pages, is_next_entry):
+        numbers = [int(value) for index in entries if (value := found[index].value or "").isdecimal()]
+        if len(numbers) >= MIN_LISTED and numbers[-1] - numbers[0] != len(numbers) - 1:  # not pages of pictures
+            yield from entries
+
+
+def _item_headings(found: Mapping[int, FurnitureText]) -> list[int]:
+    """The lines "Agenda Item N", if they head each item in turn. Stamps repeat, or skip items that have no papers."""
+    if any(stamp.kind == "page_stamp" for stamp in found.values()):
+        return []
+    items = [index for index, stamp in found.items() if stamp.kind == "item_stamp"]
+    count_up = all(found[index].value == str(number) for number, index in enumerate(items, 1))
+    return items if count_up and len(items) >= MIN_LISTED else []

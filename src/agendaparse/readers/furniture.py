@@ -1,0 +1,172 @@
+"""Take the page furniture out of plain text or Markdown, before a reader joins its lines and finds its tables.
+
+The reader then sees the text as if no page had ended. Layout puts the page breaks back by their line numbers.
+"""
+
+from __future__ import annotations
+
+import html
+from bisect import bisect
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import NamedTuple
+
+from agendaparse.document import Box, Furniture, SourceLine
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.furniture.find import find_furniture
+from agendaparse.grammar.furniture.lines import TextLine
+from agendaparse.grammar.furniture.stamps import read_stamp
+from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.text import normalise
+from agendaparse.runtime.deadline import checkpoint
+
+MAX_HEAD_COLUMNS = 3  # left, centre and right
+
+_MARKUP = regex.compile(
+    r"""^\s*+\#{1,6}\s | ^\s*+>\s               # a heading or quotation
+      | \*\*++ | \*(?=\S) | (?<=\S)\*            # emphasis, but not a bullet
+      | ^_(?=\w) | (?<=\w)_$
+      | </?(?:[biup]|br|em|strong|span|h\d)\b[^<>]*+>
+      | \\(?=\W|$)                              # an escape, or a line break
+    """,
+    regex.VERBOSE,
+)
+_HEADING = regex.compile(r"#{1,6}\s|\*\*.*\*\*$|<b>.*</b>$")
+_ROW = regex.compile(r"\s*+(?:\||!\[|<)|.*</t[dh]>|[^|]*+\|[^|]*+\|")  # of a table; or a picture, or other HTML
+_PAGE_BREAK = regex.compile(
+    r"""<!--\s*(?:new\ ?page|page[-_\ ]?break|end\ (?:of\ )?page\b)
+      | \{[1-9]\d{0,4}\}-{8}                    # "{3}--------"
+      | <(?:div|hr|p)\b[^<>]*(?:page.?break|break-\w+:\s*page)
+    """,
+    regex.VERBOSE | regex.IGNORECASE,
+)
+_COLUMN = regex.compile(r"\S++(?:[^\S\t]{1,2}+\S++)*+")  # up to a tab or a wide gap
+
+
+class SeparatedText(NamedTuple):
+    """A text and its furniture.
+
+    Attributes:
+        body: The text without its furniture, for a reader.
+        numbered_body: The same with every line where it was, for `set_source_lines`.
+        furniture: The furniture in order, with its lines, and its page by the breaks that the text marks.
+    """
+
+    body: str
+    numbered_body: str
+    furniture: list[Furniture]
+
+
+class _Part(NamedTuple):
+    """A line, or one column of a line that has a stamp. `row` is the line's index, and `span` is its part of it."""
+
+    line: TextLine
+    row: int
+    span: tuple[int, int]
+    page: int
+
+
+def separate_furniture(text: str) -> SeparatedText:
+    """Separate the furniture from a text whose lines end in line feeds."""
+    rows = text.replace("\f", "\n\f\n").split("\n")
+    parts = list(_parts(rows))
+    found = find_furniture([part.line for part in parts])
+    if not found:
+        return SeparatedText(text, text, [])
+    form_feeds = [row for row, line in enumerate(rows) if line == "\f"]
+    furniture = []
+    starts_paper: dict[int, bool] = {}  # for each row with furniture
+    stamped_item = None
+    for index, (kind, value) in found.items():
+        line, row, (start, end), page = parts[index]
+        feeds = bisect(form_feeds, row)
+        source = SourceLine(row + 1 - 2 * feeds, line.text, form_feeds=feeds)
+        furniture.append(Furniture(kind, line.text, page, Box(0.0, 0.0, 0.0, 0.0), value=value, source_lines=(source,)))
+        rows[row] = (rows[row][:start].ljust(end) + rows[row][end:]).rstrip()
+        starts_paper[row] = kind == "blank_notice"
+        if kind == "item_stamp" and value != stamped_item:
+            starts_paper[row] = True
+            stamped_item = value
+    return SeparatedText(_joined(_closed_up(rows, starts_paper)), _joined(rows), furniture)
+
+
+def _joined(rows: Sequence[str]) -> str:
+    return "\n".join(rows).replace("\n\f\n", "\f")
+
+
+def _parts(rows: Sequence[str]) -> Iterator[_Part]:
+    """Yield each line that has text, with what its markup and its neighbours show."""
+    texts = [*map(str.strip, rows), ""]  # the last is also the neighbour of the first
+    page = 1
+    starts_page = False
+    for row, source in enumerate(rows):
+        text = texts[row]
+        if source == "\f" or (text.startswith(("<", "{")) and _PAGE_BREAK.match(text)):
+            page += 1
+            starts_page = True
+        elif text in ("---", "----", "-----"):
+            starts_page = True
+        elif text:
+            checkpoint()
+            is_paragraph = text.startswith("#") or not (texts[row - 1] or texts[row + 1])
+            is_heading = text.startswith(("#", "*", "<")) and _HEADING.match(text) is not None
+            for start, end in _spans(source):
+                words = _MARKUP.sub("", source[start:end])
+                line = TextLine(_plain(words), is_paragraph, is_heading, _is_row(words), starts_page)
+                yield _Part(line, row, (start, end), page)
+                starts_page = False
+
+
+def _plain(words: str) -> str:
+    """Words with single spaces, and without the bullet that a converter put before a stamp."""
+    text = normalise(html.unescape(words))
+    return text[2:] if text.startswith("- Page") and read_stamp(text[2:]) else text
+
+
+def _spans(line: str) -> list[tuple[int, int]]:
+    """The whole of a line, or its parts if a stamp is at one end of it: "Harbour Committee      Page 2"."""
+    whole = [(0, len(line))]
+    if "   " not in line.strip() or "\t" in line or _ROW.match(line):
+        return whole
+    first, *_, last = _COLUMN.finditer(line)
+    if _is_worded_stamp(first[0]):
+        return [first.span(), (first.end(), len(line))]
+    if _is_worded_stamp(last[0]) and parse_label(line.strip()) is None:  # not "4. Budget      Page 12"
+        return [(0, last.start()), last.span()]
+    return whole
+
+
+def _is_worded_stamp(text: str) -> bool:
+    """Whether a column is a stamp, and not a cell such as "3 of 12" or "DRAFT"."""
+    stamp = read_stamp(text) if text[0].isalpha() else None
+    return stamp is not None and stamp.value is not None
+
+
+def _is_row(line: str) -> bool:
+    """Whether a line is a row of a table, by its separators or by having more columns than a running head has."""
+    if "\t" in line:
+        return read_stamp(line.strip()) is None
+    return _ROW.match(line) is not None or ("   " in line and len(_COLUMN.findall(line)) > MAX_HEAD_COLUMNS)
+
+
+def _closed_up(rows: Sequence[str], starts_paper: Mapping[int, bool]) -> list[str]:
+    """The rows without those that furniture left empty. Of the gaps above and below them, the widest is kept.
+
+    A gap is made where a paper may start, and beside a table, whose last row the page may have cut.
+    """
+    closed: list[str] = []
+    for is_empty, group in groupby(range(len(rows)), lambda row: not rows[row].strip(" ")):
+        run = list(group)
+        if not is_empty or starts_paper.keys().isdisjoint(run):
+            closed += rows[run[0] : run[-1] + 1]
+            continue
+        gaps = [len(list(gap)) for was_taken, gap in groupby(run, starts_paper.__contains__) if not was_taken]
+        around = [*closed[-1:], *rows[run[-1] + 1 : run[-1] + 2]]
+        if any(map(starts_paper.get, run)) or not all(map(_is_prose, around)):
+            gaps.append(2)  # one empty line may be double spacing
+        closed += [""] * max(gaps, default=0)
+    return closed
+
+
+def _is_prose(line: str) -> bool:
+    return any(map(str.isalnum, line)) and not _is_row(_MARKUP.sub("", line))
