@@ -169,4 +169,5 @@ def _closed_up(rows: Sequence[str], starts_paper: Mapping[int, bool]) -> list[st
 
 
 def _is_prose(line: str) -> bool:
-    return any(map(str.isalnum, line)) and not _is_row(_MARKUP.sub("", line))
+    has_columns = len(_COLUMN.findall(line)) > 2  # two may be a number and its paragraph
+    return any(map(str.isalnum, line)) and not has_columns and not _is_row(_MARKUP.sub("", line))

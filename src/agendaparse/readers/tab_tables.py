@@ -107,7 +107,8 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
     if not between:
         if width > MIN_COLUMNS and _is_cut_reference(_cells(lines[rows[-1]]), cells):
             return False
-        return len(rows) <= 2 or not _starts_header(lines, at, width)
+        is_rest_of_row = "".join(_cells(lines[rows[0]]))[:1].islower()  # and so no caption above a header
+        return (len(rows) <= 2 and not is_rest_of_row) or not _starts_header(lines, at, width)
     if not any(between):  # double-spaced text
         around = (*lines[rows[-1] - 1 : rows[-1]], *lines[at + 1 : at + 2])
         return len(cells) == width >= MIN_COLUMNS and not any(around)

@@ -8,6 +8,8 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from agendaparse.document import PageLayout
+from agendaparse.grammar.furniture.titles import MAX_TITLE_LINES, is_issuer_and_date
+from agendaparse.grammar.paper_lines import Feature
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.split.candidates import Lines
 from agendaparse.split.paper_ends import after_end_matter
@@ -21,7 +23,7 @@ def with_stamps(starts: Sequence[Start], pages: Sequence[PageLayout]) -> Iterato
     titled = {lines.line_at(start.place): start for start in starts}
     stamps = {lines.line_at(start.place): start for start in stamp_starts(pages, needs_heading=True)}
     paper_start = 0
-    in_minutes = False
+    in_minutes = any(Feature.ATTENDANCE in lines.features(at) for at in range(MAX_TITLE_LINES))
     for at, start in sorted((titled | stamps).items()):
         if at not in titled:
             is_above_signature = after_end_matter(lines, at, at + 1) > at
@@ -34,9 +36,11 @@ def with_stamps(starts: Sequence[Start], pages: Sequence[PageLayout]) -> Iterato
 
 
 def _is_stamp_of_minutes(lines: Lines, first: int, stamp: int) -> bool:
-    """Whether the minutes above a stamp have had none yet, and go on to decide or close on the stamp's page."""
+    """Whether the minutes above a stamp have had none yet, and its page has their head, a decision or their close."""
     above = range(first, stamp)
     if any(lines.places[at][0].stamped_item or Mark.CLOSE in marks_in(lines.items[at].text) for at in above):
         return False
     page = lines.places[stamp][0]
+    if any(is_issuer_and_date(furniture.text) for furniture in page.furniture):
+        return True
     return any(marks_in(item.text) & {Mark.DECISION, Mark.CLOSE} for item in page.items)

@@ -267,7 +267,7 @@ def test_contacts_in_loose_paragraphs_of_an_agenda() -> None:
 
 def test_a_page_number_between_dashes_is_not_a_list() -> None:
     found = [item for item in read_markdown("Words\n\n- 2 -\n\nMore\n").items if isinstance(item, Block)]
-    assert [(block.label, block.text) for block in found] == [(None, "Words"), (None, "- 2 -"), (None, "More")]
+    assert [(block.label, block.text) for block in found] == [(None, "Words"), (None, "More")]
 
 
 def test_front_matter_is_properties() -> None:

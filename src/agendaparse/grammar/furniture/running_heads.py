@@ -25,6 +25,7 @@ from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.tables.headers import is_usual_header
+from agendaparse.grammar.tables.status import is_status
 from agendaparse.grammar.values import has_digits
 from agendaparse.utils.grouping import group_by, group_consecutive
 
@@ -70,13 +71,13 @@ def _is_body_text(text: str) -> bool:
     """Whether a line is of a kind that the body repeats, and that may start or end several pages by chance."""
     if parse_label(text) is not None and not starts_with_date(text):
         return True
-    return bool(_VALUE.search(text) or opening_cue(text) or ends_mid_phrase(text))
+    return bool(_VALUE.search(text) or opening_cue(text) or is_status(text) or ends_mid_phrase(text))
 
 
 def _may_name_columns(text: str) -> bool:
     """Whether a line may be the header of a table that has lost its columns: "Ref Action Lead Status"."""
     words = text.split()
-    return 2 * sum(map(is_usual_header, words)) >= len(words)
+    return sum(map(is_usual_header, words)) >= min(2, len(words) / 2)
 
 
 def _are_one_list(above: str, below: str) -> bool:
@@ -123,7 +124,8 @@ class _Text:
             return set()
         possible = {index for index in copies if not self._is_title(index, len(at_breaks))}
         proven = inside & possible
-        if self._recurs(at_breaks & possible, possible - inside):
+        elsewhere = possible - inside - at_breaks - {copies[0]}
+        if self._recurs(at_breaks & possible, 0 if is_issuer_and_date(text) else len(elsewhere)):
             proven |= at_breaks & possible
         is_distinctive = has_digits(text) or mentions_issuer(text)
         if len(proven) < (1 if is_distinctive else MIN_COPIES):
@@ -143,19 +145,17 @@ class _Text:
             self._lines[index].is_paragraph and not read_label(self._neighbour(index, -1).text) for index in copies
         )
 
-    def _recurs(self, at_breaks: set[int], copies: set[int]) -> bool:
-        """Whether a line is at most of a series of page breaks, and less often anywhere else."""
+    def _recurs(self, at_breaks: set[int], elsewhere: int) -> bool:
+        """Whether a line is at most of a series of page breaks, and seldom anywhere else."""
         breaks = sorted({self._breaks[index] for index in at_breaks})
-        if len(breaks) <= max(1, len(copies - at_breaks)):
+        if len(breaks) < max(2, 4 * elsewhere):
             return False
         return 2 * sum(later - earlier <= 2 for earlier, later in pairwise(breaks)) >= len(breaks)
 
     def _is_title(self, index: int, copies_at_breaks: int) -> bool:
         """Whether a line is the top of a paper or section. Two appendices may both start with "Appendix 1"."""
-        if index + 1 in self._stamps and self._stamps[index + 1].kind != "item_stamp":
-            return False  # a foot, above its page number
         is_above_heading = self._lines[index].is_heading and self._neighbour(index, 1).is_heading
-        if is_above_heading and copies_at_breaks < MIN_COPIES:
+        if is_above_heading and copies_at_breaks < MIN_COPIES and not is_issuer_and_date(self.texts[index]):
             return True
         return is_above_title_block(self.texts, index)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from itertools import islice
+from itertools import islice, takewhile
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
@@ -11,6 +11,8 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
+from agendaparse.grammar.numbers.pages import bare_page_number
+from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.text import folded_words
@@ -28,14 +30,19 @@ def is_title_block(lines: Iterable[str]) -> bool:
         if _is_opening_line(line):
             return True
         is_prose = line.count(" ") >= MIN_SENTENCE_SPACES and (line[0].islower() or line.endswith((".", ";")))
-        if is_prose or is_section_heading(line):
+        if (is_prose and not line.lower().startswith("minutes of")) or is_section_heading(line):
             break
     return False
 
 
 def is_above_title_block(texts: Sequence[str], index: int) -> bool:
-    """Return whether the lines below one are the top of a paper."""
-    return is_title_block(texts[index + 1 : index + 1 + MAX_TITLE_LINES])
+    """Return whether the lines below one are the top of a paper, before its own page or meeting ends."""
+    return is_title_block(takewhile(_is_before_end, texts[index + 1 : index + 1 + MAX_TITLE_LINES]))
+
+
+def _is_before_end(line: str) -> bool:
+    is_page_number = not line.isdecimal() and bare_page_number(line) is not None
+    return not is_page_number and Mark.CLOSE not in marks_in(line)
 
 
 def is_section_heading(text: str) -> bool:

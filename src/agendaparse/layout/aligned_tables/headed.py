@@ -6,7 +6,6 @@ from collections.abc import Callable, Sequence
 from itertools import pairwise
 
 from agendaparse.document import Line
-from agendaparse.grammar.numbers.pages import counted_page
 from agendaparse.layout.aligned_tables.build import build_table, could_head_group, is_group_heading
 from agendaparse.layout.aligned_tables.chunks import ChunkRow, chunk_lines
 from agendaparse.layout.aligned_tables.columns import TableColumns, find_columns
@@ -144,7 +143,7 @@ def _candidate_body(
             break
         if header and _is_numbered_heading(row, table):
             break
-        if row.is_plain_text and _shifts_at_page_end(row, table, rows[index + 1 : index + 1 + TOP_LINES]):
+        if row.is_plain_text and _shifts_at_page_end(table, rows[index : index + TOP_LINES]):
             break
         is_field = len(row.chunks) == 2 and is_field_label(row.chunks[0].text, wording)
         if is_field or (index and _starts_section(row, rows[0])):
@@ -164,9 +163,9 @@ def _is_set_off(row: ChunkRow, table: Sequence[ChunkRow], wording: Wording) -> b
     return (is_bold(row) and not row.is_plain_text) or is_certain_header(row, wording)
 
 
-def _shifts_at_page_end(row: ChunkRow, table: Sequence[ChunkRow], below: Sequence[ChunkRow]) -> bool:
-    """Whether a line is "Page 3 of 9", and the second column of the next page is within the first of this one."""
-    if len(row.chunks) > 1 or counted_page(row.line.text) is None:
+def _shifts_at_page_end(table: Sequence[ChunkRow], below: Sequence[ChunkRow]) -> bool:
+    """Whether after the wide gap that a page end leaves, the second column is within the table's first."""
+    if not table or below[0].y - table[-1].y <= BLANK_LINE_LINES + 1:
         return False
     second_column = min((other.chunks[1].start for other in table if len(other.chunks) > 1), default=0)
     return any(other.chunks[1].end < second_column for other in below if len(other.chunks) > 1)

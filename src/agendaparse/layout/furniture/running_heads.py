@@ -47,6 +47,7 @@ MAX_HEADER_CHARS = 32  # of one of its columns
 
 _FIELD = regex.compile(r"\p{Lu}[\p{L} ]{1,30}:")  # "Committee: Cabinet"
 _SENTENCE_END = regex.compile(r"\p{L}{2}\)?\.$")  # not the dots of a line to sign on
+_TELEPHONE = regex.compile(r"\b0\d{2,4} ?\d{3,4} ?\d{3,4}\b")
 # Text that repeats above tables and columns but belongs to them.
 _PART_OF_TEXT = regex.compile(
     r""":\ ?[-–—]?$                                                   # "Present:", "The Committee resolved:-"
@@ -133,6 +134,7 @@ def _are_body_text(
         _is_coincidence(copies, prose)
         or _are_template_text(copies, pages, wording)
         or _is_stock_sentence(copies, pages, wording)
+        or _ends_contacts(copies, pages)
         or all(_ends_text(strip, pages[strip.page]) for strip in copies)
     )
 
@@ -308,6 +310,20 @@ def _ends_text(strip: MarginStrip, page: Page) -> bool:
     last = max(run.baseline for run in body)
     baselines = sorted({baseline, *(run.baseline for run in above if run.baseline >= last)})
     return all(lower - upper <= MAX_PARAGRAPH_STEP_EM * size for upper, lower in pairwise(baselines))
+
+
+def _ends_contacts(copies: Sequence[MarginStrip], pages: Mapping[int, Page]) -> bool:
+    """Whether papers end in the same telephone number, each directly under the name of its own contact."""
+    if not _TELEPHONE.search(copies[0].text):
+        return False
+    names = set()
+    for strip in copies:
+        highest = strip.run.baseline - MAX_PARAGRAPH_STEP_EM * strip.run.style.size
+        above = [run.text for run in pages[strip.page].runs if highest <= run.baseline < strip.box.top]
+        if not above:
+            return False
+        names.add(DIGITS.sub("#", " ".join(above)))
+    return len(names) > 1
 
 
 def _is_repeat(text: str, later: str, page_step: int) -> bool:
