@@ -63,6 +63,7 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing, match
     later = [(before, paper) for before, paper in pairwise(printed) if _lacks_item(paper)]
     for _, paper in later:
         paper.agenda_item = matches.get(paper.place) or paper.named_item
+    _take_items_of_appendices(printed)
     _fill_gaps(printed, agenda)
     is_stamped = any(page.stamped_item for paper in papers for page in paper.pages) and paging.shift is not None
     for before, paper in later:
@@ -70,6 +71,15 @@ def assign_items(papers: Sequence[Paper], paging: Paging, agenda: Listing, match
             paper.agenda_item = before.agenda_item
     if [paper.kind for paper in printed[:2]] in (["report", "other"], ["report", "appendix"]):
         printed[0].agenda_item = printed[0].agenda_item or printed[1].agenda_item  # only the enclosure is stamped
+
+
+def _take_items_of_appendices(papers: Sequence[Paper]) -> None:
+    """Give a report the item of the appendix after it, if no earlier paper has that. Its own stamp was lost."""
+    taken: set[str | None] = set()
+    for paper, following in pairwise(papers):
+        if (paper.kind, following.kind) == ("report", "appendix") and following.agenda_item not in taken:
+            paper.agenda_item = paper.agenda_item or following.agenda_item
+        taken.add(paper.agenda_item)
 
 
 def _lacks_item(paper: Paper) -> bool:

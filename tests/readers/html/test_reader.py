@@ -110,7 +110,7 @@ def test_a_page_with_only_preformatted_text_is_read_as_plain_text() -> None:
     found, plain = read(page.encode()), read(unescape(text).encode(), form="text")
     runs = [[(run.text, run.box, run.style) for run in page.runs] for page in (*found.pages, *plain.pages)]
     assert (runs[:2], found.page_count, found.measured) == (runs[2:], 2, False)
-    assert not any(run.source_lines for run in found.pages[0].runs)  # they would not be the lines of the HTML
+    assert not found.has_source_lines  # they would not be the lines of the HTML
     assert (found.media_type, found.properties) == ("text/html", {"Title": "Agenda"})
 
 

@@ -113,6 +113,8 @@ class _Page:
             self.lines += ("", self.waiting.pop(0))  # the text has its own label, so it belongs to the number
         label = self.waiting.pop(-1 if self._is_clause_before_title(group) else 0)
         self._indent = self._label_width if label.endswith(":") else NUMBER_INDENT_CHARS
+        if is_number_of(label, group[0]):  # in a column of its own, a count would become the number of an item
+            self._indent = len(label) + 1
         self.lines += ("", label.ljust(self._indent) + group[0])
         self._add_indented(group[1:])
 
