@@ -25,14 +25,16 @@ MAX_HEAD_COLUMNS = 3  # left, centre and right
 _MARKUP = regex.compile(
     r"""^\s*+\#{1,6}\s | ^\s*+>\s               # a heading or quotation
       | \*\*++ | \*(?=\S) | (?<=\S)\*            # emphasis, but not a bullet
-      | ^_(?=\w) | (?<=\w)_$
-      | </?(?:[biup]|br|em|strong|span|h\d)\b[^<>]*+>
+      | ^_(?=\w) | (?<=\w)_\s*+$
+      | </?(?!t[adhr]|img|li)[a-z]++\d?(?:[\s/][^<>]*+)?>   # a tag, but not of a table, picture or list
       | \\(?=\W|$)                              # an escape, or a line break
     """,
     regex.VERBOSE,
 )
 _HEADING = regex.compile(r"#{1,6}\s|\*\*.*\*\*$|<b>.*</b>$")
 _ROW = regex.compile(r"\s*+(?:\||!\[|<)|.*</t[dh]>|[^|]*+\|[^|]*+\|")  # of a table; or a picture, or other HTML
+_RULES = ("---", "----", "-----")
+_FINAL_PAGE_COUNT = regex.compile(r"(?r)(?<=\d) Page \d{1,4} of \d{1,4}\s*")  # "Minutes 4 June 2030 Page 2 of 5"
 _PAGE_BREAK = regex.compile(
     r"""<!--\s*(?:new\ ?page|page[-_\ ]?break|end\ (?:of\ )?page\b)
       | \{[1-9]\d{0,4}\}-{8}                    # "{3}--------"
@@ -97,24 +99,25 @@ def _joined(rows: Sequence[str]) -> str:
 def _parts(rows: Sequence[str]) -> Iterator[_Part]:
     """Yield each line that has text, with what its markup and its neighbours show."""
     texts = [*map(str.strip, rows), ""]  # the last is also the neighbour of the first
+    separators = ("", *_RULES)
     page = 1
-    starts_page = False
+    starts_page = follows_rule = False
     for row, source in enumerate(rows):
         text = texts[row]
         if source == "\f" or (text.startswith(("<", "{")) and _PAGE_BREAK.match(text)):
             page += 1
             starts_page = True
-        elif text in ("---", "----", "-----"):
-            starts_page = True
+        elif text in _RULES:
+            follows_rule = True
         elif text:
             checkpoint()
-            is_paragraph = text.startswith("#") or not (texts[row - 1] or texts[row + 1])
+            is_paragraph = text.startswith("#") or (texts[row - 1] in separators and texts[row + 1] in separators)
             is_heading = text.startswith(("#", "*", "<")) and _HEADING.match(text) is not None
             for start, end in _spans(source):
                 words = _MARKUP.sub("", source[start:end])
-                line = TextLine(_plain(words), is_paragraph, is_heading, _is_row(words), starts_page)
+                line = TextLine(_plain(words), is_paragraph, is_heading, _is_row(words), starts_page, follows_rule)
                 yield _Part(line, row, (start, end), page)
-                starts_page = False
+                starts_page = follows_rule = False
 
 
 def _plain(words: str) -> str:
@@ -126,9 +129,14 @@ def _plain(words: str) -> str:
 def _spans(line: str) -> list[tuple[int, int]]:
     """The whole of a line, or its parts if a stamp is at one end of it: "Harbour Committee      Page 2"."""
     whole = [(0, len(line))]
-    if "   " not in line.strip() or "\t" in line or _ROW.match(line):
+    if "\t" in line or "|" in line:
         return whole
-    first, *_, last = _COLUMN.finditer(line)
+    if count := _FINAL_PAGE_COUNT.match(line):
+        return [(0, count.start()), count.span()]
+    columns = list(_COLUMN.finditer(line)) if "   " in line else []
+    if len(columns) < 2:
+        return whole
+    first, *_, last = columns
     if _is_worded_stamp(first[0]):
         return [first.span(), (first.end(), len(line))]
     if _is_worded_stamp(last[0]) and parse_label(line.strip()) is None:  # not "4. Budget      Page 12"

@@ -48,7 +48,7 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
 
 
 def _is_at_marked_break(lines: Sequence[TextLine], index: int) -> bool:
-    return lines[index].is_paragraph and any(line.starts_page for line in lines[index : index + 2])
+    return lines[index].is_paragraph and any(line.starts_page or line.follows_rule for line in lines[index : index + 2])
 
 
 def _series_from_edge(numbers: dict[int, int], line_count: int) -> list[int]:

@@ -16,7 +16,8 @@ class TextLine(NamedTuple):
         is_paragraph: Whether it is set apart from the lines above and below.
         is_heading: Whether it is marked as a heading, or is all bold.
         is_content: Whether its markup shows that it is not furniture, as that of a table row does.
-        starts_page: Whether a page break or a rule is marked above it.
+        starts_page: Whether a page break is marked above it.
+        follows_rule: Whether a rule is above it, which may be a page break or the edge of a box.
     """
 
     text: str
@@ -24,6 +25,7 @@ class TextLine(NamedTuple):
     is_heading: bool = False
     is_content: bool = False
     starts_page: bool = False
+    follows_rule: bool = False
 
 
 class FurnitureText(NamedTuple):

@@ -39,6 +39,7 @@ _PAGE_NUMBER = regex.compile(r"(?<!\d)\d{1,3}(?= of \d+$|$)")  # "Minutes, page 
 _VALUE = regex.compile(
     r"""£\ ?\d | ^[\d\ ,.]+$              # an amount or a cheque number
       | ^\D{0,12} 0\d{2,4}\ ?\d{3}        # a telephone number: "Tel 01632 960123"
+      | \b[Ee]xt\.?:?\ ?\d{3}             # "Ann Ash Ext. 4411"
     """,
     regex.VERBOSE,
 )
