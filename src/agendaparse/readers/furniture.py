@@ -85,7 +85,7 @@ def separate_furniture(text: str) -> SeparatedText:
         source = SourceLine(row + 1 - 2 * feeds, line.text, form_feeds=feeds)
         furniture.append(Furniture(kind, line.text, page, Box(0.0, 0.0, 0.0, 0.0), value=value, source_lines=(source,)))
         rows[row] = (rows[row][:start].ljust(end) + rows[row][end:]).rstrip()
-        starts_paper[row] = kind == "blank_notice"
+        starts_paper[row] = kind in ("blank_notice", "watermark")
         if kind == "item_stamp" and value != stamped_item:
             starts_paper[row] = True
             stamped_item = value

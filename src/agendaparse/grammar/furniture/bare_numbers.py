@@ -41,7 +41,7 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
     offsets = list(accumulate(len(line.text) for line in lines))
     for series in _all_series(apart | beside_stamps):
         is_page_apart = median(offsets[below] - offsets[above] for above, below in pairwise(series)) >= FULL_PAGE_CHARS
-        stray = sum(index + 1 in stamps or _labels_nothing(lines, index) for index in series)
+        stray = sum(index + 1 in stamps or labels_nothing(lines, index) for index in series)
         if is_page_apart and (3 * stray >= len(series) or _has_running_line(series, lines)):
             found.update(series)
     return found
@@ -90,8 +90,8 @@ def _all_series(numbers: dict[int, int]) -> Iterator[list[int]]:
     return (series for series in all_series if len(series) > 1)
 
 
-def _labels_nothing(lines: Sequence[TextLine], index: int) -> bool:
-    """Whether a number is above no title: the next line is a row, continues a sentence or has its own number."""
+def labels_nothing(lines: Sequence[TextLine], index: int) -> bool:
+    """Return whether a number is above no title, but a row, the rest of a sentence or a numbered line."""
     if index + 1 == len(lines):
         return True
     below = lines[index + 1]

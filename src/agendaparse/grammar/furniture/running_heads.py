@@ -35,7 +35,9 @@ MIN_SENTENCE_CHARS = 31  # of a line that may be an interrupted sentence
 MAX_EDGE_LINES = 3  # of a header or footer
 SHORT_LINE_SHARE = 0.8  # of the line above: a longer line may be a wrapped line of the same paragraph
 
-_PAGE_NUMBER = regex.compile(r"(?<!\d)\d{1,3}(?= of \d+$|$)")  # "Minutes, page 2 of 5"
+_PAGE_NUMBER = regex.compile(  # "Minutes, page 2 of 5" or "June 2030 2", but not "Appendix 2"
+    r"(?<=(?:[Pp]age|[\d|–-]) )\d{1,4}(?= of \d+$|$)"
+)
 _VALUE = regex.compile(
     r"""£\ ?\d | ^[\d\ ,.]+$              # an amount or a cheque number
       | ^\D{0,12} 0\d{2,4}\ ?\d{3}        # a telephone number: "Tel 01632 960123"
@@ -75,6 +77,13 @@ def _is_body_text(text: str) -> bool:
     return bool(_VALUE.search(text) or opening_cue(text) or is_status(text) or ends_mid_phrase(text))
 
 
+def _copies_needed(text: str) -> int:
+    """How many copies of a line must be out of place. The body seldom repeats one that has a date or a number."""
+    if any(date.start > 0 for date in find_dates(text)):  # "Minutes - 4 June 2030"
+        return 1
+    return 2 if has_digits(text) or mentions_issuer(text) else MIN_COPIES
+
+
 def _may_name_columns(text: str) -> bool:
     """Whether a line may be the header of a table that has lost its columns: "Ref Action Lead Status"."""
     words = text.split()
@@ -82,11 +91,11 @@ def _may_name_columns(text: str) -> bool:
 
 
 def _are_one_list(above: str, below: str) -> bool:
-    """Whether two lines start with the same bullet, or with consecutive letters or Roman numerals."""
+    """Whether two lines start with consecutive letters or Roman numerals. Bullets may be two lists under headings."""
     first, second = parse_label(above), parse_label(below)
     if first is None or second is None:
         return False
-    return first.raw == second.raw or (first.kind in ("letter", "roman") and follows(first, second))
+    return first.kind in ("letter", "roman") and follows(first, second)
 
 
 class _Text:
@@ -128,15 +137,12 @@ class _Text:
         elsewhere = possible - inside - at_breaks - {copies[0]}
         if self._recurs(at_breaks & possible, 0 if is_issuer_and_date(text) else len(elsewhere)):
             proven |= at_breaks & possible
-        is_distinctive = has_digits(text) or mentions_issuer(text)
-        if len(proven) < (1 if is_distinctive else MIN_COPIES):
+        if len(proven) < _copies_needed(text):
             return set()
         if _may_name_columns(text):
             return proven - {copies[0]}
-        if find_dates(text) or len(proven) >= MIN_COPIES or mentions_issuer(text):
-            # A converter may drop the stamps beside the other copies.
-            proven.update(index for index in possible - {copies[0]} if self._lines[index].is_paragraph)
-        return proven
+        # A converter may have dropped the stamps beside the other copies.
+        return proven | {index for index in possible - {copies[0]} if self._lines[index].is_paragraph}
 
     def _is_address_on_each_page(self, copies: Sequence[int]) -> bool:
         """Whether an e-mail or web address recurs as a paragraph, and not under the name of a contact."""
@@ -167,8 +173,8 @@ class _Text:
             return False
         if not (line.is_paragraph or index - 1 in self._stamps):
             return False
-        if _are_one_list(above.text, below.text):
-            return True
+        if parse_label(below.text) is not None:
+            return _are_one_list(above.text, below.text)
         is_cut = below.text[:1].islower() and len(above.text) >= MIN_SENTENCE_CHARS and not ends_clause(above.text)
         return is_cut and (line.is_heading or len(line.text) < SHORT_LINE_SHARE * len(above.text))
 

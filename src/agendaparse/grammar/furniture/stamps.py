@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.furniture.bare_numbers import MAX_EDGE_LINES, labels_nothing
 from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
@@ -24,7 +25,7 @@ def find_stamps(lines: Sequence[TextLine]) -> dict[int, FurnitureText]:
         index: stamp for index, line in enumerate(lines) if not line.is_content and (stamp := read_stamp(line.text))
     }
     body = {index for index in found if _is_body_text(lines, index, found)}
-    body.update(_contents(lines, found), _item_headings(found))
+    body.update(_contents(lines, found), _item_headings(found), _references(lines, found))
     return {index: stamp for index, stamp in found.items() if index not in body}
 
 
@@ -51,12 +52,10 @@ def _is_body_text(lines: Sequence[TextLine], index: int, found: Mapping[int, Fur
     line = lines[index]
     if line.is_paragraph:
         return False
-    if "/" in line.text:  # a financial year or the number of a minute: "30/31"
-        return True
     if index - 1 in found or index + 1 in found:
         return False
     if found[index].kind == "watermark":  # a word of a title, or a report's status
-        return True
+        return index >= MAX_EDGE_LINES
     is_reference = line.text[0].islower() or found[index].kind == "item_stamp"
     return is_reference and needs_next_word(lines[max(index - 1, 0)].text)
 
@@ -84,3 +83,17 @@ def _item_headings(found: Mapping[int, FurnitureText]) -> list[int]:
     items = [index for index, stamp in found.items() if stamp.kind == "item_stamp"]
     count_up = all(found[index].value == str(number) for number, index in enumerate(items, 1))
     return items if count_up and len(items) >= MIN_LISTED else []
+
+
+def _references(lines: Sequence[TextLine], found: Mapping[int, FurnitureText]) -> list[int]:
+    """The lines such as "31/75" that are years or the numbers of minutes.
+
+    Page numbers either end in the number of pages ("2/3"), or are often above no title, as in a minute book.
+    """
+    slashed = [index for index in found if "/" in lines[index].text and found[index].kind == "page_number"]
+    if {lines[index].text.partition("/")[2].strip() for index in slashed} == {str(len(slashed))}:
+        return []
+    stray = sum(labels_nothing(lines, index) for index in slashed)
+    if stray < max(2, len(slashed) / 2):
+        return slashed
+    return [index for index in slashed if not lines[index].is_paragraph]

@@ -12,7 +12,7 @@ from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.bodies import find_council_name, is_committee
 from agendaparse.grammar.meetings.minutes_words import BODY_ALONE
 from agendaparse.grammar.numbers.pages import bare_page_number
-from agendaparse.grammar.paper_marks import Mark, marks_in
+from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.text import folded_words
@@ -42,7 +42,7 @@ def is_above_title_block(texts: Sequence[str], index: int) -> bool:
 
 def _is_before_end(line: str) -> bool:
     is_page_number = not line.isdecimal() and bare_page_number(line) is not None
-    return not is_page_number and Mark.CLOSE not in marks_in(line)
+    return not is_page_number and Feature.CLOSING not in line_features(line)
 
 
 def is_section_heading(text: str) -> bool:

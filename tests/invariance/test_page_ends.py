@@ -1,0 +1,108 @@
+"""Where the pages of a converter's text end changes no fact."""
+
+import random
+import re
+from functools import cache
+
+import pytest
+
+from agendaparse import parse_text
+from tests.conftest import FIXTURES
+from tests.invariance.edits import differences, facts_of
+
+HEAD = "Coast & Countryside Advisory Committee - 9 September 2031"
+PACK = (FIXTURES / "converted" / "pack.md").read_text("utf8")
+UNBROKEN = re.sub(rf"(?m)^#+ (?:Agenda Item \d|{HEAD})\n\n", "", PACK)
+FIRST_LINES = {
+    "**COAST & COUNTRYSIDE": 1,
+    "**UPDATE FROM": 5,
+    "**WRENHAVEN DISTRICT SHORELINE": 6,
+    "## WRENHAVEN DISTRICT FOOTPATH": 7,
+    "**Coast and Countryside Work Plan": None,
+}
+TITLE_PARAGRAPHS = 8  # no page is shorter
+MINUTES = "HARBOUR COMMITTEE\n\nMinutes of the meeting held on 4 June 2030\n\nPresent: Cllrs Ash and Elm\n\n"
+MINUTES_HEAD = "Harbour Committee - 4 June 2030"
+
+
+def paginated(seed):
+    """The pack with page ends between its paragraphs, in its sentences and between the rows of its tables."""
+    rng = random.Random(seed)
+    style = rng.choice(["{}", "**{}**", "### {}"])
+    parts, item, length = [], None, 0
+    for paragraph in UNBROKEN.split("\n\n"):
+        length += 1
+        for first_line, number in FIRST_LINES.items():
+            if paragraph.startswith(first_line):
+                item, length = number, 0
+        if item is None or length < TITLE_PARAGRAPHS or rng.random() < 0.75:
+            parts.append(paragraph)
+            continue
+        places = r"\n(?=\w.*\t)" if "\t" in paragraph else r"(?<=[\w ]{60}) (?=[a-z][^*]*$)"
+        cut = rng.choice([0, *(match.end() for match in re.finditer(places, paragraph))])
+        furniture = [f"Agenda Item {item}"] if rng.random() < 0.5 else []
+        if item == 1:
+            furniture.append(HEAD)
+        parts += [paragraph[:cut].rstrip(" \n"), *map(style.format, furniture), paragraph[cut:]]
+    return "\n\n".join(filter(None, parts))
+
+
+def without_markup(text):
+    return re.sub(r"(?m)^#+ |\*\*|</?\w[^<>]*>", "", text)
+
+
+@cache
+def unbroken_facts(write):
+    return facts_of(parse_text(write(UNBROKEN)))
+
+
+@pytest.mark.parametrize("write", [str, without_markup], ids=["markdown", "plain"])
+@pytest.mark.parametrize("seed", [0, 1, *(pytest.param(seed, marks=pytest.mark.extended) for seed in range(2, 6))])
+def test_random_page_ends_change_no_fact(seed, write):
+    pack = parse_text(write(paginated(seed)))
+    assert differences(unbroken_facts(write), facts_of(pack)) == []
+    assert not any(HEAD in section.text for section in pack.sections)
+
+
+@pytest.mark.parametrize("opening", ["", "The Chairman welcomed everyone to the meeting.\n\n"])
+def test_a_late_stamp_does_not_split_minutes(opening):
+    first = "## Pier\n\nThe Clerk described the repairs to the pier.\n\nResolved: That the pier be let."
+    later = "## Lamps\n\nThe Clerk described the lamps on the quay."
+    pack = parse_text(f"{MINUTES}{opening}{first}\n\nAgenda Item 4\n\n{MINUTES_HEAD}\n\n{later}")
+    assert [(section.kind, section.agenda_item) for section in pack.sections] == [("minutes", "4")]
+
+
+def test_a_single_running_head_after_a_form_feed_stays_out_of_a_decision():
+    pack = parse_text(f"{MINUTES}1. Pier\n\nResolved: That the pier be let to the\n\f{MINUTES_HEAD}\n\nSea Scouts.")
+    assert pack.minutes[0].items[0].resolutions[0].text == "That the pier be let to the Sea Scouts."
+
+
+def test_a_decision_cue_may_start_two_pages():
+    items = (
+        f"{number}. Berth {number}\n\n\fIt was RESOLVED\n\nThat {verb}.\n\n"
+        for number, verb in [(1, "it be let"), (2, "it be sold")]
+    )
+    assert parse_text(MINUTES + "".join(items)).sections[0].text.count("RESOLVED") == 2
+
+
+@pytest.mark.parametrize(
+    ("names", "foot", "count"),
+    [
+        (["Ash", "Elm", "Oak"], "Tel 01632 960123", 3),
+        (["Ash"] * 3, "Tel 01632 960123", 0),
+        (["Ash", "Elm", "Oak"], "Pier survey", 0),
+    ],
+)
+def test_the_telephone_number_of_several_contacts_is_no_running_foot(names, foot, count):
+    bodies = (f"The {subject} was closed.\n" * 20 for subject in ("pier", "pond", "park"))
+    text = "\f".join(f"{body}\n\n\nAnn {name}\n{foot}\n" for body, name in zip(bodies, names, strict=True))
+    assert sum(section.text.count(foot) for section in parse_text(text).sections) == count
+
+
+@pytest.mark.parametrize(("stamp", "item"), [("5", "5"), ("4", None)])
+def test_a_report_without_a_stamp_takes_the_new_item_of_its_appendix(stamp, item):
+    report = "# {}\n\nReport of the Clerk\n\n## 1. Purpose\n\nTo describe the state of it to Members.\n\n"
+    report += "## 2. Recommendation\n\nThat it be mended before the summer.\n\n"
+    appendix = f"Agenda Item {stamp}\n\n# Appendix 1\n\n# Costs\n\nThe work will cost less than it did before."
+    pack = parse_text(f"Agenda Item 4\n\n{report.format('Pier Repairs')}{report.format('Pond Repairs')}{appendix}")
+    assert [report.agenda_item for report in pack.reports] == ["4", item]

@@ -1,0 +1,226 @@
+"""Furniture is taken out of a text before it is read, and no word of the body goes with it."""
+
+import pytest
+
+from agendaparse import parse, parse_text
+from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.readers import read
+from agendaparse.readers.furniture import separate_furniture
+from agendaparse.readers.source import identify_text
+
+HEAD = "Harbour Committee - 4 June 2030"
+PARTS = {
+    "TITLE": "HARBOUR COMMITTEE\n\nMinutes of the meeting held on 4 June 2030\n\nPresent: Cllrs Ash and Elm",
+    "TEXT": "The boards at the far end of the pier were lifted in March.",
+    "LONG": "The boards at the far end of the pier were lifted in March. " * 18,
+    "CUT": "The Clerk said that the boards at the far end of the pier were",
+    "HEAD": HEAD,
+}
+
+
+def written(sketch):
+    """The text of a sketch, in which " / " is an empty line and " + " is a line break."""
+    for name, text in PARTS.items():
+        sketch = sketch.replace(name, text)
+    return sketch.replace(" / ", "\n\n").replace(" + ", "\n")
+
+
+def on_pages(line, count=3):
+    return " / ".join(f"TEXT / Page {page} / {line}" for page in range(1, count + 1)) + " / TEXT"
+
+
+def taken(sketch, kind=None):
+    return [found.text for found in separate_furniture(written(sketch)).furniture if kind in (None, found.kind)]
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Page 7",
+        "## Page 7",
+        "**Page** **7**",
+        "_Page 7_ ",
+        "<mark>Page 7</mark>",
+        "- Page 7",
+        "\tPage 7",
+        "Page&nbsp;7",
+    ],
+)
+def test_a_stamp_is_found_in_any_markup(line):
+    assert taken(f"TEXT / {line} / TEXT") == ["Page 7"]
+
+
+@pytest.mark.parametrize(
+    ("sketch", "furniture"),
+    [
+        ("a part of + Page 4 + the pier", ["Page 4"]),
+        ("a part of + Agenda Item 2 + Page 4 + the pier", ["Agenda Item 2", "Page 4"]),
+        ("a part of / Agenda Item 2 / the pier", ["Agenda Item 2"]),
+        ("a part of + ## Agenda Item 2 + the pier", ["Agenda Item 2"]),
+        ("TEXT + Agenda Item 2 + TEXT", ["Agenda Item 2"]),
+        ("Minute Annex / TEXT", ["Minute Annex"]),
+        ("DRAFT + TEXT", ["DRAFT"]),
+        ("TEXT + TEXT + TEXT + Page 4 + DRAFT + TEXT", ["Page 4", "DRAFT"]),
+        ("Orle Council      Agenda Item 4", ["Agenda Item 4"]),
+        ("Page 4      Orle Council", ["Page 4"]),
+        ("Minutes 4 June 2030 Page 2 of 5", ["Page 2 of 5"]),
+        ("Map / Page 1 / Plan / Page 2 / View / Page 3", ["Page 1", "Page 2", "Page 3"]),
+        ("Page 1 / TEXT / Page 4 / TEXT / Page 9", ["Page 1", "Page 4", "Page 9"]),
+        ("Page 1 / A\tB / Page 4 / C\tD / Page 9", ["Page 1", "Page 4", "Page 9"]),
+        ("TEXT / 1/2 / TEXT / 2/2 / TEXT", ["1/2", "2/2"]),
+        ("TEXT + --- + 2 / TEXT", ["2"]),
+        ("TEXT / 2 / <!-- page break --> / TEXT", ["2"]),
+        ("TITLE / 2 / lifted. / LONG / 3 / TITLE", ["2", "3"]),
+        ("TITLE / 2 / 4. Lamps / LONG / 3 / TITLE", ["2", "3"]),
+        ("TITLE / 2 / A\tB / LONG / 3 / TITLE", ["2", "3"]),
+        ("TITLE / 2 / Orle / LONG / 3 / Orle / TITLE", ["2", "3"]),
+        ("TITLE + 2 + Page 8 + LONG + 3 + Page 9 + TITLE", ["2", "Page 8", "3", "Page 9"]),
+    ],
+)
+def test_stamps_and_page_numbers_are_taken(sketch, furniture):
+    assert taken(sketch) == furniture
+
+
+@pytest.mark.parametrize(
+    "sketch",
+    [
+        "It is shown on + page 4 + of the plan.",
+        "She had an interest in + Agenda Item 4 + as a tenant.",
+        "Agenda Item: 4 / Item 5",
+        "Agenda Item 1 / TEXT / Agenda Item 2 / TEXT / Agenda Item 3",
+        "TITLE + DRAFT + BUDGET",
+        "Fees + Page 1 + Lamps + Page 4 + Kiosks + Page 9",
+        "4. Budget      Page 12",
+        "Lamps lit      3 of 12",
+        "Lamp policy      DRAFT",
+        "Fees\tClerk      Page 12",
+        "30/41 / Lamps / LONG / 30/42 / Kiosks",
+        "Budget + 30/31 + and + 31/32 + too",
+        "TITLE / 2 / Lamps / LONG / 3 / Kiosks / TITLE",
+        "We need / 2 / lamps / 3 / kiosks",
+        "TEXT + --- + 2 + Lamps",
+        "TITLE / TEXT / Harbour Committee - 9 July 2030 / TEXT",
+        "TITLE / TEXT / Planning Committee - 4 June 2030 / TEXT",
+        "TITLE / TEXT / Meeting held on 4 June 2030 / TEXT",
+        "TITLE / TEXT / Harbour Committee: 4 June 2030 / TEXT",
+        "TITLE / TEXT / HEAD / Report of the Clerk",
+        "TITLE / TEXT / Report of the Clerk / TEXT / Background papers / HEAD",
+        "- Lamps / HEAD / - Kiosks",
+        "CUT + HEAD + lifted.",
+        "TEXT / HEAD / lifted.",
+        "Pier / **HEAD** / lifted.",
+        "Pier\tCUT / HEAD / lifted.",
+        "CUT / HEAD / a) lifted.",
+        "CUT / Lot HB12 / lifted. / Lot HB12",
+        "CUT / lot HB12 / lifted. / CUT / lot HB12 / lifted.",
+        "TEXT / Ann Ash, Room 4 / --- / " * 3,
+        "Contact Officer: Ann Ash / clerk@orle.example / " * 3,
+        "Ann Ash + clerk@orle.example + " * 3,
+    ],
+)
+def test_text_that_resembles_furniture_is_kept(sketch):
+    assert taken(sketch) == []
+
+
+@pytest.mark.parametrize(
+    ("sketch", "count"),
+    [
+        ("TITLE / TEXT / HEAD / Chamber of Trade", 1),
+        ("TITLE / TEXT + HEAD + TEXT", 1),
+        ("TITLE / TEXT / ### HEAD / ### 4. Lamps", 1),
+        ("TITLE / TEXT / HEAD / The meeting closed at 8 pm / Lamps / Report of the Clerk", 1),
+        ("TITLE / TEXT / HEAD / Page 2 / Lamps / Report of the Clerk", 1),
+        ("CUT / HEAD / lifted.", 1),
+        ("CUT + Page 2 + HEAD + lifted", 1),
+        ("Page 2 / HEAD / TEXT", 1),
+        ("Page 2 / HEAD / Lamps", 0),
+        ("Page 2 / HEAD / Subject: Lamps.", 0),
+        ("HEAD / TEXT / CUT / HEAD / lifted. / HEAD / TEXT", 2),
+        ("Page 1 / HEAD / Minutes of the meeting in the hall. / Present: Cllr Ash / Page 2 / HEAD / TEXT", 1),
+        (on_pages("Pier survey"), 3),
+        (on_pages("Pier survey", 2), 0),
+        (on_pages("Version 2", 2), 2),
+        (on_pages("Orle Town Council", 2), 2),
+        (on_pages("# HEAD / # Lamp", 2), 2),
+        (on_pages("# Pier survey / # Lamp"), 3),
+        (on_pages("4 June 2030"), 3),
+        (on_pages("Pier survey") + " / Pier survey", 0),
+        (on_pages("Ref Action Lead Status"), 2),
+        ("TEXT / Survey, page 1 / \f / TEXT / TEXT / Survey, page 2 / \f / TEXT", 2),
+        ("Page 1 / Appendix 1 / TEXT / Page 2 / Appendix 2 / TEXT", 0),
+        ("Page 1 / Lot HB12 / TEXT / Page 2 / TEXT / Page 3 / TEXT / Page 4 / Lot HB12", 0),
+    ],
+)
+def test_running_heads_need_evidence(sketch, count):
+    assert len(taken(sketch, "running_head")) == count
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "300411", "Paint £40", "Tel 01632 960123", "Ann Ash Ext. 4411", "It was RESOLVED", "On track", "2. Background",
+        "The report was noted.", "A grant was paid to", "Ref\tAction\tLead", "| Ref | Action |",
+    ],
+)  # fmt: skip
+def test_body_text_may_start_page_after_page(line):
+    assert taken(on_pages(line), "running_head") == []
+
+
+@pytest.mark.parametrize(
+    ("sketch", "body"),
+    [
+        ("CUT + Page 2 + lifted.", "CUT + lifted."),
+        ("CUT / Page 2 / lifted.", "CUT / lifted."),
+        ("A\tB + Page 2 + C\tD", "A\tB\n\n\nC\tD"),
+        ("CUT + Page 2 + ---", "CUT\n\n\n---"),
+        ("TEXT + Agenda Item 2 + CUT + Agenda Item 2 + lifted.", "TEXT\n\n\nCUT + lifted."),
+    ],
+)
+def test_prose_closes_up_but_tables_and_papers_stay_apart(sketch, body):
+    assert separate_furniture(written(sketch)).body == written(body)
+
+
+def test_furniture_keeps_its_page_and_line():
+    text = written("# Pier / Page 8 / \fAgenda Item 4 / **Pond** / Page 9")
+    (*_, page) = lay_out_pack(read(text.encode(), pages=range(2, 3))).pages
+    assert [(found.text, found.source_lines[0].number) for found in page.furniture] == [
+        ("Agenda Item 4", 5),
+        ("Page 9", 9),
+    ]
+
+
+def test_html_has_the_same_furniture():
+    html = "<p>" + written("TITLE / CUT / Page 2 / HEAD / lifted.").replace("\n\n", "<p>")
+    assert "were lifted." in parse(html.encode()).sections[0].text
+
+
+@pytest.mark.parametrize(
+    "page_end", [" / Page 29 / ", " + Page 29 + Agenda Item 7 + ", " + Page 29 + \tand its steps\t\t + "]
+)
+def test_a_table_continues_after_a_stamp(page_end):
+    header = "Ref\tAction\tLead\tStatus"
+    first = f"{header} in May + 1.1\tMend the pier\tClerk\tRed + 1.2\tLight the quay\tClerk\tGreen"
+    second = f"{header} + \t\t\tin May + 1.3\tClear the pond\tClerk\tAmber"
+    (table,) = parse_text(written(f"Action Plan / {first}{page_end}{second}")).rag_tables
+    assert [(row.ref, row.status) for row in table.rows] == [("1.1", "red"), ("1.2", "green"), ("1.3", "amber")]
+
+
+@pytest.mark.parametrize(("cell", "text"), [("1.2 Page 27", "1.2"), ("Pond Page 27", "Pond"), ("Page 27", "")])
+def test_a_single_stamp_leaves_the_first_cell_of_its_row(cell, text):
+    (page,) = lay_out_pack(read(f"Ref\tAction\tLead\n1.1\tMend\tClerk\n{cell}\tFill\tClerk".encode())).pages
+    assert page.items[0].rows[2][0].text == text
+
+
+@pytest.mark.parametrize("title", ["**HARBOUR COMMITTEE**", "<b>HARBOUR COMMITTEE</b>", "**HARBOUR** **COMMITTEE**"])
+def test_one_bold_line_selects_no_other_reader(title):
+    text = written("TITLE / 1. Pier / Resolved: That it be let.").replace("HARBOUR COMMITTEE", title)
+    assert identify_text(text) == "text/plain"
+    assert parse_text(text).minutes[0].committee == "Harbour Committee"
+
+
+@pytest.mark.parametrize(
+    ("sketch", "kind"),
+    [("**Pier** / **Pond**", "markdown"), ("# Pier / **Pond**", "markdown"), ("<p><b>Pier</b>", "html")],
+)
+def test_bold_counts_beside_other_markup(sketch, kind):
+    assert identify_text(written(sketch)) == f"text/{kind}"
