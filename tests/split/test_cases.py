@@ -62,6 +62,7 @@ def test_an_application_may_begin_in_the_middle_of_a_page() -> None:
         (("31/0005/FUL", *FIRST[2:], "31/0007/OUT", *SECOND[2:]), ["31/0005/FUL", "31/0007/OUT"]),
         ((*FIRST, "29/0001/FUL Porch", *SECOND), ["ITEM 1", "ITEM 2"]),
         (("Location: Moor", *FIRST[1:], *TEXT, "Location: Quay", *SECOND[1:]), ["Location: Moor", "Location: Quay"]),
+        ((*FIRST, *TEXT, *FIRST), ["ITEM 1"]),
         ((*FIRST, "29/0001/FUL Porch", *TEXT), ["ITEM 1"]),
     ],
 )
@@ -77,3 +78,8 @@ def test_a_cover_with_an_index_is_a_report_of_its_own(listed, parts) -> None:
     run = page(1, *FIRST)
     index = table(*([number, "Mill Lane"] for number in listed))
     assert len(cases_in(Paper("report", None, "5", [run], [index, *run.items]))) == parts
+
+
+def test_each_table_of_details_starts_a_report() -> None:
+    forms = [table(*(text.split(": ") for text in details[::-1])) for details in (FIRST[1:], SECOND[1:])]
+    assert len(cases_in(Paper("report", None, "5", [page(1)], forms))) == 2

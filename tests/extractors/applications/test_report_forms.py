@@ -48,6 +48,11 @@ def values(text, field):
         ("Subject: Licence for huts\nSite: The beach", 0),
         (f"31/0412/FUL {PORCH}\n31/0500/FUL Erection of a shed", 2),
         (f"21/0412/FUL\n{PORCH} - withdrawn\n31/0500/FUL\nErection of a shed", 0),
+        (f"Title: Planning application\nSite: 4 Mill Lane\nProposal: {PORCH}", 1),
+        (f"Title: Capital bid\nSite: 4 Mill Lane\nProposal: {PORCH}", 0),
+        (f"Title: Planning application\nSite: 4 Mill Lane\n{PORCH}", 0),
+        (f"Site: 4 Mill Lane\nProposal: {PORCH}\n# Background\nIt is small.{GRANT}", 1),
+        (f"Title: Appeal decision\n{NUMBER}{DETAILS}", 0),
         ("| Application | Address |\n| 31/0412/FUL | 4 Mill Lane |\n| 31/0500/FUL | 9 Ash Road |", 0),
     ],
 )
@@ -70,7 +75,7 @@ def test_an_application_is_recognised_by_what_the_report_is(text, count):
         (f"{NUMBER}Related cases\n29/0100/FUL Garage", ["31/0412/FUL"]),
         (f"{NUMBER}29/0100/FUL was for a garage.", ["31/0412/FUL"]),
         (f"{NUMBER}Revised scheme (29/0100/FUL)", ["31/0412/FUL"]),
-        ("Previous item: none\n31/0412/FUL", ["31/0412/FUL"]),
+        ("Previous item: none\n# Overton\n31/0412/FUL", ["31/0412/FUL"]),
         ("Application for Planning Permission 31/0412/FUL", ["31/0412/FUL"]),
         ("PDU/0553/01\nplanning application no. 310412", ["310412"]),
         ("PDU/0553/01\nApplication No: 310412", ["310412"]),
@@ -109,6 +114,16 @@ def test_the_reference_is_the_applications_own_number(top, references):
         (f"{NUMBER}{PORCH}\nThese neighbours were told.\n9 Ash Road", None, PORCH),
         (f"{NUMBER}Site Visit\n9 July 2031\nCastle Hill\nLand at Overton", "Land at Overton", None),
         (f"{NUMBER}{SITE}\n# Background\nIt is old.\n# Proposal\nIt is small.", SITE, None),
+        (f"{NUMBER}Background papers: none\n{SITE}", SITE, None),
+        (f"{NUMBER}Ward: Site 9 Ash Road\n{PORCH}", None, PORCH),
+        (f"{NUMBER}Proposal: {SITE}", SITE, SITE),
+        (f"# 9 Ash Road\nRemoval of a wall\n31/0412/FUL - {PORCH} at {SITE}", SITE, PORCH),
+        (
+            f"{NUMBER}Land to be known as Quay\nExtension to be built",
+            "Land to be known as Quay",
+            "Extension to be built",
+        ),
+        (f"{NUMBER}{SITE}\nCopies at the library\n{PORCH}", SITE, PORCH),
         (f"{NUMBER}Fernlea HN1 4AB", "Fernlea HN1 4AB", None),
         (f"{NUMBER}Roe, Lee\n9 Ash Road", "9 Ash Road", None),
         (f"{NUMBER}{SITE}\nStables and a yard", SITE, "Stables and a yard"),
@@ -198,6 +213,7 @@ def test_applications_on_different_sites_share_nothing(text, outcomes):
         ("# SITE INFORMATION", SITE),
         ("# APPLICATION: 31/0412/FUL", SITE),
         ("Title: Called-in case", "Called-in case"),
+        (f"# Application: 31/0412/FUL {SITE}", f"Application: 31/0412/FUL {SITE}"),
         ("# Works at Fernlea", "Works at Fernlea"),
         ("# Overton 31/0412/FUL", "Overton 31/0412/FUL"),
         (f"# {PORCH}", PORCH),
@@ -243,6 +259,19 @@ def test_the_field_below_the_site_does_not_continue_the_title():
 def test_a_listed_proposal_continues_after_a_line_break():
     text = f"31/0412/FUL\nErection of a mast of\n12.5 Metres\n31/0413/FUL\nRemoval of sign A and\nSite: {SITE}"
     assert values(text, "proposal") == ["Erection of a mast of 12.5 Metres", "Removal of sign A and"]
+
+
+def test_an_unlabelled_site_names_a_report_with_no_other_line():
+    assert report(f"{NUMBER}Proposal: {PORCH} at {SITE}").title == SITE
+
+
+def test_advice_without_an_outcome_is_kept_as_printed():
+    assert values(f"{NUMBER}{DETAILS}# Recommendation\nHear the parties.", "outcome_raw") == ["Hear the parties"]
+
+
+def test_listed_building_consent_has_its_own_outcome():
+    text = f"Ref: 31/0412/FUL and 31/0413/LBC\n{DETAILS}Recommendation: Refuse. Grant listed building consent."
+    assert values(text, "outcome") == ["refused", "granted"]
 
 
 def test_the_agendas_title_outranks_the_site():

@@ -85,7 +85,7 @@ class Opening:
         values = [
             self.line_of(self.header[label])._replace(field=field_of(label))
             for label in labels
-            if field_of(label) in fields and self.header[label]
+            if field_of(label) in fields
         ]
         return values + [line for line in self.lines if line.field in fields]
 
@@ -240,17 +240,19 @@ def _certain_part(subject: Subject) -> Subject:
 def _by_shape(head: Sequence[FieldLine]) -> Iterator[tuple[Subject, FieldLine]]:
     """The addresses and descriptions of works that have no known label."""
     under_site: list[FieldLine] = []
-    for line in _unlabelled(head):
+    lines = list(_unlabelled(head))
+    for line in lines:
         text = _UNKNOWN_LABEL.sub("", line.text)
         if is_form_wording(without_references(text, find_references(text))):
             continue
         if starts_proposal(text):
             yield split_description(text), line
         elif is_address(text):
-            under_site = [below for above, below in pairwise(head) if above is line]
+            under_site += [below for above, below in pairwise(head) if above is line]
             yield _read_line(line._replace(text=text, field=None), []).subject, line
-        elif line in under_site and _may_describe_works(line.text):
-            yield Subject(None, clean(text)), line  # it has none of the usual words, but is directly under the site
+    for line in lines:  # a proposal may have none of the usual words
+        if line in under_site and _may_describe_works(line.text):
+            yield Subject(None, clean(line.text)), line
 
 
 def _may_describe_works(text: str) -> bool:

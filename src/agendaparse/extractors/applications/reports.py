@@ -91,9 +91,15 @@ def _is_case(opening: Opening, advice: str) -> bool:
     """
     if decides_permission(advice) or opening.labelled("agent", "case_officer"):
         return True
+    if _labels_site_and_proposal(opening) and _mentions_permission(opening.head):
+        return True
     if not (opening.labelled(*PARTY_FIELDS) or _decides_application(advice)):
         return False
     return any(REGULATORY_BODY.search(line.text.lower().replace("applications", "")) for line in opening.head)
+
+
+def _labels_site_and_proposal(opening: Opening) -> bool:
+    return bool(opening.labelled("site") and opening.labelled("proposal"))
 
 
 def _mentions_permission(head: Sequence[FieldLine]) -> bool:
@@ -119,7 +125,7 @@ def _is_application(
         return False
     if is_case:
         return "site" in details or "proposal" in details
-    return bool(opening.labelled("site") and opening.labelled("proposal"))
+    return _labels_site_and_proposal(opening)
 
 
 def _recommended(advice: str) -> StatedOutcome | None:

@@ -33,7 +33,7 @@ _LABELS: dict[Field, str] = {
                 | (?:(?:parish\ |town\ )?council(?:['’]s)?\ |pc\ )?(?:comments?|response|observations?)""",
     "reference": LEAD_IN,
     "applicant": rf"(?:name\ of\ )?applicant{_PARTY_ENDING}",
-    "agent": rf"agent{_PARTY_ENDING}",
+    "agent": rf"(?:name\ of\ )?agent{_PARTY_ENDING}",
     "applicant_or_agent": rf"(?:applicant|agent){_PARTY_ENDING}\ ?/\ ?(?:applicant|agent){_PARTY_ENDING}",
     "case_officer": r"(?:case|planning)\ officer",
     "other": r"""wards?(?:\(s\))? | parish | grid\ ref(?:erence)? | (?:applicant|agent)(?:['’]?s)?\ address
