@@ -265,3 +265,8 @@ def test_each_application_has_its_own_applicant():
 def test_the_site_is_only_the_premises(title):
     found = summary(title, "RESOLVED that the licence be granted.", meeting=LICENSING)
     assert found == [(None, "The Ash, Mill Lane N99 1AB", "granted")]
+
+
+def test_the_words_that_introduce_a_proposal_are_not_part_of_it():
+    (found,) = applications("31/0412/F - 4 Mill Lane", "The proposal sought permission for a rear porch.", GRANTED)
+    assert found.proposal == "a rear porch"

@@ -146,6 +146,8 @@ class Draft:
         if any(_NARRATIVE.search(remark.text) for remark in self.remarks):
             return False
         opening = first_sentence(line.text)
+        if _APPLIED_FOR.match(opening, len("The ")):  # "The proposal sought permission for ..." is read as a remark
+            return False
         return not _NARRATIVE.search(opening) or (starts_proposal(line.text) and not passes_motion(opening))
 
     def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
