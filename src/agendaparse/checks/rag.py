@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections import Counter
+from typing import get_args
 
 from agendaparse.extractors.common.context import Context
+from agendaparse.grammar.tables.status import Direction, Status
 from agendaparse.models import AgendaPack, Diagnostic, RagTable
 
-STATUSES = ("red", "amber", "green", "blue", "grey", "complete", "not_started", "missing")
-DIRECTIONS = ("improving", "stable", "worsening")
+STATUSES = get_args(Status)
+DIRECTIONS = get_args(Direction)
 
 
 def check_rag_tables(pack: AgendaPack, ctx: Context) -> None:

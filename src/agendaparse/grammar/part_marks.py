@@ -18,6 +18,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR, CLLRS, VICE
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.paper_marks import Mark, marks_in, may_recommend
 from agendaparse.grammar.reports.labels import labels_responsible_officer, line_field, starts_with_report_of
+from agendaparse.grammar.tables.status import PROGRESS_TERM, RAG_NAME, RAG_NAMES
 from agendaparse.grammar.tables.status_keys import KEY_HEADING, defined_status
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.vocabulary import cached
@@ -76,16 +77,17 @@ _REQUEST = regex.compile(
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
 _STATUS = regex.compile(
-    r"""(?=[RAGOCrag])(?<![\w/]|\brated\ )(?:
-        (?:Red|Amber|Green|RED|AMBER|GREEN|(?=[OA])(?i:o(?:n|ff)\ t(?:rack|arget)|at\ risk))
-            (?![\w/'’]|\ ?=|\ \p{Ll}|\ (?:Belt|Party|Group))
-      | (?<=[\t:|–-]\ ?|^)(?:red|amber|green|[RAG]|Completed?)(?=\t|\ \||$)
+    rf"""(?=[RAGOCrag])(?<![\w/]|\brated\ )(?:
+        (?:{RAG_NAME.title()}|{RAG_NAME.upper()}|(?=[OA])(?i:{PROGRESS_TERM}))
+            (?![\w/'’]|\ ?=|\ \p{{Ll}}|\ (?:Belt|Party|Group))
+      | (?<=[\t:|–-]\ ?|^)(?:{RAG_NAME}|[RAG]|Completed?)(?=\t|\ \||$)
     )""",
     regex.VERBOSE,
 )
 _DELIMITER = regex.compile(r" ?[|;,] ?| [-–—] ")
-_STATUS_HINTS = ("Red", "Amber", "Green", "RED", "AMBER", "GREEN", "On ", "Off ", "At ", "ON T", "OFF T", "AT R", "|")
-_STATUS_CELLS = ("red", "amber", "green", "R", "A", "G", "Complete", "Completed")
+_PROGRESS_HINTS = ("On ", "On-", "Off ", "Off-", "At ", "ON T", "ON-", "OFF", "AT R")
+_STATUS_HINTS = (*map(str.title, RAG_NAMES), *map(str.upper, RAG_NAMES), *_PROGRESS_HINTS, "|")
+_STATUS_CELLS = (*RAG_NAMES, "R", "A", "G", "Complete", "Completed")
 
 # Marks that are enough by themselves in a fragment, because other writing seldom has them.
 _FORMAL_DECISION = regex.compile(

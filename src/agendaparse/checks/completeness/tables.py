@@ -9,7 +9,7 @@ from agendaparse.checks.completeness.findings import about, implausible, missing
 from agendaparse.checks.completeness.values import MIN_ODD_TITLES
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role, is_known_header
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status import RAG_NAME, read_status
 from agendaparse.models import AgendaPack, Diagnostic, RagRow, RagTable, Section, WorkPlan
 
 MAX_SHARE_WITHOUT_STATUS = 0.15  # of the rows of a RAG table
@@ -22,7 +22,7 @@ _TARGET_HEADER = regex.compile(r"\btarget\b(?!\ (?:date|completion|end|finish))"
 _ACTUAL_HEADER = regex.compile(r"\b(?:actual|result|out-?turn|value)\b", regex.IGNORECASE)
 _TREND_HEADER = regex.compile(r"\b(?:trend|direction|dot)\b", regex.IGNORECASE)
 _MEASURE_HEADER = regex.compile(r"(?:performance )?(?:measure|indicator|kpi)s?", regex.IGNORECASE)
-_COLOUR = regex.compile(r"\b(?:red|amber|green)\b", regex.IGNORECASE)
+_COLOUR = regex.compile(rf"\b(?:{RAG_NAME})\b", regex.IGNORECASE)
 _LEADING_NUMBER = regex.compile(r"\(?(?:\d{1,2}|\p{L})[.)]\ ")
 _PLAN_TITLE = regex.compile(r"\b(?:work\ ?(?:programme|plan)|forward\ plan)\b", regex.IGNORECASE)
 _NOT_A_PLANNED_TITLE = regex.compile(r"(?:To )?\p{Ll}+\b|\W*\d\d?[.:]\d\d")  # a purpose, the rest of a line or a time

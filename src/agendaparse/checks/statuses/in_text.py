@@ -7,7 +7,17 @@ import re
 from agendaparse.checks.statuses.marks import UNKNOWN, Form, StatusMark
 from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.status import rag_grade, read_status
+from agendaparse.grammar.tables.status import (
+    DISCS,
+    GRADE_NAME,
+    GROUP_TERM,
+    PROGRESS_TERM,
+    RAG_NAME,
+    STATUSES,
+    mentions_grade,
+    rag_grade,
+    read_status,
+)
 from agendaparse.grammar.tables.status_keys import KEY_HEADING, defined_status, symbol_entries
 from agendaparse.grammar.text import contains_any
 
@@ -15,21 +25,20 @@ MAX_LINE_CHARS = 300  # of a heading, or of a row that has lost its cells
 MAX_HEADING_CHARS = 100
 MAX_STATUS_WORDS = 3
 
-_DISCS = "🟢🟩🟠🟧🟡🟨🔴🟥"
-_HINTS = ("amber", "green", "n track", "f track", "n target", "f target", "at risk", "status")
-_SHORT_HINT = re.compile(r"r(?:ed|ag)\b(?<![ac-z]...)")  # but not "considered"
-_COLOUR = r"(?:red|amber|green(?!\ ?(?:belt|flag|party|group)))"
-_PROGRESS = r"(?:o(?:n|ff)\ t(?:rack|arget)|at\ risk)"
+_HINTS = ("track", "target", "at risk", "status", "rag")
+_HINT = regex.compile(rf"{PROGRESS_TERM}|status|\bb?rag\b")
+_NOT_A_NAME = r"(?!\ ?(?:belt|flag|party|group))"
+_COLOUR = rf"(?:(?:{STATUSES.pattern}){_NOT_A_NAME})"  # `STATUSES.extend` adds a profile's words
 _EMPTY_LABEL = regex.compile(r"RAG(?: \w+)?:")
 _LABELLED = regex.compile(
     rf"""(?ix) \b(?P<label>status|b?rag|rating|confidence|assessment) \ ?(?::|\ [–—-]) \ ?
-         (?: (?P<grade>{_COLOUR}|{_PROGRESS})\b | (?P<other>[^.;,:(|]{{1,40}}) )"""
+         (?: (?P<grade>{_COLOUR}|{PROGRESS_TERM})\b | (?P<other>[^.;,:(|]{{1,40}}) )"""
 )
 _STATED = regex.compile(
     rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | be | remains | (?:rating|status)\ of
                    | (?:moved|changed)\ (?:from\ \w+\ )?to )
          \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
-         (?P<status> {_COLOUR}\b | {_PROGRESS}(?=[.;]) )                # is now amber; but not "is at risk of flooding"
+         (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )         # is now amber; but not "is at risk of flooding"
        | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
 _BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")
@@ -38,16 +47,12 @@ _COUNTED = regex.compile(  # "Four indicators are rated red" and "If it is red" 
     r"(?i)\b(?:are|were|have|those|any|if|where|when|none|each)\b"
 )
 _ALONE = regex.compile(
-    rf"""(?x) (?<![a-z]\ |[‘“'/]) \b(?=[RAG])(?P<status>(?i:{_COLOUR}))\b (?!\ (?:[A-Z][a-z]+\ )?[a-z])  # 94% Green
-       | \b(?P<status>RED|AMBER|GREEN) $                                                        # Pier works AMBER
-       | (?:^|[–—:|-]\ |[(\[]) (?P<status>(?i:{_COLOUR}|{_PROGRESS})) (?:[)\]]|\.?$)              # Pier (on track)
-       | (?P<status>[{_DISCS}])"""
+    rf"""(?x) (?<![a-z]\ |[‘“'/]) \b(?=[RAG])(?P<status>(?i:{_COLOUR}))\b (?!\ (?:[A-Z][a-z]+\ )?[a-z]) # 94% Green
+       | \b(?P<status>{GRADE_NAME.upper()}) $                                         # Pier works AMBER
+       | (?:^|[–—:|-]\ |[(\[]) (?P<status>(?i:{_COLOUR}|{PROGRESS_TERM})) (?:[)\]]|\.?$)       # Pier (on track)
+       | (?P<status>[{DISCS}])"""
 )
-_GROUP = regex.compile(
-    rf"""(?ix) \b(?: (?:not\ (?:yet\ )?)? (?: completed? | implemented | started | achieved | met | due
-                                          | (?:on|off|above|below|behind|meeting|near)\ (?:track|target|schedule) )
-                   | {_COLOUR} | overdue | delayed | at\ risk | in\ progress | within\ tolerance )\b"""
-)
+_GROUP = regex.compile(rf"(?ix) \b(?: {GROUP_TERM} | (?:{RAG_NAME}){_NOT_A_NAME} )\b")
 
 
 def statuses_in_text(source: Block | Cell) -> list[StatusMark]:
@@ -67,9 +72,9 @@ def _is_key_line(text: str) -> bool:
 def may_have_status(text: str) -> bool:
     """A cheap test before the patterns."""
     lower = text.lower()
-    if contains_any(lower, _HINTS) or (("red" in lower or "rag" in lower) and _SHORT_HINT.search(lower)):
+    if mentions_grade(lower) or (contains_any(lower, _HINTS) and _HINT.search(lower)):
         return True
-    return not text.isascii() and contains_any(text, _DISCS)
+    return not text.isascii() and contains_any(text, DISCS)
 
 
 def _labelled(source: Block | Cell) -> list[StatusMark]:
@@ -78,9 +83,9 @@ def _labelled(source: Block | Cell) -> list[StatusMark]:
     if _EMPTY_LABEL.fullmatch(text):
         return [StatusMark(UNKNOWN, Form.LABELLED, source, text.lower())]
     marks = []
-    for match in _LABELLED.finditer(text):
+    for match in STATUSES.extend(_LABELLED).finditer(text):
         label = match["label"].lower()
-        if label == "status" or match["grade"]:
+        if label == "status" or rag_grade(match["grade"] or ""):
             word = read_status(match["grade"] or match["other"])
             if word and word.status:
                 marks.append(StatusMark(word.status, Form.LABELLED, source, label))
@@ -88,10 +93,10 @@ def _labelled(source: Block | Cell) -> list[StatusMark]:
 
 
 def _stated(source: Block | Cell) -> list[StatusMark]:
-    for match in _STATED.finditer(source.text):
+    for match in STATUSES.extend(_STATED).finditer(source.text):
         clause = source.text[max(match.start() - MAX_HEADING_CHARS, 0) : match.start()].rpartition(". ")[2]
-        if not _COUNTED.search(clause):
-            return [StatusMark(str(rag_grade(match["status"])), Form.SENTENCE, source)]
+        if not _COUNTED.search(clause) and (grade := rag_grade(match["status"])):
+            return [StatusMark(grade, Form.SENTENCE, source)]
     return []
 
 
@@ -99,9 +104,9 @@ def _alone(source: Block | Cell) -> list[StatusMark]:
     """The colours outside sentences, as in a heading or in a table that was not detected."""
     text = source.text
     pattern = _ALONE if len(text) <= MAX_LINE_CHARS else _BRACKETED
-    matches = list(pattern.finditer(text[:MAX_LINE_CHARS]))
+    matches = list(STATUSES.extend(pattern).finditer(text[:MAX_LINE_CHARS]))
     if isinstance(source, Cell):  # "Green Corridors" is a name
-        matches = [match for match in matches if not text[match.end() :].lstrip()[:1].isalpha() or match[0] in _DISCS]
+        matches = [match for match in matches if not text[match.end() :].lstrip()[:1].isalpha() or match[0] in DISCS]
     if matches and matches[0].start() == 0 and defined_status(text[matches[0].end() :]):
         return []  # "Amber: within 5% of target"
     return [StatusMark(status, Form.TERM, source) for match in matches if (status := rag_grade(match["status"]))]

@@ -16,6 +16,7 @@ from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import (
     ARROW_DIRECTIONS,
+    GRADE_NAME,
     STATUS_SYMBOLS,
     Arrow,
     Direction,
@@ -32,7 +33,7 @@ from agendaparse.grammar.tables.status import (
 from agendaparse.grammar.text import fold
 from agendaparse.models.rag import StatusSource
 
-_RUN_ON = regex.compile(r"(?:red|amber|green)(?= (?:The|An?|This|These|It|We|All|No|In|On|At|As|To)\b)", regex.I)
+_RUN_ON = regex.compile(rf"(?:{GRADE_NAME})(?= (?:The|An?|This|These|It|We|All|No|In|On|At|As|To)\b)", regex.I)
 ADJACENT_GRADES = ({"red", "amber"}, {"amber", "green"})
 MAX_SYMBOL_TEXT = 12  # characters of a cell that holds a symbol and perhaps a number
 WINGDINGS_OFFSET = 0xF000  # from a letter typed in a symbol font to its private-use code point

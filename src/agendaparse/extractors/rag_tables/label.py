@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from agendaparse.document import Item, PageLayout, Role, RoleName, Table
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
-from agendaparse.extractors.rag_tables.card_cues import may_have_cards, may_state_ratings
+from agendaparse.extractors.rag_tables.cards.cues import has_labelled_lines, states_ratings
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, names_rag
 from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.split import Paper
@@ -79,14 +79,14 @@ def cell_roles(items: Sequence[Item]) -> dict[int, Role]:
 
 
 def _may_have_ratings(items: Sequence[Item]) -> bool:
-    return any(isinstance(item, Table) for item in items) or may_have_cards(items) or may_state_ratings(items)
+    return any(isinstance(item, Table) for item in items) or has_labelled_lines(items) or states_ratings(items)
 
 
 def _found_tables(items: Sequence[Item], pages: Sequence[PageLayout] = ()) -> list[FoundRagTable]:
     if not _may_have_ratings(items):
         return []
     from agendaparse.extractors.rag_tables.legend import read_key
-    from agendaparse.extractors.rag_tables.readings import read_paper
+    from agendaparse.extractors.rag_tables.papers import read_paper
     from agendaparse.extractors.rag_tables.tables import FoundRagTable
 
     return [found for found in read_paper(items, read_key(items), pages) if isinstance(found, FoundRagTable)]
@@ -120,7 +120,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     if not any(_may_have_ratings(paper.items) for paper in papers):
         return
     from agendaparse.extractors.rag_tables.legend import read_key
-    from agendaparse.extractors.rag_tables.readings import read_paper, without_repeats
+    from agendaparse.extractors.rag_tables.papers import read_paper, without_repeats
     from agendaparse.extractors.rag_tables.reporting_period import PeriodFinder
     from agendaparse.extractors.rag_tables.status_counts import Totals
 

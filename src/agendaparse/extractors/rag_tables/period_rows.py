@@ -1,22 +1,19 @@
 """RAG tables with a row for each period. The rows of one measure become one row, that of its latest reported period.
 
-The measure is named either to the left of its periods, or once for the whole table: in a caption, in the corner cell
-or in the heading above.
+The measure is named either to the left of its periods, or once for the whole table, which is then a card.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
-from agendaparse.document import Block, Cell
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells, TableHeader
-from agendaparse.extractors.rag_tables.boxes import UNNAMED, Unfolded
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import column_role, names_subject
+from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.periods import counts_down, find_period, is_only_period
 from agendaparse.grammar.tables.status import has_words
+from agendaparse.grammar.values import has_digits
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_PERIOD_CHARS = 40
@@ -35,34 +32,10 @@ def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[Bo
     return None if None in latest else [row for row in latest if row is not None]
 
 
-def unfold_series(header: TableHeader, rows: Sequence[BodyRow], above: Block | None) -> Unfolded | None:
-    """A table of one measure over time as a box of one row; None for any other table, or if nothing names it.
-
-    Args:
-        header: The table's header.
-        rows: Its rows.
-        above: The heading directly above the table.
-    """
-    if len(rows) < 2 or _period_column(header, rows) != 0:
-        return None
-    if any(column_role(name) == "title" for name in header.columns[1:]):
-        return None  # a timetable, with a milestone for each date
-    title, row = _series_title(header, above), _latest_row(header, rows, 0)
-    if title is None or row is None:
-        return None
-    first = len(UNNAMED) - 1  # the period column is dropped
-    cells = {UNNAMED.index("title"): Cell(0, 0, [title])} | {first + n: cell for n, cell in row.cells.items() if n}
-    roles = [column_role(name) for name in header.columns]
-    if "status" not in roles and {"actual", "target"} <= {*roles} and _is_graded(row.cells.get(roles.index("actual"))):
-        cells[UNNAMED.index("status")] = row.cells[roles.index("actual")]
-    return TableHeader((), ("",) * len(UNNAMED) + header.columns[1:], 0), [replace(row, cells=cells)]
-
-
-def _series_title(header: TableHeader, above: Block | None) -> Block | None:
-    corner = header.columns[0]
-    if header.captions:
-        return Block(text=header.captions[-1])
-    return Block(text=corner) if " " in corner and names_subject(corner) and not is_only_period(corner) else above
+def only_measure(header: TableHeader, rows: Sequence[BodyRow]) -> BodyRow | None:
+    """The latest row of a table of one measure over time, with its history; None for any other table."""
+    is_timetable = "title" in map(column_role, header.columns[1:])  # with a milestone for each date
+    return None if is_timetable or _period_column(header, rows) != 0 else _latest_row(header, rows, 0)
 
 
 def _period_column(header: TableHeader, rows: Sequence[BodyRow]) -> int | None:
@@ -70,12 +43,13 @@ def _period_column(header: TableHeader, rows: Sequence[BodyRow]) -> int | None:
     roles = list(map(column_role, header.columns))
     last_result = max((column for column, role in enumerate(roles) if role in ("status", "actual")), default=0)
     for column in range(last_result):
-        if sum(_is_period(row.text(column)) for row in rows) >= PERIOD_SHARE * max(len(rows), 1):
+        if sum(is_period_label(row.text(column)) for row in rows) >= PERIOD_SHARE * max(len(rows), 1):
             return column if roles[column] != "due" else None
     return None
 
 
-def _is_period(text: str) -> bool:
+def is_period_label(text: str) -> bool:
+    """Whether a cell has only the name of a period."""
     return 0 < len(text) <= MAX_PERIOD_CHARS and is_only_period(text) and find_period(text) is not None
 
 
@@ -86,7 +60,7 @@ def _group_by_measure(rows: Sequence[BodyRow], period: int) -> list[list[BodyRow
 
 def _latest_row(header: TableHeader, rows: Sequence[BodyRow], period: int) -> BodyRow | None:
     """The row of a measure's latest reported period, with its history; None if the rows are not distinct periods."""
-    timed = _in_time_order([row for row in rows if _is_period(row.text(period))], period)
+    timed = _in_time_order([row for row in rows if is_period_label(row.text(period))], period)
     if len({row.text(period) for row in timed}) < len(timed):
         return None
     reported = [row for row in timed if _is_reported(header, row)]
@@ -116,11 +90,7 @@ def _is_reported(header: TableHeader, row: BodyRow) -> bool:
     """Whether a period has a result or a grade. One that has not ended has only its target."""
     for column, cell in row.cells.items():
         role = column_role(header.columns[column])
-        if (role == "actual" and any(map(str.isdecimal, cell.text))) or (role == "status" and _is_graded(cell)):
+        reading = read_cell(cell) if role == "status" else None
+        if (role == "actual" and has_digits(cell.text)) or (reading and reading.status in (*GRADES, "complete")):
             return True
     return False
-
-
-def _is_graded(cell: Cell | None) -> bool:
-    reading = read_cell(cell)
-    return reading is not None and reading.status in (*GRADES, "complete")

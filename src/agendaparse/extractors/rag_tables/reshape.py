@@ -8,18 +8,18 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
-from agendaparse.extractors.rag_tables.boxes import Unfolded
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns
 from agendaparse.extractors.rag_tables.row_sets import pivot_stages, titles_from_groups
+from agendaparse.extractors.rag_tables.rows import HeadedRows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
 from agendaparse.grammar.tables.stated import group_status, stated_status, suggests_rating
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status import GRADE_NAME, STATUSES, read_status
 
-STATUS = "RAG"
+ADDED_STATUS = "RAG"
 """The header given to a status column that is not printed as one."""
 
 MARKED_SHARE = 0.8  # of the rows must be marked in exactly one of the columns headed by a status
@@ -28,9 +28,9 @@ STATED_SHARE = 0.4  # of the rows must state their status in a sentence
 MAX_TRANSPOSED_ROWS = 14
 MAX_LABEL = 30  # characters of a row's label, such as "Target"
 
-_ADDED_HEADERS = {"target": "Target", "status": STATUS, "direction": "Trend"}  # by the role of a row's label
+_ADDED_HEADERS = {"target": "Target", "status": ADDED_STATUS, "direction": "Trend"}  # by the role of a row's label
 _COLOUR_UNDER_HEADER = regex.compile(
-    r"(?i)(?:(?!red|amber|green)\S+ ){0,6}(?P<colour>red|amber|green|blue)(?: \(?£\S{0,6})?"
+    rf"(?i)(?:(?!{GRADE_NAME})\S+ ){{0,6}}(?P<colour>{STATUSES.pattern})(?: \(?£\S{{0,6}})?"
 )
 _NOTHING = regex.compile(r"[-–—]?|£?0(?:\.0+)?|nil", regex.IGNORECASE)
 
@@ -61,7 +61,7 @@ def _has_result_row(rows: Sequence[Sequence[Cell]]) -> bool:
     return roles.count("actual") == 1 and roles.count("status") <= 1
 
 
-def reshaped(header: TableHeader, rows: list[BodyRow]) -> Unfolded:
+def reshaped(header: TableHeader, rows: list[BodyRow]) -> HeadedRows:
     """The header and rows with one column each for the status, the result and the target."""
     _join_swatches(header, rows)
     body = _pivot_value_rows(header, rows) or pivot_stages(header, rows) or (header, rows)
@@ -83,17 +83,17 @@ def _last_level(name: str) -> str:
     return match["colour"] if match else name
 
 
-def with_status(header: TableHeader, rows: Sequence[BodyRow], statuses: Sequence[str]) -> Unfolded:
+def with_status(header: TableHeader, rows: Sequence[BodyRow], statuses: Sequence[str]) -> HeadedRows:
     """Add a status column, given the text of each of its cells."""
     column = len(header.columns)
     extended = [
         replace(row, cells=row.cells | {column: Cell(number, column, [Block(text=text)] if text else [])})
         for number, (row, text) in enumerate(zip(rows, statuses, strict=True))
     ]
-    return header._replace(columns=(*header.columns, STATUS)), extended
+    return header._replace(columns=(*header.columns, ADDED_STATUS)), extended
 
 
-def _status_from_marks(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+def _status_from_marks(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read a tick, a fill or the row's whole amount in one of the columns "Red", "Amber" and "Green"."""
     names = [_last_level(name) for name in header.columns]
     if sum(map(_graded, names)) < 2:
@@ -117,7 +117,7 @@ def _marked_column(row: BodyRow, columns: Sequence[int], *, money: bool) -> int 
     return used[0].column if not text or is_tick(text) or is_amount else None
 
 
-def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read the status from the heading row above each group."""
     statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
     if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(_graded, {*statuses.values()})) < 2:
@@ -125,7 +125,7 @@ def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> Unfolded | 
     return with_status(header, rows, [statuses[row.group] for row in rows])
 
 
-def status_from_sentences(header: TableHeader, rows: list[BodyRow], *, is_expected: bool) -> Unfolded | None:
+def status_from_sentences(header: TableHeader, rows: list[BodyRow], *, is_expected: bool) -> HeadedRows | None:
     """Read the status from a column whose notes state one in many rows: "The project is now rated amber".
 
     One row is enough if it `is_expected`, because a table with the same headers is rated so.
@@ -160,7 +160,7 @@ def _are_swatches(swatches: Sequence[Cell], words: Sequence[Cell]) -> bool:
     return any(map(light_in, swatches)) and any(read_status(cell.text, leading=False) for cell in words)
 
 
-def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Make one row of each set labelled "Target", "Actual" and perhaps "Status", with new columns for each period."""
     periods = [n for n, name in enumerate(header.columns) if column_role(name) == "period"]
     if not periods or periods[0] == 0:

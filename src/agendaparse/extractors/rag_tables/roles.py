@@ -12,19 +12,19 @@ from agendaparse.extractors.rag_tables.compound import header_parts
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
-from agendaparse.grammar.tables.status import read_direction
+from agendaparse.grammar.tables.status import GRADE_NAME, read_direction
 from agendaparse.grammar.values import has_digits
 
 _TARGET_SYNONYM = regex.compile(
     r"(?:\S+ ){0,2}(?:plan(?:ned)?|goal|aim|expected|expectation|standard|profiled?|ambition|sla)", regex.I
 )
 _NOT_A_RESULT = regex.compile(
-    r"""(?ix)
+    rf"""(?ix)
       forecast | project | estimat | expect | anticip         # "Projected outturn"
     | varian | shortfall | gap | remain | outstanding         # "Variance"
     | budget | cost | weight | risk | like | impact           # "Likelihood"
     | average | national | england | scotland | wales         # a comparator
-    | \b(?:red|amber|green)\b                                 # the part of an amount that has one status
+    | \b(?:{GRADE_NAME})\b                                    # the part of an amount that has one status
     | start | \bbase | \bnote | \bpage | \bref                # "Starting point", "Page no" """
 )
 _PART_SCORE = regex.compile(r"\b(?:likelihood|impact|probability|severity)\b", regex.I)

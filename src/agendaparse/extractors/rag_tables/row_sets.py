@@ -6,14 +6,14 @@ from dataclasses import replace
 
 from agendaparse.document import Block, Cell
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
-from agendaparse.extractors.rag_tables.boxes import Unfolded
 from agendaparse.extractors.rag_tables.objections import STAGE_OF_RISK
+from agendaparse.extractors.rag_tables.rows import HeadedRows
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.utils.grouping import group_consecutive
 
 
-def pivot_stages(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+def pivot_stages(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Make one row of each set labelled "Inherent" and "Residual", with new columns for the scores of each stage."""
     width = len(header.columns)
     label = next((n for n in range(1, width) if all(STAGE_OF_RISK.fullmatch(row.text(n)) for row in rows)), None)
@@ -38,7 +38,7 @@ def pivot_stages(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
     return header._replace(columns=(*kept, *(f"{stage} {header.columns[n]}" for stage, n in added))), joined
 
 
-def titles_from_groups(header: TableHeader, rows: list[BodyRow]) -> Unfolded | None:
+def titles_from_groups(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Make the heading row above each row its title, if no column has one."""
     if len(rows) < 2 or len({row.group for row in rows if row.group}) < len(rows):
         return None

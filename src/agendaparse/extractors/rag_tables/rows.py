@@ -37,6 +37,7 @@ from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.layout.tables.cut_rows import join_cells, moved
 
+HeadedRows = tuple[TableHeader, list[BodyRow]]
 COMMENTARY = "Commentary"
 """The name given to the column that holds commentary printed under each row."""
 
@@ -137,7 +138,7 @@ def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tu
     return tuple(" ".join(filter(None, texts)) for texts in levels)
 
 
-def read_body(table: Table, header: TableHeader) -> tuple[TableHeader, list[BodyRow]]:
+def read_body(table: Table, header: TableHeader) -> HeadedRows:
     """The rows under a header, and the header with a column added if commentary is printed under the rows."""
     body = table.rows[header.rows :]
     reader = _BodyReader(header, table.width, alternates=has_alternate_comments(body))

@@ -6,16 +6,22 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 
-from agendaparse.document import Block, Cell, Table
+from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
-from agendaparse.extractors.rag_tables.boxes import CARD, UNNAMED, unfold
+from agendaparse.extractors.rag_tables.cards.from_forms import is_plain_form
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.field_columns import Fields, PeriodColumns, assign_fields, period_columns
 from agendaparse.extractors.rag_tables.legend import NO_KEY, Key
 from agendaparse.extractors.rag_tables.objections import Objection
-from agendaparse.extractors.rag_tables.period_rows import unfold_series, with_latest_periods
-from agendaparse.extractors.rag_tables.reshape import STATUS, reshaped, status_from_sentences, transposed, with_status
+from agendaparse.extractors.rag_tables.period_rows import with_latest_periods
+from agendaparse.extractors.rag_tables.reshape import (
+    ADDED_STATUS,
+    reshaped,
+    status_from_sentences,
+    transposed,
+    with_status,
+)
 from agendaparse.extractors.rag_tables.rows import (
     find_header,
     merge_spanned_rows,
@@ -48,7 +54,6 @@ class RagStructure:
         fields: The column that supplies each field.
         periods: The columns of each period, if several are printed side by side.
         rivals: The runner-up for each field whose column was a close choice; that column if there is no other.
-        boxed: Whether each row is printed as a box of its own.
     """
 
     header: TableHeader
@@ -57,7 +62,6 @@ class RagStructure:
     fields: Fields
     periods: list[PeriodColumns]
     rivals: Fields
-    boxed: bool = False
 
     @property
     def status(self) -> RagColumn:
@@ -69,40 +73,28 @@ class RagStructure:
         return self.columns[self.fields[role]] if role in self.fields else None
 
 
-def read_structure(table: Table, key: Key = NO_KEY, above: Block | None = None) -> RagStructure | None:
-    """The structure of a RAG table; None for any other table, such as a key or a table of totals.
-
-    Args:
-        table: The table.
-        key: The report's key.
-        above: The heading directly above the table, which may name its only measure.
-    """
-    found = structure_or_objection(table, key, above)
+def read_structure(table: Table, key: Key = NO_KEY) -> RagStructure | None:
+    """The structure of a RAG table; None for any other table, such as a key or a table of totals."""
+    found = structure_or_objection(table, key)
     return found if isinstance(found, RagStructure) else None
 
 
-def structure_or_objection(table: Table, key: Key, above: Block | None = None) -> RagStructure | Objection:
+def structure_or_objection(table: Table, key: Key) -> RagStructure | Objection:
     """The structure of a RAG table, or the reason why a table is not one."""
     if table.width < 2 or len(table.rows) < 2 or not _could_have_statuses(table, key):
         return Objection.NO_COLUMN
     if table.method == LISTED:
         return _list_structure(table, key)
-    if (boxes := unfold(table)) is not None and (structure := box_structure(*boxes, key)) is not None:
-        return structure
-    if table.method == CARD or (boxes and table.width == 2):  # its rows are fields
+    if table.width == 2 and is_plain_form(table):  # its rows are fields
         return Objection.NO_COLUMN
     table = transposed(table) or table
     header = find_header(table)
     header, rows = read_body(table, header if any(header.columns) else plain_header(table, header))
-    if (series := unfold_series(header, rows, above)) is not None:
-        return box_structure(*series, key) or Objection.NO_COLUMN
     header, rows = reshaped(header, with_latest_periods(header, rows) or rows)
-    found = _structure(header, rows, [column_role(name) for name in header.columns], key)
-    if found is not Objection.NO_COLUMN:
-        return found
-    if stated := status_from_sentences(header, rows, is_expected=STATUS in key.status_headers):
-        header, rows = stated
-        return _structure(header, rows, [column_role(name) for name in header.columns], key)
+    found = structure_of_rows(header, rows, key)
+    is_expected = ADDED_STATUS in key.status_headers
+    if found is Objection.NO_COLUMN and (stated := status_from_sentences(header, rows, is_expected=is_expected)):
+        return structure_of_rows(*stated, key)
     return found
 
 
@@ -120,16 +112,15 @@ def _list_structure(table: Table, key: Key) -> RagStructure | Objection:
             roles.append("title")
         else:
             roles.append("commentary" if "status" in roles else None)
-    return _structure(header, rows, roles, key)
+    return structure_of_rows(header, rows, key, roles)
 
 
 def structure_with_status(table: Table, status: str, key: Key) -> RagStructure | None:
     """The structure of a table of measures, actions or risks whose heading gives them all one status."""
     header, rows = read_body(table, find_header(table))
     header, rows = with_status(header, rows, [status] * len(rows))
-    roles = [column_role(name) for name in header.columns]
-    found = _structure(header, rows, roles, replace(key, status_headers=frozenset({STATUS})))
-    return found if isinstance(found, RagStructure) and "title" in roles else None
+    found = structure_of_rows(header, rows, replace(key, status_headers=frozenset({ADDED_STATUS})))
+    return found if isinstance(found, RagStructure) and "title" in map(column_role, header.columns) else None
 
 
 def _could_have_statuses(table: Table, key: Key) -> bool:
@@ -147,18 +138,11 @@ def _could_have_statuses(table: Table, key: Key) -> bool:
     return False
 
 
-def box_structure(header: TableHeader, rows: list[BodyRow], key: Key) -> RagStructure | None:
-    """The structure of boxes that have been unfolded into rows."""
-    roles = [*UNNAMED, *map(column_role, header.columns[len(UNNAMED) :])]
-    structure = _structure(header, rows, roles, key)
-    if isinstance(structure, Objection) or roles[structure.fields["title"]] in ("lead", "due", "commentary"):
-        return None
-    return replace(structure, boxed=True)
-
-
-def _structure(
-    header: TableHeader, rows: list[BodyRow], roles: Sequence[ColumnRole | None], key: Key
+def structure_of_rows(
+    header: TableHeader, rows: list[BodyRow], key: Key, known: Sequence[ColumnRole | None] = ()
 ) -> RagStructure | Objection:
+    """Choose the status and the other fields of some rows. `known` has the roles of the first columns, if any."""
+    roles = [*known, *map(column_role, header.columns[len(known) :])]
     periods = _column_periods(header.columns, roles)
     columns = [RagColumn(n, name, roles[n], periods[n], _cells(rows, n), key) for n, name in enumerate(header.columns)]
     ratings = status_columns(columns, rows) if rows else Objection.NO_COLUMN

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, Item, Table
-from agendaparse.extractors.rag_tables.boxes import MAX_FORM_ROWS, Unfolded, join_boxes, unfold, with_title
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
 from agendaparse.extractors.rag_tables.legend import Key, is_key_strip
 from agendaparse.extractors.rag_tables.objections import is_one_scale
@@ -16,7 +15,6 @@ from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_ne
 from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
 from agendaparse.extractors.rag_tables.structure import (
     RagStructure,
-    box_structure,
     read_structure,
     structure_with_status,
 )
@@ -34,7 +32,6 @@ _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
 _STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", regex.IGNORECASE)
 _CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
 _CLOSING_SECTIONS = ("background_papers", "contacts")
-_BOX_LABELS = ("status", "rag", "rating", "target")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
 
@@ -79,60 +76,58 @@ class FoundRagTable:
         return (CONTINUED.sub("", nearest.text), nearest) if nearest is not None else (paper.title, None)
 
 
+Found = FoundRagTable | Totals
+
+
 @dataclass
 class _TableGroup:
     """A table with the later parts that continue it, before it is known to be a RAG table."""
 
+    index: int  # among the paper's items
     table: Table
     structure: RagStructure | None
     headings: list[Block]
     above: Block | None = None  # the heading since the table before
     follows_table: bool = False  # with no text between them
     parts: TableParts | None = None  # made when another table follows directly
-    boxes: list[tuple[Table, Unfolded]] = field(default_factory=list)
 
 
-def find_tables(items: Sequence[Item], key: Key) -> list[FoundRagTable | Totals]:
-    """The RAG tables and the printed totals among a paper's blocks and tables, in order."""
-    found: list[FoundRagTable | Totals] = []
-    candidates = _candidates(items, key)
+def find_tables(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> list[tuple[int, Found]]:
+    """The RAG tables and the printed totals among the items that are not `in_cards`, each with its index."""
+    candidates = _candidates(items, key, in_cards)
     _rate_by_headings(candidates, key)
-    readings = [_read_whole(candidate, key) for candidate in candidates]
+    joined = [group.parts.joined() if group.parts else group.table for group in candidates]
+    wholes = [
+        group.structure if table is group.table else read_structure(table, key)
+        for group, table in zip(candidates, joined, strict=True)
+    ]
     by_header = {
-        find_header(candidate.table).columns: structure
-        for candidate, (whole, _) in zip(candidates, readings, strict=True)
-        if (structure := whole or candidate.structure) and not structure.boxed
+        find_header(group.table).columns: structure
+        for group, whole in zip(candidates, wholes, strict=True)
+        if (structure := whole or group.structure)
     }
-    for candidate, (whole, all_parts) in zip(candidates, readings, strict=True):
-        structure, parts = whole, all_parts
-        if structure is None and by_header:
-            joined = candidate.parts.joined() if candidate.parts else candidate.table
-            structure = _read_like_neighbour(joined, by_header, key)
-        if structure is None and candidate.structure is not None:  # the later parts were another table after all
-            structure, parts = candidate.structure, [candidate.table]
-        if structure is not None:
-            found.append(FoundRagTable(structure, candidate.headings, parts))
+    found: list[tuple[int, Found]] = []
+    for group, table, whole in zip(candidates, joined, wholes, strict=True):
+        parts = group.parts.parts if group.parts else [group.table]
+        if structure := whole or _read_like_neighbour(table, by_header, key):
+            found.append((group.index, FoundRagTable(structure, group.headings, parts)))
+        elif group.structure:  # the later parts were another table after all
+            found.append((group.index, FoundRagTable(group.structure, group.headings, [group.table])))
         else:
-            found.extend(totals for part in parts for totals in read_totals(part))
-    rest = [t for t in found if isinstance(t, Totals) or not is_one_scale(t.structure.status, t.structure.columns)]
+            found += ((group.index, totals) for part in parts for totals in read_totals(part))
+    rest = [
+        (n, table)
+        for n, table in found
+        if isinstance(table, Totals) or not is_one_scale(table.structure.status, table.structure.columns)
+    ]
     return rest if len(found) - len(rest) > 1 else found  # a table of bands for each criterion
-
-
-def _read_whole(candidate: _TableGroup, key: Key) -> tuple[RagStructure | None, list[Table]]:
-    """The structure of all the parts or boxes of a table together, and those parts."""
-    boxes = [box for _, box in candidate.boxes]
-    if len(boxes) > 1 or any("target" in map(column_role, header.columns) for header, _ in boxes):
-        return box_structure(*join_boxes(boxes), key), [table for table, _ in candidate.boxes]
-    if candidate.parts is not None and len(candidate.parts.parts) > 1:
-        return read_structure(candidate.parts.joined(), key), candidate.parts.parts
-    return candidate.structure, [candidate.table]
 
 
 def _rate_by_headings(candidates: Sequence[_TableGroup], key: Key) -> None:
     """Read the tables whose heading is their status, and the others of their series, which have the same headers."""
-    unrated = [one for one in candidates if one.structure is None and not one.boxes]
+    unrated = [one for one in candidates if one.structure is None]
     stated = [(one, _status_above(one)) for one in unrated]
-    if not _are_ratings({status for _, status in stated}):
+    if not _headings_rate({status for _, status in stated}):
         return
     series = Counter(find_header(one.table).columns for one, status in stated if status)
     previous = ""
@@ -152,7 +147,7 @@ def _status_above(candidate: _TableGroup) -> str:
     return next(filter(None, map(heading_status, names)), "")
 
 
-def _are_ratings(words: set[str]) -> bool:
+def _headings_rate(words: set[str]) -> bool:
     """Whether the statuses in some headings rate. "Green projects" or "Overdue actions" alone is only a subject."""
     if any(rag_grade(text) and text.lower() != "green" for text in words):
         return True
@@ -164,68 +159,48 @@ def _read_like_neighbour(
     table: Table, by_header: Mapping[tuple[str, ...], RagStructure], key: Key
 ) -> RagStructure | None:
     """Read a table that shows too little by itself ("In progress" in every row), if a RAG table has its headers."""
-    neighbour = by_header.get(find_header(table).columns)
+    neighbour = by_header.get(find_header(table).columns) if by_header else None
     if neighbour is None or not (header := neighbour.status.header):
         return None
     structure = read_structure(table, replace(key, status_headers=frozenset({header})))
     if structure is None:
         return None
     has_words = column_role(header) == "status" and structure.status.is_text
-    return (
-        structure if has_words or any(one.status not in (None, "grey") for one in structure.status.readings) else None
-    )
+    has_statuses = any(reading.status not in (None, "grey") for reading in structure.status.readings)
+    return structure if has_words or has_statuses else None
 
 
-def _candidates(items: Sequence[Item], key: Key) -> list[_TableGroup]:
-    """Group the tables of a paper: consecutive boxes under one heading, and the parts of a continued table."""
+def _candidates(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> list[_TableGroup]:
+    """The tables of a paper, each with the parts that continue it."""
     candidates: list[_TableGroup] = []
     headings: list[Block] = []  # nearest first
-    outer = headings  # the same without the nearest
     between: list[Block] = []  # the text since the last table
-    last_boxes: _TableGroup | None = None
-    for item in _with_tables_split(items):
+    first_open = 0  # no table continues across a card
+    for index, item in _with_tables_split(items):
         if isinstance(item, Block):
-            if not _is_stray(item, headings):
+            if not is_stray(item, headings):
                 between.append(item)
                 if is_heading(item):
-                    outer, headings = headings, [item, *headings[:NEAREST_HEADINGS]]
+                    headings = [item, *headings[:NEAREST_HEADINGS]]
             continue
-        above = next(filter(is_heading, reversed(between)), None)
-        structure = read_structure(item, key, above)
-        if (box := _as_box(item, structure, above)) is not None:
-            headings = (
-                outer
-                if any(b is above for row in box[1][:1] for cell in row.cells.values() for b in cell.blocks)
-                else headings
-            )
-            if last_boxes is None or last_boxes.headings is not headings:
-                candidates.append(last_boxes := _TableGroup(item, structure, headings))
-            last_boxes.boxes.append((item, box))
+        if index in in_cards:
+            first_open = len(candidates)
         else:
-            continued = bool(candidates) and _continue(candidates[-1], item, between, key)
-            is_headed = structure is not None and any(structure.header.columns)
-            if not continued and (is_headed or not _resume(candidates, item, headings, key)):
-                candidates.append(_TableGroup(item, structure, headings, above, follows_table=not between))
+            above = next(filter(is_heading, reversed(between)), None)
+            new = _TableGroup(index, item, read_structure(item, key), headings, above, follows_table=not between)
+            earlier = candidates[first_open:]
+            if not (earlier and _continue(earlier[-1], item, between, key)) and not _resume(earlier, new, key):
+                candidates.append(new)
         between = []
     return candidates
 
 
-def _as_box(table: Table, structure: RagStructure | None, above: Block | None) -> Unfolded | None:
-    """The rows of a table that is a box. One without a grade, or without a title of its own, counts among others."""
-    if structure is not None:
-        return (structure.header, structure.rows) if structure.boxed else None
-    if len(table.rows) > MAX_FORM_ROWS or not any(
-        cell.text.lower().rstrip(":").endswith(_BOX_LABELS) for cell in table.cells
-    ):
-        return None
-    box = unfold(table)
-    is_titled = box is not None and (0 in box[1][0].cells or "title" in map(column_role, box[0].columns))
-    return box if is_titled or above is None else unfold(with_title(table, above))
-
-
-def _with_tables_split(items: Sequence[Item]) -> Iterator[Item]:
+def _with_tables_split(items: Sequence[Item]) -> Iterator[tuple[int, Item]]:
+    """Each block and each section of a table, with the index of its item."""
+    indices = {id(item): index for index, item in enumerate(items)}
     for item in with_insets_last(items):
-        yield from split_at_new_headers(split_at_key(item)[0]) if isinstance(item, Table) else (item,)
+        parts: Sequence[Item] = split_at_new_headers(split_at_key(item)[0]) if isinstance(item, Table) else [item]
+        yield from ((indices[id(item)], part) for part in parts)
 
 
 def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> TableParts | None:
@@ -243,7 +218,7 @@ def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], ke
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
     if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
         between = [block for block in between if not _could_be_furniture(block)]
-    if candidate.boxes or len(between) > 1 or not all(map(_is_group_heading, between)):
+    if len(between) > 1 or not all(map(_is_group_heading, between)):
         return False
     candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
     if candidate.parts is None or read_totals(table) or is_key_strip(table):
@@ -251,10 +226,13 @@ def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], ke
     return candidate.parts.add(table, between[0] if between else None)
 
 
-def _resume(candidates: Sequence[_TableGroup], table: Table, headings: list[Block], key: Key) -> bool:
+def _resume(candidates: Sequence[_TableGroup], new: _TableGroup, key: Key) -> bool:
     """Append a headerless table to a RAG table shortly before it, across a note, a chart or a page that was misread."""
+    table = new.table
+    if new.structure is not None and any(new.structure.header.columns):
+        return False
     last = next((one for one in reversed(candidates[-MAX_INTERRUPTIONS:]) if one.structure is not None), None)
-    if last is None or last.headings is not headings or len(table.rows) < 2 or table.box is None:
+    if last is None or last.headings is not new.headings or len(table.rows) < 2 or table.box is None:
         return False
     return table.width == last.table.width and _continue(last, table, [], key)
 
@@ -268,7 +246,7 @@ def _is_group_heading(block: Block) -> bool:
     return is_heading(block) and not KEY_HEADING.match(block.text) and not _CAPTION.match(block.text)
 
 
-def _is_stray(block: Block, headings: Sequence[Block]) -> bool:
+def is_stray(block: Block, headings: Sequence[Block]) -> bool:
     """Whether a block may interrupt a table: a page stamp, a footnote, or a heading repeated on a later page."""
     if block.text[-16:].removesuffix(")").lower().endswith(_CONTINUED_ENDINGS):
         return True

@@ -2,20 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import replace
-from typing import NamedTuple
 
 from agendaparse.document import Cell
 from agendaparse.extractors.common.cell_colours import icon_colour
+from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import BodyRow, PeriodCells
 from agendaparse.extractors.rag_tables.aspects import aspect_columns
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
-from agendaparse.extractors.rag_tables.columns import RagColumn
 from agendaparse.extractors.rag_tables.evidence import category_column
-from agendaparse.extractors.rag_tables.field_columns import PeriodColumns
 from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
 from agendaparse.extractors.rag_tables.structure import RagStructure
@@ -26,7 +23,7 @@ from agendaparse.grammar.tables.indicator_values import is_axis, split_status, s
 from agendaparse.grammar.tables.status import Direction, Status, has_words, rag_grade, read_status
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
-from agendaparse.models.rag import StatusSource
+from agendaparse.models.rag import RagPeriod, RagRow
 
 _NAMES_TOLERANCE = regex.compile(r"floor|tolerance|threshold", regex.IGNORECASE)
 _COLOUR_DIRECTIONS: dict[str | None, Direction] = {"green": "improving", "red": "worsening"}
@@ -41,80 +38,32 @@ Values = dict[ColumnRole, str | None]
 """The text of each field of a row."""
 
 
-class PeriodValues(NamedTuple):
-    """The values of a row in one of several periods."""
-
-    label: str
-    actual: str | None
-    target: str | None
-    status: Status | None
-    sources: Sequence[Cell]
-
-
-class RowValues(NamedTuple):
-    """The values of a row, named as in `models.RagRow`, where `owner` is `lead`."""
-
-    ref: str | None
-    ref_raw: str | None
-    group: str | None
-    title: str | None
-    status: Status | None
-    status_raw: str | None
-    status_source: StatusSource | None
-    previous_status: Status | None
-    direction: Direction | None
-    due: str | None
-    owner: str | None
-    partners: str | None
-    target: str | None
-    tolerance: str | None
-    actual: str | None
-    previous: str | None
-    commentary: str | None
-    cells: dict[str, str]
-    ratings: dict[str, Status]
-    history: Sequence[PeriodValues]
-    sources: Sequence[Cell]
-
-
-class Finding(NamedTuple):
-    """A repair or conflict: the code and message of its diagnostic, and the cells that it concerns."""
-
-    code: str
-    message: str
-    cells: Cell | Sequence[Cell]
-
-
-def read_rows(structure: RagStructure) -> tuple[list[RowValues], list[Finding]]:
-    """The values of each row that is not empty, and what was repaired or found to conflict."""
+def read_rows(structure: RagStructure, ctx: Context) -> tuple[RagRow, ...]:
+    """Build each row that is not empty, with a diagnostic for what was repaired, conflicts or is uncertain."""
     values = _row_values(structure)
-    refs = repair_refs([(one.get("ref") or "", one["group"]) for one in values])
-    reader = _RowReader(structure)
-    rows = (reader.read(row, one, ref) for row, one, ref in zip(structure.rows, values, refs, strict=True))
-    found = [row for row in rows if row is not None]
-    reader.findings += (_close_choice(structure, role) for role in structure.rivals)
+    refs = repair_refs([(texts.get("ref") or "", texts["group"]) for texts in values])
+    reader = _RowReader(structure, ctx)
+    rows = tuple(row for row in map(reader.read, structure.rows, values, refs) if row is not None)
+    _report_uncertain_columns(structure, ctx)
+    if reader.conflicts >= MIN_CONTRADICTIONS:
+        message = f"In {reader.conflicts} of {len(rows)} rows, the status contradicts the colour of its cell."
+        ctx.add_diagnostic("status-column-conflict", message, structure.status.cells)
+    return rows
+
+
+def _report_uncertain_columns(structure: RagStructure, ctx: Context) -> None:
+    for role in structure.rivals:
+        chosen, rival = (structure.columns[fields[role]] for fields in (structure.fields, structure.rivals))
+        first, second = (repr(c.header) if c.header else str(c.index + 1) for c in (chosen, rival))
+        reason = "its header is unknown" if rival is chosen else f"may be in column {second}"
+        message = f"`{role}` was read from column {first}, but {reason}. Name the right header as `{role}`"
+        ctx.add_diagnostic("rag-column-uncertain", f"{message} in a profile's `[rag_columns]`.", chosen.cells)
     if categories := category_column(structure.status, structure.columns):
-        reader.findings.append(_unexplained_colours(categories))
-    if (conflicts := sum(one.code == "status-conflict" for one in reader.findings)) >= MIN_CONTRADICTIONS:
-        message = f"In {conflicts} of {len(found)} rows, the status contradicts the colour of its cell."
-        return found, [*reader.findings, Finding("status-column-conflict", message, structure.status.cells)]
-    return found, reader.findings
-
-
-def _unexplained_colours(categories: RagColumn) -> Finding:
-    message = (
-        f"`status` was read from colours that only follow words such as {categories.texts[0]!r}, and no key explains "
-        "them. Add the words to a profile's `[statuses]`, or the coloured column to its `[ignore]`."
-    )
-    return Finding("rag-column-uncertain", message, categories.cells)
-
-
-def _close_choice(structure: RagStructure, role: ColumnRole) -> Finding:
-    chosen, rival = (structure.columns[fields[role]] for fields in (structure.fields, structure.rivals))
-    first, second = (repr(c.header) if c.header else str(c.index + 1) for c in (chosen, rival))
-    reason = "its header is unknown" if rival is chosen else f"may be in column {second}"
-    message = f"`{role}` was read from column {first}, but {reason}. Name the right header as `{role}`"
-    return Finding("rag-column-uncertain", f"{message} in a profile's `[rag_columns]`.", chosen.cells)
+        message = (
+            f"`status` was read from colours that only follow words such as {categories.texts[0]!r}, and no key "
+            "explains them. Add the words to a profile's `[statuses]`, or the coloured column to its `[ignore]`."
+        )
+        ctx.add_diagnostic("rag-column-uncertain", message, categories.cells)
 
 
 def _row_values(structure: RagStructure) -> list[Values]:
@@ -165,10 +114,11 @@ def _full_title(title: str | None, row: BodyRow, structure: RagStructure) -> str
 class _RowReader:
     """Reads the rows of one table."""
 
-    def __init__(self, structure: RagStructure) -> None:
+    def __init__(self, structure: RagStructure, ctx: Context) -> None:
+        self._ctx = ctx
         self._structure = structure
         self._fields = structure.fields
-        self.findings: list[Finding] = []
+        self.conflicts = 0  # rows whose words and colour disagree
         self._key = structure.columns[0].key
         self._names = _column_names(structure)
         self._aspects = aspect_columns(structure)
@@ -178,10 +128,7 @@ class _RowReader:
         self._is_headed_direction = trend is not None and column_role(trend.header) == "direction"
         self._coloured_arrows = self._arrow_colours_show_direction()
 
-    def _note(self, code: str, message: str, cells: Cell | Sequence[Cell]) -> None:
-        self.findings.append(Finding(code, message, cells))
-
-    def read(self, row: BodyRow, values: Values, ref: str | None) -> RowValues | None:
+    def read(self, row: BodyRow, values: Values, ref: str | None) -> RagRow | None:
         """The values of a row; None for an empty row."""
         name = ref or (values["title"] or "a row")[:60]
         reading = self._status(row, values, name)
@@ -192,10 +139,9 @@ class _RowReader:
         printed_ref = values.get("ref")
         self._note_repaired_ref(row, ref, printed_ref)
         target, tolerance = self._target(row, self._fields.get("target"))
-        previous = self._previous_status(row, reading)
-        by_row = [self._period_of_row(period) for period in row.history]
-        before = by_row[-2] if len(by_row) > 1 else None
-        return RowValues(
+        history = self._history(row)
+        before = history[-2] if len(row.history) > 1 else None  # in the row above the latest
+        return RagRow(
             ref=ref,
             ref_raw=printed_ref,
             group=values["group"],
@@ -203,21 +149,20 @@ class _RowReader:
             status=status,
             status_raw=raw,
             status_source=reading.source if reading else "text" if raw else None,
-            previous_status=previous or (before.status if before else None),
+            previous_status=self._previous_status(row, reading, before),
             direction=self._direction(row, name),
             due=values.get("due"),
-            owner=values.get("lead"),
+            lead=values.get("lead"),
             partners=values.get("partners"),
             target=target,
             tolerance=values.get("tolerance") or tolerance,
             actual=_result_text(values.get("actual")),
             previous=_result_text(values.get("previous")) or (before.actual if before else None),
-            history=tuple(by_row)
-            or tuple(filter(None, (self._period(row, period) for period in self._structure.periods))),
+            history=history,
             commentary=values.get("commentary", reading.rest if reading else None) or None,
             cells={name: row.text(index) for index, name in self._names.items()},
             ratings=self._ratings(row, status),
-            sources=row.own,
+            where=self._ctx.where(row.own),
         )
 
     def _ratings(self, row: BodyRow, status: Status | None) -> dict[str, Status]:
@@ -237,12 +182,12 @@ class _RowReader:
             message = f"The reference {printed or ''!r} was changed to {ref!r} to fit the sequence."
             cell = row.cells.get(self._fields.get("ref", -1))
             # An empty cell of a text file has no line to cite.
-            self._note("ref-repaired", message, cell if cell and (cell.text or cell.box) else row.own)
+            self._ctx.add_diagnostic("ref-repaired", message, cell if cell and (cell.text or cell.box) else row.own)
 
-    def _previous_status(self, row: BodyRow, reading: CellStatus | None) -> Status | None:
-        """The status in the column for the last period, or else the one in the status cell: "Green (was Amber)"."""
+    def _previous_status(self, row: BodyRow, reading: CellStatus | None, before: RagPeriod | None) -> Status | None:
+        """The status in the column for the last period, in the status cell ("Green, was Amber"), or `before`."""
         status = self._past_status(row, self._fields.get("previous_status"), self._fields.get("previous"))
-        return status or (reading.previous if reading else None)
+        return status or (reading.previous if reading else None) or (before.status if before else None)
 
     def _read_status(self, row: BodyRow, column: int | None) -> CellStatus | None:
         if column is None:
@@ -255,14 +200,16 @@ class _RowReader:
         if reading is None and values["status"] is None and (found := self._misplaced_status(row)) is not None:
             column, reading = found
             message = f"{name}: the status {reading.raw!r} is printed in the column {self._names[column]!r}"
-            self._note("status-from-wrong-column", f"{message}, and the status column is empty.", row.cells[column])
+            message += ", and the status column is empty."
+            self._ctx.add_diagnostic("status-from-wrong-column", message, row.cells[column])
             if not split_status(row.text(column))[1]:
                 values |= {role: reading.rest or None for role, index in self._fields.items() if index == column}
         elif reading is not None and reading.status is None:
             reading = self._with_tint(reading, row)
         elif reading is not None and reading.conflicts:
+            self.conflicts += 1
             message = f"{name}: the status is {reading.raw or reading.status!r}, but {' and '.join(reading.conflicts)}."
-            self._note("status-conflict", message, row.cells[self._fields["status"]])
+            self._ctx.add_diagnostic("status-conflict", message, row.cells[self._fields["status"]])
         return reading
 
     def _with_tint(self, reading: CellStatus, row: BodyRow) -> CellStatus:
@@ -305,28 +252,32 @@ class _RowReader:
         headed = _NAMES_TOLERANCE.search(self._structure.header.columns[column]) is not None
         return split_tolerance(row.text(column), headed=headed)
 
-    def _period(self, row: BodyRow, period: PeriodColumns) -> PeriodValues | None:
-        fields = period.fields
-        actual = _result_text(row.text(fields.get("actual")))
-        status = self._past_status(row, fields.get("status"), fields.get("actual"))
-        if actual is None and status is None:
-            return None
-        sources = [row.cells[column] for column in fields.values() if column in row.cells]
-        target = self._target(row, fields.get("target"))[0]
-        return PeriodValues(period.label, actual, target, status, sources)
+    def _history(self, row: BodyRow) -> tuple[RagPeriod, ...]:
+        """The values of each reported period, whether the periods are printed as rows or as columns."""
+        if row.history:
+            return tuple(map(self._period_of_row, row.history))
+        periods = []
+        for label, fields in self._structure.periods:
+            actual = _result_text(row.text(fields.get("actual")))
+            status = self._past_status(row, fields.get("status"), fields.get("actual"))
+            if actual is not None or status is not None:
+                target = self._target(row, fields.get("target"))[0]
+                where = self._ctx.where([row.cells[column] for column in fields.values() if column in row.cells])
+                periods.append(RagPeriod(period=label, actual=actual, target=target, status=status, where=where))
+        return tuple(periods)
 
-    def _period_of_row(self, period: PeriodCells) -> PeriodValues:
+    def _period_of_row(self, period: PeriodCells) -> RagPeriod:
         """The values of a period that is printed as a row. Without a status column, its result may be coloured."""
         names = self._structure.header.columns
         cells = {role: period.cells.get(names[n]) for role, n in self._fields.items() if names[n]}
         actual, target = cells.get("actual"), cells.get("target")
         reading = self._structure.status.read(cells.get("status", actual))
-        return PeriodValues(
-            label=period.label,
+        return RagPeriod(
+            period=period.label,
             actual=_result_text(actual.text) if actual else None,
             target=split_tolerance(target.text)[0] or None if target else None,
             status=reading.status if reading else None,
-            sources=[cell for cell in (actual, target, cells.get("status")) if cell is not None],
+            where=self._ctx.where([cell for cell in (actual, target, cells.get("status")) if cell is not None]),
         )
 
     def _direction(self, row: BodyRow, name: str) -> Direction | None:
@@ -340,7 +291,9 @@ class _RowReader:
             return coloured
         if len({*found.values()}) > 1:
             sources = ", ".join(f"{direction} by {source}" for source, direction in found.items())
-            self._note("direction-conflict", f"{name}: the directions of travel conflict: {sources}.", cell)
+            self._ctx.add_diagnostic(
+                "direction-conflict", f"{name}: the directions of travel conflict: {sources}.", cell
+            )
         return next(iter(found.values()), None)
 
     def _arrow_colours_show_direction(self) -> bool:

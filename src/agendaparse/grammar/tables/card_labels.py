@@ -2,7 +2,13 @@
 
 from __future__ import annotations
 
-from agendaparse.grammar.tables.columns import ADDED_HEADERS, header_words, without_brackets
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import (
+    ADDED_HEADERS,
+    column_role,
+    header_words,
+    without_brackets,
+)
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.text import words_in
 from agendaparse.grammar.vocabulary import cached
@@ -23,6 +29,10 @@ _ASPECTS = frozenset(
     schedule scope spend stakeholders time timeline timescale timescales
     gross impact inherent initial last likelihood original previous target unmitigated""".split()
 )
+
+
+_BOUND = regex.compile(r"(?:floor|lower|upper|minimum|tolerance|threshold|benchmark|national)\b.*", regex.IGNORECASE)
+_VALUE_TEXT = regex.compile(r"[^\p{L}]*\d.{0,40}|n/?a|tbc|-|–", regex.IGNORECASE)
 
 
 def _words(label: str) -> set[str]:
@@ -48,3 +58,10 @@ def labels_rating(label: str) -> bool:
     """Whether a label may name any rating of a record, also one such as "Cost" or "Inherent risk"."""
     words = _words(label) - {"and"}
     return bool(words) and words <= RATING_WORDS | _QUALIFIERS | _ASPECTS
+
+
+def labels_number(label: str, value: str) -> bool:
+    """Whether two texts are a label and its figure on a scorecard: "Q2 2031/32" and "94%", "Floor" and "n/a"."""
+    if _VALUE_TEXT.fullmatch(value) is None or len(label) > MAX_LABEL or not any(map(str.isalpha, label)):
+        return False
+    return column_role(label) in ("target", "actual", "previous", "period") or _BOUND.fullmatch(label) is not None

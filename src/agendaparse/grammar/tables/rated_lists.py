@@ -10,7 +10,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
 from agendaparse.grammar.numbers.labels import integers_in
 from agendaparse.grammar.tables.columns import column_role, is_known_header
-from agendaparse.grammar.tables.status import rag_grade, read_status
+from agendaparse.grammar.tables.status import (
+    RAG_NAMES,
+    rag_grade,
+    read_status,
+)
 from agendaparse.grammar.tables.typed_rows import TypedTable
 from agendaparse.utils.grouping import group_consecutive
 
@@ -41,7 +45,7 @@ _NAMES_SUBJECT = regex.compile(
 )
 _INTRODUCES_KEY = regex.compile(r"(?im)\b(?:key(?: to\b|\W*$)|legend|definitions?|criteria|means?|scale)")
 _THRESHOLD = regex.compile(r"(?i)^(?:[<>≤≥\d]|(?:(?:more|less|fewer) than|up to|within|over|under|above|below|not?)\b)")
-_SCALES = (["red", "amber", "green"], ["green", "amber", "red"])
+_SCALES = (list(RAG_NAMES), list(reversed(RAG_NAMES)))
 
 
 class _Entry(NamedTuple):

@@ -6,25 +6,31 @@ import re
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.status import could_start_with_status, read_status
+from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.status import (
+    DISCS,
+    GRADE_NAME,
+    GROUP_TERM,
+    PROGRESS_TERM,
+    STATUSES,
+    could_start_with_status,
+    mentions_grade,
+    read_status,
+)
 from agendaparse.grammar.tables.status_keys import defined_status
 from agendaparse.grammar.text import contains_any
 
 MAX_HEADING_CHARS = 200
 MAX_CLAUSE_CHARS = 200  # before a status, that are searched for its subject and tense
 
-_GRADES = ("red", "amber", "green")
-_GRADE = r"(?:red|amber|green)(?:[/-](?:red|amber|green))?"
-_COLOUR = r"(?:red|amber|green|blue|grey)"
-_PROGRESS = r"""(?: (?:on|off|not\ on|behind|below)[\ -](?:track|target|schedule) | at\ risk | within\ tolerance
-                  | overdue | delayed | in\ progress | on\ hold | outstanding | not\ (?:yet\ )?(?:started|due)
-                  | (?:not\ )?(?:completed?|implemented|achieved) | closed )"""
-_STATUS = rf"(?:{_COLOUR}|{_PROGRESS})"
+_COLOUR = f"(?:{STATUSES.pattern})"  # `STATUSES.extend` adds a profile's words here
+_GRADE = rf"{_COLOUR}(?:[/-]{_COLOUR})?"
+_CAPITALS = GRADE_NAME.upper()
+_STATUS = rf"(?:{_COLOUR}|{GROUP_TERM})"
 _RATED_THINGS = ("indicators", "measures", "actions", "risks", "pis", "projects", "milestones", "recommendations")
 _RATED = rf"(?:{'|'.join(_RATED_THINGS)}|kpis|schemes|savings)"
 
-_GRADE_WORD = re.compile(r"(?:red(?<!\wred)|amber|green)\b")
-_ANY_STATUS = regex.compile(rf"(?ix)\b(?:(?P<colour>{_COLOUR})|{_PROGRESS})\b")
+_ANY_STATUS = regex.compile(rf"(?ix)\b(?:(?P<colour>{_COLOUR})|{GROUP_TERM})\b")
 _STATUS_GROUP = regex.compile(rf"(?i)(?P<status>.{{3,30}}?)(?: rated)? {_RATED}\b.*")
 _RATES_TABLE = regex.compile(
     rf"""(?ix)
@@ -39,13 +45,15 @@ _NOT_CURRENT = regex.compile(
 )
 
 _LABEL = r"(?:(?:overall|current|b?rag|status|rating|rated):?\ ){0,3}"
+_WORDS = r"\p{L}[\p{L}\ /'’-]{1,40}\p{L}"  # that may be a status
 _ENDS_TITLE = regex.compile(
-    rf"""(?ix) (?: (?:\ [-–—|]\ |:\ |\ ?[(\[]) {_LABEL} (?P<status>{_GRADE}|{_STATUS})      # Pier (RAG: Amber)
-                 | (?-i:(?<=\p{{Ll}})\ (?P<status>RED|AMBER|GREEN))                         # Pier AMBER
-                 | \ (?P<status>[🟢🟠🟡🔴]) )
+    rf"""(?ix) (?: (?:\ [-–—|]\ |:\ |\ ?[(\[]) {_LABEL} (?P<status>{_WORDS})                # Pier (RAG: Amber)
+                 | (?-i:(?<=\p{{Ll}})\ (?P<status>{_CAPITALS}))                         # Pier AMBER
+                 | \ (?P<status>[{DISCS}]) )
                (?:\ \([\w\ ]{{1,30}})? (?:\ ?[↑↓→↔▲▼])? [)\]]? [.:]? $"""
 )
-_STARTS_TITLE = regex.compile(rf"(?i)[(\[]?(?P<status>{_GRADE})(?:[)\]:]| [-–—]) |(?P<status>[🟢🟠🟡🔴]) ")
+_SETS_APART = re.compile(rf"[-–—|:()\[\]{DISCS}]")
+_STARTS_TITLE = regex.compile(rf"(?i)[(\[]?(?P<status>{_GRADE})(?:[)\]:]| [-–—]) |(?P<status>[{DISCS}]) ")
 
 _AFTER_RATING = r"""(?: after | again | although | and | as | at | because | but | by | due | following | for | given
                       | in | last | on | overall | owing | pending | previously | rated | reflecting | since | status
@@ -59,7 +67,8 @@ _IN_SENTENCE = regex.compile(
             | (?P<verb>moved?|changed|improved|worsened|slipped|returned|(?:up|down)graded)
               \ (?:from\ {_GRADE}\ )?to )                                                     # moved from red to amber
           (?:\ (?:as|at|now|still|currently|therefore|overall))* \ ['‘“"]? (?P<status>{_GRADE})
-          (?: (?-i:(?<=RED|AMBER|GREEN)\b(?!\ \p{{Lu}}{{2}})) | (?=['’”"]?(?:$|[.,;:)]|\ [-–(]|\ {_AFTER_RATING}\b)) )
+          (?: (?-i:(?<={_CAPITALS})\b(?!\ \p{{Lu}}{{2}})) | (?=['’”"]?(?:$|[.,;:)]|\ [-–(]|\ {_AFTER_RATING}\b)) )
+        | (?<=\ )(?P<verb>rated)\ (?:as\ )?['‘“"]?(?P<status>{GROUP_TERM})\b                  # is rated off track
         | (?:has|given|retains|is)\ (?:an?\ )?(?P<status>{_GRADE})[\ -](?P<verb>rag|status|rating|rated)\b
         | (?<=\.\ \(?)(?P<status>{_GRADE})(?=\)?\.?$)                                         # It is late. (Red)
     )"""
@@ -80,9 +89,9 @@ _RATED_SUBJECT = regex.compile(  # unlike "The door is green"
       | \b(?:action|delivery|indicator|measure|overall|programme|progress|project|rating|risk|scheme|status)\b"""
 )
 _OF_RATINGS = regex.compile(
-    r"""(?ix) \b(?: amber | b?rag | rated | rating | status | assessed | graded | (?:on|off)\ track | (?-i:RED)
+    rf"""(?ix) \b(?: amber | b?rag | rated | rating | status | assessed | graded | {PROGRESS_TERM} | (?-i:RED)
                   | action | indicator | kpi | performance | progress | project | risk | schedule | target )s?\b
-            | [🟢🟠🟡🔴]"""
+            | [{DISCS}]"""
 )
 _VERB = regex.compile(r"\b(?:is|was|has|remains|continues)\b")
 
@@ -111,8 +120,8 @@ def group_status(text: str) -> str:
 
 def heading_status(text: str) -> str:
     """The only status that the heading of a table gives its rows; empty if it has none. A colour outranks words."""
-    found = list(_ANY_STATUS.finditer(text)) if len(text) <= MAX_HEADING_CHARS else []
-    if not found or not _RATES_TABLE.search(text):
+    found = list(STATUSES.extend(_ANY_STATUS).finditer(text)) if len(text) <= MAX_HEADING_CHARS else []
+    if not found or not STATUSES.extend(_RATES_TABLE).search(text):
         return ""
     found = [match for match in found if match["colour"]] or found
     return found[0].group() if len(found) == 1 and not _NOT_CURRENT.search(_ANY_STATUS.sub("", text)) else ""
@@ -120,14 +129,20 @@ def heading_status(text: str) -> str:
 
 def rated_title(text: str) -> RatedText | None:
     """The name and the status in a title such as "Pier repairs - AMBER". "Red: behind target" is part of a key."""
-    if len(text) > MAX_HEADING_CHARS:
+    if not 0 < len(text) <= MAX_HEADING_CHARS or not _may_be_rated_title(text):
         return None
-    if match := _ENDS_TITLE.search(text):
-        return RatedText(text[: match.start()].rstrip(" -–—:"), match["status"])
-    match = _STARTS_TITLE.match(text)
+    for end in _ENDS_TITLE.finditer(text, overlapped=True):
+        if end["status"] in DISCS or read_status(end["status"], leading=False):
+            return RatedText(text[: end.start()].rstrip(" -–—:"), end["status"])
+    match = STATUSES.extend(_STARTS_TITLE).match(text)
     if match and defined_status(text[match.end() :]) is None:
         return RatedText(text[match.end() :], match["status"])
     return None
+
+
+def _may_be_rated_title(text: str) -> bool:
+    """A cheap test for what sets a status apart from a name."""
+    return _SETS_APART.search(text) is not None or text.rstrip(" .↑↓→↔▲▼")[-3:].isupper()
 
 
 def stated_status(text: str) -> RatedText | None:
@@ -135,16 +150,18 @@ def stated_status(text: str) -> RatedText | None:
 
     Counts ("Two are rated red"), the past and forecasts give None, and so do several colours, unless one is overall.
     """
-    if " " not in text or not _names_grade(text.lower()):
+    lower = text.lower()
+    if " " not in text or not (" rated " in lower or mentions_grade(lower)):
         return None
-    found = [one for match in _IN_SENTENCE.finditer(text) if (one := _present_rating(match))]
-    found = [one for one in found if "overall" in one.subject.lower()] or found
-    return found[0] if len({one.status.lower() for one in found}) == 1 else None
+    matches = (match for match in STATUSES.extend(_IN_SENTENCE).finditer(text) if _is_grade(match["status"]))
+    found = list(filter(None, map(_present_rating, matches)))
+    found = [rated for rated in found if "overall" in rated.subject.lower()] or found
+    return found[0] if len({rated.status.lower() for rated in found}) == 1 else None
 
 
-def _names_grade(text: str) -> bool:
-    """Whether a text in lower case has the word red, amber or green. Many have only "required" or "considered"."""
-    return contains_any(text, _GRADES) and _GRADE_WORD.search(text) is not None
+def _is_grade(words: str) -> bool:
+    found = read_status(words, leading=False)
+    return found is not None and found.status in GRADES
 
 
 def _present_rating(match: regex.Match[str]) -> RatedText | None:
@@ -160,5 +177,6 @@ def _present_rating(match: regex.Match[str]) -> RatedText | None:
     ):
         return None
     subject = (_VERB.split(clause)[0] or _VERB.split(before)[0]).strip(" -")
-    is_rating = match["verb"] or match["status"] not in ("red", "green") or _RATED_SUBJECT.search(subject)
+    is_only_colour = match["status"].islower() and match["status"] != "amber"  # few things but ratings are amber
+    is_rating = match["verb"] or not is_only_colour or _RATED_SUBJECT.search(subject)
     return RatedText(subject, match["status"]) if is_rating else None

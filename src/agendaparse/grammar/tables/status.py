@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.vocabulary import WordList, cached
 
@@ -118,8 +120,24 @@ STATUS_SYMBOLS: dict[str, Status] = {
 }
 """Symbols that are a status by themselves: coloured discs and squares, ticks and crosses, faces."""
 
-RAG_TERM = r"red|amber|green|o(?:n|ff)[ -]t(?:rack|arget)|at risk"
-"""A pattern for the statuses that a log of actions does not use, in lower case."""
+DISCS = "🟢🟩🟠🟧🟡🟨🔴🟥"
+"""The symbols that are a grade wherever they are. A tick or a face is one only in a status column."""
+
+RAG_NAMES = ("red", "amber", "green")
+GRADE_NAMES = tuple(name for name, status in COLOUR_WORDS.items() if status in GRADES)
+"""Those three, and the other names for them."""
+
+# Patterns in lower case that find a status inside a longer text. `read_status` says what a match means.
+RAG_NAME = "|".join(RAG_NAMES)
+GRADE_NAME = "|".join(GRADE_NAMES)
+PROGRESS_TERM = r"o(?:n|ff)[\ -]t(?:rack|arget)|at\ risk"
+RAG_TERM = f"{RAG_NAME}|{PROGRESS_TERM}"
+"""The statuses that a log of actions does not use."""
+GROUP_TERM = r"""(?: (?:on|off|not\ on|(?:not\ )?meeting|above|behind|below)[\ -](?:track|target|schedule)
+                   | near\ target | at\ risk | within\ tolerance | overdue | delayed | in\ progress | on\ hold
+                   | outstanding | not\ (?:yet\ )?(?:started|due) | (?:not\ )?(?:completed?|implemented|achieved|met)
+                   | closed )"""
+"""The statuses that may describe a group: "Actions behind schedule". "Good" and "critical" mean other things there."""
 
 _RAG_TERM = regex.compile(rf"(?i)\b(?:{RAG_TERM})\b")
 _STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
@@ -135,11 +153,10 @@ _RISK_CHANGE = regex.compile(
 _MAX_LENGTH = 60  # characters of a status or direction
 _FIRST_WORD = regex.compile(r"\p{L}+|\p{N}")
 _COLOUR = regex.compile(rf"(?<![\p{{L}}\p{{N}}])(?:{'|'.join(COLOUR_WORDS)})(?![\p{{L}}\p{{N}}])")
-_GRADE = "red|amber|green"
 _CHANGE = regex.compile(
-    rf"""(?P<now>{_GRADE})\ \((?:was\ |previously\ |q[1-4]:?\ )?(?P<before>{_GRADE})\)     # Green (Amber)
-      | (?P<now>{_GRADE})[\ ,–-]+(?:was|previously|from)\ (?P<before>{_GRADE})             # Red, was Amber
-      | (?P<before>{_GRADE})\ (?:→|->|>)\ (?P<now>{_GRADE})                                # Amber → Green""",
+    rf"""(?P<now>{RAG_NAME})\ \((?:was\ |previously\ |q[1-4]:?\ )?(?P<before>{RAG_NAME})\)     # Green (Amber)
+      | (?P<now>{RAG_NAME})[\ ,–-]+(?:was|previously|from)\ (?P<before>{RAG_NAME})             # Red, was Amber
+      | (?P<before>{RAG_NAME})\ (?:→|->|>)\ (?P<now>{RAG_NAME})                                # Amber → Green""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _STATUS_LABEL = regex.compile(r"\b(?:B?RAG(?: [Ss]tatus| [Rr]ating)?|Status|Rating)$")
@@ -151,7 +168,8 @@ _LABEL_WORDS = regex.compile(
     rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
     rf"|\b(?:(?:traffic )?light|circle|icon|square|dot|{_RATED})$"
 )
-_PARTS = regex.compile(r"[-/,;:()]|\band\b")
+_PARTS = regex.compile(rf"[-/,;:()]|\band\b|(?<=^(?:{RAG_NAME})) (?=(?:{RAG_NAME})$)")  # also "Amber Red"
+_TWO_INITIALS = [{("amber", "letter"), (other, "letter")} for other in ("red", "green")]  # "A/G"
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")
 _MAX_ALT_TEXT = 90  # characters of an alternative text that describes an icon
 _ICON = regex.compile(r"\b(?:(?P<good>tick|check ?mark|thumbs up|smiley?)|(?P<bad>cross|thumbs down|frown))\b")
@@ -211,10 +229,19 @@ def rag_grade(text: str) -> Status | None:
     """Red, amber or green, if a cell says so in the terms of RAG: "Amber", "G", "On track", but not "Overdue"."""
     found = read_status(text)
     if found is None:
-        status = STATUS_SYMBOLS.get(text) if text in "🟢🟩🟠🟧🟡🟨🔴🟥" else None
+        status = STATUS_SYMBOLS.get(text) if text in DISCS else None
     else:
-        status = found.status if found.strength != "word" or _RAG_TERM.search(found.raw) else None
-    return status if status in ("red", "amber", "green") else None
+        is_term = found.strength != "word" or _RAG_TERM.search(found.raw) or STATUSES.is_added(found.raw)
+        status = found.status if is_term else None
+    return status if status in GRADES else None
+
+
+def mentions_grade(text: str) -> bool:
+    """Whether a text in lower case has the name of a grade, or a profile's status. Many have only "considered"."""
+    for name in GRADE_NAMES:
+        if name in text and re.search(rf"{name}\b(?<!\w{name})", text):  # `re` is fastest if a literal comes first
+            return True
+    return bool(STATUSES.find_added(text))
 
 
 @cached(maxsize=4096)
@@ -269,8 +296,8 @@ def _combined_meaning(words: str) -> tuple[Status | None, Strength] | None:
     if None in parts:
         return None
     colours = {status for status, strength in meanings if strength == "colour"}
-    if len(meanings) == 2 and all(strength == "letter" for _, strength in meanings):  # "A/G"
-        return ("amber", "letter") if ("amber", "letter") in meanings and ("blue", "letter") not in meanings else None
+    if meanings in _TWO_INITIALS:
+        return "amber", "letter"
     if len(colours) > 1:
         return ("amber", "colour") if len(colours) == 2 and "amber" in colours else None
     if colours:

@@ -16,7 +16,13 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, names_rag
 from agendaparse.grammar.tables.headers import may_be_header
 from agendaparse.grammar.tables.rated_lists import REFERENCE, find_rated_lists
-from agendaparse.grammar.tables.status import RAG_TERM, has_words, rag_grade, read_status
+from agendaparse.grammar.tables.status import (
+    RAG_NAMES,
+    RAG_TERM,
+    has_words,
+    rag_grade,
+    read_status,
+)
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.grammar.tables.typed_rows import Aligner, TypedRow, TypedTable, join_cells
 from agendaparse.grammar.text import contains_any
@@ -30,7 +36,7 @@ MIN_COLUMNS = 3  # with fewer, a line may be a number and its paragraph, or a la
 MAX_COLUMNS = 20
 
 _CUE = regex.compile(rf"\b(?:{RAG_TERM}|status|b?rag|rating|r/a/g)\b")
-_CUE_HINTS = ("red", "amber", "green", "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
+_CUE_HINTS = (*RAG_NAMES, "track", "target", "at risk", "status", "rag", "rating", "r/a/g")
 _RULE = regex.compile(r"[ \t|+:=_─-╿-]*")
 _BARS = "|│"
 _COMMA = regex.compile(r"(?<!\d),|,(?!\d{3})")  # not that of "1,200"

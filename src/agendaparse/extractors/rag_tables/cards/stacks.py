@@ -7,7 +7,7 @@ from dataclasses import replace
 from functools import reduce
 
 from agendaparse.document import Cell, Item, Shape, Table
-from agendaparse.extractors.rag_tables.card_cues import cue_in, may_have_cards
+from agendaparse.extractors.rag_tables.cards.cues import cue_in, has_labelled_lines
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.status import read_status
 from agendaparse.layout.page_breaks import join_blocks
@@ -24,15 +24,19 @@ Marks = Mapping[int, Sequence[Shape]]
 
 
 def stacks_of(items: Sequence[Item], marks: Marks) -> list[list[Cell]]:
-    """Stacks with a cell for each paragraph. Its `row` is the position of its block or table among the items."""
+    """Stacks with a cell for each paragraph, whose `row` is the index of its block or table among the items.
+
+    The paragraphs outside tables are in them only if the paper has labelled lines.
+    """
     stacks: list[list[Cell]] = []
     tiles: list[list[Cell]] = []
     current: list[Cell] = []
     cards = {n for n, item in enumerate(items) if isinstance(item, Table) and _frames_card(item)}
-    has_cards = bool(cards) or may_have_cards(items)
+    has_cards = bool(cards) or has_labelled_lines(items)
     for number, item in enumerate(items):
         if isinstance(item, Table) and number in cards:
-            stacks += [] if current else [current]
+            if not current:
+                stacks.append(current)
             current += (
                 replace(cell, row=number, blocks=[block], box=item.box) for cell in item.cells for block in cell.blocks
             )
@@ -63,7 +67,7 @@ def _frames_card(table: Table) -> bool:
     """Whether a small table has one status, and each label is in the cell of its value: "Status: Achieved"."""
     texts = [cell.text for cell in table.cells] if len(table.cells) <= MAX_CARD_CELLS else []
     statuses = sum(column_role(text.partition(": ")[0]) == "status" for text in texts if cue_in(text))
-    return statuses == 1 and not any(is_known_header(text) for text in texts if ": " not in text)
+    return statuses == 1 and not any(is_known_header(text) or read_status(text) for text in texts if ": " not in text)
 
 
 def _columns_of_tiles(table: Table, number: int, marks: Marks) -> list[list[Cell]]:

@@ -7,16 +7,27 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cached_property
 from itertools import takewhile
-from typing import NamedTuple
 
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import has_content
+from agendaparse.extractors.rag_tables.cards.fields import (
+    BADGE,
+    BANNER,
+    TREND,
+    Field,
+    is_only_grade,
+    is_status_label,
+    part_of,
+    shows_grade,
+)
+from agendaparse.extractors.rag_tables.cell_status import directions
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
-from agendaparse.extractors.rag_tables.columns import RANK, is_value
+from agendaparse.extractors.rag_tables.columns import is_value
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
-from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_rating, labels_status
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_number, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import column_role, is_known_header
-from agendaparse.grammar.tables.indicator_values import split_status
+from agendaparse.grammar.tables.periods import is_time
 from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
@@ -24,45 +35,25 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.runtime.deadline import checkpoint
 
-BANNER = "<banner>"
-"""Stands for the label of a name at the top of a card."""
-BADGE = "<badge>"
-"""Stands for the label of a rating beside that name."""
 MAX_CAPTION_ROWS = 2  # above the header of an ordinary table
+MAX_PLAIN_FORM_WIDTH = 6  # three labels, each with its value
+MAX_PLAIN_FORM_ROWS = 20
 MAX_MATRIX_ROWS = 12  # of aspects or stages
 
 Row = Sequence[Cell]
+_WITHOUT_COLON = regex.compile(r"(Latest|Target|Actual|Previous) (?!20\d\d|\d\d/)(£?\d.*)")  # not "Target 2031/32"
 
 
-class Field(NamedTuple):
-    """A value with its label. `source` is the printed cell, of which the value may be only a part."""
-
-    label: str
-    value: Cell
-    source: Cell
-
-
-def shows_grade(cell: Cell) -> bool:
-    """Whether a cell has one of the colours or terms of RAG, perhaps after a score: "12 (Amber)"."""
-    if light_in(cell) or rag_grade(cell.text):
-        return True
-    is_scored = cell.text[:1].isdecimal() and len(cell.text) <= MAX_LABEL and has_words(cell.text)
-    return is_scored and split_status(cell.text)[1] is not None
-
-
-def is_graded(cell: Cell) -> bool:
-    """Whether a cell has only a rating in the colours or terms of RAG."""
-    if len(cell.text) > MAX_LABEL:
+def is_plain_form(table: Table) -> bool:
+    """Whether a table's cells are labels and values in turn. Most labels are usual, apart from those of ratings."""
+    rows = table.rows[:MAX_PLAIN_FORM_ROWS] if table.width <= MAX_PLAIN_FORM_WIDTH else []
+    values = {label.text: value for row in rows for label, value in zip(row[::2], row[1::2], strict=False)}
+    unusual = [value for label, value in values.items() if len(label) > MAX_LABEL or not is_known_header(label)]
+    usual = len(values) - len(unusual)
+    rated = min(sum(light_in(value) is not None for value in unusual), usual)
+    if usual < 2 or usual <= len(unusual) - rated:
         return False
-    if rag_grade(cell.text):
-        return True
-    is_name = has_words(cell.text) and not (read_status(cell.text) or RANK.fullmatch(cell.text) or is_value(cell.text))
-    return not is_name and shows_grade(cell)
-
-
-def part_of(cell: Cell, text: str) -> Cell:
-    """A cell with only some of the words of its first paragraph."""
-    return replace(cell, blocks=[cell.blocks[0].excerpt(text)])
+    return not any(is_known_header(cell.text) for cell in rows[0][1::2])  # a header: "Action | Lead"
 
 
 class FormReader:
@@ -79,17 +70,20 @@ class FormReader:
     def fields(self, table: Table) -> Iterator[Field]:
         """The fields of a table. A list of rows under a header has none."""
         rows = _whole_rows(table)
+        is_plain = is_plain_form(table)
         start = 0
         while start < len(rows):
             checkpoint()
             fields, count = self._under_labels(rows, start)
-            yield from fields if count else self._beside_labels(rows[start], rows[start + 1 : start + 2])
+            yield from (
+                fields if count else self._beside_labels(rows[start], rows[start + 1 : start + 2], is_plain=is_plain)
+            )
             start += count or 1
 
     def _is_label(self, cell: Cell) -> bool:
         """Whether a cell is a label wherever it is."""
         text = cell.text
-        if not 0 < len(text) <= MAX_LABEL or ": " in text or is_graded(cell) or is_value(text):
+        if not 0 < len(text) <= MAX_LABEL or ": " in text or is_only_grade(cell) or is_value(text):
             return False
         if REFERENCE.fullmatch(text) and column_role(text) != "period":
             return False
@@ -114,9 +108,11 @@ class FormReader:
     def _under_labels(self, rows: Sequence[Row], start: int) -> tuple[list[Field], int]:
         """The fields under a header, and how many rows they take with it; no rows if there is no header."""
         header = rows[start]
+        if fields := _figures_under(header, rows[start + 1 : start + 3]):
+            return fields, 2
         if not self._is_header(header):
             return [], 0
-        names = [_name(cell) for cell in header]
+        names = list(map(_name, header))
         end = start + 1
         if end < len(rows) and _has_lower_level(header, rows[end]) and self._is_header(rows[end]):
             names, header = _joined_levels(header, rows[end])
@@ -126,55 +122,77 @@ class FormReader:
         height = end - start
         if _is_matrix(header, body):
             return list(_matrix_fields(names, body)), height + len(body)
-        if not body and len(header) > 2 and all(map(self._is_label, header)):  # its rows are grouped or merged
-            return [], height
-        if not body or (len(header) > 1 and self._starts_pair(body[0])):
+        if not body:  # under a wide header, the rows are grouped or merged
+            return [], height if len(header) > 2 and all(map(self._is_label, header)) else 0
+        if len(header) > 1 and self._starts_pair(body[0]):  # "Owner | Director" above "Status | Red"
             return [], 0
-        if _lists_records(names, body[0]) and start <= MAX_CAPTION_ROWS:
+        if self._lists_records(names, body[0]) and start <= MAX_CAPTION_ROWS:
             return [], len(rows) - start
-        if len(body) == 1 or len(header) == 1 or self._starts_pair(body[1]) or arrow_in(body[1][0]):
+        if len(header) == 1 or self._has_one_row_of_values(body):
             return [Field(name, cell, cell) for name, cell in zip(names, body[0], strict=True) if name], height + 1
         return [], height + len(body)
+
+    def _lists_records(self, names: Sequence[str], row: Row) -> bool:
+        """Whether the row under some headers has both a name and a status, as in an ordinary RAG table."""
+        worded = [name for name, cell in zip(names, row, strict=True) if has_words(cell.text) and not shows_grade(cell)]
+        is_first_own = names[0] in worded and self._counts[row[0].text] == 1 and not is_time(row[0].text)
+        has_name = "title" in map(column_role, worded) or (is_first_own and column_role(names[0]) in ("group", None))
+        return has_name and any(map(is_status_label, names))
+
+    def _has_one_row_of_values(self, body: Sequence[Row]) -> bool:
+        """Whether only the first row under some labels has their values. The form goes on below, or arrows follow."""
+        return len(body) == 1 or self._starts_pair(body[1]) or arrow_in(body[1][0]) is not None
 
     def _starts_pair(self, row: Row) -> bool:
         """Whether a row starts with a label. In a wider row, plain words such as "Director" may be a value."""
         return self._is_label(row[0]) and (len(row) == 2 or _is_emphasised(row[0]))
 
-    def _beside_labels(self, row: Row, below: Sequence[Row]) -> Iterator[Field]:
-        """The fields of one row, given the next row if there is one."""
+    def _beside_labels(self, row: Row, below: Sequence[Row], *, is_plain: bool) -> Iterator[Field]:
+        """The fields of one row, given the next row if there is one. `is_plain` is true in a plain form."""
         if len(row) > 2 and all(light_in(cell) and labels_rating(cell.text) for cell in row):  # each on its colour
             yield from (Field(_name(cell), replace(cell, blocks=[]), cell) for cell in row)
             return
-        rest = list(row)
-        if len(row) > 1 and len({cell.fill for cell in row}) == 1 and (row[0].row == 0 or self._is_header(row)):
-            rest[1:] = [replace(cell, fill=None) for cell in row[1:]]  # the fill of a whole header is no rating
+        rest = self._without_header_fill(row)
         while rest:
             cell = rest.pop(0)
             if inside := _inside(cell):
                 yield from inside
-            elif rest and (self._is_label(cell) or self._recurs(cell)) and not self._are_labels_alike(cell, rest[0]):
+            elif rest and self._labels_next(cell, rest[0], is_plain=is_plain):
                 yield from _labelled(_name(cell), rest)
-            elif cell is row[0] and (cell.row == 0 or _is_emphasised(cell)) and self._heads_card(row, below):
+            elif cell is row[0] and self._heads_card(row, below):
                 rest.insert(0, cell)
                 yield from _banner(rest)
             elif cell is row[0] and cell.text.endswith(".") and not any(map(has_content, rest)):
                 yield Field(COMMENTARY, cell, cell)
 
-    def _recurs(self, cell: Cell) -> bool:
-        text = cell.text
-        return self._counts[text] > 1 and len(text) <= MAX_LABEL and has_words(text) and not is_graded(cell)
+    def _without_header_fill(self, row: Row) -> list[Cell]:
+        """The cells of a row, without a fill that it shares as a header. That is never a rating."""
+        if len({cell.fill for cell in row}) == 1 and (row[0].row == 0 or self._is_header(row)):
+            return [row[0], *(replace(cell, fill=None) for cell in row[1:])]
+        return list(row)
 
-    def _are_labels_alike(self, left: Cell, right: Cell) -> bool:
-        """Whether a label is followed by that of a rating, and so has no value: "Highlight report | Status | Red"."""
-        return labels_status(right.text) and left.bold == right.bold and right.fill in (left.fill, None)
+    def _labels_next(self, cell: Cell, following: Cell, *, is_plain: bool) -> bool:
+        """Whether a cell is the label of the next. Unusual words are if they recur, or are inside a plain form."""
+        if labels_status(following.text) and cell.bold == following.bold and following.fill in (cell.fill, None):
+            return False  # "Highlight report | Status | Red"
+        if self._is_label(cell) or labels_number(cell.text, following.text):
+            return True
+        may_be_banner = cell.row == 0 and (
+            not has_words(following.text) or shows_grade(following) or has_digits(cell.text)
+        )
+        is_inside_form = is_plain and cell.colspan == 1 and not may_be_banner
+        is_phrase = len(cell.text) <= MAX_LABEL and has_words(cell.text) and not is_only_grade(cell)
+        return is_phrase and (is_inside_form or self._counts[cell.text] > 1)
 
     def _heads_card(self, row: Row, below: Sequence[Row]) -> bool:
-        """Whether a row is unlike the next, as the rows of a list are not."""
+        """Whether a row stands out, and is unlike the next, as the rows of a list are not."""
+        if row[0].row and not _is_emphasised(row[0]) and not any(rag_grade(cell.text) for cell in row[1:]):
+            return False
         if not below:
             return row[0].row == 0
-        return (
-            len(row) == 1 or not _are_aligned(row, below[0]) or self._is_label(below[0][0]) or any(_inside(below[0][0]))
-        )
+        under = below[0][0]  # which is empty if it has a chart
+        starts_form = not under.text or self._is_label(under) or any(_inside(under))
+        return len(row) == 1 or not _are_aligned(row, below[0]) or starts_form
 
 
 def _whole_rows(table: Table) -> list[Row]:
@@ -213,17 +231,22 @@ def _joined_levels(upper: Row, lower: Row) -> tuple[list[str], Row]:
     cells = sorted([*lower, *(cell for cell in upper if cell.rowspan > 1)], key=lambda cell: cell.column)
     names = []
     for cell in cells:
-        above = [one for one in upper if one.text and one.rowspan == 1 == cell.rowspan and one.column <= cell.column][
-            -1:
-        ]
-        names.append(" ".join(map(_name, [*above, cell])).strip())
+        above = [top for top in upper if top.text and top.rowspan == 1 == cell.rowspan and top.column <= cell.column]
+        names.append(" ".join(map(_name, [*above[-1:], cell])).strip())
     return names, cells
 
 
-def _lists_records(names: Sequence[str], row: Row) -> bool:
-    """Whether the row under some headers has both a name and a status, as in an ordinary RAG table."""
-    texts = (name for name, cell in zip(names, row, strict=True) if has_words(cell.text) and not shows_grade(cell))
-    return any(map(labels_status, names)) and any(column_role(name) == "title" for name in texts)
+def _figures_under(labels: Row, below: Sequence[Row]) -> list[Field]:
+    """The fields of a row that labels the figures of one indicator, in any style. A list has more rows of them."""
+    values = [{cell.column: cell for cell in row} for row in below]
+    counts = [sum(labels_number(c.text, row[c.column].text) for c in labels if c.column in row) for row in values]
+    if not counts or counts[0] < 2 or (any(counts[1:]) and len(below[1]) == len(labels)):
+        return []
+    fields = [
+        Field(_name(c), value, value) for c in labels if (value := values[0].get(c.column)) and has_content(value)
+    ]
+    has_name = any(field.role == "title" for field in fields) or fields[0].role in ("group", "ref", None)
+    return [] if has_name else fields
 
 
 def _is_matrix(header: Row, body: Sequence[Row]) -> bool:
@@ -248,14 +271,15 @@ def _inside(cell: Cell) -> list[Field]:
     """The values that follow their labels within a cell, after a colon or on the next line."""
     fields: list[Field] = []
     for block in cell.blocks:
-        name, _, value = block.text.partition(": ")
+        match = _WITHOUT_COLON.fullmatch(block.text)
+        name, value = match.groups() if match else block.text.partition(": ")[::2]
         is_known = len(name) <= MAX_LABEL and not has_digits(name) and (is_known_header(name) or labels_rating(name))
-        if is_known and (value or block is not cell.blocks[-1]):
+        if (is_known or labels_number(name, value)) and (value or block is not cell.blocks[-1]):
             fields.append(Field(name.rstrip(":"), replace(cell, blocks=[block.excerpt(value)] if value else []), cell))
         elif fields:
             fields[-1].value.set_blocks([*fields[-1].value.blocks, block])
-        else:
-            break
+        elif not any(labels_number(*later.text.partition(": ")[::2]) for later in cell.blocks[1:2]):
+            break  # only a figure may follow other words: "Higher is better", then "Target: 90%"
     return fields
 
 
@@ -264,35 +288,49 @@ def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
     if len(rest) > 1 and not has_content(rest[0]) and not _is_emphasised(rest[1]) and not is_known_header(rest[1].text):
         rest.pop(0)  # a column that only other rows use
     value = rest.pop(0)
-    while labels_rating(label) and value.text.isdecimal() and rest and (rest[0].text.isdecimal() or is_graded(rest[0])):
+    while (
+        labels_rating(label)
+        and value.text.isdecimal()
+        and rest
+        and (rest[0].text.isdecimal() or is_only_grade(rest[0]))
+    ):
         value = rest.pop(0)
     yield Field(label, value, value)
-    if len(rest) == 1 and column_role(label) == "title" and is_graded(rest[0]) and not is_graded(value):
+    if len(rest) == 1 and column_role(label) == "title" and is_only_grade(rest[0]) and not is_only_grade(value):
         yield Field(BADGE, rest[0], rest.pop())
 
 
 def _banner(rest: list[Cell]) -> Iterator[Field]:
-    """Take a card's name from the start of a row, with any reference and rating beside it."""
+    """Take a card's name from the start of a row, with any reference, rating and arrow beside it."""
     if len(rest) > 1 and REFERENCE.fullmatch(rest[0].text):
         yield Field("Ref", rest[0], rest.pop(0))
     name = rest.pop(0)
-    while rest and not has_content(rest[0]):  # Markdown cannot merge cells
-        rest.pop(0)
-    if is_graded(name) and (name.text or rest):
+    unlabelled = takewhile(lambda cell: not labels_rating(cell.text), rest)
+    beside = list(filter(has_content, unlabelled))  # Markdown cannot merge cells
+    if is_only_grade(name) and (name.text or beside):
         yield Field(BADGE, name, name)
-        yield from (Field(BANNER, cell, cell) for cell in rest[:1])
+        yield from (Field(BANNER, cell, cell) for cell in beside[:1])
     elif rated := rated_title(name.text):
         yield Field(BANNER, part_of(name, rated.subject), name)
         yield Field(BADGE, part_of(name, rated.status), name)
     else:
         yield Field(BANNER, name, name)
-        is_rated = bool(rest) and (_rates(rest[0], name) or read_status(rest[0].text, leading=False))
-        if is_rated and not any(map(is_graded, rest[1:2])):
-            yield Field(BADGE, rest[0], rest.pop(0))
+        if badge := _badge(name, beside):
+            yield Field(BADGE, badge, rest.pop(rest.index(badge)))
+        yield from (Field(TREND, cell, cell) for cell in beside if directions(cell) and (cell.text or cell != badge))
+
+
+def _badge(name: Cell, beside: Row) -> Cell | None:
+    """The only rating beside a name. Words come first. A coloured arrow is none, but an amber triangle warns."""
+    named = [cell for cell in beside if read_status(cell.text, leading=False)]
+    found = named or [
+        cell for cell in beside if _rates(cell, name) and (light_in(cell) == "amber" or not arrow_in(cell))
+    ]
+    return found[0] if len(found) == 1 else None
 
 
 def _rates(cell: Cell, beside: Cell) -> bool:
     """Whether a cell has a rating, and not only the fill of its row."""
-    return is_graded(cell) and bool(
+    return is_only_grade(cell) and bool(
         rag_grade(cell.text) or cell.drawings or cell.fill is None or cell.fill != beside.fill
     )

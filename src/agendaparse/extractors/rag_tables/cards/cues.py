@@ -1,0 +1,37 @@
+"""Signs of cards in the text of a paper. Most papers have none, and need not import the rules for them."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+
+from agendaparse.document import Block, Item
+from agendaparse.grammar.tables.card_labels import MAX_LABEL
+from agendaparse.grammar.tables.stated import rated_title, stated_status
+from agendaparse.grammar.tables.status import rag_grade
+
+MIN_CARDS = 2  # one may be the title block of a report
+
+_CUE = re.compile(r"(?:[Ss]tatus|STATUS|RAG|[Rr]ating|Progress|[Tt]arget|TARGET)[^:.]{0,20}:")
+_WITHOUT_COLON = re.compile(r"Target (?=[£<>]?\d)|(?:Status|RAG(?: \w{6})?) [-–] ")
+
+
+def cue_in(text: str) -> str | None:
+    """The first label of a status or a target in a text, or None."""
+    match = _CUE.search(text) if ":" in text else _WITHOUT_COLON.match(text)
+    return match.group() if match else None
+
+
+def has_labelled_lines(items: Iterable[Item]) -> bool:
+    """Whether several paragraphs have such a label."""
+    return sum(cue_in(item.text) is not None for item in items if isinstance(item, Block)) >= MIN_CARDS
+
+
+def states_ratings(items: Iterable[Item]) -> bool:
+    """Whether a heading, a line or a sentence gives something a grade."""
+    for block in (item for item in items if isinstance(item, Block)):
+        rated = rated_title(block.text) or rated_title(block.lead) or stated_status(block.text)
+        words = rated.status if rated else block.text
+        if 0 < len(words) <= MAX_LABEL and rag_grade(words):
+            return True
+    return False

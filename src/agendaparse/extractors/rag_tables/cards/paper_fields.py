@@ -1,0 +1,168 @@
+"""The fields of a whole paper in reading order. Each table and paragraph goes to one reader."""
+
+from __future__ import annotations
+
+from bisect import bisect_left
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from itertools import islice
+
+from agendaparse.document import Block, Cell, Item, Table
+from agendaparse.extractors.common.printed_tables import read_header
+from agendaparse.extractors.rag_tables.cards.cues import MIN_CARDS, states_ratings
+from agendaparse.extractors.rag_tables.cards.fields import (
+    BANNER,
+    BOXED,
+    IN_LINES,
+    Field,
+    is_only_grade,
+    is_rating,
+    is_status_label,
+    own_rating,
+    shows_grade,
+)
+from agendaparse.extractors.rag_tables.cards.from_forms import FormReader, is_plain_form
+from agendaparse.extractors.rag_tables.cards.from_text import TextReader
+from agendaparse.extractors.rag_tables.cards.stacks import Marks, stacks_of
+from agendaparse.extractors.rag_tables.cards.text_titles import passages
+from agendaparse.extractors.rag_tables.cell_status import read_cell
+from agendaparse.extractors.rag_tables.period_rows import is_period_label, only_measure
+from agendaparse.extractors.rag_tables.reshape import transposed
+from agendaparse.extractors.rag_tables.rows import find_header, read_body
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_number, labels_rating
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, names_subject
+from agendaparse.grammar.tables.periods import is_only_period
+from agendaparse.grammar.tables.stated import rated_title
+from agendaparse.grammar.tables.status import has_words, rag_grade
+from agendaparse.grammar.text import contains_any, lower_case_words
+from agendaparse.utils.grouping import group_consecutive
+
+MAX_BOX_ROWS = 8
+MAX_BANNER_CELLS = 6  # a wider row in one colour is the header of a list
+
+
+def paper_fields(items: Sequence[Item], marks: Marks) -> list[Field]:
+    """The fields of a paper; empty if none can be a rating."""
+    tables = {number: item for number, item in enumerate(items) if isinstance(item, Table)}
+    stacks = stacks_of(items, marks)
+    forms = FormReader(tables.values())
+    by_table = {number: fields for number, table in tables.items() if (fields := _rated_fields(table, forms))}
+    if not (by_table or stacks or states_ratings(items)):
+        return []
+    texts = _passages(items, stacks, tables)
+    for passage in texts:
+        for field in passage:
+            tables.pop(field.item, None)
+    for number in tables.keys() - by_table.keys():
+        by_table[number] = _form_fields(tables[number], forms)
+    placed = {
+        number: [field._replace(item=number, form=table) for field in by_table[number]]
+        for number, table in tables.items()
+    }
+    return _in_reading_order(texts, placed)
+
+
+def _rated_fields(table: Table, forms: FormReader) -> list[Field]:
+    """The fields of a form that has a rating; empty for any other table."""
+    if fields := _period_table_fields(table):
+        return fields
+    fields = _form_fields(table, forms) if _may_have_rating(table) else []
+    return fields if any(map(is_rating, fields)) or (fields and is_plain_form(table)) else []
+
+
+def _form_fields(table: Table, forms: FormReader) -> list[Field]:
+    """The fields of a table, unless it is a list. Without a header, its rated rows may be the banners of cards."""
+    header = read_header(table)
+    graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
+    is_list = sum(map(_is_record, islice(graded, MIN_CARDS))) == MIN_CARDS
+    is_list = is_list and not is_plain_form(table)
+    if is_list and any(header.columns) and not _has_rated_banner(table):
+        return []
+    boxes = group_consecutive(forms.fields(table), lambda _, field: field.label != BANNER)
+    are_small = len(table.rows) <= MAX_BOX_ROWS * len(boxes)
+    fields = [field for box in boxes for field in (_with_own_rating(box) if are_small else box)]
+    return [] if is_list and sum(map(is_rating, fields)) < MIN_CARDS else fields
+
+
+def _with_own_rating(fields: list[Field]) -> list[Field]:
+    """Mark the box of a scorecard, which has a result and another figure, or a banner, a status and a detail."""
+    roles = {field.role for field in fields}
+    figures = [field.role for field in fields if labels_number(field.label, field.value.text)]
+    has_banner = fields[0].label == BANNER
+    is_measure = len(figures) > 1 and not roles.isdisjoint(("actual", "period")) and (has_banner or "target" in figures)
+    is_task = has_banner and "status" in roles and not roles.isdisjoint(("lead", "due", "target", "actual"))
+    if "title" in roles or (fields[0].role in ("group", None) and not has_banner) or not (is_measure or is_task):
+        return fields
+    return [*fields, own_rating(fields)._replace(label=BOXED)]
+
+
+def _has_rated_banner(table: Table) -> bool:
+    return any(rag_grade(cell.text) and not is_known_header(cell.text) for cell in table.rows[0])
+
+
+def _is_record(row: Sequence[Cell]) -> bool:
+    """Whether a graded row has a name of its own, and not a label such as "Cost" or "Status"."""
+    words = [cell.text for cell in row if has_words(cell.text) and not is_only_grade(cell)]
+    return bool(words) and not labels_rating(words[0]) and not any(map(is_status_label, words))
+
+
+def _may_have_rating(table: Table) -> bool:
+    """Whether a table has a grade in its banner, or else has a status and is labelled as a form is."""
+    banner = table.rows[0] if table.rows else []
+    is_header = sum(bool(cell.text) for cell in banner) > MAX_BANNER_CELLS and len({cell.fill for cell in banner}) == 1
+    if not is_header and any(is_only_grade(cell) or rated_title(cell.text) for cell in banner):
+        return True
+    if is_plain_form(table):
+        return any(reading.status not in (None, "grey") for reading in map(read_cell, table.cells) if reading)
+    labels = " ".join([cell.text[:MAX_LABEL] for cell in table.cells]).lower()
+    may_have_label = not RATING_WORDS.isdisjoint(lower_case_words(labels)) or contains_any(
+        labels, ("risk level", "target", "actual", "latest")
+    )
+    return (may_have_label or bool(ADDED_HEADERS.added)) and any(map(shows_grade, table.cells))
+
+
+def _passages(items: Sequence[Item], stacks: Sequence[list[Cell]], tables: Collection[int]) -> list[list[Field]]:
+    """The fields of the text. That of a table is kept only if it turns out to be tiles or labelled lines."""
+    stacked = {cell.row for stack in stacks for cell in stack}
+    others = [Cell(n, 0, [item]) for n, item in enumerate(items) if isinstance(item, Block) and n not in stacked]
+    forms = [number for number in tables if number not in stacked]
+    found = [
+        passage for stack in stacks for passage in passages(TextReader(items, has_labels=True).fields(stack), forms)
+    ]
+    found += ([field] for field in TextReader(items, has_labels=False).fields(others))
+    rated = (
+        passage for passage in found if any(field.label == IN_LINES and read_cell(field.value) for field in passage)
+    )
+    unframed = {*tables} - {field.item for passage in rated for field in passage}
+    return [[field for field in passage if field.item not in unframed] for passage in found]
+
+
+def _in_reading_order(texts: Iterable[list[Field]], by_table: Mapping[int, list[Field]]) -> list[Field]:
+    """Sort and number the fields. A passage stays together, unless a table interrupts it."""
+    tables = list(by_table)
+    parts = [((count, number, 0.0), by_table[number]) for count, number in enumerate(tables)]
+    for passage in filter(None, texts):
+        first = passage[0]
+        top = first.source.box.top if first.source.box else 0.0
+        parts += (((bisect_left(tables, field.item), first.item, top), [field]) for field in passage)
+    parts.sort(key=lambda part: part[0])
+    return [
+        field._replace(position=(number, field.source.row if field.form else 0))
+        for number, (_, fields) in enumerate(parts)
+        for field in sorted(fields, key=lambda field: field.source.row)
+    ]
+
+
+def _period_table_fields(table: Table) -> list[Field]:
+    """The fields of a table of one measure over time. A caption or the corner cell may name the measure."""
+    table = transposed(table) or table
+    if sum(is_period_label(row[0].text) for row in table.rows[:MAX_BOX_ROWS] if row) < 2 or _has_rated_banner(table):
+        return []
+    header, rows = read_body(table, find_header(table))
+    if (latest := only_measure(header, rows)) is None or len(latest.cells) < 2:
+        return []
+    values = [Field(header.columns[column], cell, cell) for column, cell in latest.cells.items() if column]
+    corner = header.columns[0]
+    is_named = " " in corner and names_subject(corner) and not is_only_period(corner)
+    names = header.captions[-1:] or ([corner] if is_named else [])
+    titles = (Field(BANNER, Cell(0, 0, [Block(text=name)]), table.cells[0]) for name in names)
+    return [*titles, own_rating(values)._replace(label=BOXED, history=latest.history), *values]

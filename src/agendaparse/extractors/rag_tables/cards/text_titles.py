@@ -1,0 +1,108 @@
+"""Mark the title and the status among labelled lines, where neither needs a label or a style of its own."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from itertools import pairwise, takewhile
+
+from agendaparse.document import Cell
+from agendaparse.extractors.rag_tables.cards.fields import (
+    ACTUAL,
+    HEADING,
+    IN_LINES,
+    STATED,
+    TEXT,
+    Field,
+    own_rating,
+)
+from agendaparse.extractors.rag_tables.refs import split_refs
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.columns import column_role
+
+_DESCRIPTION = regex.compile(r"description|detail|definition", regex.I)
+MAX_TITLE_WORDS = 60
+
+
+def passages(fields: list[Field], tables: Sequence[int]) -> Iterator[list[Field]]:
+    """The fields of a stack in passages, each of which is read before any beside it.
+
+    Args:
+        fields: The fields of the stack.
+        tables: The indices of the paper's items that are tables and are in no stack.
+    """
+    _put_titles_before_figures(fields)
+    headings = [n for n, field in enumerate(fields) if n == 0 or _is_bold_text(field)]
+    for section in (fields[start:end] for start, end in pairwise([*headings, len(fields)])):
+        for start, end in pairwise(sorted({0, *_title_positions(section), len(section)})):
+            yield _marked(section[start:end], tables)
+
+
+def _is_bold_text(field: Field) -> bool:
+    return field.label == HEADING or (field.label == TEXT and field.value.blocks[0].emphasised)
+
+
+def _put_titles_before_figures(fields: list[Field]) -> None:
+    """A tile may have its figure above its title."""
+    figures = [n for n, field in enumerate(fields) if field.label == ACTUAL]
+    is_figure_first = all([field.role for field in fields[n + 1 : n + 3]] == [None, "target"] for n in figures)
+    for n in figures:
+        is_above_text = n + 1 < len(fields) and fields[n + 1].label in (HEADING, TEXT)
+        if is_above_text and _starts_tile(fields, n, is_figure_first=is_figure_first):
+            fields[n : n + 2] = fields[n + 1], fields[n]
+
+
+def _starts_tile(fields: Sequence[Field], n: int, *, is_figure_first: bool) -> bool:
+    """Whether a figure is larger than the text below and nearer to it; without positions, whether that is a title."""
+    above, figure, below = (fields[at].value for at in (n - 1, n, n + 1))
+    if not (above.box and figure.box and below.box):
+        return below.blocks[0].emphasised and is_figure_first
+    is_nearer = -2 * figure.box.overlap_y(below.box) < -figure.box.overlap_y(above.box)
+    return figure.blocks[0].size > below.blocks[0].size and (n == 0 or above.page != figure.page or is_nearer)
+
+
+def _title_positions(section: Sequence[Field]) -> list[int]:
+    """Where the titles under one heading are. If a status or a target recurs, there is one for each first label."""
+    counts = Counter(field.label for field in section if field.label not in (HEADING, TEXT, STATED))
+    is_several = any(count > 1 and column_role(label) in ("status", "target") for label, count in counts.items())
+    first = next((label for label, count in counts.items() if count > 1 or not is_several), "")
+    starts = [n for n, field in enumerate(section) if field.label == first]
+    if not is_several:
+        return starts[:1] if column_role(first) == "title" and not _DESCRIPTION.search(first) else []
+    return starts if column_role(first) in ("title", "ref") else [_title_before(section, n) for n in starts]
+
+
+def _title_before(section: Sequence[Field], start: int) -> int:
+    """The title among the unlabelled paragraphs before a field: the last that is numbered or is not a sentence."""
+    before = list(takewhile(lambda n: section[n].label in (HEADING, TEXT), range(start - 1, -1, -1)))
+    texts = ((n, _numbered(section[n]).text) for n in before if not _is_bold_text(section[n]))
+    titles = (n for n, text in texts if not text.endswith(".") or split_refs([(text, None)]))
+    return next(titles, before[0] if before else start)
+
+
+def _numbered(field: Field) -> Cell:
+    """A value with its number if it is a whole paragraph, because that may be its reference."""
+    return field.source if field.value.text == field.source.blocks[0].text else field.value
+
+
+def _marked(passage: list[Field], tables: Sequence[int]) -> list[Field]:
+    """A passage that has a status or a target, with its title and rating first. Any other is unchanged."""
+    if not any(field.role in ("status", "target") for field in passage) or not (title := _title(passage, tables)):
+        return passage
+    rest = [field for field in passage if field is not title]
+    rating = own_rating(rest)._replace(label=IN_LINES)
+    if not rating.value.blocks and any(field.role in ("actual", "period") for field in rest):
+        rating = rating._replace(value=replace(title.value, blocks=[]))  # a tile may have its colour behind its title
+    # A numbered paragraph is the report's own.
+    own = (field for field in rest if field.label != TEXT or not field.source.blocks[0].numeral)
+    return [title._replace(label=HEADING if title.label == TEXT else title.label, value=_numbered(title)), rating, *own]
+
+
+def _title(passage: Sequence[Field], tables: Sequence[int]) -> Field | None:
+    """The first paragraph, or else a labelled title. A plain one before a table is none: that table has the name."""
+    first = passage[0]
+    if first.label == TEXT and any(first.item < table < passage[1].item for table in tables):
+        return None
+    titles = [first] if first.label in (HEADING, TEXT) else [field for field in passage if field.role == "title"]
+    return next((title for title in titles if title.value.text.count(" ") < MAX_TITLE_WORDS), None)
