@@ -20,8 +20,8 @@ from agendaparse.errors import SourceError, UsageError
 from agendaparse.grammar.listed import MAX_HEADING_CHARS
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
 from agendaparse.grammar.numbers.examples import example_title
-from agendaparse.grammar.text import fold, normalise
-from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary
+from agendaparse.grammar.text import normalise
+from agendaparse.grammar.vocabulary import ListName, PaperKind, Vocabulary, word_or_symbol
 from agendaparse.models.common import FrozenMap, with_new_fields
 from agendaparse.models.displayed import Displayed
 from agendaparse.readers.source import decode
@@ -52,6 +52,10 @@ def _word(text: str) -> str:
     return _literal(text).strip(" :;.?–—-")
 
 
+def _word_or_symbol(text: str) -> str:
+    return text.strip() if len(text.strip()) == 1 else _word(text)
+
+
 def _untitled(text: str) -> str:
     if text.split()[0].rstrip(".").lower() in MEMBER_TITLE_WORDS:
         raise ValueError(f"write {text!r} without its title")
@@ -63,13 +67,15 @@ def _meanings(lists: Mapping[str, Sequence[str]]) -> dict[str, str]:
     seen: dict[str, str] = {}
     for meaning, words in lists.items():
         for word in words:
-            if (other := seen.setdefault(fold(word), meaning)) != meaning:
+            if (other := seen.setdefault(word_or_symbol(word), meaning)) != meaning:
                 raise ValueError(f"{word!r} is listed under both {other!r} and {meaning!r}")
     return {word: meaning for meaning, words in lists.items() for word in words}
 
 
 Word = Annotated[str, Field(max_length=MAX_WORD_CHARS), AfterValidator(_word)]
 Words = Annotated[tuple[Word, ...], Field(max_length=MAX_WORDS)]
+Sign = Annotated[str, Field(max_length=MAX_WORD_CHARS), AfterValidator(_word_or_symbol)]
+Signs = Annotated[tuple[Sign, ...], Field(max_length=MAX_WORDS)]
 Name = Annotated[str, Field(max_length=MAX_NAME_CHARS), AfterValidator(_literal)]
 Names = Annotated[tuple[Name, ...], Field(max_length=MAX_WORDS)]
 Heading = Annotated[str, Field(max_length=MAX_HEADING_CHARS), AfterValidator(_literal)]
@@ -183,22 +189,22 @@ class ReportLabels(_WordTable):
 class RagStatuses(_WordTable):
     """Words in the status column of a RAG table, by the status that they mean."""
 
-    red: Words = ()
-    amber: Words = ()
-    green: Words = ()
-    blue: Words = ()
-    grey: Words = ()
-    complete: Words = ()
-    not_started: Words = ()
-    missing: Words = ()
+    red: Signs = ()
+    amber: Signs = ()
+    green: Signs = ()
+    blue: Signs = ()
+    grey: Signs = ()
+    complete: Signs = ()
+    not_started: Signs = ()
+    missing: Signs = ()
 
 
 class RagDirections(_WordTable):
     """Words in the trend column of a RAG table, by the direction of travel that they mean."""
 
-    improving: Words = ()
-    stable: Words = ()
-    worsening: Words = ()
+    improving: Signs = ()
+    stable: Signs = ()
+    worsening: Signs = ()
 
 
 class RagColumns(_WordTable):

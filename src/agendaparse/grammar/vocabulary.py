@@ -112,6 +112,11 @@ def cached(maxsize: int) -> Callable[[Callable[P, T]], Callable[P, T]]:
     return decorate
 
 
+def word_or_symbol(text: str) -> str:
+    """Fold a word, but not a symbol. A converter writes the arrows of Wingdings as "é" and "ê", which must differ."""
+    return text if len(text) == 1 and not text.isascii() else fold(text)
+
+
 class WordList(Generic[T]):
     """Words and phrases with their meanings: the built-in ones, and the active profile's, which take precedence.
 

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
+from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.limits import check_table_size
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
@@ -59,9 +60,16 @@ def find_headed_tab_tables(lines: Sequence[str]) -> Iterator[TabTable]:
     for table in find_tab_tables(lines):
         width = len(table.rows[0])
         continues = MIN_COLUMNS <= width == last_width and table.lines.start - end <= MAX_GAP_LINES
-        if continues or _has_header([_cells(lines[at]) for at in table.lines if lines[at]]):
+        if continues or _is_rated(table.rows) or _has_header([_cells(lines[at]) for at in table.lines if lines[at]]):
             end, last_width = table.lines.stop, width
             yield table
+
+
+def _is_rated(rows: Sequence[Sequence[str]]) -> bool:
+    """Whether rows were copied from a RAG table without its header: one column has a grade in words in each."""
+    if min(len(rows), len(rows[0])) < MIN_COLUMNS:
+        return False
+    return any(all(len(text) > 1 and rag_grade(text) for text in column) for column in zip(*rows, strict=True))
 
 
 def find_bar_tables(lines: Sequence[str]) -> Iterator[TabTable]:

@@ -51,14 +51,18 @@ def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pac
         *(line for line, row in claimed.items() if is_left_out(line, row)),
     }
     if not claimed:
-        keys = {table for table, reason in reasons.items() if reason.is_about_ratings}
-        in_tables = [line for line in lines if line.marks and line.table and line.table not in keys]
+        in_tables = _in_tables_but_no_key(lines, reasons)
         lost.update(line for line in coloured_cards(_unexpected(in_tables, paper, pack)) if not rows.named_in(line))
     report_lost([line for line in lines if line in lost], {line.table for line in claimed}, pack, ctx)
     reported = {line.table for line in lost}
     for table, reason in reasons.items():
         if table not in reported:
             report_unrated(table, lines, reason, ctx)
+
+
+def _in_tables_but_no_key(lines: Sequence[PrintedLine], reasons: Mapping[Table, Objection]) -> list[PrintedLine]:
+    keys = {table for table, reason in reasons.items() if reason.is_about_ratings}
+    return [line for line in lines if line.marks and line.table and line.table not in keys]
 
 
 def _lines(paper: Paper) -> Iterator[PrintedLine]:

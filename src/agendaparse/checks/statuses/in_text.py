@@ -38,7 +38,7 @@ _STATED = regex.compile(
     rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | be | remains | (?:rating|status)\ of
                    | (?:moved|changed)\ (?:from\ \w+\ )?to )
          \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
-         (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )         # is now amber; but not "is at risk of flooding"
+         (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )  # is now amber; but not "is at risk of flooding"
        | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
 _BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")

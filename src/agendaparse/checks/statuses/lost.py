@@ -50,10 +50,10 @@ def _styles(mark: StatusMark, line: PrintedLine) -> Iterator[Hashable]:
 def evident_ratings(lines: Sequence[PrintedLine]) -> list[PrintedLine]:
     """The lines whose statuses are ratings by their own evidence: a label, or several grades in one form."""
     by_form = group_by(lines, lambda line: (line.marks[0].form, line.table is None))
-    return [line for (form, _), alike in by_form.items() if _are_ratings(alike, form) for line in alike]
+    return [line for (form, _), alike in by_form.items() if _are_evident(alike, form) for line in alike]
 
 
-def _are_ratings(lines: Sequence[PrintedLine], form: Form) -> bool:
+def _are_evident(lines: Sequence[PrintedLine], form: Form) -> bool:
     marks = [line.marks[0] for line in lines]
     statuses = {mark.status for line in lines for mark in line.marks if mark.form is form}
     if form is Form.LABELLED:

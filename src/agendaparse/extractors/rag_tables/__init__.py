@@ -1,6 +1,16 @@
 """RAG tables: scorecards, action plans, savings trackers and risk registers that rate their rows.
 
-The tables of a paper go in, and `RagTable` models come out of `records`. Start at `label`.
+1. `label` takes the papers of each agenda item, and `legend` reads their key. `papers` runs the next two steps.
+2. `cards` finds the records that are printed one at a time, and makes rows of them.
+3. `tables` takes the other tables, which `sections` splits, and `wide_sheets` and `continuation` join. `rows` and
+   `comment_rows` find their headers and rows. `reshape`, `period_rows` and `compound` rewrite other arrangements.
+4. `structure` takes the rows of either. `evidence` finds the rated `columns`, `status_choice` picks one, and
+   `objections` rejects keys and the like. `field_columns` assigns the rest, with `roles`, `title_columns` and
+   `target_spans`. `subtotals` drops the sums.
+5. `reporting_period` and `status_counts` give each table its period and its printed totals.
+6. `records` and `values` build the models, with `aspects`, `refs`, `leads` and `cell_texts`.
+
+`cell_status`, `cells` and `arrows` read a single cell. `unrated` tells the check why a coloured table gave no rows.
 """
 
 from agendaparse.extractors.rag_tables.label import (

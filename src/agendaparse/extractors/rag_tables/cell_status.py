@@ -18,6 +18,7 @@ from agendaparse.grammar.tables.status import (
     ARROW_DIRECTIONS,
     GRADE_NAME,
     STATUS_SYMBOLS,
+    STATUSES,
     Arrow,
     Direction,
     Status,
@@ -116,12 +117,6 @@ def _combine(word: StatusText | None, icon: Status | None, colour: Status | None
     return CellStatus(status, raw, source, conflicts, rest, named, word.previous if word else None)
 
 
-def read_named(cell: Cell, *, standalone: bool = False) -> CellStatus | None:
-    """Read a cell's status only if whole words state it."""
-    word = _status_words(cell, standalone=standalone)
-    return read_cell(cell, standalone=standalone) if word is not None and word.strength != "letter" else None
-
-
 def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
     """The status of a label that the key defines. "Complete" stays complete even if the key colours it green."""
     status = key.labels.get(fold(cell.text)) if key.labels else None
@@ -135,7 +130,7 @@ def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
 
 def _status_words(cell: Cell, *, standalone: bool) -> StatusText | None:
     text = cell.text
-    if not text or (len(text) <= 2 and symbol_in(cell)):
+    if not text or (len(text) <= 2 and symbol_in(cell) and not STATUSES.get(text)):
         return None
     word = read_status(text, leading=not standalone) or split_status(text)[1]
     return word or (_on_first_line(cell) if could_start_with_status(text) else None)

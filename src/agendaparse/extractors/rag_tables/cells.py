@@ -41,11 +41,8 @@ def text_colour_status(cell: Cell) -> Status | None:
 
 def light_in(cell: Cell) -> Status | None:
     """Red, amber or green, if a cell's mark, fill or words have that colour. A red number may only be negative."""
-    if (
-        cell.fill is None
-        and not cell.drawings
-        and not (cell.blocks and (style := cell.blocks[0].style) and style.colour)
-    ):
+    style = cell.blocks[0].style if cell.blocks else None
+    if cell.fill is None and not cell.drawings and not (style and style.colour):
         return None  # black on white
     colour = mark_colour(cell) or fill_status(cell) or text_colour_status(cell)
     return colour if colour in GRADES and (cell.drawings or fill_status(cell) or not has_digits(cell.text)) else None

@@ -71,8 +71,8 @@ class RagColumn:
 
     @property
     def is_declared(self) -> bool:
-        """Whether it is known to be the status, whatever its cells hold."""
-        return self.key.declares_status(self.header)
+        """Whether the profile or a neighbouring table says that it is the status, whatever its cells hold."""
+        return self.header in self.key.status_headers or self.declared_role == "status"
 
     @property
     def declared_role(self) -> ColumnRole | None:

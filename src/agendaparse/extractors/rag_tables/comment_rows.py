@@ -5,9 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Cell
-from agendaparse.extractors.common.printed_tables import (
-    is_heading_row,
-)
+from agendaparse.extractors.common.printed_tables import is_heading_row
 from agendaparse.extractors.rag_tables.cells import light_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import MAX_LABEL
@@ -38,36 +36,43 @@ def announces_comment(row: Sequence[Cell], below: Sequence[Cell], width: int) ->
 
 
 def comment_cell(row: Sequence[Cell], width: int, group: str | None) -> Cell | None:
-    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences.
-
-    If the heading of the present `group` is a sentence, another short sentence heads the next group.
-    """
+    """The cell of a row that is commentary on the row above: one with a label, or a wide one with sentences."""
     filled = [cell for cell in row if cell.text]
     if not filled or len(filled) > 2 or width < 3:
         return None
     is_between_spans = len(row) == len(filled) and sum(cell.colspan for cell in row) < width
     is_wide = 2 * filled[-1].colspan > width or (is_between_spans and filled[-1].colspan > 1)
-    is_unmerged = len(row) == width and " " in filled[-1].text and not any(map(light_in, row))
-    if not is_wide and (not is_unmerged or read_status(filled[-1].text, leading=False)):
-        return None
-    label, colon, _ = filled[0].text.partition(":")
-    if not is_wide and not colon and filled[1:] and _NAME_OR_POST.fullmatch(filled[1].text):
-        return None  # a title and its lead: "Update | Town Clerk"
-    is_label = bool(colon or filled[1:]) and len(label) <= MAX_LABEL and _labels_commentary(label)
-    if _COMMENT_LABEL.match(filled[0].text) or is_label:
+    if (is_wide or _may_be_unmerged(row, filled, width)) and _starts_with_label(filled):
         return filled[-1]
-    cell = filled[0]
-    if len(filled) > 1 or cell.bold or not is_wide:
-        return None
+    return filled[0] if is_wide and len(filled) == 1 and _is_running_text(filled[0], row, group) else None
+
+
+def _may_be_unmerged(row: Sequence[Cell], filled: Sequence[Cell], width: int) -> bool:
+    """Whether a row with all its cells has no status, and is not a title and its lead: "Update | Town Clerk"."""
+    text = filled[-1].text
+    if len(row) != width or " " not in text or any(map(light_in, row)) or read_status(text, leading=False):
+        return False
+    return len(filled) == 1 or ":" in filled[0].text or not _NAME_OR_POST.fullmatch(text)
+
+
+def _is_running_text(cell: Cell, row: Sequence[Cell], group: str | None) -> bool:
+    """Whether text across a table is no heading. If that of the present `group` is a sentence, a short one is."""
+    if cell.bold:
+        return False
     words = len(cell.text.split())
     if cell.fill is None and cell.text.endswith("."):
         fewest = MIN_COMMENT_WORDS if group and group.endswith(".") else MIN_SENTENCE_WORDS
-        return cell if words >= fewest else None
-    return cell if words >= MIN_COMMENT_WORDS and not is_heading_row(row) else None
+        return words >= fewest
+    return words >= MIN_COMMENT_WORDS and not is_heading_row(row)
 
 
-def _labels_commentary(label: str) -> bool:
-    """Whether a label is a usual one for commentary, perhaps with a period: "Q2 progress", "What we did"."""
+def _starts_with_label(filled: Sequence[Cell]) -> bool:
+    """Whether a row starts with a label of commentary, perhaps with a period: "Q2 progress", "What we did"."""
+    if _COMMENT_LABEL.match(filled[0].text):
+        return True
+    label, colon, _ = filled[0].text.partition(":")
+    if not (colon or filled[1:]) or len(label) > MAX_LABEL:
+        return False
     period = find_period(label)
     words = label.replace(period.label, "") if period else label
     return is_known_header(words) and (column_role(words) == "commentary" or fold(words).startswith("what "))

@@ -9,7 +9,7 @@ from functools import cached_property
 
 from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import TableHeader
-from agendaparse.extractors.rag_tables.cell_status import read_cell
+from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import slice_rows
@@ -92,9 +92,7 @@ class TableParts:
         """Whether a part has statuses in the status column from its first row on, or is only overflowing text."""
         if self._status >= self.parts[0].width and not any(header.columns) and has_stated_status(table):
             return True
-        cells = (cell for cell in table.cells if columns[cell.column] == self._status and cell.colspan == 1)
-        readings = ((cell.row, reading) for cell in cells if (reading := read_cell(cell, self._key)))
-        row, reading = next(((row, one) for row, one in readings if one.status != "grey" or one.raw), (0, None))
+        row, reading = self._first_status(cell for cell in table.cells if columns[cell.column] == self._status)
         if reading is None:
             return not any(header.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
         if not any(header.columns):
@@ -103,6 +101,12 @@ class TableParts:
         if table.method == "source" and not all(header.columns):
             return True
         return row < header.rows and (reading.raw is not None or len({cell.fill for cell in table.rows[row]}) > 1)
+
+    def _first_status(self, cells: Iterator[Cell]) -> tuple[int, CellStatus | None]:
+        """The first status in some cells, after its row. Grey without words is the shading of a header."""
+        readings = ((cell.row, read_cell(cell, self._key)) for cell in cells if cell.colspan == 1)
+        shown = ((row, found) for row, found in readings if found and (found.status != "grey" or found.raw))
+        return next(shown, (0, None))
 
     def _append(self, cells: Sequence[Cell], down: int, columns: Sequence[int]) -> None:
         placed: dict[tuple[int, int], Cell] = {}

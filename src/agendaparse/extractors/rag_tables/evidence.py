@@ -11,7 +11,8 @@ from agendaparse.extractors.rag_tables.columns import RagColumn, is_value
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES, is_pale, is_signal
 from agendaparse.grammar.tables.columns import FIGURE, names_rag
-from agendaparse.grammar.tables.status import read_direction, read_status
+from agendaparse.grammar.tables.stated import suggests_rating
+from agendaparse.grammar.tables.status import COLOUR_WORDS, LETTERS, Status, rag_grade, read_direction, read_status
 from agendaparse.grammar.tables.status_keys import defined_status
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
@@ -39,20 +40,20 @@ SHADED_SHARE = 0.95  # of the figures in a shaded column have its fill; a long l
 
 
 def rated_columns(columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
-    """The columns that rate their rows by colours or by words. Failing those, one that says which are complete."""
+    """The columns that rate their rows by colours or by words. Failing those, any with weaker evidence."""
     roles = {c.role for c in columns}
     scorecard = "target" in roles and any(c.is_result for c in columns)
-    rated = [
-        c
-        for c in columns
-        if is_headed_rating(c, rows) or _is_coloured(c, rows, roles) or _is_worded(c, rows, scorecard=scorecard)
-    ]
-    rated = [c for c in rated if not _is_shading(c, scorecard=scorecard)]
+    rated = [c for c in columns if _rates_rows(c, rows, roles, scorecard=scorecard)]
     if _are_whole_rows(rated, columns):
         return [c for c in rated if c.is_text][:1] or rated  # the name stands for its row
     if any(c.variety > 1 for c in rated):  # another period or aspect may happen to be all in one colour
         return [c for c in columns if c in rated or _is_rated_like(c, rated)]
-    return rated or [c for c in columns if _tracks_completion(c, rows, roles)]
+    return rated or [c for c in columns if _has_only_grades(c, rows, roles) or _tracks_completion(c, rows, roles)]
+
+
+def _rates_rows(column: RagColumn, rows: int, roles: Collection[str | None], *, scorecard: bool) -> bool:
+    is_shown = is_headed_rating(column, rows) or _is_coloured(column, rows, roles)
+    return (is_shown or _is_worded(column, rows, scorecard=scorecard)) and not _is_shading(column, scorecard=scorecard)
 
 
 def _is_shading(column: RagColumn, *, scorecard: bool) -> bool:
@@ -129,11 +130,8 @@ def _shows_directions(column: RagColumn) -> bool:
         return False
     shown = {(arrow_in(c) or read_direction(c.text), one.status) for c in column.cells if (one := column.read(c))}
     directions = {direction for direction, _ in shown}
-    return (
-        None not in directions
-        and not column.is_numeric
-        and (column.role == "direction" or len(shown) == len(directions))
-    )
+    have_own_colours = len(shown) == len(directions)
+    return None not in directions and not column.is_numeric and (column.role == "direction" or have_own_colours)
 
 
 def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
@@ -144,7 +142,9 @@ def _is_worded(column: RagColumn, rows: int, *, scorecard: bool) -> bool:
     if not may_be_rated or not _states_statuses(column, UNHEADED * rows) or not column.grades:
         return False
     assessed = scorecard or _ASSESSMENT.search(column.header) is not None
-    phrases = all(reading.is_graded_in_words and not _names_colour(reading.raw) for reading in column.grades)
+    phrases = all(
+        reading.is_graded_in_words and fold(reading.raw or "") not in COLOUR_WORDS for reading in column.grades
+    )
     if column.variety == 1:
         return phrases and assessed
     assessed = assessed or (column.role == "commentary" and column.variety == len(GRADES))  # "Position"
@@ -173,11 +173,6 @@ def _states_statuses(column: RagColumn, count: float) -> bool:
     return True
 
 
-def _names_colour(text: str | None) -> bool:
-    word = read_status(text or "", leading=False)
-    return word is not None and word.strength == "colour"
-
-
 def _is_rated_like(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
     """Whether a column of the same kind as the rated ones has grades, in their fills or in strong ones."""
     alike = [other for other in rated if other.is_result == column.is_result]
@@ -187,6 +182,16 @@ def _is_rated_like(column: RagColumn, rated: Sequence[RagColumn]) -> bool:
         return False
     fills = {cell.fill for other in alike for cell in other.cells}
     return any(cell.fill is None or cell.fill in fills or not is_pale(cell.fill) for cell in column.cells)
+
+
+def _has_only_grades(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
+    """Whether the terms of RAG outweigh a header that suggests something else: "Performance against target"."""
+    if column.is_earlier or column.is_prose or not column.mostly(rag_grade) or len(column.grades) < HEADED * rows:
+        return False
+    if column.mostly(lambda text: text.lower() in LETTERS):  # "A" and "G" are also bands and groups
+        return column.variety == len(GRADES)
+    is_assessed = "target" in roles or suggests_rating(column.header) or bool(_ASSESSMENT.search(column.header))
+    return column.index > 0 and (is_assessed or (column.variety > 1 and any(map(suggests_rating, column.texts))))
 
 
 def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | None]) -> bool:
@@ -207,16 +212,18 @@ def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColum
     is_headed = status.role == "status" or _ASSESSMENT.search(status.header) is not None
     has_scores = status.holds_ratings and bool(status.texts)
     has_results = status.is_result and any(c.role == "target" for c in columns)
-    for column in [status] if is_headed or has_scores or has_results else columns:
-        pairs = [(cell.text, colours[cell.row]) for cell in column.cells if cell.text and cell.row in colours]
-        names = {name for name, _ in pairs}
-        recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)
-        is_followed = (
-            column.is_text and not column.mostly(has_digits) and recur and len(names) == len({*pairs}) >= status.variety
-        )
-        if is_followed and not any(is_verdict(name) or fold(name) in status.key.labels for name in names):
-            return column
-    return None
+    candidates = [status] if is_headed or has_scores or has_results else columns
+    return next((column for column in candidates if _names_categories(column, status, colours)), None)
+
+
+def _names_categories(column: RagColumn, status: RagColumn, colours: dict[int, Status]) -> bool:
+    """Whether a column's words recur, each always with the same of the rows' `colours`, and judge nothing."""
+    pairs = [(cell.text, colours[cell.row]) for cell in column.cells if cell.text and cell.row in colours]
+    names = {name for name, _ in pairs}
+    recur = len(pairs) > len(names) if column is status else len(pairs) >= MIN_FOLLOWED * len(names)
+    if not (recur and len(names) == len({*pairs}) >= status.variety and column.is_text) or column.mostly(has_digits):
+        return False
+    return not any(is_verdict(name) or fold(name) in status.key.labels for name in names)
 
 
 def is_verdict(text: str) -> bool:

@@ -8,15 +8,13 @@ from typing import NamedTuple
 from agendaparse.extractors.rag_tables.columns import RagColumn, latest
 from agendaparse.extractors.rag_tables.roles import COLOURED_FIELDS, correct_roles, unnamed_figures
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
-from agendaparse.extractors.rag_tables.target_spans import is_for_year, is_to_date, result_for_target
+from agendaparse.extractors.rag_tables.target_spans import result_for_target, target_for
 from agendaparse.extractors.rag_tables.title_columns import Choices, naming_columns
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.status import has_words, read_arrow
 
-_COMPARISON = regex.compile(r"\b(?:vs?\.?|against|of) target", regex.I)  # "% of target"
 _LONG_TERM = regex.compile(r"\b(?:long|annual|year|12 months)\b", regex.I)
-_AMBITION = regex.compile(r"\b(?:next|stretch)\b", regex.I)
 
 WITH_DATA = 0.25  # cells with a result, as a share of the fullest period's, in a period that has been reported
 
@@ -87,26 +85,16 @@ def _rival_result(columns: Sequence[RagColumn], actual: RagColumn, status: RagCo
 def _value_fields(columns: Sequence[RagColumn], status: RagColumn) -> Fields:
     """The actual, previous, target and tolerance columns, for the period of the status."""
     actual, previous = _result_columns(columns, status)
-    chosen: Choices = {"actual": actual, "previous": previous}
     period = (actual.period if actual else None) or status.period
-    for role in ("target", "tolerance"):
-        candidates = [c for c in columns if c.role == role and c.texts]
-        years = {c: c.period.year for c in candidates if c.period and c.period.whole_year}
-        if len(years) > 1 and period and period.whole_year:  # the targets of other years are not this result's
-            candidates = [c for c in candidates if years.get(c, period.year) == period.year]
-        elif len(years) > 2 and actual and not period:
-            candidates = [c for c in candidates if c not in years]
-        if actual:  # of two that rank alike, the first is chosen
-            candidates.sort(key=lambda c: is_to_date(c) != is_to_date(actual))
-        chosen[role] = min(candidates, key=lambda c: _target_rank(c, period and period.key), default=None)
-    if actual and actual is not status and (target := chosen["target"]):
+    target = target_for([c for c in columns if c.role == "target" and c.texts], actual, period)
+    tolerance = target_for([c for c in columns if c.role == "tolerance" and c.texts], actual, period)
+    if actual and actual is not status and target:
         total = result_for_target(target, actual, _reported_results(columns, status))
         # A rate's target holds for each quarter too, and "Q4 RAG" rates the quarter.
         rates_period = status.period is not None and status.period == actual.period
-        is_comparable = rates_period and target.mostly(lambda text: text.endswith("%"))
-        if total is not actual and not is_comparable:  # the quarter before cannot be compared with a total
-            chosen |= {"actual": total, "previous": None}
-    return _indexes(chosen)
+        if total is not actual and not (rates_period and target.mostly(lambda text: text.endswith("%"))):
+            actual, previous = total, None  # the quarter before cannot be compared with a total
+    return _indexes({"actual": actual, "previous": previous, "target": target, "tolerance": tolerance})
 
 
 def _result_columns(columns: Sequence[RagColumn], status: RagColumn) -> tuple[RagColumn | None, RagColumn | None]:
@@ -146,21 +134,6 @@ def _result_for_status(results: Sequence[RagColumn], status: RagColumn) -> tuple
 
 def _same_period(one: RagColumn, other: RagColumn) -> bool:
     return one.period is not None and other.period is not None and one.period.key == other.period.key
-
-
-def _target_rank(target: RagColumn, period: tuple[int, int, bool] | None) -> tuple[int, int]:
-    """Sort key of target columns, best first: that of the same period, an undated one, then that of the year."""
-    if target.is_earlier or _COMPARISON.search(target.header):
-        return 4, 0
-    if target.period is None or (period is None and is_for_year(target) and not target.period.year):
-        return (2 if is_for_year(target) or _AMBITION.search(target.header) else 1), 0
-    year, month, whole_year = target.period.key
-    if period is not None and (month, whole_year) == period[1:] and (year == period[0] or not (year and period[0])):
-        return 0, 0
-    if period is None or not period[0]:
-        return (2, -year) if whole_year else (1 if period is None else 3, -target.index)
-    months_ahead = 12 * (year - period[0]) + month - period[1]
-    return (2 if whole_year and 0 <= months_ahead < 12 else 3), abs(months_ahead)
 
 
 def _indexes(columns: Choices) -> Fields:

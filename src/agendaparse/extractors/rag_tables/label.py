@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import groupby
+from itertools import chain, groupby
 from typing import TYPE_CHECKING
 
 from agendaparse.document import Item, PageLayout, Role, RoleName, Table
@@ -48,12 +48,8 @@ def status_test(found: Iterable[LabelledRagTable]) -> Callable[[Table], bool]:
     """Return a test of whether a table is in one of these or counts statuses, and so is not an ordinary table."""
     from agendaparse.extractors.rag_tables.status_counts import read_totals
 
-    used = _used_blocks(found)
+    used = {block for table in found for part in table.sources if isinstance(part, Table) for block in _block_ids(part)}
     return lambda table: not used.isdisjoint(_block_ids(table)) or bool(read_totals(table))
-
-
-def _used_blocks(found: Iterable[LabelledRagTable]) -> set[int]:
-    return {block for one in found for part in one.sources if isinstance(part, Table) for block in _block_ids(part)}
 
 
 def _block_ids(table: Table) -> Iterator[int]:
@@ -106,7 +102,7 @@ def _may_have_grades(paper: Paper) -> bool:
     return bool(ADDED_HEADERS.added) or any(map(has_traffic_lights, tables)) or any(map(rag_grade, texts))
 
 
-def _is_graded(structure: RagStructure) -> bool:
+def _uses_colours(structure: RagStructure) -> bool:
     """Whether a table's statuses are colours or their names. "A" alone may stand for "absent"."""
     status = structure.status
     if status.lights or status.is_declared or names_rag(status.header):
@@ -127,7 +123,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
     key = read_key([item for paper in papers for item in paper.items])
     totals: list[Totals] = []
     by_paper = without_repeats([read_paper(paper.items, key, paper.pages) for paper in papers])
-    periods = PeriodFinder(papers, (found for tables in by_paper for found in tables if not isinstance(found, Totals)))
+    periods = PeriodFinder(papers, chain.from_iterable(by_paper))
     for paper, tables in zip(papers, by_paper, strict=True):
         if paper.parent is None:
             totals = []
@@ -136,7 +132,7 @@ def _tables_of_item(papers: Sequence[Paper]) -> Iterator[LabelledRagTable]:
             if isinstance(found, Totals):
                 totals.append(found)
                 continue
-            if paper.kind in _PROCEEDINGS and (found.is_prose or not _is_graded(found.structure)):
+            if paper.kind in _PROCEEDINGS and (found.is_prose or not _uses_colours(found.structure)):
                 continue
             title, title_block = found.title(paper)
             yield LabelledRagTable(

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from itertools import pairwise
+from itertools import chain, pairwise
 from math import dist
 from typing import NamedTuple, TypeVar
 
@@ -15,7 +15,6 @@ from agendaparse.extractors.common.printed_tables import visible_text
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_name, symbol_in, text_colour_status
 from agendaparse.extractors.rag_tables.sections import split_at_key
 from agendaparse.grammar.tables.colours import GRADES, plain_name
-from agendaparse.grammar.tables.columns import ADDED_HEADERS
 from agendaparse.grammar.tables.status import ARROWS, COLOUR_WORDS, Arrow, Direction, Status, has_words, read_status
 from agendaparse.grammar.tables.status_keys import (
     colour_entries,
@@ -64,10 +63,6 @@ class Key:
             return self.shades[min(shades, key=lambda shade: dist(shade.to_bytes(3), fill.to_bytes(3)))]
         return self.colours.get(fill_name(cell) or "")
 
-    def declares_status(self, header: str) -> bool:
-        """Whether the profile or a neighbouring table says that a column with this header is the status."""
-        return header in self.status_headers or ADDED_HEADERS.get(header.strip(" :.?")) == "status"
-
 
 NO_KEY = Key()
 
@@ -89,8 +84,7 @@ def read_key(items: Sequence[Item]) -> Key:
     colours: list[tuple[str, Status]] = []
     labels: list[tuple[str, Status]] = []
     arrows: list[tuple[Arrow, Direction]] = []
-    entries = [entry for item in items for entry in _entries(item)]
-    entries += _loose_entries([item for item in items if isinstance(item, Block) and len(item.lines) == 1])
+    entries = [*chain.from_iterable(map(_entries, items)), *_loose_entries(items)]
     for entry in entries:
         if entry.arrow and (direction := defined_direction(entry.definition)):
             arrows.append((entry.arrow, direction))
@@ -148,8 +142,9 @@ def _entries(item: Item) -> Iterator[_Entry]:
         yield from _table_entries(last)
 
 
-def _loose_entries(blocks: Sequence[Block]) -> Iterator[_Entry]:
+def _loose_entries(items: Sequence[Item]) -> Iterator[_Entry]:
     """The entries of a key whose symbols are in other blocks than the words on their line."""
+    blocks = [item for item in items if isinstance(item, Block) and len(item.lines) == 1]
     for number, block in enumerate(blocks):
         if block.text.isascii() or any(map(str.isalnum, block.text)):
             continue
@@ -176,6 +171,18 @@ def _table_entries(table: Table) -> Iterator[_Entry]:
     """Entries of a key table: each sample is beside its definition, above or below it, or in the same cell."""
     if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
         return  # a table of numbers
+    entries = [entry for sample, words in _adjacent_cells(table) if (entry := _pair_entry(sample, words)) is not None]
+    if labels := _coloured_labels(table):
+        yield from labels
+    elif _is_key(table, entries):
+        yield from entries
+    if table.width <= 2 or len(table.rows) <= 2:
+        for block in (block for cell in table.cells for block in cell.blocks):
+            yield from _entries(block)
+
+
+def _adjacent_cells(table: Table) -> list[tuple[Cell, Cell]]:
+    """Each possible sample with its definition. The sample comes first, unless the cells after it are blank."""
     pairs = [pair for row in table.rows for pair in pairwise(row)]
     if table.width == 2 and not any(row[-1].text for row in table.rows[1:] if row):
         pairs = [(sample, words) for words, sample in pairs]
@@ -185,14 +192,7 @@ def _table_entries(table: Table) -> Iterator[_Entry]:
         samples, definitions = definitions, samples
     if len(table.rows) <= 3 and len(samples) == len(definitions) > 2:
         pairs += zip(samples, definitions, strict=True)
-    entries = [entry for sample, words in pairs if (entry := _pair_entry(sample, words)) is not None]
-    if labels := _coloured_labels(table):
-        yield from labels
-    elif _is_key(table, entries):
-        yield from entries
-    if table.width <= 2 or len(table.rows) <= 2:
-        for block in (block for cell in table.cells for block in cell.blocks):
-            yield from _entries(block)
+    return pairs
 
 
 def is_key_strip(table: Table) -> bool:

@@ -24,7 +24,7 @@ _DEFINES = regex.compile(r"(?i)\b(?:(?:definition|meaning|descriptor)s?|means|(?
 _SCALE = regex.compile(r"(?i)(?:risk |assurance )?(?:category|level|priority|band|grade|opinion)")
 _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
 _SUBJECT = regex.compile(
-    r"\b(?:risk|project|scheme|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
+    r"\b(?:risk|project|scheme|workstream|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
 )
 _RESPONSE = regex.compile(
     r"""\b(?: escalat | monitor | interven | immediate | urgent | tolera | accept | attention | continue | none\b
@@ -101,11 +101,15 @@ def objection_to(
         return None
     if _is_timetable(chosen, columns, len(rows)):
         return Objection.TIMETABLE
-    if (
-        _has_other_colours(status, others)
-        or _is_about_members(status, columns)
-        or _follows_groups(status, others, rows)
-    ):
+    return _objection_to_colours(status, others, columns, rows)
+
+
+def _objection_to_colours(
+    status: RagColumn, others: Sequence[RagColumn], columns: Sequence[RagColumn], rows: Sequence[BodyRow]
+) -> Objection | None:
+    """Why colours that no header or word calls a status may only tell categories apart."""
+    is_palette = _has_other_colours(status, others) or _follows_groups(status, others, rows)
+    if is_palette or _is_about_members(status, columns):
         return Objection.CATEGORIES
     if objection := _coloured_names(status, others):
         return objection
@@ -149,7 +153,7 @@ def _is_about_ratings(status: RagColumn, others: Sequence[RagColumn]) -> bool:
 def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether each rating occurs once, beside its definition or its count."""
     statuses = [reading.status for reading in status.readings]
-    samples = {(cell.text, cell.fill, one.status) for cell in status.cells if (one := status.read(cell))}
+    samples = _samples(status)
     if not 1 < len(samples) == len(statuses) <= MAX_KEY_ROWS or _names_subjects(others):
         return False
     texts = [c for c in others if c.is_text]
@@ -159,22 +163,25 @@ def _is_key(status: RagColumn, others: Sequence[RagColumn]) -> bool:
         return False
     if status.index < texts[0].index:
         if _are_tasks(texts[0]) and not _defines_scale(status, others):
-            names_colours = GRADES.issuperset(map(fold, status.texts)) and bool(status.texts)  # unlike "High"
-            is_plan = names_colours and is_known_header(texts[0].header) and not _are_responses(texts[0])
-            return _is_ordered(statuses) and not is_plan
+            return _is_ordered(statuses) and not _is_plan(status, texts[0])
         return _is_ordered(statuses) or len({sample[1:] for sample in samples}) == len(statuses)
     return _is_ordered(statuses) and _defines_scale(status, others)
+
+
+def _samples(status: RagColumn) -> set[tuple[str, int | None, str | None]]:
+    return {(cell.text, cell.fill, reading.status) for cell in status.cells if (reading := status.read(cell))}
 
 
 def _are_tasks(column: RagColumn) -> bool:
     return column.role == "title" and not _DESCRIBES.search(column.header)
 
 
-def _are_responses(column: RagColumn) -> bool:
-    """Whether the actions say how to respond to any rating: "Escalate to the board", "No action needed"."""
-    if any(map(_NO_RESPONSE.search, column.texts)):
-        return True
-    return sum(1 for text in column.texts if _RESPONSE.search(text) or defined_status(text)) > 1
+def _is_plan(status: RagColumn, actions: RagColumn) -> bool:
+    """Whether named colours are beside real tasks, and not responses to any rating: "Escalate", "No action needed"."""
+    names_colours = bool(status.texts) and GRADES.issuperset(map(fold, status.texts))  # unlike "High"
+    if not names_colours or not is_known_header(actions.header) or any(map(_NO_RESPONSE.search, actions.texts)):
+        return False
+    return sum(1 for text in actions.texts if _RESPONSE.search(text) or defined_status(text)) < 2
 
 
 def _names_subjects(others: Sequence[RagColumn]) -> bool:
@@ -219,17 +226,18 @@ def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
     """Whether each subject lists the ratings that it could get, in one cell or in a row for each."""
     if status.is_prose and status.mostly(lambda text: GRADES.issubset(colour for colour, _ in colour_entries(text))):
         return True
-    if status.variety < 2:
-        return False
     distinct = [c for c in others if len({*c.texts}) > REPEATING * len(rows)]
-    tasks = [c for c in distinct if c.role == "title" and not _DESCRIBES.search(c.header)]
-    if _has_outcomes(others, distinct) or (tasks and _tracks_progress(status, others)):
+    has_tasks = any(map(_are_tasks, distinct))
+    if status.variety < 2 or _has_outcomes(others, distinct) or (has_tasks and _tracks_progress(status, others)):
         return False
-    wording = (c for c in (status, *others) if c.role != "target")
-    is_defined = any(_DEFINES.search(c.header) or c.mostly(_BOUND.match) for c in wording)
-    is_named = any(_SUBJECT.search(c.header) for c in distinct) or (bool(tasks) and not is_defined)
+    is_defined = any(map(_defines_bands, (status, *others)))
+    is_named = any(_SUBJECT.search(c.header) for c in distinct) or (has_tasks and not is_defined)
     groupings = _subjects(status, [c for c in others if c not in distinct], rows, in_threes=is_defined and not is_named)
     return any(_are_bands(one, is_defined=is_defined, is_named=is_named) for one in groupings)
+
+
+def _defines_bands(column: RagColumn) -> bool:
+    return column.role != "target" and bool(_DEFINES.search(column.header) or column.mostly(_BOUND.match))
 
 
 def _has_outcomes(others: Sequence[RagColumn], distinct: Sequence[RagColumn]) -> bool:
@@ -265,12 +273,10 @@ def _are_bands(subjects: Sequence[Sequence[_Band]], *, is_defined: bool, is_name
     full = [scale for scale in scales if len({*scale}) == len(GRADES)]
     if is_named or len(full) < MIN_CRITERIA:
         full = [scale for scale in full if sorted(scale) in (scale, scale[::-1])]
-    evidence = len(full) if is_named else len(subjects)
-    if full and not is_named:
-        evidence += 1
+    evidence = len(full) if is_named else len(subjects) + min(len(full), 1)
     if is_defined:
         evidence += 1
-    if evidence < MIN_CRITERIA:
+    if evidence < MIN_CRITERIA or not (full or is_defined):  # pairs of ratings are often in order by chance
         return False
     counts = (
         sum(len(one) for one in scales if one in full or one == sorted(one, reverse=down)) for down in (False, True)
@@ -285,12 +291,15 @@ def _is_timetable(chosen: Sequence[RagColumn], columns: Sequence[RagColumn], row
         return False
     if any(reading.source != "colour" for c in chosen for reading in c.grades):
         return False
-    fills = {(cell.row, cell.fill) for c in chosen for cell in c.cells}
-    is_uniform = (
-        len(chosen) > 1 and len(fills) == len(dict(fills)) and not (chosen[0].texts or chosen[0].variety == len(GRADES))
-    )
     has_gaps = any(0 < len(c.cells) < (rows if len(periods) > MAX_BLANK_PERIODS else rows - 1) for c in periods)
-    return is_uniform or has_gaps or not all(c.holds_ratings or c.is_prose or c.mostly(is_verdict) for c in chosen)
+    names_stages = not all(c.holds_ratings or c.is_prose or c.mostly(is_verdict) for c in chosen)
+    return has_gaps or names_stages or (len(chosen) > 1 and _are_bars(chosen))
+
+
+def _are_bars(periods: Sequence[RagColumn]) -> bool:
+    """Whether each row has one fill and no text. With all three grades, they are ratings that have not changed."""
+    fills = {(cell.row, cell.fill) for c in periods for cell in c.cells}
+    return len(fills) == len(dict(fills)) and not periods[0].texts and periods[0].variety < len(GRADES)
 
 
 def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
@@ -340,11 +349,9 @@ def _is_code(text: str) -> bool:
 
 def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection | None:
     """The objection to a column in which each name has its colour. A verdict ("Limited") follows what it judges."""
-    names, pairs = {*status.texts}, {(cell.text, cell.fill) for cell in status.cells if cell.text}
+    names = {*status.texts}
     are_names = (status.is_text and not status.holds_ratings) or (len(names) > 1 and all(map(_is_code, names)))
-    if not are_names or len(pairs) > len(names):
-        return None
-    if not status.repeats and len(names) > len({fill for _, fill in pairs}):
+    if not are_names or not _has_fill_for_each_text(status):
         return None
     if status.role == "group" and "outcome" not in fold(status.header):
         return Objection.CATEGORIES
@@ -353,3 +360,8 @@ def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection
         return None
     has_codes = status.mostly(str.isupper) or all(map(_is_code, names))
     return Objection.CATEGORIES if has_codes and not GRADES.issubset(status.lights) else Objection.COLOURED_NAMES
+
+
+def _has_fill_for_each_text(column: RagColumn) -> bool:
+    pairs = {(cell.text, cell.fill) for cell in column.cells if cell.text}
+    return len(pairs) == len(dict(pairs)) and (column.repeats or len(pairs) == len({fill for _, fill in pairs}))

@@ -6,10 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from agendaparse.document import Item, PageLayout
 from agendaparse.extractors.rag_tables.cards.as_tables import card_tables
-from agendaparse.extractors.rag_tables.cards.fields import (
-    BADGE,
-    BANNER,
-)
+from agendaparse.extractors.rag_tables.cards.fields import Kind
 from agendaparse.extractors.rag_tables.cards.grouping import card_series
 from agendaparse.extractors.rag_tables.cards.paper_fields import paper_fields
 from agendaparse.extractors.rag_tables.legend import Key
@@ -30,7 +27,9 @@ def read_paper(items: Sequence[Item], key: Key, pages: Sequence[PageLayout] = ()
         for table, cards in card_tables(series, items, key):
             found.append((cards[0].name.item, table))
             # A banner alone may be above a list, whose rows are still to be read.
-            in_cards.update(field.item for card in cards for field in card.fields if field.label not in (BANNER, BADGE))
+            in_cards.update(
+                field.item for card in cards for field in card.fields if field.label not in (Kind.BANNER, Kind.BADGE)
+            )
     found += find_tables(items, key, in_cards)
     return [table for _, table in sorted(found, key=lambda pair: pair[0])]
 

@@ -25,7 +25,7 @@ def with_latest_periods(header: TableHeader, rows: Sequence[BodyRow]) -> list[Bo
     column = _period_column(header, rows)
     if not column:
         return None
-    measures = _group_by_measure(rows, column)
+    measures = group_by_name(rows, column)
     if 2 * sum(len(measure) > 1 for measure in measures) <= len(measures):
         return None
     latest = [_latest_row(header, measure, column) for measure in measures]
@@ -53,9 +53,9 @@ def is_period_label(text: str) -> bool:
     return 0 < len(text) <= MAX_PERIOD_CHARS and is_only_period(text) and find_period(text) is not None
 
 
-def _group_by_measure(rows: Sequence[BodyRow], period: int) -> list[list[BodyRow]]:
-    """Group consecutive rows whose cells left of the period are merged, repeated or blank."""
-    return group_consecutive(rows, lambda group, row: all(row.text(n) in ("", group[0].text(n)) for n in range(period)))
+def group_by_name(rows: Sequence[BodyRow], column: int) -> list[list[BodyRow]]:
+    """Group consecutive rows whose cells left of a column are merged, repeated or blank."""
+    return group_consecutive(rows, lambda group, row: all(row.text(n) in ("", group[0].text(n)) for n in range(column)))
 
 
 def _latest_row(header: TableHeader, rows: Sequence[BodyRow], period: int) -> BodyRow | None:

@@ -9,7 +9,7 @@ from itertools import islice
 
 from agendaparse.document import Block
 from agendaparse.extractors.rag_tables.columns import RagColumn
-from agendaparse.extractors.rag_tables.tables import FoundRagTable
+from agendaparse.extractors.rag_tables.tables import Found, FoundRagTable
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole
 from agendaparse.grammar.tables.periods import (
@@ -38,9 +38,10 @@ OPENING_BLOCKS = 12  # of a paper, which hold its title
 class PeriodFinder:
     """Finds the period of each table of one report."""
 
-    def __init__(self, papers: Sequence[Paper], tables: Iterable[FoundRagTable]) -> None:
+    def __init__(self, papers: Sequence[Paper], found: Iterable[Found]) -> None:
         """Take the report and its appendices, and their RAG tables."""
         self._papers = papers
+        tables = (table for table in found if isinstance(table, FoundRagTable))
         due = (column for table in tables for column in table.structure.columns if column.role == "due")
         self._due_blocks = {id(block) for column in due for cell in column.cells for block in cell.blocks}
 

@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, product
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, visible_text
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in
 from agendaparse.extractors.rag_tables.compound import split_compound_columns
-from agendaparse.extractors.rag_tables.row_sets import pivot_stages, titles_from_groups
+from agendaparse.extractors.rag_tables.objections import STAGE_OF_RISK
+from agendaparse.extractors.rag_tables.period_rows import group_by_name
 from agendaparse.extractors.rag_tables.rows import HeadedRows
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role, is_known_header, is_tick
 from agendaparse.grammar.tables.stated import group_status, stated_status, suggests_rating
-from agendaparse.grammar.tables.status import GRADE_NAME, STATUSES, read_status
+from agendaparse.grammar.tables.status import GRADE_NAME, STATUSES, has_words, read_status
 
 ADDED_STATUS = "RAG"
 """The header given to a status column that is not printed as one."""
@@ -28,6 +29,7 @@ STATED_SHARE = 0.4  # of the rows must state their status in a sentence
 MAX_TRANSPOSED_ROWS = 14
 MAX_LABEL = 30  # characters of a row's label, such as "Target"
 
+_RowKind = Callable[[BodyRow, int], str | None]
 _ADDED_HEADERS = {"target": "Target", "status": ADDED_STATUS, "direction": "Trend"}  # by the role of a row's label
 _COLOUR_UNDER_HEADER = regex.compile(
     rf"(?i)(?:(?!{GRADE_NAME})\S+ ){{0,6}}(?P<colour>{STATUSES.pattern})(?: \(?£\S{{0,6}})?"
@@ -39,14 +41,9 @@ def transposed(table: Table) -> Table | None:
     """A table that has a column for each measure, or for each period of its only measure, transposed; else None."""
     if table.width < 3 or not 3 <= len(table.rows) <= MAX_TRANSPOSED_ROWS:
         return None
-    labels = [row for row in table.rows[1:] if row and 0 < len(row[0].text) <= MAX_LABEL]
-    rated = (row for row in table.rows[1:] if row and len(row[0].text) <= 2 * MAX_LABEL)
-    statuses = next((row[1:] for row in rated if column_role(row[0].text) == "status"), ())
-    has_titles = any(column_role(row[0].text) == "title" for row in labels)
-    is_series = not has_titles and any(column_role(cell.text) == "period" for cell in table.rows[0][1:])
-    if not (_has_result_row(labels) if is_series else len(statuses) > 1 and all(map(read_cell, statuses))):
-        return None
-    if 2 * sum(is_known_header(row[0].text) for row in labels) <= len(labels):
+    rows = [row for row in table.rows[1:] if row and row[0].column == 0]  # unlike the lower level of a header
+    labels = [row[0].text for row in rows if 0 < len(row[0].text) <= MAX_LABEL]
+    if 2 * sum(map(is_known_header, labels)) <= len(labels) or not _rows_are_fields(table.rows[0], rows, labels):
         return None
     cells = [
         replace(c, row=c.column, column=c.row, rowspan=c.colspan, colspan=c.rowspan, header=c.column == 0)
@@ -55,24 +52,28 @@ def transposed(table: Table) -> Table | None:
     return replace(table, cells=cells)
 
 
-def _has_result_row(rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether rows are the target, result and status of one measure, each at most once."""
-    roles = [column_role(row[0].text) for row in rows]
-    return roles.count("actual") == 1 and roles.count("status") <= 1
+def _rows_are_fields(top: Sequence[Cell], rows: Sequence[Sequence[Cell]], labels: Sequence[str]) -> bool:
+    """Whether the rows under some periods are the values of one measure, or else one row has only statuses."""
+    roles = list(map(column_role, labels))
+    if "title" not in roles and any(column_role(cell.text) == "period" for cell in top[1:]):
+        return roles.count("actual") == 1 and roles.count("status") <= 1
+    rated = (row[1:] for row in rows if len(row[0].text) <= 2 * MAX_LABEL and column_role(row[0].text) == "status")
+    statuses = next(rated, ())
+    return len(statuses) > 1 and all(map(read_cell, statuses))
 
 
 def reshaped(header: TableHeader, rows: list[BodyRow]) -> HeadedRows:
     """The header and rows with one column each for the status, the result and the target."""
     _join_swatches(header, rows)
-    body = _pivot_value_rows(header, rows) or pivot_stages(header, rows) or (header, rows)
-    body = titles_from_groups(*body) or body
+    body = _pivot_value_rows(header, rows) or _pivot_stages(header, rows) or (header, rows)
+    body = _titles_from_groups(*body) or body
     body = split_compound_columns(*body)
-    if any(column_role(name) == "status" and not _graded(_last_level(name)) for name in header.columns):
+    if any(column_role(name) == "status" and not _names_grade(_last_level(name)) for name in header.columns):
         return body
     return _status_from_marks(*body) or _status_from_groups(*body) or body
 
 
-def _graded(text: str) -> bool:
+def _names_grade(text: str) -> bool:
     word = read_status(text, leading=False)
     return word is not None and word.status in GRADES
 
@@ -96,7 +97,7 @@ def with_status(header: TableHeader, rows: Sequence[BodyRow], statuses: Sequence
 def _status_from_marks(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read a tick, a fill or the row's whole amount in one of the columns "Red", "Amber" and "Green"."""
     names = [_last_level(name) for name in header.columns]
-    if sum(map(_graded, names)) < 2:
+    if sum(map(_names_grade, names)) < 2:
         return None
     columns = [n for n, name in enumerate(names) if read_status(name, leading=False)]
     money = any("£" in text for text in (*header.columns, *(rows[0].text(n) for n in columns if rows)))
@@ -120,7 +121,7 @@ def _marked_column(row: BodyRow, columns: Sequence[int], *, money: bool) -> int 
 def _status_from_groups(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
     """Read the status from the heading row above each group."""
     statuses = {group: group_status(group or "") for group in {row.group for row in rows}}
-    if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(_graded, {*statuses.values()})) < 2:
+    if 2 * sum(map(bool, statuses.values())) <= len(statuses) or sum(map(_names_grade, {*statuses.values()})) < 2:
         return None
     return with_status(header, rows, [statuses[row.group] for row in rows])
 
@@ -174,20 +175,50 @@ def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | 
         return None
     added = [(role, n) for role in _ADDED_HEADERS if role in roles for n in periods]
     names = (f"{header.columns[n]} {_ADDED_HEADERS[role]}" for role, n in added)
-    joined = [_join_value_rows(one, label, periods, dict(enumerate(added, len(header.columns)))) for one in sets]
+    joined = [_join_set(rows, label, _label_role, added, len(header.columns)) for rows in sets]
     return header._replace(columns=(*header.columns, *names)), joined
 
 
-def _join_value_rows(
-    rows: Sequence[BodyRow], label: int, periods: Sequence[int], added: Mapping[int, tuple[str, int]]
+def _pivot_stages(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
+    """Make one row of each set labelled "Inherent" and "Residual", with new columns for the scores of each stage."""
+    width = len(header.columns)
+    label = next((n for n in range(1, width) if all(STAGE_OF_RISK.fullmatch(row.text(n)) for row in rows)), 0)
+    stages = list(dict.fromkeys(row.text(label) for row in rows))
+    if not label or len(stages) < 2 or len(sets := group_by_name(rows, label)) == len(rows):
+        return None
+    scores = [n for n in range(label + 1, width) if column_role(header.columns[n]) in (None, "status")]
+    added = list(product(stages, scores))
+    kept = ("" if n == label or n in scores else name for n, name in enumerate(header.columns))
+    names = (*kept, *(f"{stage} {header.columns[n]}" for stage, n in added))
+    return header._replace(columns=names), [_join_set(rows, label, BodyRow.text, added, width) for rows in sets]
+
+
+def _join_set(
+    rows: Sequence[BodyRow], label: int, kind: _RowKind, added: Sequence[tuple[str, int]], width: int
 ) -> BodyRow:
-    """One row with the results in the period columns. `added` gives the role and period column of each new column."""
-    by_role = {_label_role(row, label): row.cells for row in rows}
-    shared = [(n, cell) for row in reversed(rows) for n, cell in row.cells.items() if n != label and n not in periods]
-    cells = dict(shared[::-1]) | {n: cell for n, cell in shared if cell.text or cell.drawings}
-    cells |= {n: by_role["actual"][n] for n in periods if n in by_role["actual"]}
-    cells |= {column: by_role[role][n] for column, (role, n) in added.items() if n in by_role[role]}
+    """One row of several. `added` has the kind of row and the column that fill each new column, after `width`."""
+    moved: dict[tuple[str | None, int], int] = {source: column for column, source in enumerate(added, width)}
+    cells: dict[int, Cell] = {}
+    for row in rows:
+        for n, cell in row.cells.items():
+            column = moved.get((kind(row, label), n), n)
+            if n != label and (column not in cells or (not cells[column].text and (cell.text or cell.drawings))):
+                cells[column] = cell
     return BodyRow(cells, [cell for row in rows for cell in row.own], rows[0].group)
+
+
+def _titles_from_groups(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | None:
+    """Make the heading row above each row its title, if no column has one."""
+    if len(rows) < 2 or len({row.group for row in rows if row.group}) < len(rows):
+        return None
+    unexplained = [n for n, name in enumerate(header.columns) if column_role(name) in (None, "title", "group")]
+    if any(has_words(rows[0].text(n)) and not read_status(rows[0].text(n)) for n in unexplained):
+        return None
+    titled = []
+    for number, row in enumerate(rows):
+        title = Cell(number, 0, [Block(text=row.group or "")])
+        titled.append(replace(row, cells={0: title} | {n + 1: cell for n, cell in row.cells.items()}, group=None))
+    return header._replace(columns=("Title", *header.columns)), titled
 
 
 def _label_role(row: BodyRow, column: int) -> str | None:

@@ -52,11 +52,8 @@ def _is_coloured_field(column: RagColumn) -> bool:
     """Whether the texts of a status column are references, names, dates or comments, and not words for ratings."""
     if column.role not in COLOURED_FIELDS or column.is_declared:
         return False
-    return column.role == "ref" or (
-        not column.holds_ratings
-        and len({*column.texts}) > column.variety
-        and (column.role != "commentary" or column.is_prose)
-    )
+    has_own_texts = not column.holds_ratings and len({*column.texts}) > column.variety
+    return column.role == "ref" or (has_own_texts and (column.role != "commentary" or column.is_prose))
 
 
 def _role_by_content(column: RagColumn) -> ColumnRole | None:
@@ -112,8 +109,7 @@ def _holds_comments(column: RagColumn) -> bool:
 
 def _pair_result_and_target(columns: Sequence[RagColumn], status: RagColumn) -> None:
     """Find a result or a target that no header names, and drop results that are in other units than the target."""
-    targets = [c for c in columns if c.role == "target" and c.texts]
-    targets = targets or [c for c in _figures(columns) if c is not status and _TARGET_SYNONYM.fullmatch(c.header)]
+    targets = _targets(columns, status)
     results = [c for c in columns if c.role == "actual"]
     results += _unnamed_result([c for c in _figures(columns) if c not in targets], results, targets, status)
     has_match = any(c.resembles(target) for c in results if not c.is_earlier for target in targets)
@@ -122,6 +118,12 @@ def _pair_result_and_target(columns: Sequence[RagColumn], status: RagColumn) -> 
         column.role = "actual" if is_certain or not has_match or _has_units_of(column, targets) else "other"
     for column in targets if results else ():
         column.role = "target"
+
+
+def _targets(columns: Sequence[RagColumn], status: RagColumn) -> list[RagColumn]:
+    """The columns that are headed as targets, or else the figures under a header such as "Plan"."""
+    headed = [c for c in columns if c.role == "target" and c.texts]
+    return headed or [c for c in _figures(columns) if c is not status and _TARGET_SYNONYM.fullmatch(c.header)]
 
 
 def _unnamed_result(

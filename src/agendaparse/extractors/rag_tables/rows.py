@@ -35,7 +35,7 @@ from agendaparse.grammar.tables.columns import ADDED_HEADERS, FIGURE, ColumnRole
 from agendaparse.grammar.tables.periods import find_period
 from agendaparse.grammar.tables.status import has_words, read_status
 from agendaparse.grammar.text import fold
-from agendaparse.layout.tables.cut_rows import join_cells, moved
+from agendaparse.layout.tables.cut_rows import join_cells
 
 HeadedRows = tuple[TableHeader, list[BodyRow]]
 COMMENTARY = "Commentary"
@@ -55,7 +55,7 @@ def names_columns(row: Sequence[Cell]) -> bool:
         return True
     if len(texts) < 2 or not any(map(is_known_header, texts)):
         return False
-    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) is not None]
+    known = [text for text in texts if len(text) <= MAX_HEADER and column_role(text) and not _is_figure(text)]
     if len(known) < 2 or 2 * len(known) < len(texts):
         return False
     return not any(_is_status_value(cell, row) for cell in row)
@@ -76,24 +76,26 @@ def find_header(table: Table) -> TableHeader:
     header = read_header(table)
     if _has_banner(table):
         banner = " ".join(cell.text for cell in table.rows[0])
-        header = TableHeader((banner,), _joined_headers([()] * table.width, table.rows[1]), 2)
-    elif not any(map(names_columns, table.rows[: header.rows])):
-        top = next(
-            (
-                n
-                for n, row in enumerate(table.rows[:MAX_TITLE_ROWS])
-                if len(row) >= min(table.width, 3) and names_columns(row)
-            ),
-            None,
-        )
-        if top is not None:
-            titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
-            header = TableHeader(tuple(titles), _joined_headers([()] * table.width, table.rows[top]), top + 1)
+        header = TableHeader((banner,), _joined_headers([""] * table.width, table.rows[1]), 2)
+    elif (top := _later_header_row(table, header)) is not None:
+        titles = (cell.text for row in table.rows[:top] if is_heading_row(row) for cell in row if cell.text)
+        header = TableHeader(tuple(titles), _joined_headers([""] * table.width, table.rows[top]), top + 1)
     spanned = max((cell.row + cell.rowspan for row in table.rows[: header.rows] for cell in row), default=0)
     while 0 < header.rows < len(table.rows) - 1 and _continues_header(table, header, spanned):
-        columns = _joined_headers([(name,) for name in header.columns], table.rows[header.rows])
+        columns = _joined_headers(header.columns, table.rows[header.rows])
         header = TableHeader(header.captions, columns, header.rows + 1)
     return header
+
+
+def _later_header_row(table: Table, header: TableHeader) -> int | None:
+    """The row of usual headers below some titles. No plain row replaces a header that names every column."""
+    if any(map(names_columns, table.rows[: header.rows])):
+        return None
+    is_complete = len({*header.columns} - {""}) == table.width
+    for number, row in enumerate(table.rows[:MAX_TITLE_ROWS]):
+        if len(row) >= min(table.width, 3) and (row[-1].bold or not is_complete) and names_columns(row):
+            return number
+    return None
 
 
 def _has_banner(table: Table) -> bool:
@@ -108,34 +110,34 @@ def _has_banner(table: Table) -> bool:
 def plain_header(table: Table, header: TableHeader) -> TableHeader:
     """A first row that is neither emphasised nor usual is the header if the colours of a column start below it."""
     first, *below = table.rows[header.rows :]
-    if any(light_in(cell) or _is_value(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
+    if any(light_in(cell) or _is_figure(cell.text) or len(cell.text) > MAX_HEADER for cell in first):
         return header
     coloured = {cell.column for row in below for cell in row if light_in(cell)}
     above = [cell for cell in first if cell.column in coloured]
     if not any(has_words(cell.text) and not read_status(cell.text) for cell in above):
         return header
-    return TableHeader(header.captions, _joined_headers([()] * table.width, first), header.rows + 1)
+    return TableHeader(header.captions, _joined_headers([""] * table.width, first), header.rows + 1)
 
 
 def _continues_header(table: Table, header: TableHeader, spanned: int) -> bool:
     """Whether the row after the header is its lower level: "Actual | Target | RAG" under each period."""
     texts = [cell.text for cell in table.rows[header.rows] if cell.text]
-    if len(texts) < 2 or any(map(_is_value, texts)):
+    if len(texts) < 2 or any(map(_is_figure, texts)):
         return False
     return header.rows < spanned or all(is_known_header(text) or column_role(text) == "period" for text in texts)
 
 
-def _is_value(text: str) -> bool:
+def _is_figure(text: str) -> bool:
     """Whether a text is a number, as opposed to a year such as "2031" or "31/32"."""
     return FIGURE.fullmatch(text) is not None and (len(text) < MIN_YEAR_CHARS or column_role(text) is None)
 
 
-def _joined_headers(above: Sequence[tuple[str, ...]], row: Sequence[Cell]) -> tuple[str, ...]:
+def _joined_headers(above: Sequence[str], row: Sequence[Cell]) -> tuple[str, ...]:
     levels = list(above)
     for cell in row:
         for column in range(cell.column, cell.column + cell.colspan):
-            levels[column] = (*levels[column], cell.text)
-    return tuple(" ".join(filter(None, texts)) for texts in levels)
+            levels[column] = f"{levels[column]} {cell.text}".strip()
+    return tuple(levels)
 
 
 def read_body(table: Table, header: TableHeader) -> HeadedRows:
@@ -182,7 +184,7 @@ class _BodyReader:
             self.rows[-1].own = [*self.rows[-1].own, *own]
         elif self.rows and len(own) < len(cells) and (columns := self._columns_around(own)):
             self._add_inner_row(own, columns)
-        elif len(own) == len(cells) and (_is_group_heading(own) or _is_labelled_group(own, below)):
+        elif len(own) == len(cells) and _heads_group(own, below):
             self._group = CONTINUED.sub("", " ".join(cell.text for cell in own if cell.text))
         else:
             self.rows.append(BodyRow(dict(cells), own, self._group))
@@ -269,10 +271,10 @@ def _is_group_heading(row: Sequence[Cell]) -> bool:
     return is_heading_row(row) or banded or is_banner
 
 
-def _is_labelled_group(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
-    """Whether a row is a heading with a label. Where every title is bold, it may be an action that has no rating."""
+def _heads_group(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
+    """Whether a row is a heading, perhaps after a label. Among bold titles, that may be an action without a rating."""
     if not is_labelled_heading_row(row) or not _is_group_heading(row[1:]):
-        return False
+        return _is_group_heading(row)
     if len(row) == 2:
         return row[1].colspan > 1
     return len(below) > 1 and not below[1].bold
@@ -290,30 +292,18 @@ def _remove_banding(rows: Sequence[BodyRow]) -> None:
         return
     for tint, shaded in banded.items():
         for row in shaded:
-            row.cells = {n: _without_fill(cell) if cell.fill == tint else cell for n, cell in row.cells.items()}
-
-
-def _without_fill(cell: Cell) -> Cell:
-    plain = moved(cell, cell.row, cell.column)
-    plain.fill = None
-    return plain
+            row.cells = {n: replace(cell, fill=None) if cell.fill == tint else cell for n, cell in row.cells.items()}
 
 
 def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list[BodyRow]:
     """Join consecutive grid rows that share their title cell, unless each has a status of its own."""
     merged: list[BodyRow] = []
     for row in rows:
-        above = merged[-1] if merged else None
-        cell = row.cells.get(title)
-        if (
-            above is None
-            or cell is None
-            or not _same_cell(cell, above.cells.get(title))
-            or _both_have_status(above, row, status)
-        ):
-            merged.append(row)
+        shares_title = merged and title in row.cells and _same_cell(row.cells[title], merged[-1].cells.get(title))
+        if shares_title and not _both_have_status(merged[-1], row, status):
+            _extend(merged[-1], row)
         else:
-            _extend(above, row)
+            merged.append(row)
     return merged
 
 

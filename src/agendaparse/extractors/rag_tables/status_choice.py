@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from itertools import combinations, pairwise
+from itertools import combinations, pairwise, starmap
 
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.columns import RANK, RagColumn, in_sequence
@@ -65,14 +65,18 @@ def status_columns(columns: Sequence[RagColumn], rows: Sequence[BodyRow]) -> lis
         return Objection.RIVAL_COLUMNS
     if has_band_columns(rated, columns):
         return Objection.CRITERIA
-    unqualified = [c for c in rated if _UNQUALIFIED.fullmatch(c.header) and c.lights]  # "RAG" beside "Cost RAG"
-    chosen = _one_rating(_preferred(rated, columns)) or unqualified[-1:]
+    chosen = _one_rating(_preferred(rated, columns)) or list(filter(_is_unqualified, rated))[-1:]
     if not chosen:
         are_adjacent = any(right.index == left.index + 1 for left, right in pairwise(rated))
         return Objection.ASPECTS if len(rated) >= MIN_ASPECTS and are_adjacent else Objection.RIVAL_COLUMNS
     if _is_secondary(chosen[0]) and any(names_rag(c.header) and not _is_secondary(c) for c in allowed):
         return Objection.NO_COLUMN  # the status itself is blank or could not be read
     return objection_to(chosen, columns, rows) or [*chosen, *_previous_ratings(chosen, allowed, len(rows))]
+
+
+def _is_unqualified(column: RagColumn) -> bool:
+    """Whether a coloured column names no aspect: "RAG" beside "Cost RAG"."""
+    return bool(_UNQUALIFIED.fullmatch(column.header) and column.lights)
 
 
 def _without_priorities(rated: list[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:
@@ -221,7 +225,7 @@ def _one_rating(columns: list[RagColumn]) -> list[RagColumn]:
         return current[-1:] if headed or len(current) <= SCORE_COLUMNS else []
     if _repeat_one_rating(current):
         return columns if headed else [min(current, key=lambda c: (not c.holds_ratings, c.role is not None))]
-    return [] if any(_rate_different_things(*pair) for pair in combinations(current, 2)) else columns
+    return [] if any(starmap(_rate_different_things, combinations(current, 2))) else columns
 
 
 def _repeat_one_rating(columns: Sequence[RagColumn]) -> bool:

@@ -13,11 +13,7 @@ from agendaparse.extractors.rag_tables.objections import is_one_scale
 from agendaparse.extractors.rag_tables.rows import CONTINUED, find_header, names_columns
 from agendaparse.extractors.rag_tables.sections import split_at_key, split_at_new_headers
 from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
-from agendaparse.extractors.rag_tables.structure import (
-    RagStructure,
-    read_structure,
-    structure_with_status,
-)
+from agendaparse.extractors.rag_tables.structure import RagStructure, read_structure, structure_with_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee

@@ -122,7 +122,7 @@ def _can_be_title(column: RagColumn, status: RagColumn) -> bool:
     if column.declared_role or (status.is_declared and column is not status):
         return bool(column.texts) and column.declared_role in ("title", None)
     is_quantity = column.role == "target" and (_holds_labels(column) or column.mostly(lambda text: text[0].isdecimal()))
-    if column.role == "direction" or (is_quantity and column.index) or all(map(_is_rating, column.texts)):
+    if column.role == "direction" or (is_quantity and column.index) or all(map(_names_level, column.texts)):
         return False
     if not column.is_text:
         return bool(status.lights) and _holds_codes(column) and not column.is_numeric  # "H1"
@@ -131,7 +131,7 @@ def _can_be_title(column: RagColumn, status: RagColumn) -> bool:
     return bool(status.lights) and column.index <= status.index and not column.holds_ratings
 
 
-def _is_rating(text: str) -> bool:
+def _names_level(text: str) -> bool:
     return bool(RANK.fullmatch(text) or read_status(text, leading=False))
 
 

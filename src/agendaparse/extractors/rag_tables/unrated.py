@@ -41,12 +41,15 @@ def _reason(table: Table) -> Objection:
         return Objection.KEY
     if isinstance(found, Objection) and found is not Objection.NO_COLUMN:
         return found
+    return _reason_by_colours(table)
+
+
+def _reason_by_colours(table: Table) -> Objection:
+    """Judge a table that has no rated column by how its colours are spread."""
     lights = [(cell.column, light) for cell in table.cells if cell.colspan == 1 and (light := light_in(cell))]
     counts, varieties = (Counter(column for column, _ in pairs) for pairs in (lights, {*lights}))
     is_matrix = sum(count > 1 for count in counts.values()) >= MIN_MATRIX_COLUMNS
     if is_matrix or sum(variety > 1 for variety in varieties.values()) >= MIN_ASPECTS:
         return Objection.ASPECTS
-    may_be_rated = any(
-        varieties[column] > 1 and counts[column] >= DOUBTFUL_SHARE * len(table.rows) for column in counts
-    )
-    return Objection.NO_COLUMN if may_be_rated else Objection.HIGHLIGHTS
+    fullest = max((counts[column] for column in counts if varieties[column] > 1), default=0)
+    return Objection.NO_COLUMN if fullest >= DOUBTFUL_SHARE * len(table.rows) else Objection.HIGHLIGHTS

@@ -228,14 +228,8 @@ class _RowReader:
         skipped = {self._fields.get(role) for role in ("status", "previous_status", "previous", "title", "ref")}
         skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target")}
         skipped |= {index for period in self._structure.periods for index in period.fields.values()}
-        found = [
-            (column, reading)
-            for column, cell in row.cells.items()
-            if column not in skipped
-            and (reading := read_cell(cell, standalone=True)) is not None
-            and reading.named
-            and reading.status in GRADES
-        ]
+        readings = ((n, read_cell(cell, standalone=True)) for n, cell in row.cells.items() if n not in skipped)
+        found = [(n, reading) for n, reading in readings if reading and reading.named and reading.status in GRADES]
         return found[0] if len(found) == 1 else None
 
     def _past_status(self, row: BodyRow, status: int | None, result: int | None) -> Status | None:
@@ -342,8 +336,7 @@ def _result_text(text: str | None) -> str | None:
 
 def _unknown_status(text: str | None, fields: dict[ColumnRole, int]) -> str | None:
     """The text of a status cell whose meaning is unknown; None for a symbol, a result or commentary."""
-    if not text or any(
-        column == fields["status"] for role, column in fields.items() if role not in ("status", "direction")
-    ):
+    is_shared = any(n == fields["status"] for role, n in fields.items() if role not in ("status", "direction"))
+    if not text or is_shared:
         return None
     return text if (has_words(text) or text.isupper()) and len(text.split()) <= MAX_STATUS_WORDS else None

@@ -42,7 +42,7 @@ HEADERS: dict[ColumnRole, tuple[str, ...]] = {
         "dept", "business unit", "strand", "topic", "subject", "cabinet portfolio",
     ),
     "status": (
-        "bragrating", "on target", "on track", "r/a/g",
+        "bragrating", "on target", "on track", "r/a/g", "r a g",
         "icon", "target met", "target achieved", "current", "overall", "status update rag", "cag", "cog",
         "how are we doing", "how are we performing", "how did we do", "are we on track", "are we on target",
         "will we meet the target", "deliverability", "confidence", "ryg", "ragb", "rag+", "alert", "flag", "health",

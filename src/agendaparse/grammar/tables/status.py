@@ -9,7 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import fold
-from agendaparse.grammar.vocabulary import WordList, cached
+from agendaparse.grammar.vocabulary import WordList, cached, word_or_symbol
 
 Status = Literal["red", "amber", "green", "blue", "grey", "complete", "not_started", "missing"]
 Direction = Literal["improving", "stable", "worsening"]
@@ -26,7 +26,7 @@ COLOUR_WORDS: dict[str, Status] = {
 }  # fmt: skip
 """Names of the colours, English and Welsh."""
 
-STATUSES: WordList[Status] = WordList("statuses", COLOUR_WORDS)
+STATUSES: WordList[Status] = WordList("statuses", COLOUR_WORDS, key=word_or_symbol)
 """Words that state a status unambiguously: the colours, and those that a profile adds."""
 
 LETTERS: dict[str, Status] = {"r": "red", "a": "amber", "g": "green", "b": "blue"}
@@ -36,11 +36,12 @@ _AIM = r"(?:the |its )?(?:targets?|track|schedule|plan|course|time|profile|miles
 _UPDATE = r"(?:information|data|update|return|response|report)"
 STATUS_WORDS: dict[Status | None, tuple[str, ...]] = {
     "amber": (
-        r"(?:slightly|just|marginally) (?:below|off|behind)\b.*", "(?:part(?:ial)?|most)ly (?:met|achieved|on track)",
-        r"(?:some|minor) (?:slippage|concerns?|issues|delays?)", "slippage", "slipp(?:ed|ing)",
-        "warning", "caution", "in danger",
+        r"(?:slightly|just|marginally) (?:below|off|behind)\b.*",
+        "(?:target )?(?:part(?:ial)?|most)ly (?:met|achieved|on track)",
+        r"(?:some|minor|slight) (?:slippage|concerns?|issues|delays?)", "slippage", "slipp(?:ed|ing)",
+        "warning", "caution", "in danger", "slightly delayed", "(?:target )?(?:nearly|almost) (?:met|achieved)",
         r"(?:below target but )?within tolerance", r"(?:near|close to|within \d+ ?% of) target", "at risk(?: of .*)?",
-        "needs attention", "attention required", "(?:nearly|almost) (?:met|achieved|on target)", "close monitoring",
+        "needs attention", "attention required", "(?:nearly|almost) on target", "close monitoring",
         "(?:minor|small) (?:risks?|variance)", r"(?:below|off|behind) target but .*", "partially delivered",
     ),
     "red": (
@@ -94,7 +95,7 @@ DIRECTION_WORDS: dict[Direction, str] = {
 }
 """Directions of travel in words."""
 
-ADDED_DIRECTIONS: WordList[Direction] = WordList("directions")
+ADDED_DIRECTIONS: WordList[Direction] = WordList("directions", key=word_or_symbol)
 """The directions of travel that a profile adds."""
 
 ARROWS: dict[str, Arrow] = {
@@ -166,7 +167,7 @@ _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _LABEL_WORDS = regex.compile(
     rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
-    rf"|\b(?:(?:traffic )?light|circle|icon|square|dot|{_RATED})$"
+    rf"|\b(?:(?:traffic )?light|circle|icon|square|triangle|star|dot|{_RATED})$"
 )
 _PARTS = regex.compile(rf"[-/,;:()]|\band\b|(?<=^(?:{RAG_NAME})) (?=(?:{RAG_NAME})$)")  # also "Amber Red"
 _TWO_INITIALS = [{("amber", "letter"), (other, "letter")} for other in ("red", "green")]  # "A/G"
@@ -216,6 +217,8 @@ def read_status(text: str, *, leading: bool = True) -> StatusText | None:
     Returns:
         The status, or None where the text states none.
     """
+    if len(text) == 1 and (added := STATUSES.get(text)):
+        return StatusText(added, text, "word")
     if not could_start_with_status(text):
         return _trailing(text) if leading and ":" in text else None
     if len(text) <= _MAX_LENGTH:
@@ -360,10 +363,10 @@ def read_direction(text: str, *, of_risk: bool = False) -> Direction | None:
         text: The cell's text.
         of_risk: Whether it describes a risk, which gets worse by increasing.
     """
+    if ADDED_DIRECTIONS.added and (added := ADDED_DIRECTIONS.get(text.strip(_TRIM + _ARROW_CHARACTERS) or text)):
+        return added
     if not has_words(text):
         return None
-    if ADDED_DIRECTIONS.added and (added := ADDED_DIRECTIONS.get(text.strip(_TRIM + _ARROW_CHARACTERS))) is not None:
-        return added
     if of_risk and (change := _RISK_CHANGE.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS)))) is not None:
         return "worsening" if change["more"] else "improving"
     found = _DIRECTION.fullmatch(fold(text.strip(_TRIM + _ARROW_CHARACTERS))) if 0 < len(text) <= _MAX_LENGTH else None

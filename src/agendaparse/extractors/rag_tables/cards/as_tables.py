@@ -8,19 +8,7 @@ from itertools import chain, groupby
 
 from agendaparse.document import Block, Cell, Item
 from agendaparse.extractors.common.printed_tables import BodyRow, TableHeader, has_content
-from agendaparse.extractors.rag_tables.cards.fields import (
-    BANNER,
-    BOXED,
-    HEADING,
-    IN_LINES,
-    STATED,
-    STATUS,
-    TEXT,
-    TREND,
-    UNLABELLED_RATINGS,
-    Field,
-    is_only_grade,
-)
+from agendaparse.extractors.rag_tables.cards.fields import STATUS, Field, Kind, is_only_grade
 from agendaparse.extractors.rag_tables.cards.grouping import DETAIL_ROLES, Card
 from agendaparse.extractors.rag_tables.cell_status import directions
 from agendaparse.extractors.rag_tables.legend import Key
@@ -55,7 +43,7 @@ def card_tables(cards: Sequence[Card], items: Sequence[Item], key: Key) -> Itera
             and column_role(header.columns[structure.fields["title"]]) not in DETAIL_ROLES
         ):
             parts = [items[number] for number in sorted({field.item for card in section for field in card.fields})]
-            is_prose = any(card.rating and card.rating.label == STATED for card in section)
+            is_prose = any(card.rating and card.rating.label == Kind.STATED for card in section)
             yield FoundRagTable(structure, headings, parts, is_prose=is_prose), list(section)
 
 
@@ -89,11 +77,11 @@ def _unlabelled_values(card: Card) -> Iterator[tuple[ColumnRole, Cell]]:
     if not _header(card.name, card):
         yield "title", _plain(card.name.value)
     for field in card.fields:
-        is_status = field is card.rating and field.label != IN_LINES and bool(field.value.text)
-        if field.label == BOXED:
+        is_status = field is card.rating and field.label != Kind.IN_LINES and bool(field.value.text)
+        if field.label == Kind.BOXED:
             if "status" not in map(column_role, card.labels):
                 yield "status", field.value
-        elif field.label == TREND or (is_status and directions(field.value)):  # "Amber" beside an arrow
+        elif field.label == Kind.TREND or (is_status and directions(field.value)):  # "Amber" beside an arrow
             yield "direction", field.value
 
 
@@ -102,7 +90,7 @@ def _labelled_values(card: Card) -> dict[str, Cell]:
     values: dict[str, Cell] = {}
     comment = COMMENTARY
     for field in card.fields:
-        label = comment if field.label in (TEXT, COMMENTARY) else _header(field, card)
+        label = comment if field.label in (Kind.TEXT, COMMENTARY) else _header(field, card)
         if column_role(label) == "commentary":
             comment = label
         if label and label not in values:
@@ -116,11 +104,11 @@ def _header(field: Field, card: Card) -> str:
     """The header of a field's column; empty if it has none, or if the field only repeats a labelled status."""
     if field is card.name and field.form is None:
         return ""
-    if field.label not in (BANNER, HEADING, TREND, *UNLABELLED_RATINGS):
+    if not isinstance(field.label, Kind):
         return field.label
-    if field is not card.rating or field.label == BOXED or not has_content(field.value):
+    if field is not card.rating or field.label == Kind.BOXED or not has_content(field.value):
         return ""
-    return "" if field.label == IN_LINES and "status" in map(column_role, card.labels) else STATUS
+    return "" if field.label == Kind.IN_LINES and "status" in map(column_role, card.labels) else STATUS
 
 
 def _may_rate(field: Field) -> bool:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
+from enum import StrEnum
 from itertools import chain
 from typing import NamedTuple
 
@@ -18,27 +19,30 @@ from agendaparse.grammar.tables.columns import ColumnRole, column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
 
-# These stand for the labels of values that are printed without one.
-BANNER = "<banner>"  # a name at the top of a table
-HEADING = "<heading>"  # a name in the text
-TEXT = "<text>"  # any other paragraph
-TREND = "<trend>"  # an arrow beside a banner
-BADGE = "<badge>"  # a rating beside a banner
-STATED = "<stated>"  # a rating in a heading or a sentence
-BOXED = "<boxed>"  # the rating of a scorecard's box, which is blank if the box has none
-IN_LINES = "<in lines>"  # the same for a tile, or a title above labelled lines
-UNLABELLED_RATINGS = (BADGE, STATED, BOXED, IN_LINES)
 
-# The headers of such values in the rows.
-ACTUAL = "Actual"
-STATUS = "Status"
+class Kind(StrEnum):
+    """What a value is, if it is printed without a label."""
+
+    BANNER = "<banner>"  # a name at the top of a table
+    HEADING = "<heading>"  # a name in the text
+    TEXT = "<text>"  # any other paragraph
+    TREND = "<trend>"  # an arrow beside a banner
+    BADGE = "<badge>"  # a rating beside a banner
+    STATED = "<stated>"  # a rating in a heading or a sentence
+    BOXED = "<boxed>"  # the rating of a scorecard's box, which is blank if the box has none
+    IN_LINES = "<in lines>"  # the same for a tile, or a title above labelled lines
+
+
+SURE_RATINGS = (Kind.BOXED, Kind.IN_LINES)  # their layout shows a card
+ACTUAL = "Actual"  # the header given to a figure that is alone
+STATUS = "Status"  # and to a rating
 
 
 class Field(NamedTuple):
     """A value with its label.
 
     Attributes:
-        label: The printed label, or one of the constants above.
+        label: The printed label, or a `Kind`.
         value: The value.
         source: The printed cell or paragraph, of which the value may be only a part.
         item: The index of its block or table in the paper.
@@ -68,9 +72,9 @@ def is_status_label(label: str) -> bool:
 
 def is_rating(field: Field) -> bool:
     """Whether a field may rate its card. Beside a name, "Complete" is too common a word, so only a grade counts."""
-    if field.label in (BADGE, STATED):
+    if field.label in (Kind.BADGE, Kind.STATED):
         return shows_grade(field.value)
-    if field.label not in (BOXED, IN_LINES) and not is_status_label(field.label):
+    if field.label not in SURE_RATINGS and not is_status_label(field.label):
         return False
     reading = read_cell(field.value)
     return reading is not None and reading.status not in (None, "grey")
@@ -79,7 +83,7 @@ def is_rating(field: Field) -> bool:
 def own_rating(fields: Sequence[Field]) -> Field:
     """What rates a box or a tile: its status, or else the colour of its last result. It is blank if nothing does."""
     stated = [field for field in fields if field.role == "status"]
-    stated += (field for field in fields if field.label in (BADGE, STATED))
+    stated += (field for field in fields if field.label in (Kind.BADGE, Kind.STATED))
     results = (field for field in reversed(fields) if field.role in ("actual", "period"))
     graded = (field for field in results if (reading := read_cell(field.value)) and reading.status in GRADES)
     return next(chain(stated, graded), fields[0]._replace(value=Cell(0, 0)))

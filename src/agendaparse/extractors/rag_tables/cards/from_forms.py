@@ -11,10 +11,8 @@ from itertools import takewhile
 from agendaparse.document import Cell, Table
 from agendaparse.extractors.common.printed_tables import has_content
 from agendaparse.extractors.rag_tables.cards.fields import (
-    BADGE,
-    BANNER,
-    TREND,
     Field,
+    Kind,
     is_only_grade,
     is_status_label,
     part_of,
@@ -23,6 +21,7 @@ from agendaparse.extractors.rag_tables.cards.fields import (
 from agendaparse.extractors.rag_tables.cell_status import directions
 from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
 from agendaparse.extractors.rag_tables.columns import is_value
+from agendaparse.extractors.rag_tables.period_rows import is_period_label
 from agendaparse.extractors.rag_tables.rows import COMMENTARY
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_number, labels_rating, labels_status
@@ -34,6 +33,7 @@ from agendaparse.grammar.tables.status import has_words, rag_grade, read_status
 from agendaparse.grammar.values import has_digits
 from agendaparse.layout.tables.cut_rows import join_cells
 from agendaparse.runtime.deadline import checkpoint
+from agendaparse.utils.grouping import join_consecutive
 
 MAX_CAPTION_ROWS = 2  # above the header of an ordinary table
 MAX_PLAIN_FORM_WIDTH = 6  # three labels, each with its value
@@ -41,7 +41,10 @@ MAX_PLAIN_FORM_ROWS = 20
 MAX_MATRIX_ROWS = 12  # of aspects or stages
 
 Row = Sequence[Cell]
-_WITHOUT_COLON = regex.compile(r"(Latest|Target|Actual|Previous) (?!20\d\d|\d\d/)(£?\d.*)")  # not "Target 2031/32"
+_LABEL_AND_VALUE = regex.compile(
+    r"""(?sx) (?P<label>Latest|Target|Actual|Previous)\ (?!20\d\d|\d\d/)(?P<value>£?\d[^:]*)  # not "Target 2031/32"
+            | (?P<label>[^:]*) :?\ ? (?P<value>.*)                                            # Owner: Ann Ash"""
+)
 
 
 def is_plain_form(table: Table) -> bool:
@@ -69,7 +72,7 @@ class FormReader:
 
     def fields(self, table: Table) -> Iterator[Field]:
         """The fields of a table. A list of rows under a header has none."""
-        rows = _whole_rows(table)
+        rows = join_consecutive(filter(None, table.rows), _is_rest_of_row, lambda a, b: list(map(join_cells, a, b)))
         is_plain = is_plain_form(table)
         start = 0
         while start < len(rows):
@@ -89,7 +92,7 @@ class FormReader:
             return False
         if text.endswith(":") or labels_rating(text) or is_known_header(text):
             return True
-        return self._counts[text] > 1 and _is_emphasised(cell) and not light_in(cell)
+        return self._counts[text] > 1 and is_emphasised(cell) and not light_in(cell)
 
     def _is_header(self, row: Row) -> bool:
         """Whether a row labels what is below it: its texts have one style, and most are labels."""
@@ -101,7 +104,7 @@ class FormReader:
         labels = sum(map(self._is_label, texts))
         if len(texts) == 1:
             return len(row) == labels == 1
-        if not _is_emphasised(texts[0]) or len(texts) == 2:
+        if not is_emphasised(texts[0]) or len(texts) == 2:
             return labels == len(texts)
         return 2 * labels > len(texts)
 
@@ -145,7 +148,7 @@ class FormReader:
 
     def _starts_pair(self, row: Row) -> bool:
         """Whether a row starts with a label. In a wider row, plain words such as "Director" may be a value."""
-        return self._is_label(row[0]) and (len(row) == 2 or _is_emphasised(row[0]))
+        return self._is_label(row[0]) and (len(row) == 2 or is_emphasised(row[0]))
 
     def _beside_labels(self, row: Row, below: Sequence[Row], *, is_plain: bool) -> Iterator[Field]:
         """The fields of one row, given the next row if there is one. `is_plain` is true in a plain form."""
@@ -186,7 +189,8 @@ class FormReader:
 
     def _heads_card(self, row: Row, below: Sequence[Row]) -> bool:
         """Whether a row stands out, and is unlike the next, as the rows of a list are not."""
-        if row[0].row and not _is_emphasised(row[0]) and not any(rag_grade(cell.text) for cell in row[1:]):
+        stands_out = row[0].row == 0 or is_emphasised(row[0]) or any(rag_grade(cell.text) for cell in row[1:])
+        if not stands_out or not any(cell.text for cell in row):
             return False
         if not below:
             return row[0].row == 0
@@ -195,20 +199,14 @@ class FormReader:
         return len(row) == 1 or not _are_aligned(row, below[0]) or starts_form
 
 
-def _whole_rows(table: Table) -> list[Row]:
-    """The rows of a form. One that starts a page without a label, in the fills of the row before, is its rest."""
-    rows: list[Row] = []
-    for row in filter(None, table.rows):
-        above = rows[-1] if rows else row
-        is_cut = row[0].page != above[0].page and not row[0].text[:1].isupper() and _are_aligned(above, row)
-        if is_cut and [cell.fill for cell in row] == [cell.fill for cell in above]:
-            rows[-1] = list(map(join_cells, above, row))
-        else:
-            rows.append(row)
-    return rows
+def _is_rest_of_row(above: Row, row: Row) -> bool:
+    """Whether a row starts a page without a label, in the fills of the row before."""
+    is_cut = row[0].page != above[0].page and not row[0].text[:1].isupper() and _are_aligned(above, row)
+    return is_cut and [cell.fill for cell in row] == [cell.fill for cell in above]
 
 
-def _is_emphasised(cell: Cell) -> bool:
+def is_emphasised(cell: Cell) -> bool:
+    """Whether a cell is bold, shaded or tagged as a header."""
     return cell.bold or cell.header or cell.fill is not None
 
 
@@ -221,9 +219,8 @@ def _are_aligned(above: Row, below: Row) -> bool:
 
 
 def _has_lower_level(header: Row, below: Row) -> bool:
-    return (len(header) > 1 or labels_rating(header[0].text)) and len(below) > sum(
-        cell.rowspan == 1 for cell in header if cell.text
-    )
+    upper = sum(cell.rowspan == 1 for cell in header if cell.text)
+    return (len(header) > 1 or labels_rating(header[0].text)) and len(below) > upper
 
 
 def _joined_levels(upper: Row, lower: Row) -> tuple[list[str], Row]:
@@ -250,14 +247,11 @@ def _figures_under(labels: Row, below: Sequence[Row]) -> list[Field]:
 
 
 def _is_matrix(header: Row, body: Sequence[Row]) -> bool:
-    """Whether rows are the aspects or stages of one record: "Overall" and "Cost", or "Gross" and "Net"."""
-    if (
-        len(header) < 2
-        or not 1 < len(body) <= MAX_MATRIX_ROWS
-        or (len(header) == 2 and not labels_rating(header[1].text))
-    ):
+    """Whether rows are the aspects, stages or periods of one record: "Overall" and "Cost", or "Gross" and "Net"."""
+    has_values = len(header) > 2 or (len(header) == 2 and labels_rating(header[1].text))  # unlike "Item | Detail"
+    if not has_values or not 1 < len(body) <= MAX_MATRIX_ROWS:
         return False
-    return 2 * sum(labels_rating(row[0].text) for row in body) > len(body)
+    return 2 * sum(labels_rating(row[0].text) or is_period_label(row[0].text) for row in body) > len(body)
 
 
 def _matrix_fields(names: Sequence[str], body: Sequence[Row]) -> Iterator[Field]:
@@ -271,21 +265,19 @@ def _inside(cell: Cell) -> list[Field]:
     """The values that follow their labels within a cell, after a colon or on the next line."""
     fields: list[Field] = []
     for block in cell.blocks:
-        match = _WITHOUT_COLON.fullmatch(block.text)
-        name, value = match.groups() if match else block.text.partition(": ")[::2]
-        is_known = len(name) <= MAX_LABEL and not has_digits(name) and (is_known_header(name) or labels_rating(name))
-        if (is_known or labels_number(name, value)) and (value or block is not cell.blocks[-1]):
-            fields.append(Field(name.rstrip(":"), replace(cell, blocks=[block.excerpt(value)] if value else []), cell))
+        name, value = _LABEL_AND_VALUE.findall(block.text)[0]
+        is_usual = len(name) <= MAX_LABEL and not has_digits(name) and (is_known_header(name) or labels_rating(name))
+        is_in_prose = not fields and block is not cell.blocks[0]  # where only a figure counts
+        if labels_number(name, value) or (is_usual and not is_in_prose and (value or block is not cell.blocks[-1])):
+            fields.append(Field(name, replace(cell, blocks=[block.excerpt(value)] if value else []), cell))
         elif fields:
             fields[-1].value.set_blocks([*fields[-1].value.blocks, block])
-        elif not any(labels_number(*later.text.partition(": ")[::2]) for later in cell.blocks[1:2]):
-            break  # only a figure may follow other words: "Higher is better", then "Target: 90%"
     return fields
 
 
 def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
     """Take a label's value from the rest of its row. A score follows its factors: "Current | 3 | 4 | 12"."""
-    if len(rest) > 1 and not has_content(rest[0]) and not _is_emphasised(rest[1]) and not is_known_header(rest[1].text):
+    if len(rest) > 1 and not has_content(rest[0]) and not is_emphasised(rest[1]) and not is_known_header(rest[1].text):
         rest.pop(0)  # a column that only other rows use
     value = rest.pop(0)
     while (
@@ -297,7 +289,7 @@ def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
         value = rest.pop(0)
     yield Field(label, value, value)
     if len(rest) == 1 and column_role(label) == "title" and is_only_grade(rest[0]) and not is_only_grade(value):
-        yield Field(BADGE, rest[0], rest.pop())
+        yield Field(Kind.BADGE, rest[0], rest.pop())
 
 
 def _banner(rest: list[Cell]) -> Iterator[Field]:
@@ -308,16 +300,18 @@ def _banner(rest: list[Cell]) -> Iterator[Field]:
     unlabelled = takewhile(lambda cell: not labels_rating(cell.text), rest)
     beside = list(filter(has_content, unlabelled))  # Markdown cannot merge cells
     if is_only_grade(name) and (name.text or beside):
-        yield Field(BADGE, name, name)
-        yield from (Field(BANNER, cell, cell) for cell in beside[:1])
+        yield Field(Kind.BADGE, name, name)
+        yield from (Field(Kind.BANNER, cell, cell) for cell in beside[:1])
     elif rated := rated_title(name.text):
-        yield Field(BANNER, part_of(name, rated.subject), name)
-        yield Field(BADGE, part_of(name, rated.status), name)
+        yield Field(Kind.BANNER, part_of(name, rated.subject), name)
+        yield Field(Kind.BADGE, part_of(name, rated.status), name)
     else:
-        yield Field(BANNER, name, name)
+        yield Field(Kind.BANNER, name, name)
         if badge := _badge(name, beside):
-            yield Field(BADGE, badge, rest.pop(rest.index(badge)))
-        yield from (Field(TREND, cell, cell) for cell in beside if directions(cell) and (cell.text or cell != badge))
+            yield Field(Kind.BADGE, badge, rest.pop(rest.index(badge)))
+        yield from (
+            Field(Kind.TREND, cell, cell) for cell in beside if directions(cell) and (cell.text or cell != badge)
+        )
 
 
 def _badge(name: Cell, beside: Row) -> Cell | None:
@@ -331,6 +325,5 @@ def _badge(name: Cell, beside: Row) -> Cell | None:
 
 def _rates(cell: Cell, beside: Cell) -> bool:
     """Whether a cell has a rating, and not only the fill of its row."""
-    return is_only_grade(cell) and bool(
-        rag_grade(cell.text) or cell.drawings or cell.fill is None or cell.fill != beside.fill
-    )
+    shares_fill = cell.fill is not None and cell.fill == beside.fill
+    return is_only_grade(cell) and bool(rag_grade(cell.text) or cell.drawings or not shares_fill)

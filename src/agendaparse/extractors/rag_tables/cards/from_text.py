@@ -9,15 +9,12 @@ from agendaparse.document import Block, Cell, Item
 from agendaparse.extractors.common.labelled_lines import split_at_labels
 from agendaparse.extractors.rag_tables.cards.fields import (
     ACTUAL,
-    HEADING,
-    STATED,
     STATUS,
-    TEXT,
     Field,
+    Kind,
     is_status_label,
     part_of,
 )
-from agendaparse.extractors.rag_tables.cell_status import read_named
 from agendaparse.extractors.rag_tables.columns import MAX_VALUE_WORDS, is_value
 from agendaparse.extractors.rag_tables.tables import is_heading
 from agendaparse.grammar import lazy_regex as regex
@@ -71,9 +68,9 @@ class TextReader:
             else:
                 found = self._read(cell, parts, following)
             for field in found:
-                if field.label == HEADING:
+                if field.label == Kind.HEADING:
                     self._heading, self._is_rated = field.value.text, False
-                self._is_rated = self._is_rated or field.label == STATED
+                self._is_rated = self._is_rated or field.label == Kind.STATED
                 fields.append(field._replace(item=cell.row))
             self._is_rated = self._is_rated and following is not None  # a table may name the next record
         return [field for field in fields if not _awaits_value(field) or is_status_label(field.label)]
@@ -92,9 +89,9 @@ class TextReader:
                     for part, label in zip(parts, labels, strict=True)
                 ]
         if block.emphasised and rag_grade(block.text) and read_status(block.text, leading=False):
-            return [Field(STATED, cell, cell)]
+            return [Field(Kind.STATED, cell, cell)]
         text = Field(_kind_of_text(cell), _unnumbered(cell), cell)
-        return [text] if text.label == HEADING else [*self._sentence(cell), text]
+        return [text] if text.label == Kind.HEADING else [*self._sentence(cell), text]
 
     def _sentence(self, cell: Cell) -> Iterator[Field]:
         """The status that a paragraph states, after the name of what it rates unless that is the heading."""
@@ -106,32 +103,34 @@ class TextReader:
         words = {*folded_words(subject)} - _REFERS_BACK
         name = block.lead.rstrip(" :.–-")
         if name and not is_subheading(name) and words.issubset(folded_words(name)):
-            yield Field(HEADING, part_of(cell, name), cell)
+            yield Field(Kind.HEADING, part_of(cell, name), cell)
         elif words.issubset(folded_words(self._heading)):
             if self._is_rated:
                 return
         elif _opens_with_name(block.text, subject) and not labels_rating(" ".join(words)):
-            yield Field(HEADING, part_of(cell, subject.removeprefix("The ")), cell)
+            yield Field(Kind.HEADING, part_of(cell, subject.removeprefix("The ")), cell)
         else:
             return
-        yield Field(STATED, part_of(cell, stated.status), cell)
+        yield Field(Kind.STATED, part_of(cell, stated.status), cell)
 
 
 def _kind_of_text(cell: Cell) -> str:
     return (
-        HEADING if (cell.blocks[0].emphasised or is_heading(cell.blocks[0])) and not cell.text.endswith(".") else TEXT
+        Kind.HEADING
+        if (cell.blocks[0].emphasised or is_heading(cell.blocks[0])) and not cell.text.endswith(".")
+        else Kind.TEXT
     )
 
 
 def _awaits_value(field: Field) -> bool:
-    return field.label not in (TEXT, HEADING) and not (field.value.text or field.value.drawings)
+    return field.label not in (Kind.TEXT, Kind.HEADING) and not (field.value.text or field.value.drawings)
 
 
 def _can_be_value(cell: Cell, parts: Sequence[Field]) -> bool:
     """Whether a paragraph has no labels of its own, and is no heading. A bold figure or status is none."""
     if any(part.label for part in parts):
         return False
-    return not cell.blocks[0].emphasised or is_value(cell.text) or read_named(cell, standalone=True) is not None
+    return not cell.blocks[0].emphasised or is_value(cell.text) or read_status(cell.text, leading=False) is not None
 
 
 def _label_by_value(field: Field) -> str:
@@ -228,5 +227,5 @@ def _rated_heading(cell: Cell, following: Block | None) -> list[Field]:
         return []
     if following is None and heading_status(text):  # it rates the rows of a table
         return []
-    parts = {HEADING: rated.subject, STATED: rated.status, TEXT: block.text[len(text) :].lstrip(" :.–-")}
+    parts = {Kind.HEADING: rated.subject, Kind.STATED: rated.status, Kind.TEXT: block.text[len(text) :].lstrip(" :.–-")}
     return [Field(label, part_of(cell, words), cell) for label, words in parts.items() if words]

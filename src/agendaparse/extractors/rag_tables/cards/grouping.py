@@ -10,20 +10,7 @@ from math import inf
 from typing import NamedTuple
 
 from agendaparse.extractors.rag_tables.cards.cues import MIN_CARDS
-from agendaparse.extractors.rag_tables.cards.fields import (
-    BADGE,
-    BANNER,
-    BOXED,
-    HEADING,
-    IN_LINES,
-    STATED,
-    STATUS,
-    TEXT,
-    UNLABELLED_RATINGS,
-    Field,
-    is_rating,
-    shows_grade,
-)
+from agendaparse.extractors.rag_tables.cards.fields import STATUS, SURE_RATINGS, Field, Kind, is_rating, shows_grade
 from agendaparse.extractors.rag_tables.cards.from_forms import is_plain_form
 from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.cells import fill_status
@@ -82,7 +69,7 @@ class Card(NamedTuple):
 def card_series(fields: Sequence[Field]) -> Iterator[list[Card]]:
     """Each series of cards among the fields of a paper. The cards of a series have one label for their rating."""
     counts = Counter(field.label.lower() for field in fields if is_rating(field) or _is_coloured_in_form(field))
-    for label in sorted(counts, key=lambda label: (_doubt(label), -counts[label], label not in (BOXED, IN_LINES))):
+    for label in sorted(counts, key=lambda label: (_doubt(label), -counts[label], label not in SURE_RATINGS)):
         checkpoint()
         if cards := _cards(fields, label):
             yield cards
@@ -92,21 +79,21 @@ def card_series(fields: Sequence[Field]) -> Iterator[list[Card]]:
 
 def _doubt(label: str) -> int:
     """Sort key of the labels of ratings. A card is divided by its surest: "Overall", then a badge, then "Cost"."""
-    if label in (BOXED, IN_LINES) or labels_status(label):
+    if label in SURE_RATINGS or labels_status(label):
         return 0
-    return 1 if label in (BADGE, STATED) else 2
+    return 1 if label in (Kind.BADGE, Kind.STATED) else 2
 
 
 def _is_coloured_in_form(field: Field) -> bool:
     """Whether a value in a plain form has the fill of a grade, which may rate the form under any label."""
-    is_filled = fill_status(field.value) in GRADES and field.label != BANNER
+    is_filled = fill_status(field.value) in GRADES and field.label != Kind.BANNER
     return is_filled and _is_in_card(field)
 
 
 def _is_in_card(rating: Field) -> bool:
     """Whether the layout around a rating shows a card, even if it is not repeated."""
-    if rating.label in UNLABELLED_RATINGS:
-        return rating.label in (BOXED, IN_LINES)
+    if isinstance(rating.label, Kind):
+        return rating.label in SURE_RATINGS
     return rating.form is not None and is_plain_form(rating.form)
 
 
@@ -116,10 +103,10 @@ def _cards(fields: Sequence[Field], label: str) -> list[Card]:
     ratings = by_label.get(label, [])
     if not ratings or not _values_are_ratings(ratings):
         return []
-    if label == BOXED:  # some boxes may have their titles inside, and others above
-        by_label[BANNER] = [field for field in fields if field.label in (BANNER, HEADING)]
-    elif label == IN_LINES:  # each is directly after its title
-        by_label[HEADING] = [title for title, field in pairwise(fields) if field.label == label]
+    if label == Kind.BOXED:  # some boxes may have their titles inside, and others above
+        by_label[Kind.BANNER] = [field for field in fields if field.label in (Kind.BANNER, Kind.HEADING)]
+    elif label == Kind.IN_LINES:  # each is directly after its title
+        by_label[Kind.HEADING] = [title for title, field in pairwise(fields) if field.label == label]
     for kind in _kinds_of_name(fields, ratings):
         names = _names(by_label.get(kind, []), ratings)
         if names and len({name.position for name in names}) == len(names):  # not side by side
@@ -133,13 +120,13 @@ def _cards(fields: Sequence[Field], label: str) -> list[Card]:
 
 def _colours_rate(cards: Sequence[Card], label: str) -> bool:
     """Whether the colours of some cards are ratings, and not names ("Route 1 (Red)"), shading or stripes."""
-    if label == STATED:
+    if label == Kind.STATED:
         return any(suggests_rating(field.source.text) for card in cards for field in card.fields)
     readings = [reading for card in cards if card.rating and (reading := read_cell(card.rating.value))]
     if suggests_rating(label) or any(reading.is_graded_in_words for reading in readings):
         return True
     do_vary = len({reading.status for reading in readings}) > 1
-    if label != BADGE:
+    if label != Kind.BADGE:
         return do_vary or any(suggests_rating(name) for card in cards for name in (card.name.value.text, *card.labels))
     with_details = sum(any(column_role(name) in DETAIL_ROLES for name in card.labels) for card in cards)
     return do_vary and 2 * with_details > len(cards)
@@ -149,12 +136,12 @@ def _values_are_ratings(fields: Sequence[Field]) -> bool:
     """Whether the values under one label rate their cards. The less the layout shows, the more they must."""
     label = fields[0].label
     statuses = [reading.status for field in fields if (reading := read_cell(field.value))]
-    if label in (BADGE, STATED):  # "Green" is also a party
+    if label in (Kind.BADGE, Kind.STATED):  # "Green" is also a party
         return len(statuses) >= MIN_CARDS and not {"red", "amber"}.isdisjoint(statuses)
     has_grade = any(shows_grade(field.value) for field in fields)
     if fields[0].form is None:  # "Rating: Good" throughout may be an inspector's
         has_grade = has_grade or (len({*statuses} - {None}) > 1 and not GRADES.isdisjoint(statuses))
-    if label == IN_LINES:
+    if label == Kind.IN_LINES:
         return has_grade and len(statuses) >= MIN_CARDS
     return _is_in_card(fields[0]) or (has_grade and 2 * len(statuses) > len(fields))
 
@@ -162,28 +149,34 @@ def _values_are_ratings(fields: Sequence[Field]) -> bool:
 def _kinds_of_name(fields: Sequence[Field], ratings: Sequence[Field]) -> list[str]:
     """The labels that the names of cards may have, best first."""
     first = ratings[0]
-    if first.label == BOXED:
-        return [BANNER]
+    if first.label == Kind.BOXED:
+        return [Kind.BANNER]
     # The title among labelled lines is known by now, so another "Action:" there is only what will be done.
-    titles = _labels(field for field in fields if field.role == "title" and (field.form or first.label != IN_LINES))
+    titles = _labels(
+        field for field in fields if field.role == "title" and (field.form or first.label != Kind.IN_LINES)
+    )
     clear = list(filter(_NAME.fullmatch, titles))
     if first.form and _is_in_card(first):
         return _kinds_of_name_in_form([field for field in fields if field.form is first.form], clear, len(ratings))
     if len(ratings) < MIN_CARDS:  # a card that is alone must label its name, and not as a report does
         return [label for label in clear if label not in ("title", "report title", "recommendation")]
-    if first.label == IN_LINES:
-        return [*clear, HEADING, BANNER]
-    return [*clear, BANNER, HEADING] if first.label == STATED else [*clear, BANNER, HEADING, *titles]
+    if first.label == Kind.IN_LINES:
+        return [*clear, Kind.HEADING, Kind.BANNER]
+    return (
+        [*clear, Kind.BANNER, Kind.HEADING]
+        if first.label == Kind.STATED
+        else [*clear, Kind.BANNER, Kind.HEADING, *titles]
+    )
 
 
 def _kinds_of_name_in_form(own: Sequence[Field], clear: Sequence[str], count: int) -> list[str]:
     """The same for plain forms, given the fields of the first. As a last resort, any label may be that of the name."""
     titles = _labels(field for field in own if field.role == "title")
     others = _labels(field for field in own if field.role in ("group", None))
-    best = [label for label in (*clear, BANNER) if label in titles + others]
+    best = [label for label in (*clear, Kind.BANNER) if label in titles + others]
     if count < MIN_CARDS:
         return [*best, *clear, *titles, *others]
-    return [*best, *clear, *(label for label in titles if "description" not in label), HEADING, *titles, *others]
+    return [*best, *clear, *(label for label in titles if "description" not in label), Kind.HEADING, *titles, *others]
 
 
 def _labels(fields: Iterable[Field]) -> list[str]:
@@ -199,10 +192,10 @@ def _names(candidates: Sequence[Field], ratings: Sequence[Field]) -> list[Field]
     if ends[0] == 0 and ends[-1] < len(names) == len(ratings):
         return []  # each name may belong to the rating before it
     chosen = [names[end - 1] for start, end in pairwise([0, *ends]) if end > start]
-    are_parts_of_report = all(name.label == HEADING and heading_kind(name.value.text) for name in chosen)
-    if (are_parts_of_report and ratings[0].label != IN_LINES) or len(chosen) < NAMED_SHARE * len(ratings):
+    are_parts_of_report = all(name.label == Kind.HEADING and heading_kind(name.value.text) for name in chosen)
+    if (are_parts_of_report and ratings[0].label != Kind.IN_LINES) or len(chosen) < NAMED_SHARE * len(ratings):
         return []
-    is_labelled = chosen[0].label not in (BANNER, HEADING) and len(chosen) >= MIN_CARDS
+    is_labelled = chosen[0].label not in (Kind.BANNER, Kind.HEADING) and len(chosen) >= MIN_CARDS
     if is_labelled and len(chosen) >= NAMED_SHARE * len(names):  # a card may lack its rating
         return names[max(ends[0] - 1, 0) :]
     return chosen
@@ -212,7 +205,7 @@ def _possible_names(candidates: Sequence[Field], ratings: Sequence[Field]) -> li
     """Leave out what most cards repeat, such as "Highlight report". A few services may report the same measure."""
     counts = Counter(field.value.text for field in candidates)
     distinct = [field for field in candidates if counts[field.value.text] <= max(1, len(ratings) / 2)]
-    if ratings[0].label == IN_LINES:  # "Recommendation 2" directly above "Status: Red" is no part of the report
+    if ratings[0].label == Kind.IN_LINES:  # "Recommendation 2" directly above "Status: Red" is no part of the report
         return [field for field in distinct if _can_be_name(field.value.text)]
     return [field for field in distinct if _can_be_name(field.value.text) and not _heads_part_of_report(field)]
 
@@ -225,7 +218,7 @@ def _can_be_name(text: str) -> bool:
 
 
 def _heads_part_of_report(field: Field) -> bool:
-    return field.label == HEADING and heading_kind(field.value.text) not in (None, "topic", "implication")
+    return field.label == Kind.HEADING and heading_kind(field.value.text) not in (None, "topic", "implication")
 
 
 def _starts(names: Sequence[Field]) -> Iterator[tuple[int, int]]:
@@ -243,7 +236,7 @@ def _card(name: Field, span: Sequence[Field], label: str) -> Card:
     if not ratings:
         return Card(name, None, list(span))
     last = max(name.position[0], ratings[0].position[0])
-    is_complete = label == BOXED and any(field.role == "target" for field in span)  # other measures may follow it
+    is_complete = label == Kind.BOXED and any(field.role == "target" for field in span)  # other measures may follow it
     later = (field.position[0] for field in (span if is_complete else ratings))
     end = next((number for number in later if number > last), inf)
     return Card(name, ratings[0], [field for field in span if field.position[0] < end])
@@ -268,15 +261,15 @@ def _with_one_label(cards: Sequence[Card]) -> list[Card]:
 
 def _without_strays(cards: Sequence[Card]) -> list[Card]:
     """The cards without what follows them: a heading that is printed once, which may name the next group."""
-    headings = Counter(field.value.text for card in cards for field in card.fields if field.label == HEADING)
-    labels = Counter(label for card in cards for label in card.labels - {BANNER})
+    headings = Counter(field.value.text for card in cards for field in card.fields if field.label == Kind.HEADING)
+    labels = Counter(label for card in cards for label in card.labels - {Kind.BANNER})
     usual = {label for label, count in labels.items() if 2 * count >= len(cards)}
     trimmed = []
     group = None
     for card in cards:
         start = 1 + max(n for n, field in enumerate(card.fields) if field is card.name or field is card.rating)
         later = enumerate(card.fields[start:], start)
-        ends = [n for n, field in later if field.label == HEADING and headings[field.value.text] == 1]
+        ends = [n for n, field in later if field.label == Kind.HEADING and headings[field.value.text] == 1]
         trimmed.append(
             _with_own_items(card._replace(fields=card.fields[: min(ends, default=None)], group=group), usual)
         )
@@ -287,12 +280,14 @@ def _without_strays(cards: Sequence[Card]) -> list[Card]:
 
 def _with_own_items(card: Card, usual: Collection[str]) -> Card:
     """A card without the tables and paragraphs that few others have. The text after a single form is the report's."""
-    is_text = card.rating is not None and card.rating.label == IN_LINES
+    is_text = card.rating is not None and card.rating.label == Kind.IN_LINES
     own = {field.item for field in card.fields if field is card.name or field is card.rating or field.label in usual}
     card = card._replace(fields=[field for field in card.fields if field.item in own or (is_text and not field.form)])
     if card.is_compact and not is_text:
         return card._replace(
-            fields=[field for field in card.fields if field.label not in (TEXT, HEADING) or field is card.name]
+            fields=[
+                field for field in card.fields if field.label not in (Kind.TEXT, Kind.HEADING) or field is card.name
+            ]
         )
     return card
 
@@ -304,6 +299,6 @@ def _alike(cards: Sequence[Card]) -> list[Card]:
     return [
         card
         for card in cards
-        if (card.rating and (card.rating.label in (BOXED, IN_LINES) or is_rating(card.rating)))
+        if (card.rating and (card.rating.label in SURE_RATINGS or is_rating(card.rating)))
         or len(usual & card.labels) >= ALIKE_SHARE * len(usual)
     ]

@@ -10,17 +10,15 @@ from agendaparse.document import Block, Cell, Item, Table
 from agendaparse.extractors.common.printed_tables import read_header
 from agendaparse.extractors.rag_tables.cards.cues import MIN_CARDS, states_ratings
 from agendaparse.extractors.rag_tables.cards.fields import (
-    BANNER,
-    BOXED,
-    IN_LINES,
     Field,
+    Kind,
     is_only_grade,
     is_rating,
     is_status_label,
     own_rating,
     shows_grade,
 )
-from agendaparse.extractors.rag_tables.cards.from_forms import FormReader, is_plain_form
+from agendaparse.extractors.rag_tables.cards.from_forms import FormReader, is_emphasised, is_plain_form
 from agendaparse.extractors.rag_tables.cards.from_text import TextReader
 from agendaparse.extractors.rag_tables.cards.stacks import Marks, stacks_of
 from agendaparse.extractors.rag_tables.cards.text_titles import passages
@@ -29,7 +27,7 @@ from agendaparse.extractors.rag_tables.period_rows import is_period_label, only_
 from agendaparse.extractors.rag_tables.reshape import transposed
 from agendaparse.extractors.rag_tables.rows import find_header, read_body
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_number, labels_rating
-from agendaparse.grammar.tables.columns import ADDED_HEADERS, names_subject
+from agendaparse.grammar.tables.columns import ADDED_HEADERS, is_known_header, names_subject
 from agendaparse.grammar.tables.periods import is_only_period
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, rag_grade
@@ -70,33 +68,35 @@ def _rated_fields(table: Table, forms: FormReader) -> list[Field]:
 
 
 def _form_fields(table: Table, forms: FormReader) -> list[Field]:
-    """The fields of a table, unless it is a list. Without a header, its rated rows may be the banners of cards."""
+    """The fields of a table, unless it is a list. Without a header, emphasised rows may be the banners of cards."""
     header = read_header(table)
     graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
     is_list = sum(map(_is_record, islice(graded, MIN_CARDS))) == MIN_CARDS
     is_list = is_list and not is_plain_form(table)
     if is_list and any(header.columns) and not _has_rated_banner(table):
         return []
-    boxes = group_consecutive(forms.fields(table), lambda _, field: field.label != BANNER)
+    boxes = group_consecutive(forms.fields(table), lambda _, field: field.label != Kind.BANNER)
     are_small = len(table.rows) <= MAX_BOX_ROWS * len(boxes)
     fields = [field for box in boxes for field in (_with_own_rating(box) if are_small else box)]
-    return [] if is_list and sum(map(is_rating, fields)) < MIN_CARDS else fields
+    clear = (field for field in fields if field.label != Kind.BADGE or is_emphasised(table.rows[field.source.row][0]))
+    return [] if is_list and sum(map(is_rating, clear)) < MIN_CARDS else fields
 
 
 def _with_own_rating(fields: list[Field]) -> list[Field]:
     """Mark the box of a scorecard, which has a result and another figure, or a banner, a status and a detail."""
     roles = {field.role for field in fields}
     figures = [field.role for field in fields if labels_number(field.label, field.value.text)]
-    has_banner = fields[0].label == BANNER
+    has_banner = fields[0].label == Kind.BANNER
     is_measure = len(figures) > 1 and not roles.isdisjoint(("actual", "period")) and (has_banner or "target" in figures)
     is_task = has_banner and "status" in roles and not roles.isdisjoint(("lead", "due", "target", "actual"))
     if "title" in roles or (fields[0].role in ("group", None) and not has_banner) or not (is_measure or is_task):
         return fields
-    return [*fields, own_rating(fields)._replace(label=BOXED)]
+    return [*fields, own_rating(fields)._replace(label=Kind.BOXED)]
 
 
 def _has_rated_banner(table: Table) -> bool:
-    return any(rag_grade(cell.text) and not is_known_header(cell.text) for cell in table.rows[0])
+    """Whether the first row has one grade. A header has several, or asks: "On target"."""
+    return sum(bool(rag_grade(cell.text)) and not is_known_header(cell.text) for cell in table.rows[0]) == 1
 
 
 def _is_record(row: Sequence[Cell]) -> bool:
@@ -130,7 +130,9 @@ def _passages(items: Sequence[Item], stacks: Sequence[list[Cell]], tables: Colle
     ]
     found += ([field] for field in TextReader(items, has_labels=False).fields(others))
     rated = (
-        passage for passage in found if any(field.label == IN_LINES and read_cell(field.value) for field in passage)
+        passage
+        for passage in found
+        if any(field.label == Kind.IN_LINES and read_cell(field.value) for field in passage)
     )
     unframed = {*tables} - {field.item for passage in rated for field in passage}
     return [[field for field in passage if field.item not in unframed] for passage in found]
@@ -164,5 +166,5 @@ def _period_table_fields(table: Table) -> list[Field]:
     corner = header.columns[0]
     is_named = " " in corner and names_subject(corner) and not is_only_period(corner)
     names = header.captions[-1:] or ([corner] if is_named else [])
-    titles = (Field(BANNER, Cell(0, 0, [Block(text=name)]), table.cells[0]) for name in names)
-    return [*titles, own_rating(values)._replace(label=BOXED, history=latest.history), *values]
+    titles = (Field(Kind.BANNER, Cell(0, 0, [Block(text=name)]), table.cells[0]) for name in names)
+    return [*titles, own_rating(values)._replace(label=Kind.BOXED, history=latest.history), *values]

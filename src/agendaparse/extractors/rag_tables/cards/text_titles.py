@@ -8,15 +8,7 @@ from dataclasses import replace
 from itertools import pairwise, takewhile
 
 from agendaparse.document import Cell
-from agendaparse.extractors.rag_tables.cards.fields import (
-    ACTUAL,
-    HEADING,
-    IN_LINES,
-    STATED,
-    TEXT,
-    Field,
-    own_rating,
-)
+from agendaparse.extractors.rag_tables.cards.fields import ACTUAL, Field, Kind, own_rating
 from agendaparse.extractors.rag_tables.refs import split_refs
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import column_role
@@ -40,7 +32,7 @@ def passages(fields: list[Field], tables: Sequence[int]) -> Iterator[list[Field]
 
 
 def _is_bold_text(field: Field) -> bool:
-    return field.label == HEADING or (field.label == TEXT and field.value.blocks[0].emphasised)
+    return field.label == Kind.HEADING or (field.label == Kind.TEXT and field.value.blocks[0].emphasised)
 
 
 def _put_titles_before_figures(fields: list[Field]) -> None:
@@ -48,7 +40,7 @@ def _put_titles_before_figures(fields: list[Field]) -> None:
     figures = [n for n, field in enumerate(fields) if field.label == ACTUAL]
     is_figure_first = all([field.role for field in fields[n + 1 : n + 3]] == [None, "target"] for n in figures)
     for n in figures:
-        is_above_text = n + 1 < len(fields) and fields[n + 1].label in (HEADING, TEXT)
+        is_above_text = n + 1 < len(fields) and fields[n + 1].label in (Kind.HEADING, Kind.TEXT)
         if is_above_text and _starts_tile(fields, n, is_figure_first=is_figure_first):
             fields[n : n + 2] = fields[n + 1], fields[n]
 
@@ -64,7 +56,7 @@ def _starts_tile(fields: Sequence[Field], n: int, *, is_figure_first: bool) -> b
 
 def _title_positions(section: Sequence[Field]) -> list[int]:
     """Where the titles under one heading are. If a status or a target recurs, there is one for each first label."""
-    counts = Counter(field.label for field in section if field.label not in (HEADING, TEXT, STATED))
+    counts = Counter(field.label for field in section if not isinstance(field.label, Kind))
     is_several = any(count > 1 and column_role(label) in ("status", "target") for label, count in counts.items())
     first = next((label for label, count in counts.items() if count > 1 or not is_several), "")
     starts = [n for n, field in enumerate(section) if field.label == first]
@@ -75,7 +67,7 @@ def _title_positions(section: Sequence[Field]) -> list[int]:
 
 def _title_before(section: Sequence[Field], start: int) -> int:
     """The title among the unlabelled paragraphs before a field: the last that is numbered or is not a sentence."""
-    before = list(takewhile(lambda n: section[n].label in (HEADING, TEXT), range(start - 1, -1, -1)))
+    before = list(takewhile(lambda n: section[n].label in (Kind.HEADING, Kind.TEXT), range(start - 1, -1, -1)))
     texts = ((n, _numbered(section[n]).text) for n in before if not _is_bold_text(section[n]))
     titles = (n for n, text in texts if not text.endswith(".") or split_refs([(text, None)]))
     return next(titles, before[0] if before else start)
@@ -91,18 +83,24 @@ def _marked(passage: list[Field], tables: Sequence[int]) -> list[Field]:
     if not any(field.role in ("status", "target") for field in passage) or not (title := _title(passage, tables)):
         return passage
     rest = [field for field in passage if field is not title]
-    rating = own_rating(rest)._replace(label=IN_LINES)
+    rating = own_rating(rest)._replace(label=Kind.IN_LINES)
     if not rating.value.blocks and any(field.role in ("actual", "period") for field in rest):
         rating = rating._replace(value=replace(title.value, blocks=[]))  # a tile may have its colour behind its title
     # A numbered paragraph is the report's own.
-    own = (field for field in rest if field.label != TEXT or not field.source.blocks[0].numeral)
-    return [title._replace(label=HEADING if title.label == TEXT else title.label, value=_numbered(title)), rating, *own]
+    own = (field for field in rest if field.label != Kind.TEXT or not field.source.blocks[0].numeral)
+    return [
+        title._replace(label=Kind.HEADING if title.label == Kind.TEXT else title.label, value=_numbered(title)),
+        rating,
+        *own,
+    ]
 
 
 def _title(passage: Sequence[Field], tables: Sequence[int]) -> Field | None:
     """The first paragraph, or else a labelled title. A plain one before a table is none: that table has the name."""
     first = passage[0]
-    if first.label == TEXT and any(first.item < table < passage[1].item for table in tables):
+    if first.label == Kind.TEXT and any(first.item < table < passage[1].item for table in tables):
         return None
-    titles = [first] if first.label in (HEADING, TEXT) else [field for field in passage if field.role == "title"]
+    titles = (
+        [first] if first.label in (Kind.HEADING, Kind.TEXT) else [field for field in passage if field.role == "title"]
+    )
     return next((title for title in titles if title.value.text.count(" ") < MAX_TITLE_WORDS), None)
