@@ -107,3 +107,15 @@ def test_agenda_items_with_ratings_are_not_a_lost_table():
 )
 def test_a_key_to_the_statuses_is_not_a_lost_table(lines, is_table):
     assert any(find_marks("rag_tables", lines)) == is_table
+
+
+@pytest.mark.parametrize(
+    ("lines", "count"),
+    [
+        (["Projects", "Pier\tRed", "Quay\tAmber", "Slipway\tGreen"], 1),
+        (["Key", "Late\tRed", "Slipping\tAmber", "To plan\tGreen"], 0),
+        (["Projects", "Red: A month late", "Amber: A week late", "Green: No delay"], 0),
+    ],
+)
+def test_a_key_is_no_mark_of_a_rag_table(lines, count):
+    assert len(list(find_marks("rag_tables", lines))) == count

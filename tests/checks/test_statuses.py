@@ -125,6 +125,15 @@ def test_icons_beside_paragraphs_are_reported_unless_they_are_bullets_or_a_legen
     assert len(status_findings(*blocks, found=[], icons=icons)) == count
 
 
+@pytest.mark.parametrize(("width", "height"), [(5, 5), (30, 12), (80, 80)], ids=["bullet", "bar", "panel"])
+def test_shapes_of_other_sizes_are_no_icons(width, height):
+    blocks, shapes = [], []
+    for top, title, colour in zip(range(100, 500, 100), RATED, "RAGG", strict=True):
+        blocks.append(Block(text=title, lines=[Line(1, [Segment(title, Box(100, top, 300, top + 8), [])])]))
+        shapes.append(Shape("drawing", Box(0, top, width, top + height), COLOURS[colour], None))
+    assert status_findings(*blocks, found=[], icons=shapes) == []
+
+
 def test_a_heading_may_repeat_the_status_of_its_rows():
     tables = (f"*{status} Actions\nAction;RAG\n{title};{status}" for title, status in RATED.items())
     assert warnings("\n".join(tables), RATED) == []

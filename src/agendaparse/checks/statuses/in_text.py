@@ -7,6 +7,7 @@ import re
 from agendaparse.checks.statuses.marks import UNKNOWN, Form, StatusMark
 from agendaparse.document import Block, Cell
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.status import (
     DISCS,
     GRADE_NAME,
@@ -25,8 +26,8 @@ MAX_LINE_CHARS = 300  # of a heading, or of a row that has lost its cells
 MAX_HEADING_CHARS = 100
 MAX_STATUS_WORDS = 3
 
-_HINTS = ("track", "target", "at risk", "status", "rag")
-_HINT = regex.compile(rf"{PROGRESS_TERM}|status|\bb?rag\b")
+_HINTS = ("track", "target", "at risk", "status", "rag", "rated")
+_HINT = regex.compile(rf"{PROGRESS_TERM}|status|\b(?:b?rag|rated)\b")
 _NOT_A_NAME = r"(?!\ ?(?:belt|flag|party|group))"
 _COLOUR = rf"(?:(?:{STATUSES.pattern}){_NOT_A_NAME})"  # `STATUSES.extend` adds a profile's words
 _EMPTY_LABEL = regex.compile(r"RAG(?: \w+)?:")
@@ -39,6 +40,7 @@ _STATED = regex.compile(
                    | (?:moved|changed)\ (?:from\ \w+\ )?to )
          \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
          (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )  # is now amber; but not "is at risk of flooding"
+       | \brated\ (?:as\ )?(?P<status>{GROUP_TERM})\b                   # is rated behind schedule
        | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
 _BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")
@@ -95,8 +97,9 @@ def _labelled(source: Block | Cell) -> list[StatusMark]:
 def _stated(source: Block | Cell) -> list[StatusMark]:
     for match in STATUSES.extend(_STATED).finditer(source.text):
         clause = source.text[max(match.start() - MAX_HEADING_CHARS, 0) : match.start()].rpartition(". ")[2]
-        if not _COUNTED.search(clause) and (grade := rag_grade(match["status"])):
-            return [StatusMark(grade, Form.SENTENCE, source)]
+        word = read_status(match["status"])
+        if word and word.status in GRADES and not _COUNTED.search(clause):
+            return [StatusMark(str(word.status), Form.SENTENCE, source)]
     return []
 
 

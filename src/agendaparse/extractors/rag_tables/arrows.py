@@ -32,7 +32,7 @@ def _points_to(points: Points) -> Arrow | None:
     box = Box(min(xs), min(ys), max(xs), max(ys))
     if box.width > max(SMALLEST, FLAT * box.height):  # on its side, or a bar for no change
         return "level"
-    down, across = _taper(points), _taper(tuple((y, x) for x, y in points))
+    down, across = _taper(xs, ys), _taper(ys, xs)
     if down is None or across is None or max(down, 1 / down, across, 1 / across) < TAPER:
         return None
     if max(across, 1 / across) >= max(down, 1 / down):
@@ -40,20 +40,17 @@ def _points_to(points: Points) -> Arrow | None:
     return "up" if down > 1 else "down"
 
 
-def _taper(points: Points) -> float | None:
+def _taper(xs: Sequence[float], ys: Sequence[float]) -> float | None:
     """How much wider an outline is at its high end than at its low one, along the second coordinate."""
-    low, high = min(y for _, y in points), max(y for _, y in points)
+    low, high = min(ys), max(ys)
     inset, least = NEAR_END * (high - low), 0.02 * (high - low)
     if high - low < SMALLEST:
         return None
-    return max(_width(points, high - inset), least) / max(_width(points, low + inset), least)
+    edges = list(zip(xs, ys, [*xs[1:], xs[0]], [*ys[1:], ys[0]], strict=True))
+    return max(_width(edges, high - inset), least) / max(_width(edges, low + inset), least)
 
 
-def _width(points: Points, level: float) -> float:
+def _width(edges: Sequence[tuple[float, float, float, float]], level: float) -> float:
     """Extent of the outline, along the first coordinate, where the second has this value."""
-    crossings = [
-        x0 + (x1 - x0) * (level - y0) / (y1 - y0)
-        for (x0, y0), (x1, y1) in zip(points, [*points[1:], points[0]], strict=True)
-        if y0 <= level < y1 or y1 <= level < y0
-    ]
+    crossings = [x0 + (x1 - x0) * (level - y0) / (y1 - y0) for x0, y0, x1, y1 in edges if (y0 > level) != (y1 > level)]
     return max(crossings) - min(crossings) if crossings else 0.0

@@ -130,7 +130,9 @@ def _keyed_words(cell: Cell, key: Key, header: str) -> StatusText | None:
 
 def _status_words(cell: Cell, *, standalone: bool) -> StatusText | None:
     text = cell.text
-    if not text or (len(text) <= 2 and symbol_in(cell) and not STATUSES.get(text)):
+    if len(text) <= 2 and (symbol := symbol_in(cell)):
+        return read_status(symbol) if STATUSES.get(symbol) else None  # a profile's symbol counts as a word
+    if not text:
         return None
     word = read_status(text, leading=not standalone) or split_status(text)[1]
     return word or (_on_first_line(cell) if could_start_with_status(text) else None)

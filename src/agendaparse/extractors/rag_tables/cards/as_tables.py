@@ -38,10 +38,9 @@ def card_tables(cards: Sequence[Card], items: Sequence[Item], key: Key) -> Itera
             for card, row in zip(section, rows, strict=True):
                 row.group = card.group or first_group
         structure = structure_of_rows(header, rows, key, UNNAMED)
-        if (
-            isinstance(structure, RagStructure)
-            and column_role(header.columns[structure.fields["title"]]) not in DETAIL_ROLES
-        ):
+        if not isinstance(structure, RagStructure):
+            continue
+        if column_role(header.columns[structure.fields["title"]]) not in DETAIL_ROLES:  # an owner names no card
             parts = [items[number] for number in sorted({field.item for card in section for field in card.fields})]
             is_prose = any(card.rating and card.rating.label == Kind.STATED for card in section)
             yield FoundRagTable(structure, headings, parts, is_prose=is_prose), list(section)

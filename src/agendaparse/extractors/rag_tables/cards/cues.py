@@ -27,10 +27,10 @@ def has_labelled_lines(items: Iterable[Item]) -> bool:
     return sum(cue_in(item.text) is not None for item in items if isinstance(item, Block)) >= MIN_CARDS
 
 
-def states_ratings(items: Iterable[Item]) -> bool:
+def states_ratings(items: Iterable[Item], *, in_sentences: bool = True) -> bool:
     """Whether a heading, a line or a sentence gives something a grade."""
     for block in (item for item in items if isinstance(item, Block)):
-        rated = rated_title(block.text) or rated_title(block.lead) or stated_status(block.text)
+        rated = rated_title(block.text) or rated_title(block.lead) or (in_sentences and stated_status(block.text))
         words = rated.status if rated else block.text
         if 0 < len(words) <= MAX_LABEL and rag_grade(words):
             return True

@@ -62,7 +62,12 @@ class Field(NamedTuple):
     @property
     def role(self) -> ColumnRole | None:
         """The role of a column that has its label as a header."""
-        return column_role(self.label)
+        return None if isinstance(self.label, Kind) else column_role(self.label)
+
+    @property
+    def is_prose(self) -> bool:
+        """Whether it is a heading or a paragraph without a label."""
+        return self.label in (Kind.HEADING, Kind.TEXT)
 
 
 def is_status_label(label: str) -> bool:

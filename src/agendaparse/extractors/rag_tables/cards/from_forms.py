@@ -78,9 +78,8 @@ class FormReader:
         while start < len(rows):
             checkpoint()
             fields, count = self._under_labels(rows, start)
-            yield from (
-                fields if count else self._beside_labels(rows[start], rows[start + 1 : start + 2], is_plain=is_plain)
-            )
+            below = rows[start + 1 : start + 2]
+            yield from fields if count else self._beside_labels(rows[start], below, is_plain=is_plain)
             start += count or 1
 
     def _is_label(self, cell: Cell) -> bool:
@@ -90,9 +89,7 @@ class FormReader:
             return False
         if REFERENCE.fullmatch(text) and column_role(text) != "period":
             return False
-        if text.endswith(":") or labels_rating(text) or is_known_header(text):
-            return True
-        return self._counts[text] > 1 and is_emphasised(cell) and not light_in(cell)
+        return _is_usual_label(text) or (self._counts[text] > 1 and is_emphasised(cell) and not light_in(cell))
 
     def _is_header(self, row: Row) -> bool:
         """Whether a row labels what is below it: its texts have one style, and most are labels."""
@@ -127,7 +124,7 @@ class FormReader:
             return list(_matrix_fields(names, body)), height + len(body)
         if not body:  # under a wide header, the rows are grouped or merged
             return [], height if len(header) > 2 and all(map(self._is_label, header)) else 0
-        if len(header) > 1 and self._starts_pair(body[0]):  # "Owner | Director" above "Status | Red"
+        if self._starts_pair(body[0]):  # "Owner | Director" above "Status | Red"
             return [], 0
         if self._lists_records(names, body[0]) and start <= MAX_CAPTION_ROWS:
             return [], len(rows) - start
@@ -160,7 +157,7 @@ class FormReader:
             cell = rest.pop(0)
             if inside := _inside(cell):
                 yield from inside
-            elif rest and self._labels_next(cell, rest[0], is_plain=is_plain):
+            elif rest and self._labels_next(cell, rest, is_plain=is_plain):
                 yield from _labelled(_name(cell), rest)
             elif cell is row[0] and self._heads_card(row, below):
                 rest.insert(0, cell)
@@ -174,18 +171,24 @@ class FormReader:
             return [row[0], *(replace(cell, fill=None) for cell in row[1:])]
         return list(row)
 
-    def _labels_next(self, cell: Cell, following: Cell, *, is_plain: bool) -> bool:
+    def _labels_next(self, cell: Cell, rest: Row, *, is_plain: bool) -> bool:
         """Whether a cell is the label of the next. Unusual words are if they recur, or are inside a plain form."""
+        following = rest[0]
         if labels_status(following.text) and cell.bold == following.bold and following.fill in (cell.fill, None):
             return False  # "Highlight report | Status | Red"
+        if self._is_rated_title(cell, rest):
+            return False
         if self._is_label(cell) or labels_number(cell.text, following.text):
             return True
-        may_be_banner = cell.row == 0 and (
-            not has_words(following.text) or shows_grade(following) or has_digits(cell.text)
-        )
-        is_inside_form = is_plain and cell.colspan == 1 and not may_be_banner
-        is_phrase = len(cell.text) <= MAX_LABEL and has_words(cell.text) and not is_only_grade(cell)
-        return is_phrase and (is_inside_form or self._counts[cell.text] > 1)
+        is_inside_form = is_plain and cell.colspan == 1 and (cell.row > 0 or has_words(following.text))
+        is_phrase = len(cell.text) <= MAX_LABEL and has_words(cell.text) and not REFERENCE.fullmatch(cell.text)
+        return is_phrase and (is_inside_form or self._counts[cell.text] > 1) and not is_only_grade(cell)
+
+    def _is_rated_title(self, cell: Cell, rest: Row) -> bool:
+        """Whether unusual words before a grade are a card's title, although a summary or another card repeats them."""
+        is_at_top = cell.row == 0 or (cell.colspan > 1 and self._counts[cell.text] <= 2)
+        beside = next((other for other in rest if has_words(other.text)), rest[-1])
+        return is_at_top and is_only_grade(beside) and not _is_usual_label(cell.text)
 
     def _heads_card(self, row: Row, below: Sequence[Row]) -> bool:
         """Whether a row stands out, and is unlike the next, as the rows of a list are not."""
@@ -208,6 +211,10 @@ def _is_rest_of_row(above: Row, row: Row) -> bool:
 def is_emphasised(cell: Cell) -> bool:
     """Whether a cell is bold, shaded or tagged as a header."""
     return cell.bold or cell.header or cell.fill is not None
+
+
+def _is_usual_label(text: str) -> bool:
+    return text.endswith(":") or labels_rating(text) or is_known_header(text)
 
 
 def _name(label: Cell) -> str:
@@ -239,9 +246,8 @@ def _figures_under(labels: Row, below: Sequence[Row]) -> list[Field]:
     counts = [sum(labels_number(c.text, row[c.column].text) for c in labels if c.column in row) for row in values]
     if not counts or counts[0] < 2 or (any(counts[1:]) and len(below[1]) == len(labels)):
         return []
-    fields = [
-        Field(_name(c), value, value) for c in labels if (value := values[0].get(c.column)) and has_content(value)
-    ]
+    pairs = ((label, values[0].get(label.column)) for label in labels)
+    fields = [Field(_name(label), value, value) for label, value in pairs if value and has_content(value)]
     has_name = any(field.role == "title" for field in fields) or fields[0].role in ("group", "ref", None)
     return [] if has_name else fields
 
@@ -266,7 +272,7 @@ def _inside(cell: Cell) -> list[Field]:
     fields: list[Field] = []
     for block in cell.blocks:
         name, value = _LABEL_AND_VALUE.findall(block.text)[0]
-        is_usual = len(name) <= MAX_LABEL and not has_digits(name) and (is_known_header(name) or labels_rating(name))
+        is_usual = len(name) <= MAX_LABEL and not has_digits(name) and _is_usual_label(name)
         is_in_prose = not fields and block is not cell.blocks[0]  # where only a figure counts
         if labels_number(name, value) or (is_usual and not is_in_prose and (value or block is not cell.blocks[-1])):
             fields.append(Field(name, replace(cell, blocks=[block.excerpt(value)] if value else []), cell))
@@ -280,12 +286,8 @@ def _labelled(label: str, rest: list[Cell]) -> Iterator[Field]:
     if len(rest) > 1 and not has_content(rest[0]) and not is_emphasised(rest[1]) and not is_known_header(rest[1].text):
         rest.pop(0)  # a column that only other rows use
     value = rest.pop(0)
-    while (
-        labels_rating(label)
-        and value.text.isdecimal()
-        and rest
-        and (rest[0].text.isdecimal() or is_only_grade(rest[0]))
-    ):
+    is_score = labels_rating(label)
+    while is_score and value.text.isdecimal() and rest and (rest[0].text.isdecimal() or is_only_grade(rest[0])):
         value = rest.pop(0)
     yield Field(label, value, value)
     if len(rest) == 1 and column_role(label) == "title" and is_only_grade(rest[0]) and not is_only_grade(value):
@@ -309,17 +311,15 @@ def _banner(rest: list[Cell]) -> Iterator[Field]:
         yield Field(Kind.BANNER, name, name)
         if badge := _badge(name, beside):
             yield Field(Kind.BADGE, badge, rest.pop(rest.index(badge)))
-        yield from (
-            Field(Kind.TREND, cell, cell) for cell in beside if directions(cell) and (cell.text or cell != badge)
-        )
+        others = (cell for cell in beside if cell.text or cell is not badge)
+        yield from (Field(Kind.TREND, cell, cell) for cell in others if directions(cell))
 
 
 def _badge(name: Cell, beside: Row) -> Cell | None:
     """The only rating beside a name. Words come first. A coloured arrow is none, but an amber triangle warns."""
     named = [cell for cell in beside if read_status(cell.text, leading=False)]
-    found = named or [
-        cell for cell in beside if _rates(cell, name) and (light_in(cell) == "amber" or not arrow_in(cell))
-    ]
+    coloured = (cell for cell in beside if _rates(cell, name))
+    found = named or [cell for cell in coloured if light_in(cell) == "amber" or not arrow_in(cell)]
     return found[0] if len(found) == 1 else None
 
 

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from agendaparse.document import Block, Cell, Item
+from agendaparse.document import Block, Cell
 from agendaparse.extractors.common.labelled_lines import split_at_labels
 from agendaparse.extractors.rag_tables.cards.fields import (
     ACTUAL,
@@ -47,9 +47,9 @@ _REFERS_BACK = frozenset(
 class TextReader:
     """Reads one stack of paragraphs, in order."""
 
-    def __init__(self, items: Sequence[Item], *, has_labels: bool) -> None:
-        """Take the paper's items. Only if it `has_labels` is a figure or a plain status alone taken for a value."""
-        self._items = items
+    def __init__(self, blocks: Mapping[int, Block], *, has_labels: bool) -> None:
+        """Take the paper's blocks by index. A figure or a plain status alone is a value only if it `has_labels`."""
+        self._blocks = blocks
         self._has_labels = has_labels
         self._heading = ""
         self._is_rated = False  # whether a status was stated since the heading
@@ -59,9 +59,7 @@ class TextReader:
         fields: list[Field] = []
         for cell in stack:
             checkpoint()
-            following = next(
-                (item for item in self._items[cell.row + 1 : cell.row + 2] if isinstance(item, Block)), None
-            )
+            following = self._blocks.get(cell.row + 1)
             parts = list(_labelled_parts(cell))
             if fields and _awaits_value(fields[-1]) and _can_be_value(cell, parts):
                 found = [*self._sentence(cell), Field(fields.pop().label, _unnumbered(cell), cell)]
@@ -82,12 +80,9 @@ class TextReader:
         if not has_status and (titled := _rated_heading(cell, following)):
             return titled
         if parts[0].label or self._has_labels or has_status:
-            labels = list(map(_label_by_value, parts))
-            if any(labels):
-                return [
-                    part._replace(label=label or _kind_of_text(part.value))
-                    for part, label in zip(parts, labels, strict=True)
-                ]
+            fields = [part._replace(label=_label_by_value(part) or _kind_of_text(part.value)) for part in parts]
+            if not all(field.is_prose for field in fields):
+                return fields
         if block.emphasised and rag_grade(block.text) and read_status(block.text, leading=False):
             return [Field(Kind.STATED, cell, cell)]
         text = Field(_kind_of_text(cell), _unnumbered(cell), cell)
@@ -115,15 +110,12 @@ class TextReader:
 
 
 def _kind_of_text(cell: Cell) -> str:
-    return (
-        Kind.HEADING
-        if (cell.blocks[0].emphasised or is_heading(cell.blocks[0])) and not cell.text.endswith(".")
-        else Kind.TEXT
-    )
+    stands_out = cell.blocks[0].emphasised or is_heading(cell.blocks[0])
+    return Kind.HEADING if stands_out and not cell.text.endswith(".") else Kind.TEXT
 
 
 def _awaits_value(field: Field) -> bool:
-    return field.label not in (Kind.TEXT, Kind.HEADING) and not (field.value.text or field.value.drawings)
+    return not (field.is_prose or field.value.text or field.value.drawings)
 
 
 def _can_be_value(cell: Cell, parts: Sequence[Field]) -> bool:
@@ -178,9 +170,8 @@ def is_subheading(text: str) -> bool:
     if len(text) > MAX_LABEL or ":" in text:
         return False
     is_usual = is_known_header(text) and column_role(text) not in ("title", "group")
-    return labels_status(text) or (
-        is_usual and not has_digits(text.rpartition(" ")[2]) and not is_value(text) and not read_status(text)
-    )
+    has_number = has_digits(text.rpartition(" ")[2]) or is_value(text)
+    return labels_status(text) or (is_usual and not has_number and not read_status(text))
 
 
 def _names_field(text: str) -> bool:
@@ -203,9 +194,8 @@ def _part(paragraph: Cell, block: Block, start: int, end: int) -> Cell:
 
 def _opens_with_name(text: str, subject: str) -> bool:
     """Whether a paragraph is about the subject of a statement, and does not only mention it."""
-    return (
-        text.startswith(subject) and subject.count(" ") < MAX_NAME_WORDS and not subject.endswith(("and", "but", "so"))
-    )
+    is_whole = subject.count(" ") < MAX_NAME_WORDS and not subject.endswith(("and", "but", "so"))
+    return is_whole and text.startswith(subject)
 
 
 def _unnumbered(cell: Cell) -> Cell:

@@ -59,11 +59,8 @@ class Card(NamedTuple):
     @property
     def is_compact(self) -> bool:
         """Whether it is a single box, plain form or tile, as opposed to a report in several parts."""
-        return (
-            self.rating is not None
-            and _is_in_card(self.rating)
-            and len({field.form for field in self.fields} - {None}) < 2
-        )
+        forms = {field.form for field in self.fields if field.form}
+        return self.rating is not None and _is_in_card(self.rating) and len(forms) < 2
 
 
 def card_series(fields: Sequence[Field]) -> Iterator[list[Card]]:
@@ -152,9 +149,8 @@ def _kinds_of_name(fields: Sequence[Field], ratings: Sequence[Field]) -> list[st
     if first.label == Kind.BOXED:
         return [Kind.BANNER]
     # The title among labelled lines is known by now, so another "Action:" there is only what will be done.
-    titles = _labels(
-        field for field in fields if field.role == "title" and (field.form or first.label != Kind.IN_LINES)
-    )
+    labelled = (field for field in fields if field.form or first.label != Kind.IN_LINES)
+    titles = _labels(field for field in labelled if field.role == "title")
     clear = list(filter(_NAME.fullmatch, titles))
     if first.form and _is_in_card(first):
         return _kinds_of_name_in_form([field for field in fields if field.form is first.form], clear, len(ratings))
@@ -162,11 +158,8 @@ def _kinds_of_name(fields: Sequence[Field], ratings: Sequence[Field]) -> list[st
         return [label for label in clear if label not in ("title", "report title", "recommendation")]
     if first.label == Kind.IN_LINES:
         return [*clear, Kind.HEADING, Kind.BANNER]
-    return (
-        [*clear, Kind.BANNER, Kind.HEADING]
-        if first.label == Kind.STATED
-        else [*clear, Kind.BANNER, Kind.HEADING, *titles]
-    )
+    usual = [*clear, Kind.BANNER, Kind.HEADING]
+    return usual if first.label == Kind.STATED else usual + titles
 
 
 def _kinds_of_name_in_form(own: Sequence[Field], clear: Sequence[str], count: int) -> list[str]:
@@ -248,11 +241,8 @@ def _with_one_label(cards: Sequence[Card]) -> list[Card]:
     label = next((card.rating.label for card in cards if card.rating), STATUS)
     relabelled = []
     for card in cards:
-        found = (
-            [card.rating]
-            if card.rating
-            else [field for field in card.fields if field.label not in usual and is_rating(field)]
-        )
+        others = (field for field in card.fields if field.label not in usual and is_rating(field))
+        found = [card.rating] if card.rating else list(others)
         rating = found[0]._replace(label=label) if len(found) == 1 else None
         fields = [rating if rating and field is found[0] else field for field in card.fields]
         relabelled.append(card._replace(rating=rating, fields=fields))
@@ -270,9 +260,8 @@ def _without_strays(cards: Sequence[Card]) -> list[Card]:
         start = 1 + max(n for n, field in enumerate(card.fields) if field is card.name or field is card.rating)
         later = enumerate(card.fields[start:], start)
         ends = [n for n, field in later if field.label == Kind.HEADING and headings[field.value.text] == 1]
-        trimmed.append(
-            _with_own_items(card._replace(fields=card.fields[: min(ends, default=None)], group=group), usual)
-        )
+        before = card.fields[: ends[0]] if ends else card.fields
+        trimmed.append(_with_own_items(card._replace(fields=before, group=group), usual))
         if len(card.fields) - 1 in ends:
             group = card.fields[-1].value.text
     return trimmed
@@ -284,11 +273,8 @@ def _with_own_items(card: Card, usual: Collection[str]) -> Card:
     own = {field.item for field in card.fields if field is card.name or field is card.rating or field.label in usual}
     card = card._replace(fields=[field for field in card.fields if field.item in own or (is_text and not field.form)])
     if card.is_compact and not is_text:
-        return card._replace(
-            fields=[
-                field for field in card.fields if field.label not in (Kind.TEXT, Kind.HEADING) or field is card.name
-            ]
-        )
+        labelled = [field for field in card.fields if not field.is_prose or field is card.name]
+        return card._replace(fields=labelled)
     return card
 
 
@@ -296,9 +282,8 @@ def _alike(cards: Sequence[Card]) -> list[Card]:
     """The cards that have a grade, or most of the usual labels. A title block with "Status: Open" has neither."""
     counts = Counter(label for card in cards for label in card.labels)
     usual = {label for label, count in counts.items() if 2 * count > len(cards)}
-    return [
-        card
-        for card in cards
-        if (card.rating and (card.rating.label in SURE_RATINGS or is_rating(card.rating)))
-        or len(usual & card.labels) >= ALIKE_SHARE * len(usual)
-    ]
+    return [card for card in cards if _is_rated(card) or len(usual & card.labels) >= ALIKE_SHARE * len(usual)]
+
+
+def _is_rated(card: Card) -> bool:
+    return card.rating is not None and (card.rating.label in SURE_RATINGS or is_rating(card.rating))

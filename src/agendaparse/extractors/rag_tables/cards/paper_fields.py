@@ -31,9 +31,10 @@ from agendaparse.grammar.tables.columns import ADDED_HEADERS, is_known_header, n
 from agendaparse.grammar.tables.periods import is_only_period
 from agendaparse.grammar.tables.stated import rated_title
 from agendaparse.grammar.tables.status import has_words, rag_grade
-from agendaparse.grammar.text import contains_any, lower_case_words
+from agendaparse.grammar.text import lower_case_words
 from agendaparse.utils.grouping import group_consecutive
 
+_BOX_WORDS = frozenset({"target", "actual", "latest"})
 MAX_BOX_ROWS = 8
 MAX_BANNER_CELLS = 6  # a wider row in one colour is the header of a list
 
@@ -41,30 +42,27 @@ MAX_BANNER_CELLS = 6  # a wider row in one colour is the header of a list
 def paper_fields(items: Sequence[Item], marks: Marks) -> list[Field]:
     """The fields of a paper; empty if none can be a rating."""
     tables = {number: item for number, item in enumerate(items) if isinstance(item, Table)}
-    stacks = stacks_of(items, marks)
     forms = FormReader(tables.values())
-    by_table = {number: fields for number, table in tables.items() if (fields := _rated_fields(table, forms))}
-    if not (by_table or stacks or states_ratings(items)):
-        return []
+    rated = {number: fields for number, table in tables.items() if (fields := _rated_fields(table, forms))}
+    stacks = stacks_of(items, marks)
+    # Whole boxes need nothing around them, and the sentences near them only discuss them.
+    if not stacks and all(map(_are_whole_boxes, rated.values())) and not states_ratings(items, in_sentences=not rated):
+        return _in_reading_order([], rated, tables)
     texts = _passages(items, stacks, tables)
-    for passage in texts:
-        for field in passage:
-            tables.pop(field.item, None)
-    for number in tables.keys() - by_table.keys():
-        by_table[number] = _form_fields(tables[number], forms)
-    placed = {
-        number: [field._replace(item=number, form=table) for field in by_table[number]]
-        for number, table in tables.items()
-    }
-    return _in_reading_order(texts, placed)
+    unframed = sorted(tables.keys() - {field.item for passage in texts for field in passage})
+    return _in_reading_order(texts, {n: rated.get(n) or _form_fields(tables[n], forms) for n in unframed}, tables)
 
 
 def _rated_fields(table: Table, forms: FormReader) -> list[Field]:
-    """The fields of a form that has a rating; empty for any other table."""
-    if fields := _period_table_fields(table):
-        return fields
-    fields = _form_fields(table, forms) if _may_have_rating(table) else []
-    return fields if any(map(is_rating, fields)) or (fields and is_plain_form(table)) else []
+    """The fields of a table that may rate a card; empty for any other, which is read only if a card may need it."""
+    fields = _period_table_fields(table) or (_form_fields(table, forms) if _may_have_rating(table) else [])
+    is_rated = any(field.label == Kind.BOXED or is_rating(field) for field in fields)
+    return fields if is_rated or (fields and is_plain_form(table)) else []
+
+
+def _are_whole_boxes(fields: Sequence[Field]) -> bool:
+    """Whether a table has boxes that print their own titles, ratings and targets."""
+    return {Kind.BOXED, Kind.BADGE, "target"} <= {field.role or field.label for field in fields}
 
 
 def _form_fields(table: Table, forms: FormReader) -> list[Field]:
@@ -106,46 +104,49 @@ def _is_record(row: Sequence[Cell]) -> bool:
 
 
 def _may_have_rating(table: Table) -> bool:
-    """Whether a table has a grade in its banner, or else has a status and is labelled as a form is."""
+    """Whether a table has a grade in its banner, has a status and the labels of a form, or may be a box."""
     banner = table.rows[0] if table.rows else []
     is_header = sum(bool(cell.text) for cell in banner) > MAX_BANNER_CELLS and len({cell.fill for cell in banner}) == 1
     if not is_header and any(is_only_grade(cell) or rated_title(cell.text) for cell in banner):
         return True
     if is_plain_form(table):
         return any(reading.status not in (None, "grey") for reading in map(read_cell, table.cells) if reading)
-    labels = " ".join([cell.text[:MAX_LABEL] for cell in table.cells]).lower()
-    may_have_label = not RATING_WORDS.isdisjoint(lower_case_words(labels)) or contains_any(
-        labels, ("risk level", "target", "actual", "latest")
-    )
-    return (may_have_label or bool(ADDED_HEADERS.added)) and any(map(shows_grade, table.cells))
+    words = set(lower_case_words(" ".join([cell.text[:MAX_LABEL] for cell in table.cells])))
+    if words & RATING_WORDS or {"risk", "level"} <= words or ADDED_HEADERS.added:
+        return any(map(shows_grade, table.cells))
+    top = (cell for row in table.rows[:MAX_BOX_ROWS] for cell in row)
+    return bool(words & _BOX_WORDS) and (len(table.rows) <= MAX_BOX_ROWS or any(map(shows_grade, top)))
 
 
 def _passages(items: Sequence[Item], stacks: Sequence[list[Cell]], tables: Collection[int]) -> list[list[Field]]:
     """The fields of the text. That of a table is kept only if it turns out to be tiles or labelled lines."""
     stacked = {cell.row for stack in stacks for cell in stack}
-    others = [Cell(n, 0, [item]) for n, item in enumerate(items) if isinstance(item, Block) and n not in stacked]
+    blocks = {number: item for number, item in enumerate(items) if isinstance(item, Block)}
+    others = [Cell(number, 0, [block]) for number, block in blocks.items() if number not in stacked]
+    found = [[field] for field in TextReader(blocks, has_labels=False).fields(others)]
     forms = [number for number in tables if number not in stacked]
-    found = [
-        passage for stack in stacks for passage in passages(TextReader(items, has_labels=True).fields(stack), forms)
-    ]
-    found += ([field] for field in TextReader(items, has_labels=False).fields(others))
-    rated = (
-        passage
-        for passage in found
-        if any(field.label == Kind.IN_LINES and read_cell(field.value) for field in passage)
-    )
-    unframed = {*tables} - {field.item for passage in rated for field in passage}
+    unframed = set(tables)
+    for stack in stacks:
+        for passage in passages(TextReader(blocks, has_labels=True).fields(stack), forms):
+            found.append(passage)
+            if any(field.label == Kind.IN_LINES and read_cell(field.value) for field in passage):
+                unframed -= {field.item for field in passage}
     return [[field for field in passage if field.item not in unframed] for passage in found]
 
 
-def _in_reading_order(texts: Iterable[list[Field]], by_table: Mapping[int, list[Field]]) -> list[Field]:
+def _in_reading_order(
+    texts: Iterable[list[Field]], by_table: Mapping[int, list[Field]], tables: Mapping[int, Table]
+) -> list[Field]:
     """Sort and number the fields. A passage stays together, unless a table interrupts it."""
-    tables = list(by_table)
-    parts = [((count, number, 0.0), by_table[number]) for count, number in enumerate(tables)]
+    numbers = list(by_table)
+    parts = [
+        ((count, number, 0.0), [field._replace(item=number, form=tables[number]) for field in by_table[number]])
+        for count, number in enumerate(numbers)
+    ]
     for passage in filter(None, texts):
         first = passage[0]
         top = first.source.box.top if first.source.box else 0.0
-        parts += (((bisect_left(tables, field.item), first.item, top), [field]) for field in passage)
+        parts += (((bisect_left(numbers, field.item), first.item, top), [field]) for field in passage)
     parts.sort(key=lambda part: part[0])
     return [
         field._replace(position=(number, field.source.row if field.form else 0))

@@ -40,7 +40,7 @@ def _put_titles_before_figures(fields: list[Field]) -> None:
     figures = [n for n, field in enumerate(fields) if field.label == ACTUAL]
     is_figure_first = all([field.role for field in fields[n + 1 : n + 3]] == [None, "target"] for n in figures)
     for n in figures:
-        is_above_text = n + 1 < len(fields) and fields[n + 1].label in (Kind.HEADING, Kind.TEXT)
+        is_above_text = n + 1 < len(fields) and fields[n + 1].is_prose
         if is_above_text and _starts_tile(fields, n, is_figure_first=is_figure_first):
             fields[n : n + 2] = fields[n + 1], fields[n]
 
@@ -67,7 +67,7 @@ def _title_positions(section: Sequence[Field]) -> list[int]:
 
 def _title_before(section: Sequence[Field], start: int) -> int:
     """The title among the unlabelled paragraphs before a field: the last that is numbered or is not a sentence."""
-    before = list(takewhile(lambda n: section[n].label in (Kind.HEADING, Kind.TEXT), range(start - 1, -1, -1)))
+    before = list(takewhile(lambda n: section[n].is_prose, range(start - 1, -1, -1)))
     texts = ((n, _numbered(section[n]).text) for n in before if not _is_bold_text(section[n]))
     titles = (n for n, text in texts if not text.endswith(".") or split_refs([(text, None)]))
     return next(titles, before[0] if before else start)
@@ -88,11 +88,8 @@ def _marked(passage: list[Field], tables: Sequence[int]) -> list[Field]:
         rating = rating._replace(value=replace(title.value, blocks=[]))  # a tile may have its colour behind its title
     # A numbered paragraph is the report's own.
     own = (field for field in rest if field.label != Kind.TEXT or not field.source.blocks[0].numeral)
-    return [
-        title._replace(label=Kind.HEADING if title.label == Kind.TEXT else title.label, value=_numbered(title)),
-        rating,
-        *own,
-    ]
+    name = title._replace(label=Kind.HEADING if title.is_prose else title.label, value=_numbered(title))
+    return [name, rating, *own]
 
 
 def _title(passage: Sequence[Field], tables: Sequence[int]) -> Field | None:
@@ -100,7 +97,5 @@ def _title(passage: Sequence[Field], tables: Sequence[int]) -> Field | None:
     first = passage[0]
     if first.label == Kind.TEXT and any(first.item < table < passage[1].item for table in tables):
         return None
-    titles = (
-        [first] if first.label in (Kind.HEADING, Kind.TEXT) else [field for field in passage if field.role == "title"]
-    )
+    titles = [first] if first.is_prose else [field for field in passage if field.role == "title"]
     return next((title for title in titles if title.value.text.count(" ") < MAX_TITLE_WORDS), None)

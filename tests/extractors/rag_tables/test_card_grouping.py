@@ -1,0 +1,100 @@
+"""Which fields make a card, and what names it. `printed_records` explains the templates."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.rag_tables.builders import read_one, read_tables
+from tests.extractors.rag_tables.printed_records import RECORDS, printed
+
+DETAILS = "*Owner ; {lead}\n*Status ; {word}\n*Comments ; {note}"
+FIGURES = "Target ; Latest ; Floor\n90% ; 8{n}% ; 70%"
+BOX = "\n{title} ; @up ; {rag}\n" + FIGURES
+SELF_EVIDENT = {
+    "an unusual label for the name": "\n*Job in hand ; {title}\n" + DETAILS,
+    "a service": "\n*Service ; {title}\n*Owner ; {lead}\n*Target ; 90%\n*Actual ; {fill} 8{n}%",
+    "a named measure": "\n*Ref ; A{n}\n*Measure ; {title}\n*Target ; 90%\n*Actual ; {fill} 8{n}%",
+    "an unusual label for the rating": "*Action ; {title}\n*Owner ; {lead}\n*Our verdict ; {fill}\n*Comments ; {note}",
+    "a question": "\n*Action ; {title}\n*Owner ; {lead}\n*On target? ; {word}",
+    "a numbered heading": "=Recommendation {n}\n*Agreed action ; {title}\n" + DETAILS,
+    "a banner above a form": "\n*{title} ; <\n" + DETAILS,
+    "a banner above a strip": "\n*{title} ; < ; <\nStatus ; Owner ; Due date\n{rag} ; {lead} ; May 2031",
+    "a box": BOX,
+    "plain boxes in one table": "{title} ; < ; {rag}\n" + FIGURES,
+    "a shaded chart": "\n{title} ; {rag}\n#pale ; <\nLatest:8{n}% ; Target: 90%",
+    "figures beside a chart": "\n{title} ;  ; {rag}\n ; Q2 2031/32 ; 8{n}%\n^ ; Annual target ; 90%",
+    "figures after a note": "\n{title} ; {rag}\nGood is high|Target 90%|Q2 result: 8{n}% ; <",
+    "a box under its heading": "={title}\nTarget ; Actual ; Previous\n90% ; {fill} 8{n}% ; 70%",
+    "a badge and months": "\n{title} ; < ; {rag}\n*Period ; *Target ; *Actual\nMay 2031 ; 9 ; 5\nJune 2031 ; 9 ; {n}",
+    "a badge and a labelled status": "\n{title} ; {rag}\nOwner: {lead} ; Status: {word}",
+    "labelled lines": ">Ref: A{n}\n>Action: {title}\n>Lead: {lead}\n>Status: {word}",
+}
+REPEATED = {
+    "a heading above a description": "={title}\n*Description ; Phase {n} of the works\n" + DETAILS,
+    "an action after the status": "={title}\n>Status: {word}\n>Action: Write to tenant {n}",
+    "a heading like a report's": "=Recommendation {n}: {title}\n>Status: {word}\n>{note}",
+    "a table before the status": "={title}\n*Year ; *Spend\n2031 ; 4{n}\n>Status: {word}",
+    "a note between a form and its status": "\n*Project ; {title}\n*Lead ; {lead}\n>{note}\n>Status: {word}",
+    "a list under each heading": "=Theme {n}\n*Job ; *RAG ; *Lead\n{title} ; {rag} ; {lead}",
+    "a date before the status": "={title}\n*As of ; *Overall status ; *Cost\n{n} May 2031 ; {rag} ; {other}",
+    "a stage before the status": "={title}\n*Stage ; *Overall status ; *Cost\nIn design ; {rag} ; {other}",
+    "a coloured arrow": "\n*{title} ; #R ↓ ; {fill}\n" + FIGURES,
+}
+
+
+def read(items, names=("title", "status")):
+    return [tuple(getattr(row, name) for name in names) for found in read_tables(*items)[0] for row in found.rows]
+
+
+@pytest.mark.parametrize("name", SELF_EVIDENT | REPEATED)
+def test_each_card_gives_its_name_and_status(name):
+    template = "!=Seafront\n" + (SELF_EVIDENT | REPEATED)[name]
+    assert read(printed(template)) == [record[:2] for record in RECORDS]
+    if name in SELF_EVIDENT:
+        assert read(printed(template, RECORDS[1:2])) == [RECORDS[1][:2]]
+
+
+@pytest.mark.parametrize("title", ["{title}", "**{title}**"])
+def test_a_list_with_comments_between_its_rows_is_no_series_of_cards(title):
+    items = printed(f"!*Job ; *Outlook ; *Champion\n{title} ; {{rag}} ; {{lead}}\n*Comment ; {{note}} ; <")
+    assert [row.cells["Champion"] for row in read_one(*items).rows] == [lead for *_, lead in RECORDS]
+
+
+def test_a_summary_may_repeat_the_titles_of_boxes():
+    items = printed("!*Indicator ; *RAG\n{title} ; {rag}") + printed("\n*{title} ; < ; {rag}\n" + FIGURES)
+    assert read(items) == [record[:2] for record in RECORDS] * 2
+
+
+def test_two_services_may_have_the_same_boxes():
+    items = printed("!=Harbour\n" + BOX, RECORDS[:2]) + printed("!=Seafront\n" + BOX, RECORDS[:2])
+    assert [(found.title, len(found.rows)) for found in read_tables(*items)[0]] == [("Harbour", 2), ("Seafront", 2)]
+
+
+def test_a_box_without_a_rating_is_kept_among_others():
+    items = printed(BOX, RECORDS[:2]) + printed("\n*{title} ; < ; <\n" + FIGURES, RECORDS[2:3])
+    assert read(items, ["status"]) == [("green",), ("red",), (None,)]
+
+
+def test_rated_headings_are_read_beside_boxes():
+    items = printed(BOX, [("Calls answered", "red", "")]) + printed("={title} – {WORD}\n>{note}")
+    assert len(read(items)) == 1 + len(RECORDS)
+
+
+def test_a_box_takes_nothing_from_the_table_after_it():
+    items = printed(SELF_EVIDENT["a box under its heading"] + "\n\n*Owner ; {lead}")
+    assert read(items, ["lead"]) == [(None,)] * len(RECORDS)
+
+
+def test_the_text_after_a_form_is_not_its_commentary():
+    items = printed("\n*Action ; {title}\n*Owner ; {lead}\n*Status ; {word}\n>{note}")
+    assert read(items, ["commentary"]) == [(None,)] * len(RECORDS)
+
+
+def test_a_form_that_names_nothing_gives_no_rows():
+    assert read(printed("\n*Owner ; {lead}\n*Status ; {rag}\n*Previous status ; {other}\n*Comments ; {note}")) == []
+
+
+@pytest.mark.parametrize(("titles", "is_reported"), [(8, True), (9, False)])
+def test_titles_that_recur_are_reported_only_if_they_are_as_few_as_the_fields_of_a_card(titles, is_reported):
+    rows = "".join(f"Aspect {letter}\tAmber\n" for letter in "JKLMNOPQS"[:titles])
+    pack = agendaparse.parse_text("# Appendix A\n\nDetail\tRAG\n" + rows * 3)
+    assert any("label of a field" in note.message for note in pack.diagnostics) == is_reported

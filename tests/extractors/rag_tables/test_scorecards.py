@@ -1,0 +1,101 @@
+"""Ordinary scorecards keep their rows, whatever their headers say and however their colours are ordered."""
+
+import pytest
+
+import agendaparse
+from agendaparse.grammar.tables.row_figures import is_lower_better
+from agendaparse.grammar.tables.status import read_status
+from tests.extractors.rag_tables.builders import read_tables, table
+from tests.extractors.rag_tables.printed_records import RECORDS, printed
+
+NAMES = [
+    "Dredge the harbour",
+    "Relight the pier",
+    "Rebuild the slipway",
+    "Paint the light",
+    "Pave the quay",
+    "Let huts",
+]
+
+
+def grades(*items):
+    return "".join((row.status or "-")[0] for found in read_tables(*items)[0] for row in found.rows)
+
+
+@pytest.mark.parametrize(
+    ("header", "cells", "expected"),
+    [
+        ("Performance against target", "On track,Off track,On track", "grg"),
+        ("Delivery to timescale", "Green,Green,Green", "ggg"),
+        ("Status update", "Green,Green,Green", "ggg"),
+        ("Completion", "Red,Amber,,Green", "ra-g"),
+        ("Opinion", "G,R,A,G", "grag"),
+        ("R.A.G.", "G,G", "gg"),
+        ("Level of assurance", "Red,Amber Red,Amber Green,Green", "raag"),
+        ("Risk band", "A,G,A", ""),
+        ("Bin", "Red,Green,Yellow", ""),
+        ("Lamp", "Amber,Amber,Amber", ""),
+        ("Last year's target", "Red,Amber,Green", ""),
+        ("Target date", "Overdue,Overdue,May", ""),
+        ("Completion", "Red,Amber,,,,", ""),
+    ],
+)
+def test_the_terms_of_rag_outweigh_an_unusual_header(header, cells, expected):
+    assert grades(table(["Job", header], *zip(NAMES, cells.split(","), strict=False))) == expected
+
+
+def test_one_grade_beside_targets_is_a_status_under_any_header():
+    assert grades(table(["Job", "Target", "View"], *([name, "90%", "Green"] for name in NAMES[:2]))) == "gg"
+
+
+def test_a_period_may_be_above_the_headers():
+    header = "!*Indicator ; *Q2 2031/32 ; < ; <\n!^ ; *Value ; *Target ; *Status\n"
+    assert grades(*printed(header + "{title}, as a share of all those counted ; 8{n}% ; 90% ; {word}")) == "grag"
+
+
+@pytest.mark.parametrize(("corner", "cells"), [("Place", ["Director", "Service"]), ("", ["55", "55"])])
+def test_a_row_of_the_body_does_not_replace_an_unusual_header(corner, cells):
+    rows = [[name, *cells, word] for name, word in zip(NAMES, ["Off track", "On track", "Achieved"], strict=False)]
+    assert grades(table(["Savings scheme", corner, "Fund", "Assessment"], *rows)) == "rgg"
+
+
+def test_a_bold_row_of_usual_headers_replaces_the_titles_above_it():
+    top = [["Harbour", "Seafront", "Draft"], ["", "", ""], ["**Action**", "**Lead**", "**RAG**"]]
+    (found,), _ = read_tables(table(*top, *([title, lead, status] for title, status, lead in RECORDS)))
+    assert found.columns == ("Action", "Lead", "RAG")
+
+
+@pytest.mark.parametrize(("header", "expected"), [("Description", "gagagr"), ("Definition", "")])
+def test_pairs_of_ratings_in_order_are_criteria_only_if_they_are_defined(header, expected):
+    areas = ["Assets", "Assets", "Contracts", "Contracts", "Training", "Training"]
+    rows = zip(areas, NAMES, ["Green", "Amber", "Green", "Amber", "Green", "Red"], strict=True)
+    assert grades(table(["Area", header, "RAG"], *rows)) == expected
+
+
+@pytest.mark.parametrize(
+    ("status", "count", "is_table"), [("Green", 3, True), ("G", 3, False), ("Late", 3, False), ("Green", 2, False)]
+)
+def test_rated_rows_without_their_header_are_not_lost_silently(status, count, is_table):
+    pack = agendaparse.parse_text(
+        "".join(f"HP 1.{n}\t{NAMES[n]}\t{status}\tThe work has begun.\n" for n in range(count))
+    )
+    assert any(block.table for block in pack.sections[0].blocks) == is_table
+    assert ("table-unclaimed" in pack.quality.reasons) == is_table
+
+
+@pytest.mark.parametrize("text", ["Slight delay", "Slightly delayed", "Target partly met", "Amber triangle", "A/G"])
+def test_qualified_wordings_are_amber(text):
+    assert read_status(text).status == "amber"
+
+
+@pytest.mark.parametrize(
+    ("target", "cells", "expected"),
+    [
+        ("5", {"Polarity": "Low"}, True),
+        ("5", {"Priority": "Low"}, None),
+        ("0.5", {"Threshold": "0.8"}, True),
+        ("0", {"Threshold": "0.8"}, None),
+    ],
+)
+def test_only_a_polarity_or_the_threshold_of_a_positive_target_says_which_way_is_better(target, cells, expected):
+    assert is_lower_better(target, cells.get("Threshold"), cells) is expected
