@@ -15,6 +15,7 @@ from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.indicator_values import split_status
 from agendaparse.grammar.tables.status import (
+    ADDED_DIRECTIONS,
     ARROW_DIRECTIONS,
     GRADE_NAME,
     STATUS_SYMBOLS,
@@ -183,7 +184,8 @@ def directions(cell: Cell, key: Key = NO_KEY, *, of_risk: bool = False) -> dict[
     """The direction of travel in a cell according to each source, most reliable first."""
     meanings = dict(RISK_ARROWS if of_risk else ARROW_DIRECTIONS)
     meanings.update(key.arrows.items())
-    arrow = None if symbol_in(cell) in key.symbols else arrow_in(cell)
+    is_redefined = symbol_in(cell) in key.symbols or cell.text in ADDED_DIRECTIONS.added
+    arrow = None if is_redefined else arrow_in(cell)
     described = next((shape.alt for shape in cell.drawings if shape.alt), "")
     sources = {
         "the words": read_direction(cell.text, of_risk=of_risk),

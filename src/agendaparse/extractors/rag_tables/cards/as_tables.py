@@ -123,7 +123,7 @@ def _printed_cells(card: Card) -> list[Cell]:
     for form, fields in groupby(card.fields, lambda field: field.form):
         sources = [field.source for field in fields]
         if form and card.rating and card.rating.history:
-            return form.cells
+            return list(form.cells)
         cells += chain.from_iterable(form.rows[sources[0].row : sources[-1].row + 1]) if form else sources
     return cells
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
 
 from agendaparse.document import Block, Cell, Item, Table
@@ -44,11 +44,15 @@ def paper_fields(items: Sequence[Item], marks: Marks) -> list[Field]:
     tables = {number: item for number, item in enumerate(items) if isinstance(item, Table)}
     forms = FormReader(tables.values())
     rated = {number: fields for number, table in tables.items() if (fields := _rated_fields(table, forms))}
+    blocks = {number: item for number, item in enumerate(items) if isinstance(item, Block)}
     stacks = stacks_of(items, marks)
+    stacked = {cell.row for stack in stacks for cell in stack}
+    texts = _passages(stacks, blocks, sorted(tables.keys() - stacked))
     # Whole boxes need nothing around them, and the sentences near them only discuss them.
-    if not stacks and all(map(_are_whole_boxes, rated.values())) and not states_ratings(items, in_sentences=not rated):
+    if not texts and all(map(_are_whole_boxes, rated.values())) and not states_ratings(items, in_sentences=not rated):
         return _in_reading_order([], rated, tables)
-    texts = _passages(items, stacks, tables)
+    others = [Cell(number, 0, [block]) for number, block in blocks.items() if number not in stacked]
+    texts += ([field] for field in TextReader(blocks, has_labels=False).fields(others))
     unframed = sorted(tables.keys() - {field.item for passage in texts for field in passage})
     return _in_reading_order(texts, {n: rated.get(n) or _form_fields(tables[n], forms) for n in unframed}, tables)
 
@@ -67,6 +71,8 @@ def _are_whole_boxes(fields: Sequence[Field]) -> bool:
 
 def _form_fields(table: Table, forms: FormReader) -> list[Field]:
     """The fields of a table, unless it is a list. Without a header, emphasised rows may be the banners of cards."""
+    if transposed(table) and sum(_is_record([cell]) for cell in table.rows[0][1:]) == table.width - 1:
+        return []  # it has a column for each record
     header = read_header(table)
     graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
     is_list = sum(map(_is_record, islice(graded, MIN_CARDS))) == MIN_CARDS
@@ -98,7 +104,7 @@ def _has_rated_banner(table: Table) -> bool:
 
 
 def _is_record(row: Sequence[Cell]) -> bool:
-    """Whether a graded row has a name of its own, and not a label such as "Cost" or "Status"."""
+    """Whether some cells have the name of a record, and not a label such as "Cost" or "Status"."""
     words = [cell.text for cell in row if has_words(cell.text) and not is_only_grade(cell)]
     return bool(words) and not labels_rating(words[0]) and not any(map(is_status_label, words))
 
@@ -118,20 +124,17 @@ def _may_have_rating(table: Table) -> bool:
     return bool(words & _BOX_WORDS) and (len(table.rows) <= MAX_BOX_ROWS or any(map(shows_grade, top)))
 
 
-def _passages(items: Sequence[Item], stacks: Sequence[list[Cell]], tables: Collection[int]) -> list[list[Field]]:
-    """The fields of the text. That of a table is kept only if it turns out to be tiles or labelled lines."""
-    stacked = {cell.row for stack in stacks for cell in stack}
-    blocks = {number: item for number, item in enumerate(items) if isinstance(item, Block)}
-    others = [Cell(number, 0, [block]) for number, block in blocks.items() if number not in stacked]
-    found = [[field] for field in TextReader(blocks, has_labels=False).fields(others)]
-    forms = [number for number in tables if number not in stacked]
-    unframed = set(tables)
-    for stack in stacks:
-        for passage in passages(TextReader(blocks, has_labels=True).fields(stack), forms):
-            found.append(passage)
-            if any(field.label == Kind.IN_LINES and read_cell(field.value) for field in passage):
-                unframed -= {field.item for field in passage}
-    return [[field for field in passage if field.item not in unframed] for passage in found]
+def _passages(stacks: Sequence[list[Cell]], blocks: Mapping[int, Block], forms: Sequence[int]) -> list[list[Field]]:
+    """The fields of the stacks. Those in a table are kept only if it turns out to be one of several tiles or cards."""
+    readings = (TextReader(blocks, has_labels=True).fields(stack) for stack in stacks)
+    found = [passage for fields in readings for passage in passages(fields, forms)]
+    rated = [
+        passage for passage in found for field in passage if field.label == Kind.IN_LINES and read_cell(field.value)
+    ]
+    kept = set(blocks)
+    if len(rated) >= MIN_CARDS:
+        kept.update(field.item for passage in rated for field in passage)
+    return [fields for passage in found if (fields := [field for field in passage if field.item in kept])]
 
 
 def _in_reading_order(
@@ -143,7 +146,7 @@ def _in_reading_order(
         ((count, number, 0.0), [field._replace(item=number, form=tables[number]) for field in by_table[number]])
         for count, number in enumerate(numbers)
     ]
-    for passage in filter(None, texts):
+    for passage in texts:
         first = passage[0]
         top = first.source.box.top if first.source.box else 0.0
         parts += (((bisect_left(numbers, field.item), first.item, top), [field]) for field in passage)
