@@ -8,7 +8,7 @@ from agendaparse import AgendaPack, MinuteItem, Minutes, RagRow, RagTable, Repor
 
 openpyxl = pytest.importorskip("openpyxl")
 
-TEXTS = ["That it be let.", "That the pier be let. " * 8, "THAT THE PIER BE LET. " * 8, "That it be let. " * 500]
+TEXTS = ["Let it:\n(a) now", "That the pier be let. " * 8, "THAT THE PIER BE LET. " * 8, "That it be let. " * 500]
 COSTS = Table(
     columns=("Scheme", "Cost", "Grant", "Fee £000", "Rise", "Visits", "Spare"),
     rows=(("#N/A", "£1.2m", "-", "4.5", "4%", "2m"), ("=1+1", "£2m", "£5", "3", "5")),
@@ -53,7 +53,7 @@ def test_ids_and_empty_columns_are_hidden_and_names_come_last(book):
 def test_long_text_wraps_in_a_row_that_fits_the_screen(book):
     sheet = book["decisions"]
     assert all(cell.alignment.wrap_text for cell in cells_under(sheet, "text"))
-    assert [sheet.row_dimensions[row].height // 15 for row in range(2, 6)] == [1, 3, 4, 20]
+    assert [sheet.row_dimensions[row].height // 15 for row in range(2, 6)] == [2, 3, 4, 20]
 
 
 def test_content_is_wider_than_context(book):

@@ -49,6 +49,7 @@ _STATUS_COLUMNS: Final = {"rag_rows": ("status", "previous_status"), "rag_period
 _STATUS_FILLS: Final = CELL_FILLS | {"complete": CELL_FILLS["blue"], "not_started": CELL_FILLS["grey"]}
 _NUMERIC_COLUMNS: Final = frozenset({"target", "actual", "previous"})
 _DATE_COLUMNS: Final = frozenset({"due_date", "period_end"})  # other dates were released as ISO text
+_UNCONVERTED: Final = (type(None), int, float)
 _NUMBER = regex.compile(r"[+-]?[0-9]{1,15}(?:\.[0-9]+)?")
 _SCALE_SUFFIXES: Final = {"£000": '"k"', "£m": '"m"', "£bn": '"bn"'}
 _CONTROL = regex.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff\ud800-\udfff]")
@@ -163,7 +164,7 @@ def _filled(cell: Any, fill: str | None) -> Any:
 
 def _cell(column: str, value: Any) -> Any:
     """Convert a value to a type that Excel accepts, with formulas escaped and overlong text truncated."""
-    if column in _DATE_COLUMNS:
+    if isinstance(value, _UNCONVERTED) or column in _DATE_COLUMNS:
         return value
     if isinstance(value, str):
         value = _CONTROL.sub("", value)

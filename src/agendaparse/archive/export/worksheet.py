@@ -60,6 +60,8 @@ class Worksheet:
         sheet._values_to_row = _positioned
         self._columns = columns
         self._rows = 0
+        self._values_above: Sequence[Any] = [None] * len(columns)
+        self._cells: list[Any] = [None] * len(columns)
         self._registered = cache(self._register)
         for index, column in enumerate(columns, 1):
             dimension = sheet.column_dimensions[get_column_letter(index)]
@@ -81,7 +83,12 @@ class Worksheet:
         lines = max(_lines(value, column.chars + PADDING_CHARS) for column, value in pairs if not column.hidden)
         # LibreOffice does not fit the rows to their text when it opens the file.
         self._sheet.row_dimensions[self._rows].height = min(lines, MAX_ROW_LINES) * LINE_POINTS + PADDING_POINTS
-        self._sheet.append([None if value is None else self._cell(value, column) for column, value in pairs])
+        for index, (column, value) in enumerate(pairs):
+            # Most values repeat the one above, as a council's name does, and making a cell is slow.
+            if value != self._values_above[index]:
+                self._cells[index] = None if value is None else self._cell(value, column)
+        self._values_above = values
+        self._sheet.append(self._cells)
         self._sheet.row_dimensions.clear()
 
     def finish(self) -> None:
@@ -133,4 +140,6 @@ def _lines(value: Any, chars: int) -> int:
     if not isinstance(text, str):
         return 1
     width = CAPITALS_WIDTH if text.isupper() else 1
-    return sum(int(width * len(line) / chars) + 1 for line in text.split("\n"))
+    if "\n" not in text:
+        return int(width * len(text) / chars) + 1
+    return sum(_lines(line, chars) for line in text.split("\n"))

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final, NamedTuple
 
@@ -115,9 +115,13 @@ class RowNames:
         return pc.coalesce(names, rows[lookup.fallback]) if lookup.fallback else names
 
 
-def _read(reader: TableReader, table: str, columns: Iterable[str]) -> pa.Table:
+def _read(reader: TableReader, table: str, columns: Collection[str]) -> pa.Table:
     """The key and some columns of all the stored rows of another table."""
-    other = replace(reader, name=table, condition=None, compute=None)
-    if table == "files":
-        return other.where(status="parsed").to_arrow("pack", *columns)
-    return other.to_arrow("id", *columns)
+    cache, key = reader.catalogue.lookup_tables, (table, *sorted(columns))
+    if key not in cache:
+        other = replace(reader, name=table, condition=None, compute=None)
+        if table == "files":  # a duplicate has the same `pack` under another name
+            cache[key] = other.where(status="parsed").to_arrow("pack", *columns)
+        else:
+            cache[key] = other.to_arrow("id", *columns)
+    return cache[key]

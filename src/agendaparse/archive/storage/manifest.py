@@ -11,7 +11,8 @@ import json
 import secrets
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass, field, fields
-from typing import Final
+from functools import cached_property
+from typing import Any, Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
 from agendaparse.archive.storage.folder import StaleArchiveError, Store, check_version, part_name
@@ -60,6 +61,11 @@ class Catalogue:
     store: Store
     chunks: Mapping[str, Manifest]
     replaced: frozenset[str]
+
+    @cached_property
+    def lookup_tables(self) -> dict[tuple[str, ...], Any]:
+        """A cache of the columns that give names for ids, by table and columns. A snapshot's rows never change."""
+        return {}
 
     def chunks_with(self, table: str) -> list[str]:
         """The chunks that have rows of a table."""
