@@ -457,10 +457,11 @@ def test_cheques_and_payees_under_a_budget_are_payments(text):
     assert payments(parsed(f"None.\n## 3. Budget\n{text}")) == [120, 45.5]
 
 
-def test_the_view_has_the_payee_last():
+def test_the_view_has_the_payee_before_its_minute():
     pack = parsed("Payments\n" + table("Amount|Purpose|Payee", "£840.00|Gate|Ash Fencing", "£6.00|Bank charge|"))
     frame = pack.to_frame("payments", tidy=True)
-    assert (frame.columns[-1], list(frame.payee.fillna(""))) == ("payee", ["Ash Fencing", ""])
+    assert list(frame)[-3:] == ["payee", "minute_number", "minute_title"]
+    assert list(frame.payee.fillna("")) == ["Ash Fencing", ""]
 
 
 PARTS = "£50.00 (precept), £20.00 (rents), £15.00 EDC (grant), £5.00 (refund of a payment)"
