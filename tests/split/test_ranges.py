@@ -50,3 +50,12 @@ def test_a_report_under_a_wrong_range_is_whole_and_has_its_item_and_a_warning():
     found = split(layout, {"1": (2, 3), "2": (4, 5)}, {"1": "Minutes", "2": "Flood Relief"})
     assert [(paper.agenda_item, paper.first_page) for paper in found.papers[1:]] == [("1", 2), ("2", 3)]
     assert "page-range-mismatch" in [note.code for note in found.notes]
+
+
+@pytest.mark.parametrize(
+    ("stamp", "outline", "listed"),
+    [(None, [], "Flood Relief"), ("4", [], None), ("3", [("Agenda", 0, 1), ("3 Floods", 0, 2)], None)],
+)
+def test_a_paper_takes_only_its_own_items_title_and_needs_none_with_a_bookmark(stamp, outline, listed):
+    layout = document(page(1, *AGENDA), page(2, *REPORT, item=stamp), outline=outline)
+    assert split(layout, {}, TITLES).papers[1].listed_title == listed

@@ -165,6 +165,8 @@ def _find_listed_titles(papers: Sequence[Paper], agenda: Listing) -> None:
     """Give each paper the title on the agenda that it repeats. A paper with an item can repeat only that one's."""
     contents = Contents(agenda.entries)
     for paper in papers[1:]:
+        if paper.bookmarked:  # its bookmark has the title
+            continue
         mention = contents.named_at_top(paper.items)
         if mention and paper.agenda_item in (None, mention.entry.number):
             paper.listed_title = mention.entry.title

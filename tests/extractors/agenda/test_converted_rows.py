@@ -3,6 +3,7 @@
 import pytest
 
 from agendaparse import parse
+from agendaparse.grammar.meetings.agenda_words import is_column_heading
 
 HEAD = "# Harbour Committee\n\n9 July 2030 at 7.00 pm\n\n## Agenda\n\n"
 FIRST = "1. Minutes\t(Pages 1 - 2)\n2. Applications\t\n"
@@ -51,3 +52,13 @@ def test_a_standing_title_above_decimal_numbers_heads_a_group():
 def test_a_borough_in_capitals_above_the_minutes_is_the_council():
     minutes = "\n## LONDON BOROUGH OF ORLEMOOR\n\nMinutes of the meeting held on 4 June 2030\n\nPresent: Cllr Ash"
     assert parse((HEAD + FIRST + minutes).encode()).meeting.council.lower() == "london borough of orlemoor"
+
+
+@pytest.mark.parametrize("text", ["Item not decided", "Site Report"])
+def test_other_words_are_no_joined_headers(text):
+    assert is_column_heading(text) is None
+
+
+def test_a_label_such_as_chair_stays_in_the_last_description():
+    text = "1. Minutes\n\nTo approve them.\n\n2. Pier Board\n\nVice-Chair: Cllr Ash"
+    assert "Ash" in parse((HEAD + text).encode()).agenda[-1].description
