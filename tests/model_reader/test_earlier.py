@@ -128,6 +128,7 @@ def parse_under_two_splits(folder, monkeypatch, *, is_joined_first):
         with monkeypatch.context() as patch:
             if is_joined:
                 patch.setattr(stages, "initial_starts", lambda *given: find_starts(*given)[:-1])
+                patch.setattr(stages, "with_listed_starts", lambda _layout, starts, _agenda: starts)
             pack = agendaparse.parse(paper, model=model, answers=folder)
         assert len(pack.sections) == (2 if is_joined else 3)
     return pack
