@@ -24,7 +24,8 @@ def repair_table(table: Table) -> Table:
     """
     rows = _merge_repeats([row for row in table.rows if any(map(_has_content, row))], table.width)
     firsts = [row[0].text for row in rows[1:] if any(cell.text for cell in row[1:])]
-    has_codes = table.width > 3 and _are_codes(firsts)
+    # A part with only a header and a group heading has its references overleaf.
+    has_codes = table.width > 3 and (_are_codes(firsts) or _is_only_header(rows[:-1]))
     cells: list[Cell] = []
     for index, row in enumerate(rows):
         if _is_group_heading(row, index, rows[index + 1] if index + 1 < len(rows) else [], has_codes):
@@ -41,6 +42,12 @@ def _are_codes(texts: Sequence[str]) -> bool:
     """Whether most of some first cells are references. A stamp or a page end may leave only the letters of one."""
     prefixes = {text.partition(" ")[0] for text in texts if _CODE.match(text)}
     return 2 * sum(text.partition(" ")[0] in prefixes for text in texts) > len(texts)
+
+
+def _is_only_header(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether some rows fill each column once, as a header on one line or several does."""
+    columns = [cell.column for row in rows for cell in row if cell.text]
+    return len(columns) == len(set(columns))
 
 
 def _has_content(cell: Cell) -> bool:
