@@ -113,10 +113,7 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
     between, cells = lines[rows[-1] + 1 : at], _cells(lines[at])
     width = max(lines[row].count("\t") for row in (*rows[:2], rows[-1])) + 1
     if not between:
-        if width > MIN_COLUMNS and _is_cut_reference(_cells(lines[rows[-1]]), cells):
-            return False
-        is_rest_of_row = "".join(_cells(lines[rows[0]]))[:1].islower()  # and so no caption above a header
-        return (len(rows) <= 2 and not is_rest_of_row) or not _starts_header(lines, at, width)
+        return not _starts_part(lines, rows, at, width)
     if not any(between):  # double-spaced text
         around = (*lines[rows[-1] - 1 : rows[-1]], *lines[at + 1 : at + 2])
         return len(cells) == width >= MIN_COLUMNS and not any(around)
@@ -128,6 +125,14 @@ def _continues_table(lines: Sequence[str], rows: Sequence[int], at: int) -> bool
     are_short = all(len(text.split()) <= MAX_GROUP_WORDS and not text.endswith(".") for text in headings)
     has_columns = MIN_COLUMNS < width >= len(cells) or _may_be_header(_cells(lines[rows[0]]))
     return len(headings) <= MAX_GROUP_ROWS and are_short and has_columns
+
+
+def _starts_part(lines: Sequence[str], rows: Sequence[int], at: int, width: int) -> bool:
+    """Whether the line directly under some rows is on the next page, or starts another table."""
+    if width > MIN_COLUMNS and _is_cut_reference(_cells(lines[rows[-1]]), _cells(lines[at])):
+        return True
+    is_rest_of_row = "".join(_cells(lines[rows[0]]))[:1].islower()  # and so no caption above a header
+    return (len(rows) > 2 or is_rest_of_row) and _starts_header(lines, at, width)
 
 
 def _is_cut_reference(above: Sequence[str], row: Sequence[str]) -> bool:

@@ -53,13 +53,17 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     if source.name.lower().endswith(".pdf"):
         document.notes.append(Notice("not-as-named", f"{source.called} is named as a PDF but is {kind}."))
     if pages is not None and document.paged:
-        document.pages = [page for page in document.pages if page.number in pages]
-        document.items = [item for item in document.items if item.pages[0] is None or item.pages[0] in pages]
-        if document.furniture:
-            document.furniture = [furniture for furniture in document.furniture if furniture.page in pages]
-        if not document.pages and not document.items:
-            raise UsageError(f"None of the requested pages exists: the document has {document.page_count}.")
+        _keep_pages(document, pages)
     return document
+
+
+def _keep_pages(document: Document, pages: range) -> None:
+    document.pages = [page for page in document.pages if page.number in pages]
+    document.items = [item for item in document.items if item.pages[0] is None or item.pages[0] in pages]
+    if document.furniture:
+        document.furniture = [furniture for furniture in document.furniture if furniture.page in pages]
+    if not document.pages and not document.items:
+        raise UsageError(f"None of the requested pages exists: the document has {document.page_count}.")
 
 
 def _check_size(text: str, kind: str, name: str) -> None:

@@ -36,6 +36,12 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
     from_edge = _series_from_edge(numbers, len(lines))
     if _counts_pages(from_edge, lines):
         found.update(from_edge)
+    found.update(_stray_series(numbers, lines, stamps))
+    return found
+
+
+def _stray_series(numbers: dict[int, int], lines: Sequence[TextLine], stamps: Container[int]) -> Iterator[int]:
+    """Yield the numbers of each series that is a page apart, and has a running line or often stands above no title."""
     beside_stamps = {index: number for index, number in numbers.items() if index - 1 in stamps or index + 1 in stamps}
     apart = {index: number for index, number in numbers.items() if lines[index].is_paragraph}
     offsets = list(accumulate(len(line.text) for line in lines))
@@ -43,8 +49,7 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
         is_page_apart = median(offsets[below] - offsets[above] for above, below in pairwise(series)) >= FULL_PAGE_CHARS
         stray = sum(index + 1 in stamps or labels_nothing(lines, index) for index in series)
         if is_page_apart and (3 * stray >= len(series) or _has_running_line(series, lines)):
-            found.update(series)
-    return found
+            yield from series
 
 
 def _is_at_marked_break(lines: Sequence[TextLine], index: int) -> bool:
