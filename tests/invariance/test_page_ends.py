@@ -106,3 +106,10 @@ def test_a_report_without_a_stamp_takes_the_new_item_of_its_appendix(stamp, item
     appendix = f"Agenda Item {stamp}\n\n# Appendix 1\n\n# Costs\n\nThe work will cost less than it did before."
     pack = parse_text(f"Agenda Item 4\n\n{report.format('Pier Repairs')}{report.format('Pond Repairs')}{appendix}")
     assert [report.agenda_item for report in pack.reports] == ["4", item]
+
+
+@pytest.mark.parametrize(("top", "column", "papers"), [("", "Lead", 1), ("", "Owner", 2), ("Agenda Item 6", "Lead", 2)])
+def test_a_first_stamp_between_tables_with_one_header_starts_no_paper(top, column, papers):
+    table = "Action\t{}\tDue\tStatus\nMend the pier\tClerk\tMay\tRed\nLight the quay\tClerk\tJune\tGreen"
+    parts = [top, "## Open actions", table.format("Lead"), "Agenda Item 7", "## Other actions", table.format(column)]
+    assert len(parse_text("\n\n".join(parts)).sections) == papers

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.document import PageLayout
+from agendaparse.document import PageLayout, Table
 from agendaparse.grammar.furniture.titles import MAX_TITLE_LINES, is_issuer_and_date
 from agendaparse.grammar.paper_lines import Feature
 from agendaparse.grammar.paper_marks import Mark, marks_in
@@ -26,6 +26,8 @@ def with_stamps(starts: Sequence[Start], pages: Sequence[PageLayout]) -> Iterato
     in_minutes = any(Feature.ATTENDANCE in lines.features(at) for at in range(MAX_TITLE_LINES))
     for at, start in sorted((titled | stamps).items()):
         if at not in titled:
+            if _is_between_like_tables(lines, paper_start, at):
+                continue
             is_above_signature = after_end_matter(lines, at, at + 1) > at
             if is_above_signature or (in_minutes and _is_stamp_of_minutes(lines, paper_start, at)):
                 continue
@@ -44,3 +46,12 @@ def _is_stamp_of_minutes(lines: Lines, first: int, stamp: int) -> bool:
     if any(is_issuer_and_date(furniture.text) for furniture in page.furniture):
         return True
     return any(marks_in(item.text) & {Mark.DECISION, Mark.CLOSE} for item in page.items)
+
+
+def _is_between_like_tables(lines: Lines, first: int, stamp: int) -> bool:
+    """Whether a paper's first stamp is above a subheading, between two tables that have the same header."""
+    around = lines.items[stamp - 1 : stamp + 2 : 2]
+    headers = [[cell.text for cell in item.rows[0]] for item in around if isinstance(item, Table)]
+    if len(headers) < 2 or headers[0] != headers[1]:
+        return False
+    return not any(page.stamped_item for page, _ in lines.places[first:stamp])
