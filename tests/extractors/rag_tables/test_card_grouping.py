@@ -98,3 +98,102 @@ def test_titles_that_recur_are_reported_only_if_they_are_as_few_as_the_fields_of
     rows = "".join(f"Aspect {letter}\tAmber\n" for letter in "JKLMNOPQS"[:titles])
     pack = agendaparse.parse_text("# Appendix A\n\nDetail\tRAG\n" + rows * 3)
     assert any("label of a field" in note.message for note in pack.diagnostics) == is_reported
+
+
+FORM = "\n*Project ; {title}\n*Owner ; {lead}\n"
+PERIODS = "*Period ; *Target ; *Actual ; *RAG\nQ1 ; 9 ; 5 ; Red\nQ2 ; 9 ; 8 ; {word}"
+PIER = "Relight the pier"
+NOTE = "Tenders came back on 2 May."
+VALUES = {  # a template, a field, and its value for the second record
+    "a filled aspect in words": (
+        FORM + "*Status ; #G Green\n*Cost ; {fill} Tight",
+        "ratings",
+        {"Status": "green", "Cost": "red"},
+    ),
+    "a shaded remark": (FORM + "*Status ; {word}\n*Site ; {fill} By quay {n}", "ratings", {}),
+    "an arrow in the rating": (FORM + "*Status ; @up {word}", "direction", "improving"),
+    "a row in the rating's colour": (FORM + "{fill} Current score ; {score}", "status", "red"),
+    "a word that is no term of RAG": (FORM + "*Status ; Overdue", "status", "red"),
+    "a labelled name": (FORM + "*Status ; Red", "cells", {"Project": PIER, "Owner": "Bo Birch", "Status": "Red"}),
+    "a list of aspects": (FORM + "\n*Area ; *RAG\nCost ; Red\nOverall ; {word}", "status", "red"),
+    "a level of risk": ("\n*Risk ; {title}\n\n*Budget ; *Risk level\n£{n}00 ; {fill}", "status", "red"),
+    "a rated banner": ("\n*{title} - {WORD} ; <\n{note} ; <", "title", PIER),
+    "a reference in the banner": ("\n*SR{n} ; *{title}\n" + DETAILS, "ref", "SR2"),
+    "a badge above a plain form": ("\n*{title} ; 4{n}\n" + DETAILS, "title", PIER),
+    "a colon in a comment": (
+        FORM + "*Status ; {rag}\nComment: {note}|Bids: few ; <",
+        "commentary",
+        NOTE + " Bids: few",
+    ),
+    "a label inside prose": ("\n*{title} ; {rag}\nWe met.|Lead: in the pipes. ; <", "lead", None),
+    "an amber triangle": ("\n*{title} ; < ; #A ▲\n" + FIGURES, "status", "amber"),
+    "a figure under the figures": (BOX + "\n2031 was a wet year ; < ; <", "actual", "82%"),
+    "a row of figures with its name": (
+        "=Aim {n}\n*Ref ; *Job ; *Target ; *Actual ; *RAG\nA{n} ; {title} ; 9 ; 8 ; {rag}",
+        "title",
+        PIER,
+    ),
+    "a comment before the status": (
+        "={title}\n*Update ; *Overall status ; *Cost\n{note} ; {rag} ; {other}",
+        "title",
+        PIER,
+    ),
+    "a sum before the status": ("={title}\n*Outlay ; *Overall status ; *Cost\n£{n}00 ; {rag} ; {other}", "title", PIER),
+    "a service before the status": (
+        "=Coast {n} works\n*Service ; *RAG ; *Lead\n{title} ; {rag} ; {lead}",
+        "title",
+        PIER,
+    ),
+    "a plain caption": (">Table {n}: {title}\n" + PERIODS, "title", f"Table 2: {PIER}"),
+    "a bold status under its label": (
+        "={title}\n>Lead: {lead}\n=RAG\n={WORD}",
+        "cells",
+        {"column 1": PIER, "Lead": "Bo Birch", "RAG": "RED"},
+    ),
+    "a bold sentence as a title": ("={title}.\n>Bids are in\n>Status: {word}", "title", f"{PIER}."),
+    "a bold sentence as a remark": ("={title}\n={note}\n*Overall ; *Cost\n{rag} ; {other}", "title", PIER),
+    "a target without a colon": ("={title}\n>Target {n}\n>Status: {word}", "target", "2"),
+    "a numbered label as a title": ("=Target {n}\n>Status: {word}", "title", "Target 2"),
+    "forms in two tables": (
+        "=Coast {n} works" + FORM + "*Status ; {rag}\n\n*Update ; {note}",
+        "group",
+        "Coast 2 works",
+    ),
+    "a heading above all cards": ("!=Coast" + FORM + "\n*Overall ; *Cost\n{rag} ; {other}", "group", None),
+}
+
+
+@pytest.mark.parametrize(("template", "field", "expected"), VALUES.values(), ids=VALUES)
+def test_a_card_gives_the_value_that_it_prints(template, field, expected):
+    assert read(printed(template, RECORDS[:3]), [field])[1] == (expected,)
+
+
+def test_a_list_of_figures_is_no_box():
+    items = printed(
+        "!=Coast\n!*Target ; *Actual ; *Job ; *RAG\n!90% ; 70% ; Let huts ; \n90% ; 8{n}% ; {title} ; {rag}",
+        RECORDS[:1],
+    )
+    assert read(items) == [("Let huts", None), RECORDS[0][:2]]
+
+
+def test_a_title_block_is_no_card():
+    block = printed("*Project ; Harbour plan\n*Status ; Open", RECORDS[:1])
+    assert read(block + printed(FORM + "*Status ; {rag}\n*Due ; May\n*Update ; {note}")) == [r[:2] for r in RECORDS]
+
+
+def test_a_form_may_lack_its_rating():
+    items = printed(FORM + "*Status ; {rag}", RECORDS[:3]) + printed(FORM, RECORDS[3:])
+    assert read(items)[2:] == [RECORDS[2][:2], (RECORDS[3][0], None)]
+
+
+def test_a_continued_heading_starts_no_table():
+    items = printed("!=Coast\n" + BOX, RECORDS[:2]) + printed("!=Coast (continued)\n" + BOX, RECORDS[2:])
+    assert read_one(*items).title == "Coast"
+
+
+@pytest.mark.parametrize(
+    "parts", [("Financial implications", "Legal implications"), ("Recommendations", "Mend the pier")]
+)
+def test_the_parts_of_a_report_are_no_cards(parts):
+    records = [(part, status, "") for part, status in zip(parts, ["red", "amber"], strict=True)]
+    assert read(printed("={title}\n>The risk is rated {word}.", records)) == []

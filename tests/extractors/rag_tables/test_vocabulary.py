@@ -74,3 +74,8 @@ def test_no_other_file_lists_the_colours_or_the_discs():
     found = {name for name, text in texts.items() if ("amber" in text.lower() or "🔴" in text) and listed.search(text)}
     # The other two name the values of a type, and match no printed text.
     assert found == {"grammar/tables/status.py", "grammar/tables/colours.py", "models/rag.py"}
+
+
+@pytest.mark.parametrize("words", [["Overdue", "Slightly behind", "On track"], ["🟥", "🟩"], ["Coch", "Gwyrdd"]])
+def test_headings_need_no_english_colour(words):
+    assert len(read_tables(*printed("heading", words))[0][0].rows) == len(words)

@@ -12,7 +12,6 @@ from agendaparse.checks.statuses.in_tables import lines_of_table
 from agendaparse.checks.statuses.in_text import group_status, status_at_end, statuses_in_text
 from agendaparse.checks.statuses.lost import coloured_cards, evident_ratings, is_key, like_rows
 from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine, StatusMark
-from agendaparse.checks.statuses.messages import report_lost, report_unrated
 from agendaparse.document import Block, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
@@ -41,6 +40,8 @@ def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> N
 
 
 def _check_paper(paper: Paper, lines: Sequence[PrintedLine], rows: RowIndex, pack: AgendaPack, ctx: Context) -> None:
+    from agendaparse.checks.statuses.messages import report_lost, report_unrated  # most papers need neither
+
     claimed = claims(lines, rows) if rows.may_cite(paper) else {}
     reasons = _reasons(lines, claimed)
     headings = headings_of_rows(lines, claimed)

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterable
 
 from agendaparse.document import Block, Item
-from agendaparse.grammar.tables.card_labels import MAX_LABEL
 from agendaparse.grammar.tables.stated import rated_title, stated_status
-from agendaparse.grammar.tables.status import rag_grade
+from agendaparse.grammar.tables.status import rag_grade, read_status
 
 MIN_CARDS = 2  # one may be the title block of a report
 
+MAX_STATUS_CHARS = 40
 _CUE = re.compile(r"(?:[Ss]tatus|STATUS|RAG|[Rr]ating|Progress|[Tt]arget|TARGET)[^:.]{0,20}:")
 _WITHOUT_COLON = re.compile(r"Target (?=[£<>]?\d)|(?:Status|RAG(?: \w{6})?) [-–] ")
 
@@ -28,10 +28,13 @@ def has_labelled_lines(items: Iterable[Item]) -> bool:
 
 
 def states_ratings(items: Iterable[Item], *, in_sentences: bool = True) -> bool:
-    """Whether a heading, a line or a sentence gives something a grade."""
+    """Whether a heading, a line or a sentence calls something red or amber. "Green" is also a party."""
     for block in (item for item in items if isinstance(item, Block)):
         rated = rated_title(block.text) or rated_title(block.lead) or (in_sentences and stated_status(block.text))
-        words = rated.status if rated else block.text
-        if 0 < len(words) <= MAX_LABEL and rag_grade(words):
+        if rated:
+            status = word.status if (word := read_status(rated.status)) else rag_grade(rated.status)
+        else:
+            status = rag_grade(block.text) if len(block.text) <= MAX_STATUS_CHARS else None
+        if status in ("red", "amber"):
             return True
     return False

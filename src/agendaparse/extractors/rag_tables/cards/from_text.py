@@ -155,6 +155,8 @@ def _labelled_parts(paragraph: Cell) -> Iterator[Field]:
 
 def _labels_in(block: Block) -> list[regex.Match[str]]:
     """The labels in a line. An unusual one must start a plain line, because a heading may have a colon too."""
+    if block.kind == "heading" and block.text.removeprefix("Target ").isdecimal():
+        return []  # "Target 2"
     labels: list[regex.Match[str]] = []
     end = max(block.text.rfind(":") + 1, MAX_LABEL)  # only the first label can lack a colon
     for match in _LABEL.finditer(block.text, 0, end, overlapped=True):
