@@ -99,3 +99,11 @@ def test_qualified_wordings_are_amber(text):
 )
 def test_only_a_polarity_or_the_threshold_of_a_positive_target_says_which_way_is_better(target, cells, expected):
     assert is_lower_better(target, cells.get("Threshold"), cells) is expected
+
+
+@pytest.mark.parametrize(
+    ("header", "colours", "count"), [("", "G R B A g", 0), ("Outlook", "G R B A g", 5), ("", "G R B A", 4)]
+)
+def test_many_unnamed_colours_that_never_repeat_only_tell_the_rows_apart(header, colours, count):
+    rows = ([name, "£200", f"@disc:{colour}"] for name, colour in zip(NAMES, colours.split(), strict=False))
+    assert len(grades(table(["Directorate", "Gap", header], *rows))) == count

@@ -46,6 +46,7 @@ MIN_CRITERIA = 3  # subjects; one fewer if they look like criteria, and if one h
 CRITERIA_SHARE = 0.75  # of the rows; a page break may cut the rows of a subject
 MAX_CODE = 3  # capitals that stand for a department
 MIN_HEAT_COLUMNS = 3
+MIN_PALETTE = 5  # colours without a header, one for each row, as in the legend of a chart
 MAX_SHADES = 10  # of ratings; a colour scale has more
 MAX_BLANK_PERIODS = 4  # with gaps; a timetable has more
 
@@ -306,8 +307,10 @@ def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether red, amber and green are only part of a palette. One more colour may mean "complete"."""
     unexplained = (cell for cell in status.cells if not ((one := status.read(cell)) and one.raw))
     extra = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
-    is_one_each = len({cell.fill for cell in status.cells}) == len(status.cells)
-    return len(extra) > 1 or (bool(extra) and is_one_each and not any(c.role == "title" for c in others))
+    colours = {cell.drawings[0].fill if cell.drawings else cell.fill for cell in status.cells}
+    is_palette = bool(extra) or (not status.header and len(colours) >= MIN_PALETTE)
+    is_one_each = len(colours) == len(status.cells)
+    return len(extra) > 1 or (is_palette and is_one_each and not any(c.role == "title" for c in others))
 
 
 def _names_colours_of_things(chosen: Sequence[RagColumn], others: Sequence[RagColumn]) -> bool:
