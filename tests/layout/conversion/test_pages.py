@@ -141,3 +141,8 @@ def test_equal_short_values_stay_separate() -> None:
 def test_a_heading_number_before_a_year_follows_the_series() -> None:
     headings = items("## 19 Roads\n\nNoted.\n\n## 20 2031/32 Budget\n\nAgreed.")
     assert [item.label for item in headings if isinstance(item, Block) and item.kind == "heading"] == ["19", "20"]
+
+
+def test_a_group_heading_may_follow_the_rest_of_a_cut_row() -> None:
+    found = table("Ref\tAction\tLead\tStatus\n\tand its steps\t\t\nBusy Town\t\t\t\nHB 2\tHold a fair\tClerk\tRed")
+    assert [(cell.text, cell.colspan) for cell in found.rows[2]] == [("Busy Town", 4)]

@@ -24,6 +24,8 @@ def repair_table(table: Table) -> Table:
     """
     rows = _merge_repeats([row for row in table.rows if any(map(_has_content, row))], table.width)
     firsts = [row[0].text for row in rows[1:] if any(cell.text for cell in row[1:])]
+    if firsts[:1] == [""]:  # the rest of a row from the page before
+        del firsts[0]
     # A part with only a header and a group heading has its references overleaf.
     has_codes = table.width > 3 and (_are_codes(firsts) or _is_only_header(rows[:-1]))
     cells: list[Cell] = []
