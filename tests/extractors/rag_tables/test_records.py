@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from agendaparse.document import Box
 from agendaparse.layout.tables.normal_columns import with_normal_columns
 from tests.extractors.rag_tables.builders import read_one, read_tables, stacked, table
@@ -315,6 +316,7 @@ def test_the_fill_of_a_whole_header_is_no_rating(caption):
     ("due", "note", "period"),
     [
         ("May", "Bids came in Q3 2030/31.", "Q3 2030/31"),
+        ("May", "This report shows the progress made by the end of Q3 2030/31.", "Q3 2030/31"),
         ("May", "By the end of Q3 2030/31 we shall have bids.", None),
         ("May", "Work will start in Quarter 3 2030/31.", None),
         ("Q3 2030/31", "Bids are in.", None),
@@ -322,3 +324,11 @@ def test_the_fill_of_a_whole_header_is_no_rating(caption):
 )
 def test_a_deadline_is_not_the_period_of_its_table(due, note, period):
     assert read_one(table(["Action", "Due", "RAG", "Notes"], ["Mend the pier", due, "Red", note])).period == period
+
+
+def test_a_cards_status_may_fill_its_label_too():
+    card = """<h2>{0}</h2><table><tr><td bgcolor="{1}">RAG status</td><td bgcolor="{1}"></td></tr>
+        <tr><td>Project</td><td>{0}</td></tr><tr><td>Lead</td><td>Al Oak</td></tr></table>"""
+    cards = card.format("New pool", "#ff0000") + card.format("Depot roof", "#00b050")
+    pack = agendaparse.parse_text(f"<html><body><h1>Project update</h1>{cards}</body></html>")
+    assert [row.status for table in pack.rag_tables for row in table.rows] == ["red", "green"]

@@ -167,6 +167,8 @@ class FormReader:
 
     def _without_header_fill(self, row: Row) -> list[Cell]:
         """The cells of a row, without a fill that it shares as a header. That is never a rating."""
+        if labels_status(row[0].text) and not any(cell.text for cell in row[1:]):
+            return list(row)  # no header: "RAG status" and an empty cell, both in the colour of the status
         if len({cell.fill for cell in row}) == 1 and (row[0].row == 0 or self._is_header(row)):
             return [row[0], *(replace(cell, fill=None) for cell in row[1:])]
         return list(row)
