@@ -4,6 +4,7 @@ import json
 import shutil
 from pathlib import Path
 
+import openpyxl
 import pytest
 
 import agendaparse
@@ -222,3 +223,11 @@ def test_under_a_name_that_the_command_chose_only_an_export_is_replaced(home, mo
 def test_a_picture_does_not_replace_its_paper(home):
     assert "is an input file" in run("inspect", "~/agenda.pdf", "-o", "~/agenda.pdf").output
     assert (home / "agenda.pdf").read_bytes() == PDF.read_bytes()
+
+
+def test_a_workbook_with_an_added_sheet_is_the_users(minutes, home):
+    (path,) = minutes.export("~/minutes.xlsx")
+    workbook = openpyxl.load_workbook(path)
+    workbook.create_sheet("My notes")
+    workbook.save(path)
+    assert "not an earlier export" in run("export", "~/minutes.md", "--to", "excel", "-o", "~/").output

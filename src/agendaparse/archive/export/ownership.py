@@ -18,6 +18,7 @@ CHECKSUMS: Final = ".agendaparse-export"
 PRINTED_FOLDER: Final = "printed"
 
 _HEAD_BYTES: Final = 1 << 16
+_SHEET_LIST_BYTES: Final = 1 << 20
 _TABLE_HEADER: Final = b'"id","pack",'
 _PRINTED_HEADER: Final = re.compile(rb'"[^\r]*"\r\n')
 
@@ -58,10 +59,15 @@ def is_exported_file(path: Path, form: str) -> bool:
 def _is_exported_workbook(path: Path) -> bool:
     try:
         with zipfile.ZipFile(path) as workbook, workbook.open("xl/workbook.xml") as file:
-            sheets = re.findall(rb'name="(\w+)"', file.read(_HEAD_BYTES))
+            sheets = re.findall(rb'<sheet [^>]*?name="([^"]*)"', file.read(_SHEET_LIST_BYTES))
     except (zipfile.BadZipFile, KeyError):
         return False
-    return sheets[:1] == [b"contents"]
+    return sheets[:1] == [b"contents"] and all(map(_is_exported_sheet, sheets[1:]))
+
+
+def _is_exported_sheet(name: bytes) -> bool:
+    """Whether a sheet is named as in an export: "votes", "votes 2" or "printed 1"."""
+    return name.decode(errors="replace").rstrip(" ()0123456789") in (*TABLES, "printed")
 
 
 def _checksum_line(folder: Path, name: str) -> str:
