@@ -92,7 +92,13 @@ def test_foreign_keys_resolve(rows):
 def test_every_column_is_filled_by_the_example(pack):
     limits = {"target": "<10%", "actual": "<5%"}
     bounded = m.RagRow(history=[m.RagPeriod(period="Q1 2030/31", **limits)], **limits)
-    tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]))
+    brief = [m.RagRow(title=title, status="red") for title in ("Calls answered in time", "Potholes mended in a month")]
+    detailed = [row.model_copy(update={"target": "90%", "actual": "80%", "cells": {"Target": "90%"}}) for row in brief]
+    repeated = (
+        m.RagTable(title="Summary", rows=brief),
+        m.RagTable(title="Detail", columns=("Target", "Actual"), rows=detailed),
+    )
+    tables = (*pack.rag_tables, m.RagTable(period="Q2 2030/31", rows=[bounded]), *repeated)
     merged = from_file(pack.model_copy(update={"rag_tables": tables}), "front.pdf")
     rows = rows_of(map_evidence(merged, lambda where: where.model_copy(update={"lines": (4, 5)})))
     empty = {

@@ -14,6 +14,7 @@ from statistics import median
 from agendaparse.grammar.furniture.lines import TextLine
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.values import parse_int
 from agendaparse.utils.grouping import group_pairs
 
 MAX_DIGITS = 4
@@ -26,7 +27,7 @@ FULL_PAGE_CHARS = 1000
 def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) -> set[int]:
     """Return the indices of the lines that are only a page number. `stamps` has those of the other furniture."""
     numbers = {
-        index: int(line.text)
+        index: parse_int(line.text) or 0
         for index, line in enumerate(lines)
         if line.text.isdecimal() and len(line.text) <= MAX_DIGITS and not line.is_content
     }
