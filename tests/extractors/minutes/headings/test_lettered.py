@@ -191,3 +191,11 @@ def test_an_archive_links_each_report_to_the_decision_of_its_sub_item(tmp_path, 
         ("Mooring Fees", "That the work be approved."),
         ("Pier Repairs", "That the pier be shut."),
     ]
+
+
+@pytest.mark.parametrize(
+    ("record", "expected"),
+    [("RESOLVED that it be let.", {1}), (RESOLVED, {1}), ("It was agreed that it be let.", set())],
+)
+def test_a_lone_letter_needs_a_formal_decision(record, expected):
+    assert lettered(["13. Highways", "a) Pier Road", TALK, record], {0: 0}) == expected

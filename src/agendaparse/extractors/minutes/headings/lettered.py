@@ -54,7 +54,7 @@ def lettered_business(blocks: Sequence[Block], headings: Sequence[int], business
 def _series_in(blocks: Sequence[Block], minute: range, business: Business) -> Series:
     """The lettered titles of a minute; none if its letters are those of paragraphs, clauses or a list."""
     letters = _outer_letters(blocks, minute[1:])
-    if len(letters) == 1 and letters[0] != minute[1]:  # a lone "a)" further down is a point that somebody made
+    if len(letters) == 1 and not _is_lone_sub_item(blocks, minute, letters[0]):
         return {}
     spans = list(pairwise([*letters, minute.stop]))
     titles_with_text = sum(_is_title(blocks[start]) and end > start + 1 for start, end in spans)
@@ -64,6 +64,14 @@ def _series_in(blocks: Sequence[Block], minute: range, business: Business) -> Se
     # A decision under only the last of several letters is that of the whole minute: "a) Do nothing", "b) Sell".
     has_own_business = any(series[index] for index in letters[:-1] or letters)
     return series if has_own_business else {}
+
+
+def _is_lone_sub_item(blocks: Sequence[Block], minute: range, letter: int) -> bool:
+    """Whether an "a)" without a "b)" heads a formal decision. In a narrative, it would take in later topics."""
+    if letter != minute[1]:  # further down, it is a point that somebody made
+        return False
+    cues = (cue for block in blocks[letter : minute.stop] for cue in cues_in(block))
+    return any(cue.capitals or cue.punctuated for cue in cues)  # "RESOLVED" or "Resolved:", but not "it was agreed"
 
 
 def _is_business_open(blocks: Sequence[Block], above: range, business: Business) -> bool:
