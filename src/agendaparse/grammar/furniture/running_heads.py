@@ -138,7 +138,9 @@ class _Text:
         if self._recurs(at_breaks & possible, 0 if is_issuer_and_date(text) else len(elsewhere)):
             proven |= at_breaks & possible
         if len(proven) < _copies_needed(text):
-            return set()
+            # One copy inside a sentence is enough for "Harbour Committee", if another is the top of a paper.
+            heads_paper = len(possible) < len(copies) and mentions_issuer(text)
+            return inside & possible if heads_paper else set()
         if _may_name_columns(text):
             return proven - {copies[0]}
         # A converter may have dropped the stamps beside the other copies.
