@@ -68,10 +68,12 @@ def test_a_table_cites_the_end_of_a_cell_overleaf():
     assert [where.page for where in table.where] == [1, 2]
 
 
-def test_an_application_cites_the_title_that_it_was_read_from():
+def test_an_application_cites_the_title_and_the_advice_that_it_was_read_from():
     title = "Title: Licensing Act 2003: The Anchor, 3 Mill Lane, Elmbury EL2 4CD"
     pack = parse(joined(lines(*TITLE_BLOCK[:2], title, TITLE_BLOCK[3], *ADVICE)))
-    assert pack.reports[0].applications[0].where == block_with(pack, "Anchor").where
+    (cited,) = pack.reports[0].applications[0].where
+    assert cited.bbox[:3] == block_with(pack, "Anchor").where[0].bbox[:3]
+    assert cited.bbox[3] == pack.reports[0].recommendations[0].where[0].bbox[3]
 
 
 @pytest.mark.parametrize("owners", [["AB", "CD", "EF", "GH", "Clerk"], ["Ann Ash", "Bo Elm", "Cy Oak"]])

@@ -16,6 +16,7 @@ from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.outcome_words import CARRIED, DEFEATED, LOST
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -121,7 +122,7 @@ _ADVISORY = regex.compile(
 )
 _OTHERS = r"(?:the\ |any\ )?(?:members?\ of\ the\ )?(?:public|residents?|neighbours?)\b"
 _OTHERS_VIEW = regex.compile(
-    rf"""^(?!.*\b(?:council|councillors|committee|agreed|resolved)\b)(?:
+    rf"""^(?!.*\b(?:council|{CLLRS}|committee|agreed|resolved)\b)(?:
           (?:\w+\ ){{0,3}}(?:comments?|objections?)\ (?:(?:w\w+|ha\w+|been|made|r\w+ed)\ ){{0,3}}(?:by|from)\ {_OTHERS}
         | (?:an?\ )?{_OTHERS}  # "No comments were made by the public", "A neighbour objected"
     )""",
