@@ -46,12 +46,12 @@ ENCLOSED_FOLDER: Final = "enclosed"
 _PARALLEL_READS: Final = 16
 _BUCKET_PROTOCOLS: Final = frozenset({"s3", "gs", "gcs", "abfs", "az"})
 
-_STAMP: Final = r"\d{8}T\d{12}-[0-9a-f]{6}"  # the time and random digits of `new_chunk`
+CHUNK_STAMP: Final = r"\d{8}T\d{12}-[0-9a-f]{6}"  # the time and random digits of `new_chunk`
 _OWN_NAMES: Final = {
-    "tables": rf"\w+/[\w-]*{_STAMP}\.parquet",
+    "tables": r"\w+/[^/]+\.parquet",
     "manifests": r".+\.json",
-    "linked": rf"{_STAMP}\.json",
-    "runs": rf"{_STAMP}(?:\.ended)?",
+    "linked": rf"{CHUNK_STAMP}\.json",
+    "runs": rf"{CHUNK_STAMP}(?:\.ended)?",
     "staging": r"[0-9a-f]{32}\.json",
     "cache": r"search[-.\w]*\.sqlite(?:-\w+)?",
 }

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import datetime as dt
 import json
+import re
 import secrets
 from collections.abc import Collection, Iterable, Mapping
 from dataclasses import asdict, dataclass, field, fields
@@ -15,7 +16,7 @@ from functools import cached_property
 from typing import Any, Final
 
 from agendaparse.archive.definitions.columns import SCHEMA_VERSION
-from agendaparse.archive.storage.folder import StaleArchiveError, Store, check_version, part_name
+from agendaparse.archive.storage.folder import CHUNK_STAMP, StaleArchiveError, Store, check_version, part_name
 from agendaparse.archive.storage.lock import was_read_during_run
 from agendaparse.errors import UsageError
 
@@ -143,7 +144,9 @@ def sweep(store: Store, catalogue: Catalogue) -> int:
         The number of files deleted.
     """
     known = {*catalogue.chunks, *catalogue.replaced}
-    orphans = [name for name in store.names("tables") if name.rpartition("/")[2].removesuffix(".parquet") not in known]
+    # No manifest shows that an orphan is ours, so its name must.
+    parts = [name for name in store.names("tables") if re.search(rf"{CHUNK_STAMP}\.parquet$", name)]
+    orphans = [name for name in parts if name.rpartition("/")[2].removesuffix(".parquet") not in known]
     return _delete(store, [*store.drafts(), *orphans])
 
 
