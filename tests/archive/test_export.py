@@ -17,6 +17,7 @@ from agendaparse import SourceError
 from agendaparse.archive.definitions.schema import TABLES
 from agendaparse.archive.export.excel import write_excel
 from agendaparse.archive.export.formats import FORMS, export
+from agendaparse.archive.export.ownership import CHECKSUMS
 from agendaparse.archive.export.rowsets import ArchiveRows, PackRows
 from agendaparse.archive.export.sheets import MAX_CELL_CHARS
 from agendaparse.archive.reader import Archive
@@ -175,7 +176,7 @@ def test_names_in_an_archive_do_not_affect_output_paths(archive: Archive, form: 
     before = set(tmp_path.rglob("*"))
     written = export(ArchiveRows(archive), form, inside)
     made = {path for path in tmp_path.rglob("*") if path.is_file()} - before
-    assert made == set(written)
+    assert made - {tmp_path / "a/b/out" / CHECKSUMS} == set(written)
     assert all(path.is_relative_to(inside.parent) for path in made)
 
 
