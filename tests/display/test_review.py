@@ -253,7 +253,7 @@ def test_a_text_keeps_its_headings_and_tables_and_a_vote_only_its_counts(browser
 
 
 def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
-    title = "<img src=x onerror=\"document.title='run'\"></script><b>Bins & Roads</b>"
+    title = "<img src=x onerror=\"document.title='run'\"></script><q>Bins & Roads</q>"
     head = "Fernleigh Parish Council\n\nMeeting of the Council on 3 March 2031 at 7pm in the Village Hall\n\nAGENDA\n\n"
     paper = tmp_path / "<i>paper.txt"
     paper.write_text(f"{head}1. Apologies for absence\n2. {title}\n3. Date of the next meeting\n")
@@ -261,9 +261,9 @@ def test_markup_in_a_document_stays_text(browser: Any, tmp_path: Path) -> None:
     path.write_text(agendaparse.review(paper), "utf-8")
     browser.get(path.as_uri())
     assert browser.title == "Fernleigh Parish Council · 3 March 2031 · <i>paper.txt · review"
-    assert "<b>Bins & Roads</b>" in browser.find_element("id", "pages").text
-    assert "<b>Bins & Roads</b>" in fact(browser, "agenda[1]").text
-    assert browser.find_elements("css selector", "img, b, header i:not(.unclaimed)") == []
+    assert "<q>Bins & Roads</q>" in browser.find_element("id", "pages").text
+    assert "<q>Bins & Roads</q>" in fact(browser, "agenda[1]").text
+    assert browser.find_elements("css selector", "img, #pages q, b, header i:not(.unclaimed)") == []
 
 
 def test_a_fact_is_quoted_with_its_source(browser: Any, page: Path) -> None:
