@@ -176,7 +176,7 @@ class _Text:
         if not (line.is_paragraph or index - 1 in self._stamps):
             return False
         if parse_label(below.text) is not None:
-            return _are_one_list(above.text, below.text)
+            return above.text.endswith("; and") or _are_one_list(above.text, below.text)
         is_cut = below.text[:1].islower() and len(above.text) >= MIN_SENTENCE_CHARS and not ends_clause(above.text)
         return is_cut and (line.is_heading or len(line.text) < SHORT_LINE_SHARE * len(above.text))
 

@@ -134,6 +134,8 @@ class _RowContent:
         above, below = self._filled[row - 1], self._filled[row]
         if self._heads_group(row) or not below.keys() <= above.keys():
             return False
+        if any(cell.colspan > above[column].colspan for column, cell in below.items()):
+            return False  # the title of the next box, across the columns of its figures
         if not below:
             return True  # only the fill of a cell continues
         missing = [column for column in self._usual if column in above and column not in below]
