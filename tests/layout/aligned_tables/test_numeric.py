@@ -36,6 +36,21 @@ def test_a_heading_between_rows_stays_a_row():
     assert [row[0].text for row in table.rows] == ["Pay", "Prices", "Other income", "Fees", "Grants"]
 
 
+@pytest.mark.parametrize(
+    ("label", "below", "is_wrapped"),
+    [
+        ("Bills paid within", "30 days", True),
+        ("Bills paid", "2031 estimates", False),
+        ("Money paid in", "Other income", False),
+    ],
+)
+def test_a_label_that_breaks_off_may_continue_with_a_number(label, below, is_wrapped):
+    rows = [["Pay", "1.0"], [label, "2.5"], [below, ""], ["Fees", "3.0"], ["Grants", "4.5"]]
+    (table,) = tables_in(rows, [60, 300], step=12)
+    labels = [f"{label} {below}"] if is_wrapped else [label, below]
+    assert [row[0].text for row in table.rows] == ["Pay", *labels, "Fees", "Grants"]
+
+
 def test_a_numbered_heading_above_is_not_part_of_the_table():
     rows = [["5.", "Finance"], ["", "J Orme", "£212.50"], ["", "Village Hall", "£18.00"], ["", "Greenway", "£145.00"]]
     (table,) = tables_in(rows, [60, 90, 300])

@@ -18,7 +18,7 @@ from agendaparse.layout.aligned_tables.build import build_table
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow, chunk_lines, could_have_number
 from agendaparse.layout.aligned_tables.columns import find_columns, is_list_marker
 from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
-from agendaparse.layout.aligned_tables.rows import LineRange
+from agendaparse.layout.aligned_tables.rows import LineRange, breaks_off
 from agendaparse.layout.aligned_tables.tolerances import (
     BLANK_LINE_LINES,
     HEADER_ALIGNED_CHARS,
@@ -234,7 +234,8 @@ def _is_same_row(above: ChunkRow, row: ChunkRow) -> bool:
     """Whether a line is a note on the row above, or the rest of a label that wraps before or after its numbers."""
     wraps_below = len(row.chunks) == 1 and not row.numbers and row.y - above.y <= WRAPPED_LINES
     text = row.chunks[0].text
-    is_rest_of_label = wraps_below and text[:1].islower() and not is_list_marker(text.partition(" ")[0])
+    goes_on = text[:1].islower() or (text[:1].isdecimal() and breaks_off(above.chunks[0].text))  # "within / 5 days"
+    is_rest_of_label = wraps_below and goes_on and not is_list_marker(text.partition(" ")[0])
     return _is_note(row) or _continues(above, row) or is_rest_of_label
 
 
