@@ -15,6 +15,7 @@ from agendaparse.grammar.tables.status import (
     PROGRESS_TERM,
     RAG_NAME,
     STATUSES,
+    is_status,
     mentions_grade,
     rag_grade,
     read_status,
@@ -41,6 +42,7 @@ _STATED = regex.compile(
          \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
          (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )  # is now amber; but not "is at risk of flooding"
        | \brated\ (?:as\ )?(?P<status>{GROUP_TERM})\b                   # is rated behind schedule
+       | \bas\ (?P<status>{_COLOUR})(?=[.;])                            # is showing as amber.
        | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
 _BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")
@@ -62,7 +64,7 @@ def statuses_in_text(source: Block | Cell) -> list[StatusMark]:
     text = source.text
     if not may_have_status(text) or _is_key_line(text):
         return []
-    return _labelled(source) or _stated(source) or _alone(source)
+    return _labelled(source) or _stated(source) or _alone(source) or _in_own_paragraph(source)
 
 
 def _is_key_line(text: str) -> bool:
@@ -113,6 +115,13 @@ def _alone(source: Block | Cell) -> list[StatusMark]:
     if matches and matches[0].start() == 0 and defined_status(text[matches[0].end() :]):
         return []  # "Amber: within 5% of target"
     return [StatusMark(status, Form.TERM, source) for match in matches if (status := rag_grade(match["status"]))]
+
+
+def _in_own_paragraph(source: Block | Cell) -> list[StatusMark]:
+    """The grades that are a whole paragraph of a cell, as between a subheading and a comment."""
+    paragraphs = source.blocks if isinstance(source, Cell) and len(source.blocks) > 1 else []
+    grades = (rag_grade(block.text) for block in paragraphs if is_status(block.text))
+    return [StatusMark(grade, Form.TERM, source) for grade in grades if grade]
 
 
 def status_at_end(block: Block) -> list[StatusMark]:
