@@ -29,7 +29,6 @@ _KINDS = {
     OTHER: ("other file", "is an old Office file without text"),
 }
 _SAVE_AS_PDF = "Save it as a PDF, which keeps its tables and colours, and parse that."
-_REMEDIES = {"spreadsheet": _SAVE_AS_PDF, "presentation": _SAVE_AS_PDF}
 _PAPER_EXTENSIONS = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".md", ".txt")
 _FAMILIES = {"image": "picture", "audio": "recording", "video": "recording"}
 
@@ -44,7 +43,8 @@ def unsupported_error(source: Source, kind: str) -> NotAPdfError:
     family = _FAMILIES.get(kind.partition("/")[0])
     extension = kind.partition("/")[2].partition("+")[0]
     name, phrase = _KINDS.get(kind, (family or "other file", family and f"is a {family} (.{extension})"))
-    error = NotAPdfError.for_bytes(source.head, source.name or None, phrase, remedy=_REMEDIES.get(name))
+    remedy = _SAVE_AS_PDF if name in ("spreadsheet", "presentation") else None
+    error = NotAPdfError.for_bytes(source.head, source.name or None, phrase, remedy=remedy)
     if source.head and not source.name.lower().endswith(_PAPER_EXTENSIONS):  # otherwise it is a damaged paper
         error.kind = name
     return error
