@@ -15,6 +15,8 @@ PARTS = {
     "LONG": "The boards at the far end of the pier were lifted in March. " * 18,
     "CUT": "The Clerk said that the boards at the far end of the pier were",
     "HEAD": HEAD,
+    "RIGHT": " " * 40,
+    "FOOT": "Survey of the north pier      ",
 }
 
 
@@ -86,6 +88,13 @@ def test_a_stamp_is_found_in_any_markup(line):
         ("TITLE / 2 / 4. Lamps / LONG / 3 / TITLE", ["2", "3"]),
         ("TITLE / 2 / A\tB / LONG / 3 / TITLE", ["2", "3"]),
         ("TITLE / 2 / Orle / LONG / 3 / Orle / TITLE", ["2", "3"]),
+        ("TITLE / RIGHT2 + Lamps / LONG / RIGHT3 + Kiosks / TITLE", ["2", "3"]),
+        ("TITLE + RIGHT2 / Lamps / LONG + RIGHT3 / Kiosks / TITLE", ["2", "3"]),
+        ("TEXT + RIGHTclerk@orle.example / " * 3, ["clerk@orle.example"] * 3),
+        (
+            "TITLE / FOOT2 + LONG / FOOT3 + LONG / FOOT4 + TITLE",
+            [text for page in "234" for text in ("Survey of the north pier", page)],
+        ),
         ("TITLE + 2 + Page 8 + LONG + 3 + Page 9 + TITLE", ["2", "Page 8", "3", "Page 9"]),
     ],
 )
@@ -109,6 +118,12 @@ def test_stamps_and_page_numbers_are_taken(sketch, furniture):
         "30/41 / Lamps / LONG / 30/42 / Kiosks",
         "Budget + 30/31 + and + 31/32 + too",
         "TITLE / 2 / Lamps / LONG / 3 / Kiosks / TITLE",
+        "TITLE / 2 + Lamps / LONG / 3 + Kiosks / TITLE",
+        "TITLE + RIGHT2 + Lamps / LONG + RIGHT3 + Kiosks / TITLE",
+        "TITLE / FOOT2 + LONG / FOOT3 + TITLE",
+        "TITLE + FOOT2 / LONG + FOOT3 / LONG + FOOT4 / TITLE",
+        "TITLE / FOOT2 + LONG / FOOT3 + LONG / FOOT3 + TITLE",
+        "TITLE / " + "".join(f"Unanswered correspondence items      {n} + LONG / " for n in "234") + "TITLE",
         "We need / 2 / lamps / 3 / kiosks",
         "TEXT + --- + 2 + Lamps",
         "TITLE / TEXT / Harbour Committee - 9 July 2030 / TEXT",

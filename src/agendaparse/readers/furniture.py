@@ -14,14 +14,17 @@ from typing import NamedTuple
 from agendaparse.document import Box, Furniture, SourceLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.find import find_furniture
-from agendaparse.grammar.furniture.lines import TextLine
+from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.furniture.stamps import read_stamp
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import is_missing_stamp, item_stamp, page_stamp
 from agendaparse.grammar.text import normalise
 from agendaparse.runtime.deadline import checkpoint
+from agendaparse.utils.grouping import group_pairs
 
 MAX_HEAD_COLUMNS = 3  # left, centre and right
+MAX_INDENT_CHARS = 24  # of a paragraph or its number
+MIN_NUMBERED_HEADS = 3
 
 _MARKUP = regex.compile(
     r"""^\s*+\#{1,6}\s | ^\s*+>\s               # a heading or quotation
@@ -44,6 +47,9 @@ _PAGE_BREAK = regex.compile(
     """,
     regex.VERBOSE | regex.IGNORECASE,
 )
+_NUMBERED_HEAD = regex.compile(
+    r"\s*+(?P<head>\S++(?: \S++){3,}+) {3,}+(?P<number>\d{1,4})\s*+"
+)  # of four words or more
 _COLUMN = regex.compile(r"\S++(?:[^\S\t]{1,2}+\S++)*+")  # up to a tab or a wide gap
 
 
@@ -74,7 +80,7 @@ def separate_furniture(text: str) -> SeparatedText:
     """Separate the furniture from a text whose lines end in line feeds."""
     rows = text.replace("\f", "\n\f\n").split("\n")
     parts = list(_parts(rows))
-    found = find_furniture([part.line for part in parts])
+    found = _with_numbered_heads(find_furniture([part.line for part in parts]), parts)
     if not found:
         return SeparatedText(text, text, [])
     form_feeds = [row for row, line in enumerate(rows) if line == "\f"]
@@ -94,6 +100,13 @@ def separate_furniture(text: str) -> SeparatedText:
     return SeparatedText(_joined(_closed_up(rows, starts_paper)), _joined(rows), furniture)
 
 
+def _with_numbered_heads(found: dict[int, FurnitureText], parts: Sequence[_Part]) -> dict[int, FurnitureText]:
+    """Add the words before each bare page number on its line, although they may resemble the title of a paper."""
+    numbers = (index for index in found if index and parts[index].line.text.isdecimal())
+    heads = {index - 1: FurnitureText("running_head") for index in numbers if parts[index - 1].row == parts[index].row}
+    return dict(sorted((heads | found).items()))
+
+
 def _joined(rows: Sequence[str]) -> str:
     return "\n".join(rows).replace("\n\f\n", "\f")
 
@@ -102,7 +115,7 @@ def _parts(rows: Sequence[str]) -> Iterator[_Part]:
     """Yield each line that has text, with what its markup and its neighbours show."""
     texts = [*map(str.strip, rows), ""]  # the last is also the neighbour of the first
     separators = ("", *_RULES)
-    stamped = _stamped_rows(rows)
+    stamped = _stamped_rows(rows) | _numbered_heads(rows)
     bulleted = _bulleted_stamps(texts)
     page = 1
     starts_page = follows_rule = False
@@ -115,12 +128,16 @@ def _parts(rows: Sequence[str]) -> Iterator[_Part]:
             follows_rule = True
         elif text:
             checkpoint()
-            is_paragraph = text.startswith("#") or (texts[row - 1] in separators and texts[row + 1] in separators)
+            gaps = [texts[row - 1] in separators, texts[row + 1] in separators]
+            is_paragraph = text.startswith("#") or all(gaps)
             is_heading = text.startswith(("#", "*", "<")) and _HEADING.match(text) is not None
             for start, end in stamped.get(row, [(0, len(source))]):
                 words = _MARKUP.sub("", source[start:end])
                 plain = normalise(html.unescape(words.lstrip("- ") if row in bulleted else words))
-                line = TextLine(plain, is_paragraph, is_heading, _is_row(words), starts_page, follows_rule)
+                is_off_margin = any(gaps) and end - len(source[start:end].lstrip()) > MAX_INDENT_CHARS
+                line = TextLine(
+                    plain, is_paragraph, is_heading, _is_row(words), starts_page, follows_rule, is_off_margin
+                )
                 yield _Part(line, row, (start, end), page)
                 starts_page = follows_rule = False
 
@@ -151,6 +168,18 @@ def _stamped_rows(rows: Sequence[str]) -> dict[int, list[tuple[int, int]]]:
         if stamp_kinds and not others and not _has_page_in_cell(rows[row], rows[row - 1] if row else ""):
             stamped[row] = spans[row]
     return stamped
+
+
+def _numbered_heads(rows: Sequence[str]) -> dict[int, list[tuple[int, int]]]:
+    """The parts of each line such as "Budget for the harbour      3", if the same words recur with rising numbers."""
+    matches = ((row, _NUMBERED_HEAD.fullmatch(line)) for row, line in enumerate(rows) if "   " in line)
+    spans: dict[int, list[tuple[int, int]]] = {}
+    for copies in group_pairs((match["head"], (row, match)) for row, match in matches if match).values():
+        numbers = [int(match["number"]) for _, match in copies]
+        under_gaps = sum(not rows[row - 1].strip() for row, _ in copies)  # unlike the rows of tables
+        if under_gaps >= MIN_NUMBERED_HEADS and numbers == sorted(set(numbers)):
+            spans |= {row: [match.span("head"), match.span("number")] for row, match in copies}
+    return spans
 
 
 def _has_page_in_cell(line: str, above: str) -> bool:

@@ -44,13 +44,13 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
 
 
 def _stray_series(numbers: dict[int, int], lines: Sequence[TextLine], stamps: Container[int]) -> Iterator[int]:
-    """Yield the numbers of each series that is a page apart, and has a running line or often stands above no title."""
+    """Yield the numbers of each series that is a page apart, and has a running line or is often where no item's is."""
     beside_stamps = {index: number for index, number in numbers.items() if index - 1 in stamps or index + 1 in stamps}
-    apart = {index: number for index, number in numbers.items() if lines[index].is_paragraph}
+    apart = {index: number for index, number in numbers.items() if lines[index].is_apart}
     offsets = list(accumulate(len(line.text) for line in lines))
     for series in _all_series(apart | beside_stamps):
         is_page_apart = median(offsets[below] - offsets[above] for above, below in pairwise(series)) >= FULL_PAGE_CHARS
-        stray = sum(index + 1 in stamps or labels_nothing(lines, index) for index in series)
+        stray = sum(at + 1 in stamps or lines[at].is_off_margin or labels_nothing(lines, at) for at in series)
         if is_page_apart and (3 * stray >= len(series) or _has_running_line(series, lines)):
             yield from series
 

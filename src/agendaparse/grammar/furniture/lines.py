@@ -18,6 +18,7 @@ class TextLine(NamedTuple):
         is_content: Whether its markup shows that it is not furniture, as that of a table row does.
         starts_page: Whether a page break is marked above it.
         follows_rule: Whether a rule is above it, which may be a page break or the edge of a box.
+        is_off_margin: Whether it is centred or on the right, with an empty line above or below it.
     """
 
     text: str
@@ -26,6 +27,12 @@ class TextLine(NamedTuple):
     is_content: bool = False
     starts_page: bool = False
     follows_rule: bool = False
+    is_off_margin: bool = False
+
+    @property
+    def is_apart(self) -> bool:
+        """Whether it is no part of a paragraph. A converter may leave no gap between a footer and the next page."""
+        return self.is_paragraph or self.is_off_margin
 
 
 class FurnitureText(NamedTuple):

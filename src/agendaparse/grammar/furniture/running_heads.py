@@ -152,12 +152,12 @@ class _Text:
         return proven | {index for index in possible - {copies[0]} if self._lines[index].is_paragraph}
 
     def _is_address_on_each_page(self, copies: Sequence[int]) -> bool:
-        """Whether an e-mail or web address recurs as a paragraph, and not under a contact or "Write to:"."""
+        """Whether an e-mail or web address recurs on its own, and not under a contact or "Write to:"."""
         if len(copies) < MIN_COPIES or not _ADDRESS.fullmatch(self.texts[copies[0]]):
             return False
         above = (self._neighbour(index, -1).text for index in copies)
         is_announced = any(text.endswith(":") or read_label(text) for text in above)
-        return not is_announced and all(self._lines[index].is_paragraph for index in copies)
+        return not is_announced and all(self._lines[index].is_apart for index in copies)
 
     def _recurs(self, at_breaks: set[int], elsewhere: int) -> bool:
         """Whether a line is at most of a series of page breaks, and seldom anywhere else."""
