@@ -44,6 +44,9 @@ def test_the_next_steps_of_a_single_card_are_its_own():
     ("headings", "expected"),
     [
         ("Finance (Green),Waste (Amber),Leisure (Red)", ["Finance", "Waste", "Leisure"]),
+        ("Performance (Green),Waste (Amber),Leisure (Red)", ["Performance", "Waste", "Leisure"]),
+        ("Overall status (Green),Waste (Amber),Leisure (Red)", ["Waste", "Leisure"]),
+        ("Pier (Amber),Update (Green),Lamps (Red),Update (Red),Roof (Green)", ["Pier", "Lamps", "Roof"]),
         ("Waste (Amber),Cost (Green),Leisure (Red),Time (Red)", ["Waste", "Leisure"]),
         ("Pier (Amber),Cost (Green),Lamps (Red),Cost (Red),Roof (Green)", ["Pier", "Lamps", "Roof"]),
     ],
@@ -57,6 +60,20 @@ def test_an_aspect_below_a_labelled_status_is_part_of_its_card():
     cards = [f"## {title} ({status})\n\nStatus: {status}" for title, status, _ in RECORDS[:3]]
     rows = rows_in(cards[0], "## Cost (Red)", "Steel is dearer.", "Owner: Ann Ash", *cards[1:])
     assert [row.title for row in rows] == TITLES[:3]
+
+
+@pytest.mark.parametrize(
+    ("colours", "count"),
+    [("Yellow Amber", 0), ("Yellow Amber Red", 0), ("Yellow Red", 2), ("Amber Red", 2), ("Green Yellow Amber", 3)],
+)
+def test_yellow_beside_amber_is_a_weather_warning_unless_the_scale_has_green(colours, count):
+    headings = (f"## {title} ({colour})" for title, colour in zip(TITLES, colours.split(), strict=False))
+    assert len(rows_in(*(f"{heading}\n\nThe risk is unchanged." for heading in headings))) == count
+
+
+def test_a_cell_may_hold_a_label_a_status_and_a_comment():
+    found = read_one(*printed("\n*Project ; {title}\n**Current status**|{WORD}|{note} ; <\n*Owner ; {lead}"))
+    assert [(row.title, row.status, row.lead) for row in found.rows] == RECORDS
 
 
 def test_a_title_block_above_some_boxes_is_not_one_of_them():

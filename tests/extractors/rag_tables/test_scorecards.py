@@ -176,6 +176,7 @@ def test_colours_beside_councillors_rate_only_under_a_header_that_suggests_it(he
         ("Rating", "A,A,G", "aag"),
         ("Rating", "A,A,AA-", ""),
         ("Rating", "A,A+,A", ""),
+        ("Rating", "G,A-,R", "gar"),
     ],
 )
 def test_initials_are_statuses_unless_they_stand_for_something_else(header, cells, expected):

@@ -124,12 +124,12 @@ class RagColumn:
     @cached_property
     def has_initials(self) -> bool:
         """Whether its single letters stand for colours, as opposed to a scale from A to E or credit ratings."""
-        if any(map(_CREDIT_RATING.fullmatch, self.texts)):
-            return False
         lettered = [(c.text.lower(), light_in(c)) for c in self.cells if len(c.text) == 1 and c.text.isalpha()]
         letters = {letter for letter, _ in lettered} - {*self.key.labels}
         if "r" in letters:
             return True
+        if any(map(_CREDIT_RATING.fullmatch, self.texts)):
+            return False
         if agreements := [LETTERS[one] == light for one, light in lettered if light and one in LETTERS]:
             return 2 * sum(agreements) > len(agreements) or ("g" in letters and letters.isdisjoint("cdef"))
         return names_rag(self.header) or letters.isdisjoint("def" if "g" in letters else "bcdef")

@@ -21,7 +21,8 @@ _ASSESSMENT = regex.compile(
     r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
 )
 _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
-    r"(?i)\b(?:colour|party|group|ward|location|site|route|zone|bin|band|epc)\b|^(?:\w+ )?(?:theme|fund|type|decision)$"
+    r"""(?ix) \b(?: colour | party | group | ward | location | site | route | zone | bin | band | epc )\b
+            | ^(?:\w+\ )? (?: theme | fund | type | decision )$                    # but not Fund status"""
 )
 _NEUTRAL_HEADER = regex.compile(r"(?i)^$|\b(?:position|view|state|stage|level|key|symbol|update|latest|now)\b")
 _UNDER_WAY = regex.compile(r"(?i)in progress|under ?way|part(?:ial)?ly (?:implemented|completed?)")

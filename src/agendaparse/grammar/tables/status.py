@@ -244,6 +244,11 @@ def rag_grade(text: str) -> Status | None:
     return status if status in GRADES else None
 
 
+def are_other_colours(words: set[str]) -> bool:
+    """Whether some colours in lower case are names, or weather warnings, which have both a yellow and an amber."""
+    return words <= NAMING_COLOURS or words - {"red"} == {"yellow", "amber"}
+
+
 def mentions_grade(text: str) -> bool:
     """Whether a text in lower case has the name of a grade, or a profile's status. Many have only "considered"."""
     for name in GRADE_NAMES:

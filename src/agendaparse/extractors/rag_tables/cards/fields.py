@@ -106,8 +106,6 @@ def is_only_grade(cell: Cell) -> bool:
     """Whether a cell has only a rating in the colours or terms of RAG."""
     if len(cell.text) > MAX_LABEL:
         return False
-    if rag_grade(cell.text):
-        return True
     is_name = has_words(cell.text) and not (read_status(cell.text) or RANK.fullmatch(cell.text) or is_value(cell.text))
     return not is_name and shows_grade(cell)
 

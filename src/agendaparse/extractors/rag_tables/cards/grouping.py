@@ -21,7 +21,7 @@ from agendaparse.grammar.tables.card_labels import labels_status
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import column_role
 from agendaparse.grammar.tables.stated import suggests_rating
-from agendaparse.grammar.tables.status import NAMING_COLOURS, has_words, is_status
+from agendaparse.grammar.tables.status import are_other_colours, has_words, is_status
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_by
 
@@ -145,8 +145,8 @@ def _colours_rate(cards: Sequence[Card], label: str) -> bool:
 def _values_are_ratings(fields: Sequence[Field], label: str) -> bool:
     """Whether the values under one label rate their cards. The less the layout shows, the more they must."""
     statuses = [reading.status for field in fields if (reading := read_cell(field.value))]
-    if label in (Kind.BADGE, Kind.STATED):  # "Green" is also a party, and "Yellow" a route or a weather warning
-        are_names = label == Kind.STATED and all(field.value.text.lower() in NAMING_COLOURS for field in fields)
+    if label in (Kind.BADGE, Kind.STATED):  # "Green" is also a party, and "Yellow" a route
+        are_names = label == Kind.STATED and are_other_colours({field.value.text.lower() for field in fields})
         return len(statuses) >= MIN_CARDS and not {"red", "amber"}.isdisjoint(statuses) and not are_names
     do_vary = len({*statuses} - {None}) > 1 and not GRADES.isdisjoint(statuses)  # unlike an inspector's "Rating: Good"
     has_grade = do_vary or any(shows_grade(field.value) for field in fields)
@@ -266,7 +266,7 @@ def _without_strays(cards: Sequence[Card]) -> list[Card]:
     labels = Counter(label for card in cards for label in card.labels - {Kind.BANNER})
     usual = {label for label, count in labels.items() if 2 * count >= len(cards)}
     in_text = Counter(label for card in cards for label in {field.label for field in card.fields if not field.form})
-    usual_in_text = {label for label, count in in_text.items() if 2 * count > len(cards)}
+    usual_in_text = {label for label, count in in_text.items() if 2 * count > len(cards)} - {Kind.HEADING, Kind.TEXT}
     trimmed = []
     group = None
     for card in cards:
@@ -286,8 +286,7 @@ def _with_own_items(card: Card, usual: Collection[str], usual_in_text: Collectio
     own = {field.item for field in card.fields if field is card.name or field is card.rating or field.label in usual}
     card = card._replace(fields=[field for field in card.fields if field.item in own or (is_text and not field.form)])
     if card.is_compact and not is_text:
-        labels = set(usual_in_text) - {Kind.HEADING, Kind.TEXT}
-        return card._replace(fields=[f for f in card.fields if f.form or f is card.name or f.label in labels])
+        return card._replace(fields=[f for f in card.fields if f.form or f is card.name or f.label in usual_in_text])
     return card
 
 

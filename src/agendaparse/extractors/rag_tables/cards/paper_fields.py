@@ -26,7 +26,7 @@ from agendaparse.extractors.rag_tables.cell_status import read_cell
 from agendaparse.extractors.rag_tables.period_rows import only_measure, period_in_cell
 from agendaparse.extractors.rag_tables.reshape import transposed
 from agendaparse.extractors.rag_tables.rows import find_header, read_body
-from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_number, labels_rating
+from agendaparse.grammar.tables.card_labels import MAX_LABEL, RATING_WORDS, labels_number, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, is_known_header, names_subject
 from agendaparse.grammar.tables.periods import is_only_period
 from agendaparse.grammar.tables.stated import rated_title
@@ -77,8 +77,7 @@ def _form_fields(table: Table, forms: FormReader) -> list[Field]:
     graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
     # A row without its first cell may only add to the record above: "Residual" under "Inherent".
     counted = (row for row in graded if _is_record(row) or (row[0].column == 0 and has_content(row[0])))
-    is_list = sum(map(_is_record, islice(counted, MIN_CARDS))) == MIN_CARDS
-    is_list = is_list and not is_plain_form(table)
+    is_list = sum(map(_is_record, islice(counted, MIN_CARDS))) == MIN_CARDS and not is_plain_form(table)
     if is_list and any(header.columns) and not _has_rated_banner(table):
         return []
     boxes = group_consecutive(forms.fields(table), lambda _, field: field.label != Kind.BANNER)
@@ -113,7 +112,8 @@ def _is_record(row: Sequence[Cell]) -> bool:
 
 def _may_have_rating(table: Table) -> bool:
     """Whether a table has a grade in its banner, has a status and the labels of a form, or may be a box."""
-    if any(map(_may_have_badge, table.rows[:1])):
+    subheadings = (cell.blocks[0].text for cell in table.cells if len(cell.blocks) > 1)
+    if any(map(_may_have_badge, table.rows[:1])) or any(map(labels_status, subheadings)):
         return True
     if is_plain_form(table):
         return any(reading.status not in (None, "grey") for reading in map(read_cell, table.cells) if reading)
