@@ -53,12 +53,12 @@ def label_report_applications(
         header: The labels of its title block with their values.
         recommendations: The text of its recommendations.
     """
-    opening = read_opening(items, title or "", header)
-    if title and OTHER_BUSINESS.match(title) and not _is_below_details(title, opening):
+    if title and OTHER_BUSINESS.match(title) and not _is_below_details(title, items, header):
         return []
     scheduled = [row for item in items if isinstance(item, Table) for row in _scheduled(item)]
     if scheduled:
         return scheduled
+    opening = read_opening(items, title or "", header)
     if not opening.lines:
         return []
     return _described(items, opening, ". ".join(text.rstrip(".") for text in _of_officers(recommendations, opening)))
@@ -72,11 +72,11 @@ def _of_officers(recommendations: Sequence[str], opening: Opening) -> Sequence[s
     return recommendations
 
 
-def _is_below_details(title: str, opening: Opening) -> bool:
+def _is_below_details(title: str, items: Sequence[Item], header: Mapping[str, str]) -> bool:
     """Whether a supposed title, such as "Site Visit", is only a heading below an applicant's name."""
-    if title in opening.header.values():
+    if title in header.values():
         return False
-    above = takewhile(lambda line: not title.startswith(line.text), opening.lines)
+    above = takewhile(lambda line: not title.startswith(line.text), read_opening(items, title, header).lines)
     return any(line.field == "applicant" for line in above)
 
 
