@@ -277,8 +277,9 @@ def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
             return stated
     above = text_of(draft.remarks[: draft.remarks_above])
     is_for_whole_list = above.endswith(":") and read_comment(above) is not None  # "No objections were raised to:"
-    own = draft.remarks if is_for_whole_list else draft.remarks[draft.remarks_above :]
-    comment = next(filter(None, map(read_comment, (*decisions, text_of(own), text_of(draft.remarks)))), None)
+    starts = (draft.remarks_above, 0) if above and not is_for_whole_list else (0,)  # its own remarks come first
+    remarks = [text_of(draft.remarks[start:]) for start in starts]
+    comment = next(filter(None, map(read_comment, (*decisions, *remarks))), None)
     comment = comment or (_first_sentence(decisions[0]) if decisions else None)
     return StatedOutcome(None, comment) if comment else None
 
