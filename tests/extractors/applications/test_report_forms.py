@@ -555,3 +555,18 @@ def test_a_row_without_a_colon_may_follow_an_empty_answer():
     rows = f"Extension of time agreed in writing with the applicant or with the agent N/a\nProposal {PORCH}"
     pack = agendaparse.parse(f"{NUMBER}\nSite: {SITE}\n\n{rows}\n{GRANT}".encode())
     assert pack.reports[0].applications[0].proposal == PORCH
+
+
+@pytest.mark.parametrize(
+    ("name", "works", "site", "proposal"),
+    [
+        ("The Red Lion", "Pergola at rear, Mill Lane frontage", "The Red Lion", "Pergola at rear, Mill Lane frontage"),
+        ("Fernlea", f"{PORCH} on land behind 4 Mill Lane", "Fernlea", f"{PORCH} on land behind 4 Mill Lane"),
+        ("Overton", f"{PORCH} at {SITE}", SITE, PORCH),
+        ("Overton", f"{PORCH} at 4 Mill Lane HN1 4AB", "4 Mill Lane HN1 4AB", PORCH),
+        ("Reed Ltd", f"{PORCH} at 4 Mill Lane", "4 Mill Lane", PORCH),
+    ],
+)
+def test_only_a_full_address_in_the_proposal_replaces_the_name_beside_the_number(name, works, site, proposal):
+    (found,) = report(f"# 31/0412/FUL - {name}\nProposal: {works}{GRANT}").applications
+    assert (found.site, found.proposal) == (site, proposal)

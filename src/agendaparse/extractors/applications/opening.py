@@ -44,6 +44,7 @@ from agendaparse.grammar.applications.subjects import (
     clean,
     continues_address,
     is_address,
+    is_full_address,
     split_description,
     split_subject,
     starts_proposal,
@@ -278,9 +279,10 @@ def _subjects(opening: Opening, numbered: Sequence[Draft], *, is_case: bool) -> 
         yield from _by_shape(opening.head)
         yield from _in_sentences(opening.lines)
     in_body = opening.lines[len(opening.head) :]
-    for line in labelled:  # a paragraph under "The proposal", or a site at the end of the proposal
-        if line not in in_body:
-            yield _read_line(line, []).subject, line
+    # A paragraph under "The proposal", or a site at the end of the proposal.
+    in_labelled = [(_read_line(line, []).subject, line) for line in labelled if line not in in_body]
+    has_name = any(subject.site and not names_party(subject.site) for subject, _ in in_headings)
+    yield from ((_without_part_address(subject) if has_name else subject, line) for subject, line in in_labelled)
     yield from in_headings
     if any(_IN_AREA.match(line.text) and opening.title.endswith(above.text) for above, line in pairwise(opening.head)):
         yield Subject(opening.title), title
@@ -303,6 +305,11 @@ def _certain_part(subject: Subject) -> Subject:
         subject.site if address_score(subject.site or "") else None,
         subject.proposal if starts_proposal(subject.proposal or "") else None,
     )
+
+
+def _without_part_address(subject: Subject) -> Subject:
+    """Leave out a site without a town, such as "land behind 4 Mill Lane". It may only say where the works are."""
+    return subject if is_full_address(subject.site or "") else Subject(None, subject.proposal)
 
 
 def _by_shape(head: Sequence[FieldLine]) -> Iterator[tuple[Subject, FieldLine]]:

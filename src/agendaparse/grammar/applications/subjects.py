@@ -130,6 +130,11 @@ def is_address(text: str) -> bool:
     return _PLACE_WORD.search(text) is not None and ("," in text or starts_site(text))
 
 
+def is_full_address(text: str) -> bool:
+    """Whether an address has several parts or a postcode: "4 Mill Lane, Overton", but not "4 Mill Lane"."""
+    return "," in text or _POSTCODE.search(text) is not None
+
+
 def starts_site(text: str) -> bool:
     """Whether a text begins as an address does: with a house number, or with words such as "Land at"."""
     return _STARTS_SITE.match(text) is not None
