@@ -92,6 +92,8 @@ _ASIDE = regex.compile(
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
+_NOTE_ON_PAPERS = r"\((?:\w+ ){1,2}(?:details|plans?|drawings?|information|application)\)"  # "(amended plans)"
+_NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", regex.IGNORECASE)
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
     rf"|^{COMMON_HONORIFIC} \w+ \w+$",  # a correspondent
@@ -161,6 +163,7 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
     proposals: list[str] = []
     for segment in filter(None, map(clean, _SEPARATOR.split(_ASIDE.sub("", text)))):
         site, proposal = _split_segment(segment)
+        site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
         sites += [site] if site else []
         proposals += [proposal] if proposal else []
     site = max(sites, key=address_score, default=None)
