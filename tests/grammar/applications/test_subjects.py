@@ -35,6 +35,8 @@ from agendaparse.grammar.applications.subjects import is_address, split_subject
         ("4 Mill Lane, Overton (new details) - Glazed porch", "4 Mill Lane, Overton", "Glazed porch"),
         ("(Amended Plans) 4 Mill Lane, Overton", "4 Mill Lane, Overton", None),
         ("4 Mill Lane (New Inn) - Glazed porch (amended plans)", "4 Mill Lane (New Inn)", "Glazed porch (amended plans)"),
+        ("Renewal (shed on plot 2) at Hill Farm, Overton", "Hill Farm, Overton", "Renewal (shed on plot 2)"),
+        ("Renewal (shed at Top Yard) at Hill Farm, Overton", "Hill Farm, Overton", "Renewal (shed at Top Yard)"),
         ("Glazed porch", None, "Glazed porch"),
         ("QUAY HOMES LTD", None, None),
     ],

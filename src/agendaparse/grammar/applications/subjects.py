@@ -224,6 +224,8 @@ def _split_before_site(text: str) -> Subject:
     """Split a description of works from the site at its end. The result is empty if there is no site."""
     for split in (*_SITE_AFTER_PROPOSAL.finditer(text), *_AFTER_LICENCE.finditer(text)):
         site = text[split.end() :]
+        if _closes_bracket(site):
+            continue
         if _is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS):
             return Subject(clean(site), clean(text[: split.start()]))
     for split in _BEFORE_CAPITALS.finditer(text, max(len(text) - MAX_SITE_CHARS, 0)):
@@ -235,9 +237,14 @@ def _split_before_site(text: str) -> Subject:
 
 def _is_bare_address(text: str) -> bool:
     """Whether a text is an address with no other words, no number such as "31/0412", and no end of a bracket."""
-    if "/" in text or text.count(")") > text.count("("):
+    if "/" in text or _closes_bracket(text):
         return False
     return _is_capitalised(text) and is_address(text)
+
+
+def _closes_bracket(text: str) -> bool:
+    """Whether a text starts inside a bracket."""
+    return text.count(")") > text.count("(")
 
 
 def continues_address(site: str, line: str) -> bool:
