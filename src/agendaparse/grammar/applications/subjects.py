@@ -92,6 +92,7 @@ _ASIDE = regex.compile(
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
+_APPLICANT_BEFORE_SITE = regex.compile(rf" for:? (?:{COMMON_HONORIFIC}|Messrs)\b(?: \S+){{1,8}}?(?= at )")
 _NOTE_ON_PAPERS = r"\((?:\w+ ){1,2}(?:details|plans?|drawings?|information|application)\)"  # "(amended plans)"
 _NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", regex.IGNORECASE)
 _NOT_A_SITE = regex.compile(
@@ -159,6 +160,13 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
         text: "4 Mill Lane - Rear extension", "Erection of a barn at Hill Farm".
         named: Whether the text followed a reference, so that a plain name ("Fernlea, Overton") is the site.
     """
+    subject = _split_heading(text, named=named)
+    if subject.site is None and _APPLICANT_BEFORE_SITE.search(text):  # "Porch for Ms Roe at 4 Mill Lane"
+        return _split_heading(_APPLICANT_BEFORE_SITE.sub("", text), named=named)
+    return subject
+
+
+def _split_heading(text: str, *, named: bool) -> Subject:
     sites: list[str] = []
     proposals: list[str] = []
     for segment in filter(None, map(clean, _SEPARATOR.split(_ASIDE.sub("", text)))):
