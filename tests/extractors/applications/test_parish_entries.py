@@ -51,3 +51,23 @@ def test_an_entry_without_details_does_not_take_the_next(start):
     blocks = [Block(text="31/0412/FUL - No objection"), Block(text=f"{start} 31/0500/FUL - {SITE} - Rear extension")]
     found = label_applications(None, "Planning", blocks, [], BodyPowers(regulatory=False, consultee=True))
     assert [(case.reference, case.site) for case in found] == [("31/0412/FUL", None), ("31/0500/FUL", SITE)]
+
+
+@pytest.mark.parametrize(
+    ("entry", "references"),
+    [
+        (f"Erection of a porch (replaces 29/0100/F) at {SITE} 31/0412/F", ["31/0412/F"]),
+        (f"Erection of a porch at {SITE} 31/0412/F", ["31/0412/F"]),
+        (f"## 3. Erection of a porch 31/0412/F at {SITE}", ["31/0412/F"]),
+        (f"Erection of a porch (replaces 29/0100/F) at {SITE} 31/0412/F.", ["31/0412/F"]),
+        (f"Erection of a porch (31/0412/F) at {SITE}, as in 29/0100/F", ["31/0412/F"]),
+        (f"Erection of a porch (replaces 29/0100/F) at {SITE} under 29/0200/F", []),
+        (f"{SITE} (now 31/0412/F) - Erection of a porch like 29/0100/F", ["31/0412/F"]),
+        (f"Erection of a porch at {SITE} (replaces 29/0100/F and 29/0200/F)", []),
+        (f"Erection of a porch (replaces 29/0100/F) like 29/0200/F at {SITE}", []),
+        (f"Erection of a porch like 29/0100/F (next door) at {SITE} or 29/0200/F", []),
+    ],
+)
+def test_a_number_at_the_end_of_an_entry_outranks_one_in_an_aside(entry, references):
+    pack = agendaparse.parse(f"{TOP}{entry}".replace("\n", "\n\n").encode())
+    assert [found.reference for found in pack.minutes[0].items[-1].applications] == references

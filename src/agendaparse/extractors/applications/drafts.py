@@ -99,19 +99,28 @@ def heading_references(line: FieldLine, *, is_title: bool = False) -> list[Appli
     found = find_references(line.text) if line.field not in ("decision", "recommendation") else []
     if not found:
         return []
-    first = found[0]
-    if line.field == "reference" or _BEFORE_REFERENCE.fullmatch(line.text, 0, first.start):
+    if line.field == "reference" or _BEFORE_REFERENCE.fullmatch(line.text, 0, found[0].start):
         labelled = line.field == "reference"
         return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
     bracketed = [index for index, one in enumerate(found) if line.text[: one.start].rstrip().endswith("(")]
     is_heading = is_title or (len(line.text.split()) <= MAX_HEADING_WORDS and not _NARRATIVE.search(line.text))
     if not is_heading or (line.field == "proposal" and not bracketed):
         return []
-    describes_works = starts_proposal(line.text) and first.end < len(line.text.rstrip(" .)")) and not is_title
-    if (describes_works and not bracketed) or _MENTION.search(line.text, 0, first.start):
+    if starts_proposal(line.text) and not (bracketed or is_title):
+        found = _closing_reference(line.text, found)
+    if not found or _MENTION.search(line.text, 0, found[0].start):
         return []  # "Variation of condition 2 of 29/0412/FUL to allow ..."
     chosen = found[bracketed[-1] :] if bracketed and starts_proposal(line.text) else found
     return [one for one in linked_references(line.text, chosen) if one.certain or is_title]
+
+
+def _closing_reference(works: str, found: Sequence[ApplicationNumber]) -> list[ApplicationNumber]:
+    """The number that ends a description, if it cites others only in brackets: "Porch (as 29/0100/F) 31/0412/F"."""
+    *cited, last = found
+    before_last = works[: last.start]
+    in_brackets = all(before_last.rfind("(", 0, one.start) > before_last.rfind(")", 0, one.start) for one in cited)
+    is_closed = not cited or ")" in before_last[cited[-1].end :]
+    return [last] if in_brackets and is_closed and last.end >= len(works.rstrip(" .)")) else []
 
 
 @dataclass
