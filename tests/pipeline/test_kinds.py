@@ -5,8 +5,11 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
-from agendaparse.document import Box, Furniture
+from agendaparse.document import Box, Furniture, PageLayout
 from agendaparse.pipeline.kinds import resolve_kinds
+from agendaparse.pipeline.layout import lay_out_pack
+from agendaparse.readers.markdown.reader import read_markdown
+from agendaparse.split import Paper
 from tests.extractors.front_sheets import context, paper_of
 
 
@@ -186,3 +189,20 @@ def test_a_cover_that_names_a_meeting_makes_no_report(last_line: str, next_page:
     paper.pages = [*paper_of(cover).pages, *paper_of(next_page).pages]
     paper.kind_probabilities = {"other": 0.9, "report": 0.1}
     assert resolve_kinds([paper], context())[0][0].kind == kind
+
+
+@pytest.mark.parametrize(
+    ("title", "header", "values", "kind"),
+    [
+        ("Harbour Plan", "Item | Target date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "other"),
+        ("Work Programme", "Item | Target date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "work_plan"),
+        ("Work Programme", "Measure | Actual | RAG status", ("40% | Red", "75% | Amber"), "work_plan"),
+        ("Harbour Plan", "Item | Target date | Lead officer", ("May 2031 | A Ash", "June 2031 | B Elm"), "work_plan"),
+    ],
+)
+def test_rated_actions_are_a_work_plan_only_under_its_title(title, header, values, kind) -> None:
+    rows = f"| Paint the pier | {values[0]} |\n| Dredge the dock | {values[1]} |"
+    text = f"# {title}\n\n| {header} |\n|---|---|---|\n{rows}"
+    items = lay_out_pack(read_markdown(text)).pages[0].items
+    paper = Paper("work_plan", title, None, [PageLayout(5, 595, 842, items)], items)
+    assert resolve_kinds([paper_of("# Agenda"), paper], context())[0][1].kind == kind

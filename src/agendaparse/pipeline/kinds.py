@@ -118,8 +118,15 @@ class KindEvidence:
             yield Reading(BY_STRUCTURE, "report", 1.0)
         elif _may_be_report(paper) and (self.is_report or is_briefing(paper.pages)):
             yield Reading(BY_STRUCTURE, "report", max(self._support("report"), BASE_SUPPORT))
+        elif paper.kind == "work_plan" and self._is_action_plan:
+            yield Reading(BY_STRUCTURE, "other", probability * BASE_SUPPORT)
         elif paper.kind == "minutes" and _may_be_log(paper):
             yield Reading(BY_DEFAULT, "other", probability * BASE_SUPPORT)
+
+    @property
+    def _is_action_plan(self) -> bool:
+        """Whether its dated rows are rated work, not business for meetings: a RAG table without a plan's title."""
+        return self.has_plan and not self._is_titled_plan and self._has_rag_table
 
     @property
     def _is_evident_report(self) -> bool:
