@@ -76,3 +76,11 @@ def test_capitals_centred_under_a_full_line_are_another_block() -> None:
 def test_a_title_wraps_after_its_colon():
     title = "Harbour and Foreshore Committee Standing Orders and Scheme of Delegation to the Officers:"
     assert blocks(f"{PROSE}\n{title}\nReview\n")[-1] == f"{title} Review"
+
+
+@pytest.mark.parametrize(("indent", "is_joined"), [(16, False), (18, True)])
+def test_only_a_centred_title_had_room_on_both_sides(indent, is_joined):
+    title = "Harbour and Foreshore Users Forum – Second Gathering"
+    venue = "Lifeboat House, 4 Mariners Parade, Ambry Sands"
+    first, *_ = blocks(f"{' ' * 18}{title}\n{' ' * indent}{venue}\n{PROSE}")
+    assert first == (f"{title} {venue}" if is_joined else title)

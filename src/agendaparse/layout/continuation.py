@@ -316,7 +316,9 @@ def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) 
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
-        return not is_manual_break(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO)
+        is_centred = segment.box.x0 < last.box.x0  # the right ends are only estimates
+        indent = last.box.x0 - margins.left if is_centred else 0.0  # a centred line grows in both directions
+        return not is_manual_break(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO + indent)
     right = margins.right if _has_no_column(line, paragraph, margins) else _right_margin(line, paragraph, margins)
     return not is_manual_break(last, segment, right)
 
