@@ -33,7 +33,7 @@ ONE_LINE_GAIN = 0.6  # if it starts with a full line, in a table with a row for 
 ROW_COST = 1.3
 MISALIGNED_COST, MAX_MISALIGNED_COST = 0.35, 1.2  # for each line by which a cell is out of place, and for one cell
 CUT_COST = 1.4  # if it starts or ends within a sentence, or lacks its reference
-REPEAT_COST = 2.0  # for each further status, number or reference
+REPEAT_COST = 2.0  # for each further status, number or reference, and for filling every column twice
 MISSING_COST = 0.5  # for each missing status or date
 MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
 MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
@@ -69,12 +69,19 @@ class _RowCandidate:
         repeats: How many further values there are in columns that should have one.
         references: How many lines start with a reference.
         unfinished: The columns whose last line ends within a sentence.
+        filled_since_gap: The columns that are filled again below a blank line, if all were filled above it.
     """
 
     spans: dict[int, tuple[float, float]] = field(default_factory=dict)
     repeats: int = 0
     references: int = 0
     unfinished: set[int] = field(default_factory=set)
+    filled_since_gap: set[int] | None = None
+
+    def pass_gap(self, width: int) -> None:
+        """Note a blank line that no sentence crosses. If the row is full above it, another may follow."""
+        if self.filled_since_gap is None and len(self.spans) == width:
+            self.filled_since_gap = set()
 
     def add(self, line: TextLine, single_valued: frozenset[int]) -> None:
         for column, text in enumerate(line.cells):
@@ -83,6 +90,8 @@ class _RowCandidate:
                     self.repeats += 1
                 if column == 0 and _is_reference(text):
                     self.references += 1
+                if self.filled_since_gap is not None:
+                    self.filled_since_gap.add(column)
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
                 (self.unfinished.add if breaks_off(text) else self.unfinished.discard)(column)
 
@@ -95,6 +104,7 @@ class _RowScorer:
         self._single_valued = _columns_of(lines, lambda text: len(text) == 1 or is_numeric(text) or is_status(text))
         self._required = _columns_of(lines, lambda text: is_status(text) or starts_with_date(text))
         self._weights = _column_weights(lines)
+        self._boundaries = [_boundary_score(lines, index) for index in range(len(lines))]
         references = sum(_is_reference(line.cells[0]) for line in lines)
         self._numbered = references >= MIN_REFERENCES
         self._may_be_cut = may_be_cut and bool(references or self._required)  # the end of a row lacks these
@@ -108,11 +118,13 @@ class _RowScorer:
         row_start = [0] * (count + 1)
         for start in range(count):
             checkpoint()
-            before = best[start] + _boundary_score(lines, start)
+            before = best[start] + self._boundaries[start]
             if self._full[start]:
                 before += self._one_line_gain
             row = _RowCandidate()
             for end in range(start + 1, min(start + MAX_ROW_LINES, count) + 1):
+                if self._boundaries[end - 1] > 0:
+                    row.pass_gap(len(self._weights))
                 row.add(lines[end - 1], self._single_valued)
                 score = before + self._shape_score(row, lines[start].y, lines[end - 1].y, centred)
                 if self._numbered and not row.references:
@@ -140,7 +152,8 @@ class _RowScorer:
             is_centred = are_others_centred if column else is_first_centred
             offset = abs(first + last - top - bottom) / 2 if is_centred else first - top
             misaligned += min(MISALIGNED_COST * offset, MAX_MISALIGNED_COST) * self._weights[column]
-        repeats = row.repeats + max(row.references - 1, 0)
+        is_full_twice = len(row.filled_since_gap or ()) == len(self._weights)
+        repeats = row.repeats + max(row.references - 1, 0) + is_full_twice
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
 
 
