@@ -71,3 +71,14 @@ def test_a_cell_that_spans_rows_is_kept_once():
     cells = [cell(0, 0, "Parks", rowspan=2), cell(0, 1, "12"), cell(1, 1, "14")]
     (block,) = blocks_of(Table(cells, "ruled"))
     assert block.table.rows == (("Parks", "12"), ("", "14"))
+
+
+@pytest.mark.parametrize(
+    ("notes", "kind"),
+    [(("£200", "£350"), "table"), (("£200", "Clerk"), "paragraph"), ((f"{LONG[:50]} £2",) * 2, "paragraph")],
+)
+def test_prose_beside_a_column_of_sums_is_a_table_in_minutes(notes, kind):
+    cells = [cell(0, 0, "Project", header=True), cell(0, 1, "Amount", header=True)]
+    for row, note in enumerate(notes, 1):
+        cells += [cell(row, 0, LONG, LONG), cell(row, 1, note)]
+    assert {block.kind for block in blocks_of(Table(cells, "ruled"), kind="minutes")} == {kind}

@@ -5,6 +5,7 @@ The blocks are those of the layout stage, joined where labelling found that seve
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
@@ -22,6 +23,7 @@ from agendaparse.split import Paper
 MAX_FRAME_COLUMNS = 4  # filled cells in a row of a table that only positions text: number, title, text, action
 MIN_PROSE_CHARS = 300  # a cell of several paragraphs is running text from this length on
 MIN_PROSE_SHARE = 0.7  # of the characters of a table, in the column that holds the running text
+MAX_SUM_CHARS = 40  # of a cell with a sum of money and a note on it
 MAX_REPEATED_CHARS = 30  # of a header cell that is repeated over each column it spans
 MAX_SIDE_CHARS = 40  # of the heading of one side of a recorded vote
 _RECORDS_IN_TABLES = ("minutes", "front_sheet", "supplement_letter")  # kinds often set in a table with a header row
@@ -69,9 +71,16 @@ def _is_frame(table: Table, *, headed_frames: bool) -> bool:
         return True
     if widest > MAX_FRAME_COLUMNS:
         return False
-    if not headed_frames and len(rows[0]) > 1 and read_header(table).rows:
+    if (not headed_frames or _has_column_of_sums(rows)) and len(rows[0]) > 1 and read_header(table).rows:
         return False
     return _has_numbered_paragraphs(rows) or _has_prose_column(table)
+
+
+def _has_column_of_sums(rows: Sequence[Sequence[Cell]]) -> bool:
+    """Whether most rows have a sum of money in one column, and not in running text: a table of grants, for example."""
+    cells = (cell for row in rows for cell in row if len(cell.text) <= MAX_SUM_CHARS)
+    counts = Counter(cell.column for cell in cells if "£" in cell.text)
+    return 2 * max(counts.values(), default=0) > len(rows)
 
 
 def _has_numbered_paragraphs(rows: Sequence[Sequence[Cell]]) -> bool:
