@@ -100,3 +100,8 @@ def test_rows_of_amounts_are_not_headings(amount: str) -> None:
 
 def test_a_heading_may_have_an_amount() -> None:
     assert headings("Grant of £500", "", "The club had asked for £500.", PROSE) == ["Grant of £500"]
+
+
+@pytest.mark.parametrize(("line", "is_heading"), [("2031-32 Harbour Dues", True), ("2031-32 was a wet year", False)])
+def test_a_heading_may_start_with_a_financial_year(line, is_heading) -> None:
+    assert headings(PROSE, MORE, "", line, f"(c) {PROSE}", MORE) == [line] * is_heading

@@ -31,6 +31,7 @@ MIN_WORDS = 5  # in a line of prose
 
 _COLUMN_GAP = regex.compile(r" {3,}")
 _AMOUNT = regex.compile(r"£ ?\d|\d\.\d\d\)?$")  # "£45", or "45.50" at the end of a line
+_STARTS_WITH_YEARS = regex.compile(r"20\d\d[/–-](?:20)?\d\d \p{Lu}")  # "2031-32 Budget"
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     rf"""[^@]*@\S+ | https?: | www\.                                               # an address
@@ -151,7 +152,8 @@ def _split_label(line: str) -> tuple[Label | None, str]:
 
 
 def _may_be_heading(label: Label | None, words: str) -> bool:
-    if not words[:1].isupper() or len(words.split()) > MAX_WORDS or _COLUMN_GAP.search(words):
+    is_capitalised = words[:1].isupper() or _STARTS_WITH_YEARS.match(words) is not None
+    if not is_capitalised or len(words.split()) > MAX_WORDS or _COLUMN_GAP.search(words):
         return False
     if label is None and is_job_title(words.partition(", ")[2]):  # "Ann Ash, Harbour Manager"
         return False
