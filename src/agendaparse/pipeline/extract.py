@@ -18,6 +18,7 @@ from agendaparse.extractors.resolve import lacks_names, resolve_meeting, resolve
 from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
 from agendaparse.extractors.work_plans.records import extract_work_plans
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
@@ -103,18 +104,26 @@ def _reports(
 
 
 def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context) -> list[Paper]:
-    """A paper that is one report and has no bookmark is named by the report's title."""
+    """A paper without a bookmark is named by its only report, or by the report that covers its applications."""
     from agendaparse.extractors.reports.records import report_title
 
     titles = {
         id(one.paper): title
         for one in reports
-        if one.part is one.paper and not one.paper.bookmarked
+        if (one.part is one.paper or _is_cover(one)) and not one.paper.bookmarked
         if (title := ctx.guarded(report_title, one.structure.title_block, one.paper))
     }
     return revise_papers(
         papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper
     )
+
+
+def _is_cover(report: LabelledReport) -> bool:
+    """Whether a report opens a schedule, under a title that names no application."""
+    block = report.structure.title_block
+    if report.part.items[0] is not report.paper.items[0] or block.site:
+        return False
+    return find_reference(block.title or "") is None
 
 
 def _source(document: Document) -> models.Source:
