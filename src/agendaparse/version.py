@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 VERSION = "0.11.0"
-PARSER_REVISION = 27
+PARSER_REVISION = 28
 """Raised whenever a change alters what `parse` returns. A test notices only the changes to `fixtures/packs`."""
 
 PARSER_VERSION = f"{VERSION}.{PARSER_REVISION}"
