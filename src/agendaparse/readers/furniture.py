@@ -16,8 +16,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.find import find_furniture
 from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.furniture.stamps import read_stamp
+from agendaparse.grammar.line_breaks import MIN_PROSE_SPACES
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.numbers.pages import is_missing_stamp, item_stamp, page_stamp
+from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import normalise
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_pairs
@@ -47,9 +49,7 @@ _PAGE_BREAK = regex.compile(
     """,
     regex.VERBOSE | regex.IGNORECASE,
 )
-_NUMBERED_HEAD = regex.compile(
-    r"\s*+(?P<head>\S++(?: \S++){3,}+) {3,}+(?P<number>\d{1,4})\s*+"
-)  # of four words or more
+_NUMBERED_HEAD = regex.compile(r"\s*+(?P<head>\S++(?: \S++)++) {3,}+(?P<number>\d{1,3})\s*+")  # "Pier survey      3"
 _COLUMN = regex.compile(r"\S++(?:[^\S\t]{1,2}+\S++)*+")  # up to a tab or a wide gap
 
 
@@ -134,7 +134,8 @@ def _parts(rows: Sequence[str]) -> Iterator[_Part]:
             for start, end in stamped.get(row, [(0, len(source))]):
                 words = _MARKUP.sub("", source[start:end])
                 plain = normalise(html.unescape(words.lstrip("- ") if row in bulleted else words))
-                is_off_margin = any(gaps) and end - len(source[start:end].lstrip()) > MAX_INDENT_CHARS
+                indent = end - len(source[start:end].lstrip())
+                is_off_margin = _is_off_margin(indent, rows[row - 1], has_gap=any(gaps))
                 line = TextLine(
                     plain, is_paragraph, is_heading, _is_row(words), starts_page, follows_rule, is_off_margin
                 )
@@ -171,15 +172,31 @@ def _stamped_rows(rows: Sequence[str]) -> dict[int, list[tuple[int, int]]]:
 
 
 def _numbered_heads(rows: Sequence[str]) -> dict[int, list[tuple[int, int]]]:
-    """The parts of each line such as "Budget for the harbour      3", if the same words recur with rising numbers."""
+    """The parts of each running head that ends in its page number.
+
+    A heading or a labelled figure may recur with rising numbers too, so one copy must interrupt a sentence.
+    """
     matches = ((row, _NUMBERED_HEAD.fullmatch(line)) for row, line in enumerate(rows) if "   " in line)
     spans: dict[int, list[tuple[int, int]]] = {}
     for copies in group_pairs((match["head"], (row, match)) for row, match in matches if match).values():
         numbers = [int(match["number"]) for _, match in copies]
-        under_gaps = sum(not rows[row - 1].strip() for row, _ in copies)  # unlike the rows of tables
-        if under_gaps >= MIN_NUMBERED_HEADS and numbers == sorted(set(numbers)):
+        is_series = len(copies) >= MIN_NUMBERED_HEADS and numbers == sorted(set(numbers))
+        if is_series and any(_is_inside_sentence(rows, row) for row, _ in copies):
             spans |= {row: [match.span("head"), match.span("number")] for row, match in copies}
     return spans
+
+
+def _is_inside_sentence(rows: Sequence[str], row: int) -> bool:
+    """Whether a gap separates a row from an unfinished line above it, and the text below goes on in lower case."""
+    above = next(filter(None, (rows[at].strip() for at in range(row - 1, -1, -1))), "")
+    below = next(filter(None, (rows[at].strip() for at in range(row + 1, len(rows)))), "")
+    is_cut = above.count(" ") >= MIN_PROSE_SPACES and not ends_clause(above)
+    return is_cut and not rows[row - 1].strip() and below[:1].islower()
+
+
+def _is_off_margin(indent: int, above: str, *, has_gap: bool) -> bool:
+    """Whether a text is far from the left margin and beside a gap, and is not the last line of a cell."""
+    return has_gap and indent > MAX_INDENT_CHARS and all(cell.start() != indent for cell in _COLUMN.finditer(above))
 
 
 def _has_page_in_cell(line: str, above: str) -> bool:

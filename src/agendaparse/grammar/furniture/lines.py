@@ -18,7 +18,7 @@ class TextLine(NamedTuple):
         is_content: Whether its markup shows that it is not furniture, as that of a table row does.
         starts_page: Whether a page break is marked above it.
         follows_rule: Whether a rule is above it, which may be a page break or the edge of a box.
-        is_off_margin: Whether it is centred or on the right, with an empty line above or below it.
+        is_off_margin: Whether it is far from the left margin and beside an empty line, and is in no column of a table.
     """
 
     text: str
