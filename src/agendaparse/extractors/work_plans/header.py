@@ -103,6 +103,13 @@ def names_decision_taker(table: Table) -> bool:
     return any(map(is_decision_taker_header, next((texts for texts in rows if len(texts) > 1), ())))
 
 
+def lists_actions(table: Table) -> bool:
+    """Whether the titles of a table are headed as actions."""
+    header = find_header(table)
+    column = header.column("title") if header else None
+    return header is not None and column is not None and "action" in header.names[column].lower()
+
+
 def is_dated_header(cells: Sequence[Cell]) -> bool:
     """Whether a row has a meeting's date above the titles and ordinary headers above the other columns."""
     others = cells[1:]
