@@ -64,6 +64,7 @@ def test_an_entry_without_details_does_not_take_the_next(start):
         (f"Erection of a porch (replaces 29/0100/F) at {SITE} under 29/0200/F", []),
         (f"{SITE} (now 31/0412/F) - Erection of a porch like 29/0100/F", ["31/0412/F"]),
         (f"Erection of a porch at {SITE} (replaces 29/0100/F and 29/0200/F)", []),
+        ("Erection of a porch (amending 29/0100/F) following refusal 29/0200/F", []),
         (f"Erection of a porch (replaces 29/0100/F) like 29/0200/F at {SITE}", []),
         (f"Erection of a porch like 29/0100/F (next door) at {SITE} or 29/0200/F", []),
     ],

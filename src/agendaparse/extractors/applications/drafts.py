@@ -119,8 +119,9 @@ def _closing_reference(works: str, found: Sequence[ApplicationNumber]) -> list[A
     *cited, last = found
     before_last = works[: last.start]
     in_brackets = all(before_last.rfind("(", 0, one.start) > before_last.rfind(")", 0, one.start) for one in cited)
-    is_closed = not cited or ")" in before_last[cited[-1].end :]
-    return [last] if in_brackets and is_closed and last.end >= len(works.rstrip(" .)")) else []
+    is_closed = before_last.count("(") <= before_last.count(")")
+    follows_site = not cited or (is_closed and split_subject(before_last).site is not None)
+    return [last] if in_brackets and follows_site and last.end >= len(works.rstrip(" .)")) else []
 
 
 @dataclass

@@ -92,7 +92,9 @@ _ASIDE = regex.compile(
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
-_APPLICANT_BEFORE_SITE = regex.compile(rf" for:? (?:{COMMON_HONORIFIC}|Messrs)\b(?: \S+){{1,8}}?(?= at )")
+_APPLICANT_BEFORE_SITE = regex.compile(
+    rf" for:? (?:{COMMON_HONORIFIC}|Messrs)\b(?:\.? (?:\p{{Lu}}[\w'’-]*|&|and)){{1,8}}(?= at )"
+)
 _NOTE_ON_PAPERS = r"\((?:\w+ ){1,2}(?:details|plans?|drawings?|information|application)\)"  # "(amended plans)"
 _NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", regex.IGNORECASE)
 _NOT_A_SITE = regex.compile(
@@ -162,7 +164,9 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
     """
     subject = _split_heading(text, named=named)
     if subject.site is None and _APPLICANT_BEFORE_SITE.search(text):  # "Porch for Ms Roe at 4 Mill Lane"
-        return _split_heading(_APPLICANT_BEFORE_SITE.sub("", text), named=named)
+        without_name = _split_heading(_APPLICANT_BEFORE_SITE.sub("", text), named=named)
+        if is_address(without_name.site or ""):  # and not the applicant's firm
+            return without_name
     return subject
 
 
@@ -230,6 +234,8 @@ def _has_works_before_site(text: str) -> bool:
 
 def _split_before_site(text: str) -> Subject:
     """Split a description of works from the site at its end. The result is empty if there is no site."""
+    if text.startswith("(") and text.find(")") == len(text) - 1:
+        text = text[1:-1]
     for split in (*_SITE_AFTER_PROPOSAL.finditer(text), *_AFTER_LICENCE.finditer(text)):
         site = text[split.end() :]
         if _closes_bracket(site):
