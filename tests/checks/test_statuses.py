@@ -36,7 +36,7 @@ FORMS = {
     "a card with two fills": ("", "*{title}\nThen;Now\n#A;#{letter}\n"),
     "a word under a heading": ("", "*{title}\n{status}\nThe work goes on."),
     "a sentence": ("", "{title} is now rated {status}, as in May."),
-    "a sentence with any verb": ("", "{title} is showing as {status}."),
+    "a sentence with another verb": ("", "{title} is showing as {status}."),
     "a paragraph in a cell": ("", "Project;{title}\nPosition;So far|{status}|The work goes on.\n"),
     "a heading above each table": ("", "*{status} actions\nAction;Lead\n{title};Clerk\n"),
 }
@@ -111,7 +111,7 @@ def test_a_column_of_statuses_without_grades_is_reported(text):
         "Site;Status\nNorth Field;Green Belt\nSouth Field;Freehold",
         "Band;Charge\nA;£10\nB;£12\nG;£20",
         "Status: For decision",
-        "It is known as Red Lane.\nIt is known as Amber Close.\nIt is known as Green Park.",
+        "The plan shows the lease as red.\nIt shows the path as yellow.\nIt shows the field as green.",
     ],
 )
 def test_keys_totals_and_names_are_not_reported(text, has_rows):

@@ -45,8 +45,7 @@ def test_the_next_steps_of_a_single_card_are_its_own():
     [
         ("Finance (Green),Waste (Amber),Leisure (Red)", ["Finance", "Waste", "Leisure"]),
         ("Performance (Green),Waste (Amber),Leisure (Red)", ["Performance", "Waste", "Leisure"]),
-        ("Overall status (Green),Waste (Amber),Leisure (Red)", ["Waste", "Leisure"]),
-        ("Pier (Amber),Update (Green),Lamps (Red),Update (Red),Roof (Green)", ["Pier", "Lamps", "Roof"]),
+        ("Target (Green),Waste (Amber),Leisure (Red)", ["Waste", "Leisure"]),
         ("Waste (Amber),Cost (Green),Leisure (Red),Time (Red)", ["Waste", "Leisure"]),
         ("Pier (Amber),Cost (Green),Lamps (Red),Cost (Red),Roof (Green)", ["Pier", "Lamps", "Roof"]),
     ],
@@ -64,9 +63,9 @@ def test_an_aspect_below_a_labelled_status_is_part_of_its_card():
 
 @pytest.mark.parametrize(
     ("colours", "count"),
-    [("Yellow Amber", 0), ("Yellow Amber Red", 0), ("Yellow Red", 2), ("Amber Red", 2), ("Green Yellow Amber", 3)],
+    [("Yellow Amber", 0), ("Yellow Amber Red", 3), ("Yellow Red", 2), ("Amber Red", 2), ("Green Yellow Amber", 3)],
 )
-def test_yellow_beside_amber_is_a_weather_warning_unless_the_scale_has_green(colours, count):
+def test_yellow_and_amber_alone_are_weather_warnings(colours, count):
     headings = (f"## {title} ({colour})" for title, colour in zip(TITLES, colours.split(), strict=False))
     assert len(rows_in(*(f"{heading}\n\nThe risk is unchanged." for heading in headings))) == count
 

@@ -37,12 +37,11 @@ _LABELLED = regex.compile(
          (?: (?P<grade>{_COLOUR}|{PROGRESS_TERM})\b | (?P<other>[^.;,:(|]{{1,40}}) )"""
 )
 _STATED = regex.compile(
-    rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | is | be | remains | (?:rating|status)\ of
-                   | (?:moved|changed)\ (?:from\ \w+\ )?to )
+    rf"""(?ix) \b(?: rated | assessed | reported | flagged | graded | showing | is | be | remains
+                   | (?:rating|status)\ of | (?:moved|changed)\ (?:from\ \w+\ )?to )
          \ (?:(?:as|at|now|still|currently)\ )? ['‘“"]?
          (?P<status> {_COLOUR}\b | (?:{PROGRESS_TERM})(?=[.;]) )  # is now amber; but not "is at risk of flooding"
        | \brated\ (?:as\ )?(?P<status>{GROUP_TERM})\b                   # is rated behind schedule
-       | \bas\ (?P<status>{_COLOUR})(?=[.;])                            # is showing as amber.
        | \ban?\ (?P<status>{_COLOUR})\ (?:rag|rating|status)\b          # has an amber rating"""
 )
 _BRACKETED = regex.compile(rf"(?ix) [(\[] (?P<status>{_COLOUR}) [)\]]")
@@ -119,7 +118,7 @@ def _alone(source: Block | Cell) -> list[StatusMark]:
 
 def _in_own_paragraph(source: Block | Cell) -> list[StatusMark]:
     """The grades that are a whole paragraph of a cell, as between a subheading and a comment."""
-    paragraphs = source.blocks if isinstance(source, Cell) and len(source.blocks) > 1 else []
+    paragraphs = source.blocks if isinstance(source, Cell) else []
     grades = (rag_grade(block.text) for block in paragraphs if is_status(block.text))
     return [StatusMark(grade, Form.TERM, source) for grade in grades if grade]
 

@@ -22,7 +22,7 @@ _ASSESSMENT = regex.compile(
 )
 _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
     r"""(?ix) \b(?: colour | party | group | ward | location | site | route | zone | bin | band | epc )\b
-            | ^(?:\w+\ )? (?: theme | fund | type | decision )$                    # but not Fund status"""
+            | ^(?:\w+\ )? (?: theme | fund | type | decision )\b (?!\ progress|\ performance)  # Type of fund"""
 )
 _NEUTRAL_HEADER = regex.compile(r"(?i)^$|\b(?:position|view|state|stage|level|key|symbol|update|latest|now)\b")
 _UNDER_WAY = regex.compile(r"(?i)in progress|under ?way|part(?:ial)?ly (?:implemented|completed?)")

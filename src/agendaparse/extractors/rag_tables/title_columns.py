@@ -103,7 +103,7 @@ def _precedence(earlier: RagColumn, column: RagColumn, status: RagColumn, *, is_
     if is_group:
         penalty = 1.25 if is_aspect else 0.0
     elif column.role == "title" and not column.has_runs and earlier.has_runs and _holds_labels(earlier):
-        return -1.0  # it adds instead, if it is an "Audit" with several rows before each "Recommendation"
+        return -1.0  # a bonus: each "Audit" has several rows, and so "Recommendation" names them
     elif column.role == "title" and earlier.role != "title":
         penalty = 0.75 if _holds_labels(earlier) else 1.0
     else:

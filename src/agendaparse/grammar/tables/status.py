@@ -245,8 +245,8 @@ def rag_grade(text: str) -> Status | None:
 
 
 def are_other_colours(words: set[str]) -> bool:
-    """Whether some colours in lower case are names, or weather warnings, which have both a yellow and an amber."""
-    return words <= NAMING_COLOURS or words - {"red"} == {"yellow", "amber"}
+    """Whether some colours in lower case are names, or weather warnings, which are mostly yellow and amber."""
+    return words <= NAMING_COLOURS or words == {"yellow", "amber"}
 
 
 def mentions_grade(text: str) -> bool:

@@ -77,7 +77,7 @@ class TextReader:
         block = cell.blocks[0]
         has_status = any(is_status_label(part.label) for part in parts)
         titled = [] if has_status else _rated_heading(cell, following)
-        is_aspect = titled and _may_be_aspect(titled[0].value.text) and (self._has_labels or self._has_aspects)
+        is_aspect = titled and labels_rating(titled[0].value.text) and (self._has_labels or self._has_aspects)
         if titled and not is_aspect:
             return titled
         if parts[0].label or self._has_labels or has_status:
@@ -93,7 +93,7 @@ class TextReader:
     def _has_aspects(self) -> bool:
         """Whether rated headings such as "Cost" are parts of cards. Among other subjects, "Finance" is one more."""
         titles = list(filter(None, (rated_title(block.text) for block in self._blocks.values() if block.emphasised)))
-        aspects = [title.subject for title in titles if _may_be_aspect(title.subject)]
+        aspects = [title.subject for title in titles if labels_rating(title.subject)]
         return 2 * len(aspects) >= len(titles) or len(set(aspects)) < len(aspects)
 
     def _sentence(self, cell: Cell) -> Iterator[Field]:
@@ -115,10 +115,6 @@ class TextReader:
         else:
             return
         yield Field(Kind.STATED, part_of(cell, stated.status), cell)
-
-
-def _may_be_aspect(subject: str) -> bool:
-    return labels_rating(subject) or is_subheading(subject)
 
 
 def _section_after_cards(stack: Sequence[Cell], parts_by_cell: Sequence[Sequence[Field]]) -> Cell | None:
@@ -235,7 +231,7 @@ def _rated_heading(cell: Cell, following: Block | None) -> list[Field]:
     is_title = block.emphasised or (is_above_text and block.word_count <= MAX_NAME_WORDS)
     text = block.text if is_title else block.lead
     rated = rated_title(text)
-    if rated is None or labels_status(rated.subject):
+    if rated is None or (is_subheading(rated.subject) and rated.subject.lower() != "performance"):  # also a service
         return []
     is_plain = is_title and not block.emphasised
     if rated.subject[:1].islower() or (is_plain and not text.startswith(rated.subject)):  # "Red - work has stopped"
