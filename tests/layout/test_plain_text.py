@@ -78,9 +78,11 @@ def test_a_title_wraps_after_its_colon():
     assert blocks(f"{PROSE}\n{title}\nReview\n")[-1] == f"{title} Review"
 
 
-@pytest.mark.parametrize(("indent", "is_joined"), [(16, False), (18, True)])
-def test_only_a_centred_title_had_room_on_both_sides(indent, is_joined):
+@pytest.mark.parametrize(
+    ("indent", "end", "is_joined"), [(16, "AM1 2SA", False), (18, "AM1 2SA", True), (16, "Quayside", True)]
+)
+def test_an_address_is_no_part_of_the_centred_title_above_it(indent, end, is_joined):
     title = "Harbour and Foreshore Users Forum – Second Gathering"
-    venue = "Lifeboat House, 4 Mariners Parade, Ambry Sands"
+    venue = f"Lifeboat House, 4 Mariners Parade, Ambry {end}"
     first, *_ = blocks(f"{' ' * 18}{title}\n{' ' * indent}{venue}\n{PROSE}")
     assert first == (f"{title} {venue}" if is_joined else title)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import ORDINALS
-from agendaparse.grammar.meetings.venues import POSTCODE
 from agendaparse.grammar.names.words import COMMON_HONORIFICS
+from agendaparse.grammar.text import POSTCODE
 
 SMALL_WORDS = frozenset("a an and at by cum for from in le of on or super the to upon with y a'r ar i o yn".split())
 """Words that are lower case in a name, except at its start."""

@@ -73,6 +73,8 @@ TOP_LEVEL_DOMAINS: tuple[str, ...] = (
 )  # fmt: skip
 """Endings at which a domain in a council paper may be complete."""
 
+POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s*\d[A-Z]{2}\b")
+
 WORD = re.compile(r"[^\W_]+")
 """A word or number: a run of letters and digits."""
 

@@ -20,7 +20,7 @@ from agendaparse.grammar.line_breaks import (
 )
 from agendaparse.grammar.numbers.labels import DASH_BULLETS, is_next_label
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
-from agendaparse.grammar.text import join_lines
+from agendaparse.grammar.text import POSTCODE, join_lines
 from agendaparse.layout import tolerances as limit
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.layout.labels import is_range, is_reference_number, split_label
@@ -316,8 +316,9 @@ def _was_wrapped(line: NextSegment, paragraph: OpenParagraph, margins: Margins) 
     if not is_on_grid(segment):
         return _was_wrapped_in_print(line, paragraph, margins)
     if segment.runs[0].style.bold:  # a title was printed in larger type, across the whole page
-        is_centred = segment.box.x0 < last.box.x0  # the right ends are only estimates
-        indent = last.box.x0 - margins.left if is_centred else 0.0  # a centred line grows in both directions
+        # A centred line had room on both sides. Authors break long titles early, so only an address is set apart.
+        is_address_below = segment.box.x0 < last.box.x0 and POSTCODE.search(segment.text) is not None
+        indent = last.box.x0 - margins.left if is_address_below else 0.0
         return not is_manual_break(last, segment, margins.right / limit.TEXT_TITLE_SIZE_RATIO + indent)
     right = margins.right if _has_no_column(line, paragraph, margins) else _right_margin(line, paragraph, margins)
     return not is_manual_break(last, segment, right)

@@ -41,7 +41,7 @@ def test_a_heading_between_rows_stays_a_row():
     [
         ("Bills paid within", "30 days", True),
         ("Bills paid", "2031 estimates", False),
-        ("Money paid in", "Other income", False),
+        ("Money paid in", "200 Allotments", False),
     ],
 )
 def test_a_label_that_breaks_off_may_continue_with_a_number(label, below, is_wrapped):

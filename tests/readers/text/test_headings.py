@@ -105,3 +105,8 @@ def test_a_heading_may_have_an_amount() -> None:
 @pytest.mark.parametrize(("line", "is_heading"), [("2031-32 Harbour Dues", True), ("2031-32 was a wet year", False)])
 def test_a_heading_may_start_with_a_financial_year(line, is_heading) -> None:
     assert headings(PROSE, MORE, "", line, f"(c) {PROSE}", MORE) == [line] * is_heading
+
+
+@pytest.mark.parametrize("below", [[PROSE], ["", f"3. {PROSE}"]])
+def test_a_financial_year_without_a_list_directly_below_it_is_no_heading(below) -> None:
+    assert headings(PROSE, MORE, "", "2031/32 Precept £45,000", *below, MORE) == []

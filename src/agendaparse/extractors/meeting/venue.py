@@ -19,9 +19,10 @@ from agendaparse.grammar.field_types import FieldChooser, is_plausible_venue
 from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
-from agendaparse.grammar.meetings.venues import POSTCODE, is_place, online_venue
+from agendaparse.grammar.meetings.venues import is_place, online_venue
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.reports.contact_labels import is_contact_line
+from agendaparse.grammar.text import POSTCODE
 
 _LABEL_WORDS = r"""
     (?: meeting \s+ (?:place|venue|location)                       # Meeting place

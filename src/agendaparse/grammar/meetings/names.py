@@ -23,10 +23,10 @@ from agendaparse.grammar.meetings.nouns import (
     COMMITTEE_OR_EXECUTIVE,
     WELSH_HEADS,
 )
-from agendaparse.grammar.meetings.venues import ONLINE, POSTCODE, is_place
+from agendaparse.grammar.meetings.venues import ONLINE, is_place
 from agendaparse.grammar.names.titles import ANY_CLLR, CABINET_MEMBER, CHAIR, PRESIDER, VICE
 from agendaparse.grammar.reports.meeting_lines import body_words
-from agendaparse.grammar.text import fold, folded_words, lower_case_words
+from agendaparse.grammar.text import POSTCODE, fold, folded_words, lower_case_words
 
 MAX_HEADING_CHARS = 160
 MAX_HEADING_PARTS = 3  # between dashes

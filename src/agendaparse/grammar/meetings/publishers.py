@@ -10,7 +10,8 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.bodies import NOT_A_PLACE, find_council_name, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.meetings.nouns import COMMITTEE, MEETING_NOUN
-from agendaparse.grammar.meetings.venues import POSTCODE, is_place
+from agendaparse.grammar.meetings.venues import is_place
+from agendaparse.grammar.text import POSTCODE
 
 MAX_HEADING_CHARS = 400
 

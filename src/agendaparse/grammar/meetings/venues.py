@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import last_sentence
+from agendaparse.grammar.text import POSTCODE
 
-POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s*\d[A-Z]{2}\b")
 PLACE_WORDS: tuple[str, ...] = (
     "room", "rooms", "hall", "halls", "chamber", "chambers", "house", "centre", "center", "office", "offices",
     "building", "buildings", "school", "church", "chapel", "library", "pavilion", "club", "clubhouse", "institute",

@@ -39,6 +39,7 @@ MAX_HEADER_LINES = 12
 PAGE_NUMBER_SHARE = 0.8  # of the numbers are whole numbers, in a table of contents
 
 _DIGIT = regex.compile(r"\d")
+_QUANTITY = regex.compile(r"\d+ \p{Ll}")  # "5 days", unlike the code in "200 Allotments"
 _LEADER_DOTS = regex.compile(r"\.{4,}|…{2,}|_{4,}")
 _TRAILING_AMOUNT = regex.compile(r"\s(?:[£$€]\s?[\d,.]+|[\d,]+\.\d\d)$")
 
@@ -234,7 +235,7 @@ def _is_same_row(above: ChunkRow, row: ChunkRow) -> bool:
     """Whether a line is a note on the row above, or the rest of a label that wraps before or after its numbers."""
     wraps_below = len(row.chunks) == 1 and not row.numbers and row.y - above.y <= WRAPPED_LINES
     text = row.chunks[0].text
-    goes_on = text[:1].islower() or (text[:1].isdecimal() and breaks_off(above.chunks[0].text))  # "within / 5 days"
+    goes_on = text[:1].islower() or (_QUANTITY.match(text) is not None and breaks_off(above.chunks[0].text))
     is_rest_of_label = wraps_below and goes_on and not is_list_marker(text.partition(" ")[0])
     return _is_note(row) or _continues(above, row) or is_rest_of_label
 

@@ -12,8 +12,8 @@ from agendaparse.archive.query.search.tokens import any_form, as_plural_abbrevia
 from agendaparse.archive.query.search.vocabulary import Vocabulary
 from agendaparse.errors import UsageError
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.venues import POSTCODE
 from agendaparse.grammar.numbers.units import SCALE_WORD
+from agendaparse.grammar.text import POSTCODE
 
 MAX_QUERY_CHARS: Final = 1000
 MAX_COMPOUND_PARTS: Final = 4
