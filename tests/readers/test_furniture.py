@@ -90,6 +90,7 @@ def test_a_stamp_is_found_in_any_markup(line):
         ("TITLE / 2 / Orle / LONG / 3 / Orle / TITLE", ["2", "3"]),
         ("TITLE / RIGHT2 + Lamps / LONG / RIGHT3 + Kiosks / TITLE", ["2", "3"]),
         ("TITLE + RIGHT2 / Lamps / LONG + RIGHT3 / Kiosks / TITLE", ["2", "3"]),
+        ("TITLE / RIGHT2031 / LONG / RIGHT2032 / LONG / RIGHT2033 / TITLE", ["2031", "2032", "2033"]),
         ("TEXT + RIGHTclerk@orle.example / " * 3, ["clerk@orle.example"] * 3),
         (
             "TITLE / CUT / FOOT2 + lifted. LONG / FOOT3 + LONG / FOOT4 + TITLE",
@@ -129,6 +130,7 @@ def test_stamps_and_page_numbers_are_taken(sketch, furniture):
         "TITLE / Lamps / FOOT2 + lifted. LONG / FOOT3 + LONG / FOOT4 + TITLE",
         "TEXT / RIGHTAnn Ash + RIGHTclerk@orle.example / " * 3,
         "TITLE / RIGHT2 / RIGHTLamps / LONG / RIGHT3 / RIGHTKiosks / TITLE",
+        "TITLE / Plots RIGHT9 +      RIGHT10 / LONG / Sheds RIGHT8 +      RIGHT11 / TITLE",
         "TITLE / RIGHT2031 / LONG / RIGHT2032 / TITLE",
         "We need / 2 / lamps / 3 / kiosks",
         "TEXT + --- + 2 + Lamps",

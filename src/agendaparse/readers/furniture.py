@@ -134,8 +134,7 @@ def _parts(rows: Sequence[str]) -> Iterator[_Part]:
             for start, end in stamped.get(row, [(0, len(source))]):
                 words = _MARKUP.sub("", source[start:end])
                 plain = normalise(html.unescape(words.lstrip("- ") if row in bulleted else words))
-                indent = end - len(source[start:end].lstrip())
-                is_off_margin = _is_off_margin(indent, rows[row - 1], has_gap=any(gaps))
+                is_off_margin = any(gaps) and _is_off_margin(source[:end], start, rows[row - 1])
                 line = TextLine(
                     plain, is_paragraph, is_heading, _is_row(words), starts_page, follows_rule, is_off_margin
                 )
@@ -194,9 +193,13 @@ def _is_inside_sentence(rows: Sequence[str], row: int) -> bool:
     return is_cut and not rows[row - 1].strip() and below[:1].islower()
 
 
-def _is_off_margin(indent: int, above: str, *, has_gap: bool) -> bool:
-    """Whether a text is far from the left margin and beside a gap, and is not the last line of a cell."""
-    return has_gap and indent > MAX_INDENT_CHARS and all(cell.start() != indent for cell in _COLUMN.finditer(above))
+def _is_off_margin(line: str, start: int, above: str) -> bool:
+    """Whether the text after `start` is far from the left margin, and is not the end of a cell or a column's total."""
+    left, right = len(line) - len(line[start:].lstrip()), len(line.rstrip())
+    if left <= MAX_INDENT_CHARS:
+        return False
+    cells = list(_COLUMN.finditer(above))
+    return all(cell.start() != left for cell in cells) and all(cell.end() != right for cell in cells[1:])
 
 
 def _has_page_in_cell(line: str, above: str) -> bool:

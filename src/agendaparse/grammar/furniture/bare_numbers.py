@@ -23,7 +23,7 @@ MAX_TITLE_CHARS = 60
 MIN_PAGE_LINES = 6
 FULL_PAGE_LINES = 20
 FULL_PAGE_CHARS = 1000
-YEARS = range(2000, 2100)  # which may be the wrapped ends of dates
+YEARS = range(2000, 2100)  # a pair of these is more likely the ends of two wrapped dates
 
 
 def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) -> set[int]:
@@ -47,9 +47,11 @@ def find_bare_page_numbers(lines: Sequence[TextLine], stamps: Container[int]) ->
 def _stray_series(numbers: dict[int, int], lines: Sequence[TextLine], stamps: Container[int]) -> Iterator[int]:
     """Yield the numbers of each series that is a page apart, and has a running line or is not placed like labels."""
     beside_stamps = {index: number for index, number in numbers.items() if index - 1 in stamps or index + 1 in stamps}
-    apart = {index: number for index, number in numbers.items() if lines[index].is_apart and number not in YEARS}
+    apart = {index: number for index, number in numbers.items() if lines[index].is_apart}
     offsets = list(accumulate(len(line.text) for line in lines))
     for series in _all_series(apart | beside_stamps):
+        if len(series) == 2 and numbers[series[0]] in YEARS:
+            continue
         is_page_apart = median(offsets[below] - offsets[above] for above, below in pairwise(series)) >= FULL_PAGE_CHARS
         stray = sum(at + 1 in stamps or labels_nothing(lines, at) or _is_out_of_line(lines, at) for at in series)
         if is_page_apart and (3 * stray >= len(series) or _has_running_line(series, lines)):
