@@ -49,7 +49,7 @@ def test_a_schedule_is_named_by_its_cover(detail):
     assert (len(pack.reports), [section.title for section in pack.sections]) == (3, ["Cases for Decision"])
 
 
-@pytest.mark.parametrize("first", ["Site: Mill Lane", "Title: 31/0005/FUL Two dwellings"])
+@pytest.mark.parametrize("first", ["Site: Mill Lane", "Title: 31/0005/FUL Two dwellings", "Title: Homes by the Mill"])
 def test_a_schedule_is_not_named_by_one_of_its_applications(first):
     pack = parsed("# Planning Committee\n\n" + cases(first))
     assert (len(pack.reports), [section.title for section in pack.sections]) == (2, ["Planning Committee"])

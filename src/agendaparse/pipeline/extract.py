@@ -25,6 +25,7 @@ from agendaparse.models.pack import PartName
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
 from agendaparse.pipeline.later_packs import later_meetings
 from agendaparse.split import Paper, revise_papers
+from agendaparse.split.cases import has_case
 
 
 def extract_pack(
@@ -121,7 +122,7 @@ def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledRepor
 def _is_cover(report: LabelledReport) -> bool:
     """Whether a report opens a schedule, under a title that names no application."""
     block = report.structure.title_block
-    if report.part.items[0] is not report.paper.items[0] or block.site:
+    if report.part.items[0] is not report.paper.items[0] or block.site or has_case(report.part.items):
         return False
     return find_reference(block.title or "") is None
 

@@ -28,6 +28,11 @@ def cases_in(paper: Paper) -> list[Paper]:
     return [replace(paper, items=items[start:end]) for start, end in pairwise([0, *cuts, len(items)])]
 
 
+def has_case(items: list[Item]) -> bool:
+    """Whether some items have the number and details of an application."""
+    return any(_case_at(items, index) for index in range(len(items)))
+
+
 def _cuts_at_numbers(items: list[Item]) -> list[int]:
     """Where each later report starts, going by the numbers that have labelled details below them."""
     indexes: list[int] = []
