@@ -75,10 +75,28 @@ def test_a_cell_that_spans_rows_is_kept_once():
 
 @pytest.mark.parametrize(
     ("notes", "kind"),
-    [(("£200", "£350"), "table"), (("£200", "Clerk"), "paragraph"), ((f"{LONG[:50]} £2",) * 2, "paragraph")],
+    [
+        (("£200", "£350"), "table"),
+        (("£200", "Clerk"), "paragraph"),
+        ((f"£2 {LONG[:50]}",) * 2, "paragraph"),
+        (("Pay £200",) * 2, "paragraph"),
+    ],
 )
 def test_prose_beside_a_column_of_sums_is_a_table_in_minutes(notes, kind):
     cells = [cell(0, 0, "Project", header=True), cell(0, 1, "Amount", header=True)]
     for row, note in enumerate(notes, 1):
         cells += [cell(row, 0, LONG, LONG), cell(row, 1, note)]
     assert {block.kind for block in blocks_of(Table(cells, "ruled"), kind="minutes")} == {kind}
+
+
+def test_rows_of_payments_do_not_make_minutes_a_table():
+    cells = [
+        cell(0, 0, "Item", header=True),
+        cell(0, 1, "Action", header=True),
+        cell(1, 0, LONG, LONG),
+        cell(1, 1, "Clerk"),
+    ]
+    cells += [cell(2, 0, LONG, LONG), cell(2, 1, "Chair")]
+    for row in range(3, 8):
+        cells += [cell(row, 0, "Paint"), cell(row, 1, "£20")]
+    assert {block.kind for block in blocks_of(Table(cells, "ruled"), kind="minutes")} == {"paragraph"}

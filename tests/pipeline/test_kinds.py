@@ -195,7 +195,8 @@ def test_a_cover_that_names_a_meeting_makes_no_report(last_line: str, next_page:
     ("title", "header", "values", "kind"),
     [
         ("Harbour Plan", "Action | Target date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "other"),
-        ("Harbour Plan", "Item | Meeting date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "work_plan"),
+        ("Harbour Plan", "Item | Target date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "work_plan"),
+        ("Harbour Plan", "Action | Meeting date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "work_plan"),
         ("Work Programme", "Action | Target date | RAG status", ("May 2031 | Red", "June 2031 | Amber"), "work_plan"),
         ("Work Programme", "Measure | Actual | RAG status", ("40% | Red", "75% | Amber"), "work_plan"),
         ("Harbour Plan", "Action | Target date | Lead officer", ("May 2031 | A Ash", "June 2031 | B Elm"), "work_plan"),

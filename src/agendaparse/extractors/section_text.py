@@ -77,9 +77,13 @@ def _is_frame(table: Table, *, headed_frames: bool) -> bool:
 
 
 def _has_column_of_sums(rows: Sequence[Sequence[Cell]]) -> bool:
-    """Whether most rows have a sum of money in one column, and not in running text: a table of grants, for example."""
+    """Whether most rows with prose have a sum of money in one column, as in a table of grants.
+
+    Minutes in a table may have many short rows of payments too.
+    """
+    rows = [row for row in rows if any(len(cell.text) >= MIN_PROSE_CHARS for cell in row)] or rows
     cells = (cell for row in rows for cell in row if len(cell.text) <= MAX_SUM_CHARS)
-    counts = Counter(cell.column for cell in cells if "£" in cell.text)
+    counts = Counter(cell.column for cell in cells if cell.text.startswith("£"))
     return 2 * max(counts.values(), default=0) > len(rows)
 
 

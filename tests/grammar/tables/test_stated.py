@@ -38,6 +38,8 @@ def test_a_sentence_rates_one_thing_now(text, status):
         ("Amber actions for yellow lines", "Amber"),
         ("Red risks on green spaces", "Red"),
         ("Comments on green indicators", "green"),
+        ("Comments on green performance indicators", "green"),
+        ("Comments on green key actions (Red)", ""),
         ("Comments on green rated schemes", "green"),
         ("Comments on green status schemes", "green"),
         ("Comments on green and amber indicators", ""),

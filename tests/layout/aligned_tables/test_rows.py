@@ -13,6 +13,7 @@ CHOIR = ["|They ask for|", "|music and|"]
     [
         ([*SCOUTS, "", *CHOIR, "Choir|stands.|Refused."], [(0, 3), (3, 6)]),
         ([*SCOUTS, "", *CHOIR, "|stands.|Refused."], [(0, 6)]),
+        ([*CHOIR, "Choir|stands.|Agreed.", "", "Moor|It is a|Cllr Elm", "|new and|", "|small group.|"], [(0, 6)]),
     ],
 )
 def test_a_blank_line_divides_lines_that_fill_every_column_on_both_sides(texts, rows):

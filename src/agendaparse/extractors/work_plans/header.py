@@ -104,10 +104,10 @@ def names_decision_taker(table: Table) -> bool:
 
 
 def lists_actions(table: Table) -> bool:
-    """Whether the titles of a table are headed as actions."""
+    """Whether the titles of a table are headed as actions, and its dates are not those of meetings."""
     header = find_header(table)
-    column = header.column("title") if header else None
-    return header is not None and column is not None and "action" in header.names[column].lower()
+    names = {role: header.names[column].lower() for column, role in header.roles.items()} if header else {}
+    return "action" in names.get("title", "") and "meeting" not in names.get("date", "")
 
 
 def is_dated_header(cells: Sequence[Cell]) -> bool:

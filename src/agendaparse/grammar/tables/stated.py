@@ -31,9 +31,8 @@ _STATUS = rf"(?:{_COLOUR}|{GROUP_TERM})"
 _RATED_THINGS = ("indicators", "measures", "actions", "risks", "pis", "projects", "milestones", "recommendations")
 _RATED = rf"(?:{'|'.join(_RATED_THINGS)}|kpis|schemes|savings)"
 
-_TOPIC = (
-    rf"(?<=\b(?:for|on)\ )(?:{'|'.join(sorted(NAMING_COLOURS))})\ (?!{_RATED}|and|or|rat|status)"  # on green spaces
-)
+_TOPIC = rf"""(?<=\b(?:for|on)\ ) (?:{"|".join(sorted(NAMING_COLOURS))})[ ]               # on green spaces
+              (?! {_RATED} | and | or | rat | status | performance | key )"""
 _ANY_STATUS = regex.compile(rf"(?ix)\b(?!{_TOPIC})(?:(?P<colour>{_COLOUR})|{GROUP_TERM})\b")
 _STATUS_GROUP = regex.compile(rf"(?i)(?P<status>.{{3,30}}?)(?: rated)? {_RATED}\b.*")
 _RATES_TABLE = regex.compile(

@@ -24,6 +24,7 @@ MAX_ROW_LINES = 70
 MIN_REFERENCES = 4  # in the first column of a table in which every row should have one
 ONE_LINE_SHARE = 0.8  # of the lines fill the first column and another, in a table with a row for each line
 COLUMN_SHARE = 0.6  # of the lines in a column of statuses, dates or numbers
+MAX_PARAGRAPH_STEP = 2.5  # lines from the end of a paragraph to the next in the same cell
 LOOK_BACK = 3  # lines searched for the text that a cell may continue
 
 # The score of a row
@@ -70,6 +71,7 @@ class _RowCandidate:
         references: How many lines start with a reference.
         unfinished: The columns whose last line ends within a sentence.
         filled_since_gap: The columns that are filled again below a blank line, if all were filled above it.
+        has_wide_gap: Whether one of those has a wider gap than that between two paragraphs.
     """
 
     spans: dict[int, tuple[float, float]] = field(default_factory=dict)
@@ -77,6 +79,7 @@ class _RowCandidate:
     references: int = 0
     unfinished: set[int] = field(default_factory=set)
     filled_since_gap: set[int] | None = None
+    has_wide_gap: bool = False
 
     def pass_gap(self, width: int) -> None:
         """Note a blank line that no sentence crosses. If the row is full above it, another may follow."""
@@ -91,6 +94,7 @@ class _RowCandidate:
                 if column == 0 and _is_reference(text):
                     self.references += 1
                 if self.filled_since_gap is not None:
+                    self.has_wide_gap |= line.y - self.spans[column][1] > MAX_PARAGRAPH_STEP
                     self.filled_since_gap.add(column)
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
                 (self.unfinished.add if breaks_off(text) else self.unfinished.discard)(column)
@@ -152,7 +156,7 @@ class _RowScorer:
             is_centred = are_others_centred if column else is_first_centred
             offset = abs(first + last - top - bottom) / 2 if is_centred else first - top
             misaligned += min(MISALIGNED_COST * offset, MAX_MISALIGNED_COST) * self._weights[column]
-        is_full_twice = len(row.filled_since_gap or ()) == len(self._weights)
+        is_full_twice = row.has_wide_gap and len(row.filled_since_gap or ()) == len(self._weights)
         repeats = row.repeats + max(row.references - 1, 0) + is_full_twice
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
 
