@@ -55,8 +55,7 @@ def test_a_parse_stops_among_the_rows_of_a_typed_table(skip_an_hour, monkeypatch
     lines = ["Ref      Name            Budget     Actual"]
     lines += [f"{number}        Kiosk {number}            {number}00        {number}50" for number in range(1, 9)]
     scored = []
-    new_row = rows._RowCandidate
-    monkeypatch.setattr(rows, "_RowCandidate", lambda: scored.append(skip_an_hour()) or new_row())
+    monkeypatch.setattr(rows, "_boundary_score", lambda *_: scored.append(skip_an_hour()) or 0.0)
     with pytest.raises(ParseTimeoutError):
         agendaparse.parse_text("\n".join(lines), timeout=HOUR)
     assert len(scored) == 1

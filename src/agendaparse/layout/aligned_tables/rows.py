@@ -24,7 +24,6 @@ MAX_ROW_LINES = 70
 MIN_REFERENCES = 4  # in the first column of a table in which every row should have one
 ONE_LINE_SHARE = 0.8  # of the lines fill the first column and another, in a table with a row for each line
 COLUMN_SHARE = 0.6  # of the lines in a column of statuses, dates or numbers
-MAX_PARAGRAPH_STEP = 2.5  # lines from the end of a paragraph to the next in the same cell
 LOOK_BACK = 3  # lines searched for the text that a cell may continue
 
 # The score of a row
@@ -34,7 +33,7 @@ ONE_LINE_GAIN = 0.6  # if it starts with a full line, in a table with a row for 
 ROW_COST = 1.3
 MISALIGNED_COST, MAX_MISALIGNED_COST = 0.35, 1.2  # for each line by which a cell is out of place, and for one cell
 CUT_COST = 1.4  # if it starts or ends within a sentence, or lacks its reference
-REPEAT_COST = 2.0  # for each further status, number or reference, and for filling every column twice
+REPEAT_COST = 2.0  # for each further status, number or reference
 MISSING_COST = 0.5  # for each missing status or date
 MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
 MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
@@ -70,21 +69,12 @@ class _RowCandidate:
         repeats: How many further values there are in columns that should have one.
         references: How many lines start with a reference.
         unfinished: The columns whose last line ends within a sentence.
-        filled_since_gap: The columns that are filled again below a blank line, if all were filled above it.
-        has_wide_gap: Whether one of those has a wider gap than that between two paragraphs.
     """
 
     spans: dict[int, tuple[float, float]] = field(default_factory=dict)
     repeats: int = 0
     references: int = 0
     unfinished: set[int] = field(default_factory=set)
-    filled_since_gap: set[int] | None = None
-    has_wide_gap: bool = False
-
-    def pass_gap(self, width: int) -> None:
-        """Note a blank line that no sentence crosses. If the row is full above it, another may follow."""
-        if self.filled_since_gap is None and len(self.spans) == width:
-            self.filled_since_gap = set()
 
     def add(self, line: TextLine, single_valued: frozenset[int]) -> None:
         for column, text in enumerate(line.cells):
@@ -93,9 +83,6 @@ class _RowCandidate:
                     self.repeats += 1
                 if column == 0 and _is_reference(text):
                     self.references += 1
-                if self.filled_since_gap is not None:
-                    self.has_wide_gap |= line.y - self.spans[column][1] > MAX_PARAGRAPH_STEP
-                    self.filled_since_gap.add(column)
                 self.spans[column] = self.spans.get(column, (line.y, 0))[0], line.y
                 (self.unfinished.add if breaks_off(text) else self.unfinished.discard)(column)
 
@@ -108,7 +95,6 @@ class _RowScorer:
         self._single_valued = _columns_of(lines, lambda text: len(text) == 1 or is_numeric(text) or is_status(text))
         self._required = _columns_of(lines, lambda text: is_status(text) or starts_with_date(text))
         self._weights = _column_weights(lines)
-        self._boundaries = [_boundary_score(lines, index) for index in range(len(lines))]
         references = sum(_is_reference(line.cells[0]) for line in lines)
         self._numbered = references >= MIN_REFERENCES
         self._may_be_cut = may_be_cut and bool(references or self._required)  # the end of a row lacks these
@@ -122,13 +108,11 @@ class _RowScorer:
         row_start = [0] * (count + 1)
         for start in range(count):
             checkpoint()
-            before = best[start] + self._boundaries[start]
+            before = best[start] + _boundary_score(lines, start)
             if self._full[start]:
                 before += self._one_line_gain
             row = _RowCandidate()
             for end in range(start + 1, min(start + MAX_ROW_LINES, count) + 1):
-                if self._boundaries[end - 1] > 0:
-                    row.pass_gap(len(self._weights))
                 row.add(lines[end - 1], self._single_valued)
                 score = before + self._shape_score(row, lines[start].y, lines[end - 1].y, centred)
                 if self._numbered and not row.references:
@@ -156,8 +140,7 @@ class _RowScorer:
             is_centred = are_others_centred if column else is_first_centred
             offset = abs(first + last - top - bottom) / 2 if is_centred else first - top
             misaligned += min(MISALIGNED_COST * offset, MAX_MISALIGNED_COST) * self._weights[column]
-        is_full_twice = row.has_wide_gap and len(row.filled_since_gap or ()) == len(self._weights)
-        repeats = row.repeats + max(row.references - 1, 0) + is_full_twice
+        repeats = row.repeats + max(row.references - 1, 0)
         return FULL_ROW_GAIN * filled / sum(self._weights) - ROW_COST - misaligned - REPEAT_COST * repeats
 
 
