@@ -44,6 +44,12 @@ def source_nodes(kind: type[ast.AST]) -> list[tuple[str, ast.AST]]:
 def _nodes_by_type() -> dict[type[ast.AST], list[tuple[str, ast.AST]]]:
     nodes = defaultdict(list)
     for path, tree in source_trees().items():
-        for node in ast.walk(tree):
+        queue = [tree]  # the order of `ast.walk`, whose generators take twice as long
+        for node in queue:
             nodes[type(node)].append((path, node))
+            for value in vars(node).values():
+                if isinstance(value, ast.AST):
+                    queue.append(value)
+                elif isinstance(value, list):
+                    queue += [child for child in value if isinstance(child, ast.AST)]
     return nodes

@@ -42,6 +42,7 @@ def fill(folder: Path) -> None:
         (folder / name).write_bytes(data)
 
 
+@pytest.mark.extended
 def test_every_file_of_a_folder_is_accounted_for(tmp_path: Path) -> None:
     folder = tmp_path / "papers"
     folder.mkdir()

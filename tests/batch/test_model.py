@@ -61,6 +61,7 @@ def test_the_archive_keeps_its_answers(run, tmp_path):
     assert (run(version="99").upgraded, read_by_model(tmp_path)) == (PAPERS, PAPERS)
 
 
+@pytest.mark.extended
 def test_requests_are_concurrent_within_the_limit(run, tmp_path):
     pair, active, counts = threading.Barrier(2, timeout=60), [], []
 

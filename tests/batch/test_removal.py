@@ -138,6 +138,7 @@ def test_a_hash_removes_only_the_version_that_was_saved_over(batch, archive):
     assert batch().skipped == 1
 
 
+@pytest.mark.extended
 def test_earlier_versions_are_followed_through_a_move_but_other_papers_stay(batch, archive, papers):
     batch({"download.md": OTHER})
     batch({"download.md": WITHDRAWN, "other.md": OTHER})

@@ -101,6 +101,7 @@ def test_a_server_is_not_asked_again_before_retry_after(server, wait):
     assert server.log == ["HEAD /a.pdf"]
 
 
+@pytest.mark.extended
 def test_failures_are_recorded_with_their_status_until_they_end(server, batch, tmp_path):
     server.replies = {
         "/ok.pdf": [reply()], "/busy.pdf?T=0": [reply(503)], "/private.zip": [reply(403)],

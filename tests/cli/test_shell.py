@@ -68,6 +68,7 @@ def test_search_words_are_not_expanded(as_on_windows):
     assert "planting" in as_on_windows("search", "arch*", "plan*")
 
 
+@pytest.mark.extended
 def test_paths_are_expanded(as_on_windows, monkeypatch, tmp_path):
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("USERPROFILE", str(tmp_path))

@@ -55,6 +55,7 @@ def test_a_record_without_a_position_is_an_error(tmp_path: Path) -> None:
     assert "parsed from" in caught.value.remedy
 
 
+@pytest.mark.extended
 def test_archive_results_are_shown_from_their_own_files(tmp_path: Path) -> None:
     pytest.importorskip("pyarrow")
     from agendaparse.batch import run_batch

@@ -57,7 +57,7 @@ def unbroken_facts(write):
 
 
 @pytest.mark.parametrize("write", [str, without_markup], ids=["markdown", "plain"])
-@pytest.mark.parametrize("seed", [0, 5, *(pytest.param(seed, marks=pytest.mark.extended) for seed in range(1, 5))])
+@pytest.mark.parametrize("seed", [0, *(pytest.param(seed, marks=pytest.mark.extended) for seed in range(1, 6))])
 def test_random_page_ends_change_no_fact(seed, write):
     pack = parse_text(write(paginated(seed)))
     assert differences(unbroken_facts(write), facts_of(pack)) == []
