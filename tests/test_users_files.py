@@ -208,7 +208,7 @@ def test_settings_that_were_added_for_datasette_are_kept(report, tmp_path, level
     assert json.loads(metadata.read_bytes()) == settings
 
 
-@pytest.mark.sweep(every=3)
+@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("form", "suffix"), [("excel", ".xlsx"), ("sqlite", ".sqlite"), ("jsonl", ".jsonl"), ("chunks", ".chunks.jsonl")]
 )

@@ -43,13 +43,13 @@ def folder(tmp_path_factory):
     return path
 
 
-@pytest.fixture(autouse=True)
-def _in_folder(folder, monkeypatch):
+@pytest.fixture
+def in_folder(folder, monkeypatch):
     monkeypatch.chdir(folder)
 
 
 @pytest.fixture
-def as_on_windows(monkeypatch, capsys):
+def as_on_windows(in_folder, monkeypatch, capsys):
     """Run a command from `sys.argv`, which is when Typer would expand it. Return its output and errors."""
     monkeypatch.setattr(shell, "ON_WINDOWS", True)
     monkeypatch.setattr(typer.core, "os", SimpleNamespace(**vars(typer.core.os) | {"name": "nt"}))
@@ -112,7 +112,7 @@ def test_a_phrase_may_have_single_quotes(typed, query):
 
 
 @pytest.mark.extended
-def test_redirected_csv_has_no_blank_rows():
+def test_redirected_csv_has_no_blank_rows(in_folder):
     code = "import sys; sys.stdout.reconfigure(newline='\\r\\n'); from agendaparse.cli import app; app()"
     output = subprocess.check_output([sys.executable, "-c", code, "sections", "plan1.md", "-f", "csv"])
     assert output.count(b"\r") == output.count(b"\n") == 2
@@ -130,7 +130,7 @@ def test_redirected_csv_has_no_blank_rows():
     ],
     ids=lambda command: command[0],
 )
-def test_bom_is_written_once_and_only_on_request(command, tmp_path):
+def test_bom_is_written_once_and_only_on_request(in_folder, command, tmp_path):
     plain = run(*command, "-f", "csv").stdout_bytes
     assert not plain.startswith(codecs.BOM_UTF8)
     assert run(*command, "-f", "csv", "--bom").stdout_bytes == codecs.BOM_UTF8 + plain
@@ -141,7 +141,7 @@ def test_bom_is_written_once_and_only_on_request(command, tmp_path):
 
 @pytest.mark.extended
 @pytest.mark.parametrize("options", [(), ("--bom",)])
-def test_bom_applies_to_every_exported_file(options, tmp_path):
+def test_bom_applies_to_every_exported_file(in_folder, options, tmp_path):
     files = run("export", "archive", "--to", "csv", "-o", tmp_path, *options).stdout.splitlines()
     assert Path(files[-1]).parent.name == "printed"
     assert {Path(file).read_bytes().startswith(codecs.BOM_UTF8) for file in files} == {bool(options)}

@@ -60,6 +60,7 @@ def frames_of(pack, table):
     return frames
 
 
+@pytest.mark.extended
 @pytest.mark.parametrize(("table", "column"), COUNTED_BY.items())
 def test_frames_and_exports_agree_with_the_models_and_cite_their_pages(pack, exported, table, column):
     expected = Counter((getattr(record, column), record.where[0].page) for record in records_of(pack, table))

@@ -61,7 +61,6 @@ def test_a_folder_is_grouped_by_council_and_reason_worst_first(papers):
     assert report.headline == "6 of 7 papers need review."
 
 
-@pytest.mark.extended
 def test_batch_ends_with_the_count_and_the_next_command(batch):
     archive, printed = batch
     assert printed.endswith(f"5 of the 6 papers parsed need review. Run: agendaparse check {archive}\n")
