@@ -77,7 +77,8 @@ def _form_fields(table: Table, forms: FormReader) -> list[Field]:
     graded = (row for row in table.rows[header.rows :] if any(map(is_only_grade, row)))
     # A row without its first cell may only add to the record above: "Residual" under "Inherent".
     counted = (row for row in graded if _is_record(row) or (row[0].column == 0 and has_content(row[0])))
-    is_list = sum(map(_is_record, islice(counted, MIN_CARDS))) == MIN_CARDS and not is_plain_form(table)
+    is_list = sum(map(_is_record, islice(counted, MIN_CARDS))) == MIN_CARDS
+    is_list = is_list and not is_plain_form(table)
     if is_list and any(header.columns) and not _has_rated_banner(table):
         return []
     boxes = group_consecutive(forms.fields(table), lambda _, field: field.label != Kind.BANNER)

@@ -102,7 +102,9 @@ def _coloured(cell: Cell, marks: Marks) -> Cell:
     if page is None or box is None:
         return cell
     end = block.lines[0].box
-    shapes = [s for s in marks.get(page, ()) if s.box.overlap_y(end) > min(s.box.height, end.height) / 2]
+    shapes = [
+        shape for shape in marks.get(page, ()) if shape.box.overlap_y(end) > min(shape.box.height, end.height) / 2
+    ]
     fills = [shape.fill for shape in shapes if shape.box.contains(end.x1 - 1, end.mid_y)]
     icons = [s for s in shapes if s.box.width <= MAX_ICON_SIZE and s.box.overlap_x(box) > -MAX_ICON_GAP]
     return replace(cell, page=page, box=box, fill=fills[-1] if fills else cell.fill, drawings=icons or cell.drawings)
