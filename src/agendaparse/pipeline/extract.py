@@ -111,7 +111,7 @@ def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledRepor
     titles = {
         id(one.paper): title
         for one in reports
-        if (one.part is one.paper or _is_cover(one)) and not one.paper.bookmarked
+        if not one.paper.bookmarked and (one.part is one.paper or _is_cover(one))
         if (title := ctx.guarded(report_title, one.structure.title_block, one.paper))
     }
     return revise_papers(

@@ -56,9 +56,10 @@ def heading_rows(lines: Sequence[str], margins: Sequence[float]) -> set[int]:
             continue
         if label is None and _is_row_of_amounts(words, "" if above is None else lines[above], lines[below]):
             continue
-        heads_list = below == row + 1 and _split_label(lines[below])[0] is not None
-        if label is None and words[0].isdecimal() and not heads_list:  # "2031/32 Precept £45,000"
-            continue
+        if label is None and words[0].isdecimal():
+            heads_list = below == row + 1 and _split_label(lines[below])[0] is not None
+            if not heads_list:  # "2031/32 Precept £45,000"
+                continue
         if below == row + 1 and is_date_split(words, lines[below].strip()):
             continue
         is_usual = read_heading(words.removesuffix(".")) is not None or is_opening_heading(words)
