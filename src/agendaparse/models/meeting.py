@@ -7,14 +7,12 @@ from typing import Literal
 
 from pydantic import Field
 
+from agendaparse.grammar.attendance.kinds import MemberRole as MemberRole
 from agendaparse.models.common import Contact, Evidence, Person, Record, Signatory, TimeOfDay
 from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""
-
-MemberRole = Literal["chair", "vice_chair", "member", "substitute", "co_opted", "ex_officio"]
-"""A member's role on the committee."""
 
 
 class Meeting(Record, WithRecordTuples):

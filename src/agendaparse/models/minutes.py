@@ -7,6 +7,7 @@ from typing import Literal
 
 from pydantic import Field
 
+from agendaparse.grammar.attendance.kinds import InterestKind as InterestKind
 from agendaparse.models.application import Application
 from agendaparse.models.common import Evidence, MarkdownMixin, Person, Record, TimeOfDay, same_number
 from agendaparse.models.lists import EMPTY, RecordGroups, Records, RecordTuple, WithRecordTuples
@@ -32,11 +33,6 @@ ResolutionKind = Literal["resolved", "recommended", "noted"]
 
 ResolutionBasis = Literal["cue", "narrative", "motion"]
 """How the minutes record a decision: after a cue such as "RESOLVED", in a sentence, or only as a carried motion."""
-
-InterestKind = Literal[
-    "pecuniary", "prejudicial", "personal", "non_pecuniary", "registrable", "non_registrable", "other"
-]
-"""The printed class of an interest. "Financial" is `pecuniary`, and "personal and prejudicial" is `prejudicial`."""
 
 
 class Attendance(Record):

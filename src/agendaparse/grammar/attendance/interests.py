@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Literal, NamedTuple, cast
+from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.attendance.kinds import InterestKind
 from agendaparse.grammar.debates.votes import NUMBER_WORDS
-
-if TYPE_CHECKING:
-    from agendaparse.models.minutes import InterestKind
 
 MAX_CLAUSE_CHARS = 160  # searched before a word for a denial or a condition
 

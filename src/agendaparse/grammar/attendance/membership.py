@@ -3,18 +3,16 @@
 from __future__ import annotations
 
 from functools import lru_cache
-from typing import TYPE_CHECKING, Literal, NamedTuple, TypeAlias
+from typing import Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.kinds import MemberRole
 from agendaparse.grammar.meetings.nouns import COMMITTEE, DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.person import CHAIR_ROLES, EX_OFFICIO, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
 from agendaparse.grammar.names.words import PARTIES, PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import without_brackets
 from agendaparse.grammar.text import fold
-
-if TYPE_CHECKING:
-    from agendaparse.models.meeting import MemberRole
 
 SectionRole: TypeAlias = "MemberRole | Literal['advising']"
 """The role of everyone in a section. Advisers are listed with the members but are not members."""

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import replace
-from typing import TYPE_CHECKING, cast
+from typing import cast
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.kinds import MemberRole
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.attendance.membership import COUNCILLOR, SectionRole, is_party
 from agendaparse.grammar.dates import starts_with_date
@@ -23,9 +24,6 @@ from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CHAIR_OF, CLLR, CL
 from agendaparse.grammar.names.words import PROPER_OFFICER, SENIOR_POST
 from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
-
-if TYPE_CHECKING:
-    from agendaparse.models.meeting import MemberRole
 
 MIN_NAME_SHARE = 0.6  # of the letters of a line that lists several people
 MAX_STRAY_WORDS = 14  # a longer line without names is a paragraph, which ends a list
