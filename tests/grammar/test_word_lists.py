@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 import agendaparse
+from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WORDS, LOST_WORDS, REJECTED_WORDS
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.meetings.bodies import is_committee
@@ -138,9 +139,54 @@ def test_every_staff_post():
         assert not is_committee(f"{post} to the Harbour Board")
 
 
+@pytest.mark.parametrize("month", ["June", "Sept", "Sep.", "DEC", "Mehefin"])
+def test_a_month_is_not_a_title(month):
+    text = f"# {month} 2030\n# Letting of the Pier\nReport of: Director of Place\n## Recommendation\nThat it be let."
+    assert parse(text).reports[0].title == "Letting of the Pier"
+
+
+@pytest.mark.parametrize("stamp", ["Page", "Agenda Page", "Public Pack Page", "Tudalen"])
+@pytest.mark.parametrize("cell", ["{} 12 Annual Report", "Annual {} 12 Report", "Annual Report {} 12"])
+def test_a_stamp_leaves_a_cell_whole(stamp, cell):
+    table = f"| Action | Status |\n|---|---|\n| {cell.format(stamp)} | Red |\n| Lamps | Green |"
+    pack = agendaparse.parse_text(f"# Progress\n\nWork goes on.\n\n{stamp} 11\n\n{table}\n\n{stamp} 13")
+    assert [row.title for row in pack.rag_tables[0].rows] == ["Annual Report", "Lamps"]
+
+
+@pytest.mark.parametrize("stamp", ["Page 1", "Agenda Page 1", "Page 1/4", "Page 1 of 4", "Agenda Item 5 Page 1"])
+def test_a_stamp_leaves_a_resolution_whole(stamp):
+    (minutes,) = parse(MINUTES.replace("RESOLVED that the ", f"RESOLVED that the\n{stamp}\n")).minutes
+    assert minutes.items[1].resolutions[0].text == "that the pier be let."
+
+
+@pytest.mark.parametrize("end", [": ", " : ", ":- ", " - ", " – ", " — "])
+class TestEndOfLabel:
+    def test_title_block(self, end):
+        assert parse(REPORT.replace(": ", end)).reports[0].title == "Letting of the Pier"
+
+    def test_attendance(self, end):
+        assert len(parse(MINUTES.replace(": ", end)).minutes[0].attendance) == 3
+
+    def test_action(self, end):
+        (minutes,) = parse(MINUTES.replace("## 3.", f"Action{end}Clerk to write to the tenant.\n## 3.")).minutes
+        assert [action.owner for action in minutes.items[1].actions] == ["Clerk"]
+
+    @pytest.mark.parametrize("gap", ["\n", "\n\n"])
+    def test_card(self, end, gap):
+        card = "## {}\nOwner: Ann Ash\nDue date: June 2033\nStatus: {}\n\n".replace(": ", end).replace("\n", gap)
+        (table,) = agendaparse.parse_text(card.format("Pier", "Red") + card.format("Lamps", "Green")).rag_tables
+        found = [(row.title, row.lead, row.due, row.status) for row in table.rows]
+        assert found == [("Pier", "Ann Ash", "June 2033", "red"), ("Lamps", "Ann Ash", "June 2033", "green")]
+
+
+def test_a_minus_sign_does_not_end_a_label():
+    card = "## {}\nTarget: 2%\nActual:-5%\nStatus: Red\n"
+    assert parse(card.format("Visits") + card.format("Lettings")).rag_tables[0].rows[0].actual == "-5%"
+
+
 def spelt_out(source):
     """Yield the line of each module-level pattern, string or collection that has four words of one list in a row."""
-    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS))
+    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS, MONTHS))
     copy = re.compile("|".join(rf"\b(?:(?:{one})s?\??[\s|,/]+){{3}}(?:{one})s?\b" for one in lists))
     constants = (one for one in ast.parse(source).body if not isinstance(one, ast.FunctionDef | ast.ClassDef))
     for node in (node for one in constants for node in ast.walk(one)):

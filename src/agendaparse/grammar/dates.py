@@ -28,6 +28,12 @@ MONTHS: dict[str, int] = {
 }  # fmt: skip
 """Month names: English, abbreviated, and Welsh with their soft mutations."""
 
+FULL_MONTHS = tuple(map(str.title, MONTHS))[:12]
+"""The English names, for a word without a day or year beside it: "Jan" and "Mai" are also people."""
+
+MONTH = rf"(?:{regex.any_of(MONTHS)})(?!\p{{L}})"
+"""A pattern for any of `MONTHS`, in lower case."""
+
 WEEKDAYS: dict[str, int] = {
     "monday": 0, "tuesday": 1, "wednesday": 2, "thursday": 3, "friday": 4, "saturday": 5, "sunday": 6,
     "mon": 0, "tue": 1, "tues": 1, "wed": 2, "weds": 2, "thu": 3, "thur": 3, "thurs": 3, "fri": 4,
@@ -119,7 +125,7 @@ class TimeText:
     until: datetime.time | None = None
 
 
-_MONTH = rf"(?P<month>{regex.any_of(MONTHS)})(?!\p{{L}})\.?"
+_MONTH = rf"(?P<month>{MONTH})\.?"
 _WEEKDAY = (
     rf"(?:\b(?:dydd|ddydd|nos)\s+)?\b(?P<weekday>{regex.any_of(WEEKDAYS)})(?!\p{{L}})\.?,?\s*"
     r"(?:(?:morning|afternoon|evening|night)\s+)?(?:the\s+)?"

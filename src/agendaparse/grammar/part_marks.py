@@ -12,6 +12,7 @@ from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import DASH
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR, CLLRS, VICE
@@ -40,7 +41,7 @@ _LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
 _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
 
 _LINE_START = regex.compile(_START)
-_END_OF_LABEL = regex.compile(r" ?[|\t]| [-–—] ")
+_END_OF_LABEL = regex.compile(rf" ?[|\t]|{DASH} ")
 _RUN_IN_RECOMMENDATION = regex.compile(
     r"(?<=\.) (?=Recommend|RECOMMEND|It is recommended)|(?<!(?i:officer)) (?=R(?i:ecommendations?)$)"
 )

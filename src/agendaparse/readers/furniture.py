@@ -15,12 +15,13 @@ from agendaparse.document import Box, Furniture, SourceLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.find import find_furniture
 from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
-from agendaparse.grammar.furniture.stamps import read_stamp
+from agendaparse.grammar.furniture.stamps import MAX_STAMP_CHARS, read_stamp
 from agendaparse.grammar.line_breaks import MIN_PROSE_SPACES
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.numbers.pages import is_missing_stamp, item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import is_missing_stamp, item_stamp, page_stamp, split_at_page_count
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text import normalise
+from agendaparse.grammar.values import parse_int
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.utils.grouping import group_pairs
 
@@ -40,8 +41,6 @@ _MARKUP = regex.compile(
 _HEADING = regex.compile(r"#{1,6}\s|\*\*.*\*\*$|<b>.*</b>$")
 _ROW = regex.compile(r"\s*+(?:\||!\[|<)|.*</t[dh]>|[^|]*+\|[^|]*+\|")  # of a table; or a picture, or other HTML
 _RULES = ("---", "----", "-----")
-_FINAL_PAGE_COUNT = regex.compile(r"(?r)(?<=\d) Page \d{1,4} of \d{1,4}\s*")  # "Minutes 4 June 2030 Page 2 of 5"
-_PAGE = regex.compile(r"(?:(?P<bullet>- )|[#*_ ]*+)Page (?P<number>\d{1,4})[*_]*+")  # "- Page 7", "**Page 7**"
 _PAGE_BREAK = regex.compile(
     r"""<!--\s*(?:new\ ?page|page[-_\ ]?break|end\ (?:of\ )?page\b)
       | \{[1-9]\d{0,4}\}-{8}                    # "{3}--------"
@@ -147,9 +146,10 @@ def _bulleted_stamps(texts: Sequence[str]) -> set[int]:
 
     Any other such row is an entry that cites a page.
     """
-    pages = {row: page for row, text in enumerate(texts) if "Page" in text and (page := _PAGE.fullmatch(text))}
-    stamped = {int(page["number"]) for page in pages.values() if not page["bullet"]}
-    return {row for row, page in pages.items() if is_missing_stamp(int(page["number"]), stamped)}
+    short = ((row, text) for row, text in enumerate(texts) if 0 < len(text) <= MAX_STAMP_CHARS)
+    pages = {row: page for row, text in short if (page := parse_int(page_stamp(text.removeprefix("- ").strip("#*_ "))))}
+    stamped = {page for row, page in pages.items() if not texts[row].startswith("- ")}
+    return {row for row, page in pages.items() if is_missing_stamp(page, stamped)}
 
 
 def _stamped_rows(rows: Sequence[str]) -> dict[int, list[tuple[int, int]]]:
@@ -213,8 +213,11 @@ def _spans(line: str) -> list[tuple[int, int]]:
     """The two parts of a line such as "Harbour Committee      Page 2"; empty if it has no stamp at either end."""
     if "\t" in line or "|" in line:
         return []
-    if count := _FINAL_PAGE_COUNT.match(line):
-        return [(0, count.start()), count.span()]
+    if line.rstrip()[-1:].isdecimal():
+        head, rest = split_at_page_count(line)
+        end = line.find(head) + len(head)
+        if head[-1:].isdecimal() and not rest and line[end : end + 2].istitle():  # "Minutes 4 June 2030 Page 2 of 5"
+            return [(0, end), (end, len(line))]
     columns = list(_COLUMN.finditer(line)) if "   " in line else []
     if len(columns) < 2:
         return []

@@ -10,6 +10,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import names_party
 from agendaparse.grammar.applications.references import LEAD_IN, read_whole_number
 from agendaparse.grammar.applications.subjects import address_score, starts_proposal
+from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.text import contains_any, lower_case_words
 
 Field = Literal[
@@ -44,7 +45,7 @@ _LABELS: dict[Field, str] = {
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
 _LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", regex.IX)
 _INLINE_LABEL = regex.compile(
-    rf"(?:^(?:{_ANY_LABEL})\s*(?::|\s[-–]\s)|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}):)-?", regex.IX
+    rf"(?:^(?:{_ANY_LABEL})\s*{LABEL_END}|(?<=\s)(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL}){COLON})", regex.IX
 )
 _RUN_ON_LABEL = regex.compile(  # but "Site Of Former Mill" is all an address
     rf"(?=(?-i:\p{{Lu}}))(?:{_ANY_LABEL})\ (?=(?-i:[\p{{Lu}}\d(]))"
@@ -156,7 +157,7 @@ def split_labelled(text: str) -> list[tuple[Field | None, str]]:
     """Split a line at its labels: "Site: 4 Mill Lane Proposal: Porch". Text before the first has no field."""
     if (field := field_of(text)) is not None:
         return [(field, "")]
-    matches = list(_INLINE_LABEL.finditer(text)) if ":" in text or " - " in text or " – " in text else []
+    matches = list(_INLINE_LABEL.finditer(text)) if contains_any(text, (":", " - ", " – ", " — ")) else []
     ends = [*(match.start() for match in matches), len(text)]
     parts: list[tuple[Field | None, str]] = [(None, text[: ends[0]].strip())] if ends[0] else []
     return parts + [

@@ -11,6 +11,7 @@ from itertools import pairwise
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import COLON
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE, COMMITTEE_OR_EXECUTIVE
 from agendaparse.grammar.names.job_titles import names_other_body
 from agendaparse.grammar.names.person import name_shaped, parse_role
@@ -101,7 +102,7 @@ _LABEL_END = regex.compile(
     \s* (?P<mark> [:;]\s*(?:\d{{1,3}}\s(?=[-–]\s))?[-–—]*                   # "Present: 5 - Ann Ash, ..."
                 | [-–—]+(?=\s|$) | \d{{1,3}}$ | \.?$ | ) \s*"""
 )
-_END = r"(?::[-–—]*|$)"
+_END = rf"(?:{COLON}|$)"
 _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
     ("also_present", rf"(?i:under\s+standing\s+orders?)[\s\d.]*{_END}"),
     # a letter of it misread or mistyped
@@ -115,7 +116,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
     ("parties", r"(?i:for\s+the\s+(?:applicant|objector|respondent)s?|responsible\s+authorit(?:y|ies))\s*:"),
     ("present", rf"(?i:P R E S E N T)\s*{_END}"),
     # "Administration present:"; the posts of the people show what they are
-    ("attending", r"\p{Lu}\p{L}{3,}+\s(?i:present|in\sattendance)\s*:[-–—]*"),
+    ("attending", rf"\p{{Lu}}\p{{L}}{{3,}}+\s(?i:present|in\sattendance)\s*{COLON}"),
     # "School Governor Services Clerk:"
     ("officer", r"(?i:(?!(?:contact|report|letter|note|signed|the|to|by|from|of)\s)(?:\p{L}+\s){1,4}clerk)\s*:"),
     (

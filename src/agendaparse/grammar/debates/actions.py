@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.reports.nil_values import is_nil_value
 
@@ -15,13 +16,13 @@ ACTION_NUMBER = r"(?:\s+(?:[Nn][Oo]\.?\s*)?\d[\d./]{0,8})?"
 """A pattern for the number that the label of an action may have: "Action 1:", "Action no. 4.2:"."""
 
 _OWNER_LINE = regex.compile(  # "ACTION BY: A Ash, Chief Executive", "No action required"
-    r"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*[:–-]\s*(?P<owner>[^.;:]{2,120}?)\.?$)",
+    rf"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*(?:{LABEL_END}|[–-])\s*(?P<owner>[^.;:]{{2,120}}?)\.?$)",
     regex.IGNORECASE,
 )
 _ACTION = regex.compile(  # "Action point (Clerk): write to the club"
     rf"""
     (?:actions?|gweithredu) (?:\s+(?:point|by|for|required))? {ACTION_NUMBER} (?:\s*\((?P<owner>[^)]{{2,40}})\))?
-    \s*(?:[:;]|\s[-–—])\s* (?P<text>.+)""",
+    \s*(?>{LABEL_END}|;|\s[-–—])\s* (?P<text>.+)""",
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
 _PROGRESS = regex.compile(  # on an action of an earlier meeting
@@ -37,7 +38,7 @@ _INLINE_ACTION = regex.compile(
     rf"""
     (?:^|[.;\s(\[])
     (?! (?<=\w\s) Action\s\d )                      # not "progress on Action 3:" or "Climate Action 2030:"
-    (?:ACTION|Action) (?:\s+(?:by|for))? {ACTION_NUMBER} \s*:\s* (?P<text>[^()\[\]]+)""",
+    (?:ACTION|Action) (?:\s+(?:by|for))? {ACTION_NUMBER} \s*{COLON}\s* (?P<text>[^()\[\]]+)""",
     regex.VERBOSE,
 )
 _COLUMN_ENTRY = regex.compile(

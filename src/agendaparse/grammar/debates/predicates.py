@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
@@ -142,7 +143,7 @@ _REPORTED_CONCESSION = regex.compile(  # the main clause is still to come: "said
     [^,;]*+ (?:,(?:\ \w+){{1,3}}\ )? (?<!\b(?:and|so)\ (?:the\ )?\w+\ )$""",
     regex.IX,
 )
-_MONTH = r"(?:January|February|March|April|May|June|July|August|September|October|November|December)"
+_MONTH = regex.any_title_case(MONTHS)
 _OTHER_TIME = rf"""
     (?: previously | originally | recently | already | initially | historically | earlier | on\ appeal
       | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time

@@ -13,7 +13,7 @@ from agendaparse.grammar.furniture.lines import FurnitureText, TextLine
 from agendaparse.grammar.furniture.titles import is_above_title_block, is_issuer_and_date
 from agendaparse.grammar.line_breaks import needs_next_word
 from agendaparse.grammar.numbers.labels import parse_label
-from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import bare_page_number, is_blank_notice, item_page_stamp, item_stamp, page_stamp
 from agendaparse.grammar.paper_lines import Feature, line_features
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.values import has_digits
@@ -48,6 +48,8 @@ def read_stamp(text: str) -> FurnitureText | None:
         return FurnitureText("watermark")
     if (page := page_stamp(text)) is not None:
         return FurnitureText("page_stamp", page)
+    if (both := item_page_stamp(text)) is not None:
+        return FurnitureText("page_stamp", both[1])
     if (item := item_stamp(text)) is not None:
         is_field = ":" in text  # "Agenda Item: 4" in a title block
         is_heading = bool(item) and not _AGENDA.search(text)  # "Item 4"
@@ -136,7 +138,8 @@ def _references(lines: Sequence[TextLine], found: Mapping[int, FurnitureText]) -
 
     Page numbers either end in the number of pages ("2/3"), or are often above no title, as in a minute book.
     """
-    slashed = [index for index in found if "/" in lines[index].text and found[index].kind == "page_number"]
+    numbers = (index for index in found if found[index].kind == "page_number" and lines[index].text[0].isdecimal())
+    slashed = [index for index in numbers if "/" in lines[index].text]
     if {lines[index].text.partition("/")[2].strip() for index in slashed} == {str(len(slashed))}:
         return []
     pages = _pages_of_year(lines, slashed)

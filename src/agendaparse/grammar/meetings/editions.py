@@ -8,7 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import DateText, find_dates
+from agendaparse.grammar.dates import MONTH, DateText, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import folded_words
@@ -52,7 +52,7 @@ _NOT_YET = regex.compile(
 _REPLACED = regex.compile(r"(?:this\s\w+\s(?:is|was|has\sbeen)\s)?(?:replaced|superseded)\sby\b", regex.IGNORECASE)
 _VERSION = regex.compile(
     r"(?<![a-z])(?:version|revision|rev|v)[.:]?\s?(\d{1,2})"
-    r"(?!\d|st|nd|rd|th|[./]\d\d?[./]\d|\s?(?:jan|feb|mar|apr|may|ju[nl]|aug|sep|oct|nov|dec))",  # but not a date
+    rf"(?!\d|st|nd|rd|th|[./]\d\d?[./]\d|\s?{MONTH})",  # but not a date
     regex.IGNORECASE,
 )
 _ISSUED = regex.compile(

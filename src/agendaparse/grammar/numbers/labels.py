@@ -12,7 +12,7 @@ from functools import lru_cache
 from string import ascii_letters
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import starts_with_date
+from agendaparse.grammar.dates import FULL_MONTHS, starts_with_date
 from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import MEMBER_TITLES, SECOND_SURNAMES
 from agendaparse.grammar.numbers.examples import match_unusual_number
@@ -28,8 +28,7 @@ DASH_BULLETS: str = "-–—"
 
 COUNT_NOUNS: tuple[str, ...] = (
     "Act", "Acts", "Members", "Member", *MEMBER_TITLES.values(), "Officers", "Order", "Regulations", "For",
-    "Against", "Abstentions", "Votes", "Ayes", "Noes", "January", "February", "March", "April", "May", "June",
-    "July", "August", "September", "October", "November", "December", "FTE", "GMT", "BST", "Hours",
+    "Against", "Abstentions", "Votes", "Ayes", "Noes", *FULL_MONTHS, "FTE", "GMT", "BST", "Hours",
     "AM", "PM", "Noon", "NOON", "Million", "Billion", "MW", "KW", "GB", "MB", "Rhagfyr", "Tachwedd",
     "Street", "Road", "Lane", "Avenue",
 )  # fmt: skip

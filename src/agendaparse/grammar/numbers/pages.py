@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Set
+from collections.abc import Iterator, Set
 from dataclasses import dataclass
 from functools import lru_cache
+from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text import contains_any
@@ -89,6 +90,7 @@ _PAGE_STAMP = regex.compile(
     rf"{_OF_WHAT}(?:{_PAGE}|tudalen)\s+(?:no\.?\s*|number\s+)?(?P<number>\d{{1,4}}|[ivxl]{{1,7}}|[A-Z]\d{{1,3}})",
     regex.IGNORECASE,
 )
+_STAMP_IN_TEXT = regex.compile(r"(?<!\S)(?:Page|Tudalen)\s+(?P<number>\d{1,4})(?!\S)")  # "page 4" is a reference
 _ITEM_STAMP = regex.compile(
     r"""
     (?: (?:agenda\s+)?item(?:\s+(?:no|number))?                           # Agenda Item No
@@ -105,7 +107,7 @@ _PAGE_NUMBER = regex.compile(
     rf"""
       [-–—]\s*(?P<number>\d{{1,4}})\s*[-–—]                                                      # - 3 -
     | (?P<number>\d{{1,4}})(?:\s*(?:of|/)\s*(?P<of>\d{{1,4}}))?                                  # 3 of 12
-    | (?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{{1,4}})(?:\s*(?:of|o)\s*(?P<of>\d{{1,4}}))?     # Page 3 of 12
+    | (?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{{1,4}})(?:\s*(?:of|o|/)\s*(?P<of>\d{{1,4}}))?   # Page 3 of 12
     | (?P<number>\d{{1,4}})\s*\|\s*(?:{_PAGE}|tudalen)                                           # 3 | P a g e
     | {_PAGE}\s*\|\s*(?P<number>\d{{1,4}})(?:\s*of\s*(?P<of>\d{{1,4}}))?                         # P a g e | 3
     """,
@@ -156,6 +158,33 @@ def page_stamp(text: str) -> str | None:
     """Return the number of a pack's page stamp: "Page 16" → "16", "Agenda Page 16" → "16", "Tudalen 16" → "16"."""
     match = _PAGE_STAMP.fullmatch(text.strip())
     return match["number"] if match else None
+
+
+class StampText(NamedTuple):
+    """A page stamp within a longer text."""
+
+    number: int
+    start: int
+    end: int
+
+
+def stamp_prefix(stamp: str) -> str:
+    """Return the words of a page stamp before "Page": "Agenda Page 16" → "Agenda "."""
+    match = _STAMP_IN_TEXT.search(stamp)
+    return stamp[: match.start()] if match else ""
+
+
+def find_page_stamps(text: str, prefixes: Set[str]) -> Iterator[StampText]:
+    """Yield the parts of a text that are worded as page stamps.
+
+    Args:
+        text: A cell or line into which a converter may have put a stamp.
+        prefixes: The `stamp_prefix` of the document's other stamps. Only they show whether "Annual Report Page 4"
+            ends in a stamp of two words or of three.
+    """
+    for match in _STAMP_IN_TEXT.finditer(text):
+        length = max((len(prefix) for prefix in prefixes if text.endswith(prefix, 0, match.start())), default=0)
+        yield StampText(parse_int(match["number"]) or 0, match.start() - length, match.end())
 
 
 def is_missing_stamp(number: int, stamped: Set[int]) -> bool:

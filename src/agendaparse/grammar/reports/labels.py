@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import DASH
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
@@ -103,7 +104,7 @@ _KEY_QUESTION = regex.compile(
 _DEFINED = regex.compile(r"\s+as\s+defined\s.*", regex.IGNORECASE)  # "Is this a “Key Decision” as defined in ...?"
 _QUOTES = str.maketrans("", "", '“”"')
 _SEPARATOR = regex.compile(r"\s*(?:[:?]\s*[-–]?|[-–—](?=\s))\s*")
-_END_OF_LABEL = re.compile(r":| [-–—] ")  # asked of every line, and `re` is the quicker
+_END_OF_LABEL = re.compile(rf":|{DASH} ")  # asked of every line, and `re` is the quicker
 _REPORT_OF = regex.compile(REPORT_OF, regex.IGNORECASE)
 _RESPONSIBLE_OFFICER = regex.compile(RESPONSIBLE_OFFICER, regex.IX)
 _PORTFOLIO_POST = regex.compile(rf"{CABINET_MEMBER}s?\s+for\s.+", regex.IGNORECASE)
@@ -122,7 +123,7 @@ _RELEASE = regex.compile(RELEASE_STATUSES, regex.IGNORECASE | regex.VERBOSE)
 _REMARK = regex.compile(r"(?<=\w)\s*[\[(][^\])]*[\])]\s*$")  # advice to whoever fills in the form
 _MARKING = regex.compile(PROTECTIVE_MARKINGS, regex.IGNORECASE | regex.VERBOSE)
 _GENERIC = regex.compile(GENERIC_TITLES, regex.IGNORECASE | regex.VERBOSE)
-_SPACED_DASH = regex.compile(r" [-–—] ")
+_SPACED_DASH = regex.compile(rf"{DASH} ")
 _UNKNOWN = regex.compile(r"(?P<label>\p{Lu}[^:;.!?\n]{1,70}?)\s*:\s*(?P<value>.*)", regex.DOTALL)
 _CONDITION = regex.compile(
     r"""

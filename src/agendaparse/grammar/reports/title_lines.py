@@ -7,7 +7,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.dates import MONTH, find_dates
 from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.meetings.bodies import has_name_form, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import main_part, may_be_name
@@ -75,9 +75,10 @@ _PAPER_NUMBER = regex.compile(
     regex.IX,
 )
 _YEAR = regex.compile(
-    r"""
-    (?:municipal|civic|council)\s+year\s+\d{4}\s*[-–/]\s*\d{2,4}(?:\s+report\s+no\b.{0,10})?   # Municipal Year 2031/32
-    | (?:(?:jan|febr)uary|march|april|may|june|july|august|(?:septem|octo|novem|decem)ber),?\s+\d{4}
+    rf"""
+    (?:municipal|civic|council)\s+year\s+\d{{4}}\s*[-–/]\s*\d{{2,4}}    # Municipal Year 2031/32
+      (?:\s+report\s+no\b.{{0,10}})?
+    | {MONTH}[.,]?\s+\d{{4}}                                            # Sept 2031
     """,
     regex.IX,
 )

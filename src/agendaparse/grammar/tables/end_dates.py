@@ -7,10 +7,9 @@ it, because "from May 2031" and "Spring 2031" also contain a date, but do not en
 from __future__ import annotations
 
 import datetime as dt
-from itertools import islice
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS, WEEKDAYS, full_year, parse_date
+from agendaparse.grammar.dates import FULL_MONTHS, MONTHS, WEEKDAYS, full_year, parse_date
 from agendaparse.grammar.tables.period_pieces import DAY, DAY_AND_MONTH, MONTH, PART_OF_YEAR, TWO_YEARS, YEAR
 from agendaparse.grammar.tables.periods import last_day, month_end
 from agendaparse.grammar.text import fold
@@ -19,7 +18,7 @@ from agendaparse.grammar.values import parse_int
 MAX_CHARS = 160
 _REST_OF_WEEK = dt.timedelta(days=6)
 
-_CUT_MONTHS = {name[:length]: name for name in islice(MONTHS, 12) for length in range(4, len(name))}
+_CUT_MONTHS = {name[:length]: name for name in map(str.lower, FULL_MONTHS) for length in range(4, len(name))}
 """The English names that are cut short anywhere: "Febr"."""
 _WORD = regex.compile(r"(?P<letters>[a-z]+)\.?(?=(?P<digit>\d)?)")
 _TO = r"\ ?(?:-|to|until|through)\ ?(?:(?:the\ )?end\ (?:of\ )?)?"

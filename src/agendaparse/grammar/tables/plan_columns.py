@@ -7,7 +7,7 @@ from collections.abc import Iterable
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.dates import MONTH, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.label_words import REPORT_OF
@@ -117,7 +117,7 @@ _ARRANGEMENT = regex.compile(
         | ^(?:venue|location|(?:start\ )?time)\b                                            # Venue""",
     regex.IX,
 )
-_MONTH = r"(?:Jan|Feb|Mar|Apr|May|June?|July?|Aug|Sept?|Oct|Nov|Dec)[a-z]*\.?"
+_MONTH = rf"(?i:{MONTH})\.?"
 _DATE = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+{_MONTH}\s+(?:20)?\d\d|\d{{1,2}}[./-]\d{{1,2}}[./-](?:20)?\d\d)"
 _AS_AT = regex.compile(
     rf"""\b(?<!\b(?:first|agenda|papers?|reports?)\ )(?:                                  # not "agenda published"

@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 
 from agendaparse.document import Block, FurnitureKind, Item, SourceLine
 from agendaparse.document.source_lines import source_lines_of
+from agendaparse.grammar.numbers.pages import stamp_prefix
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +64,11 @@ class FoundFurniture:
     def is_a(self, index: int, *kinds: FurnitureKind) -> bool:
         """Whether a whole item is furniture of one of these kinds."""
         return any(remnant.standalone and remnant.kind in kinds for remnant in self.at(index))
+
+    def stamp_prefixes(self) -> set[str]:
+        """The words before "Page" in the page stamps found so far."""
+        remnants = (remnant for found in self._found.values() for remnant in found)
+        return {stamp_prefix(remnant.text) for remnant in remnants if remnant.kind == "page_stamp"}
 
     def stamps_end_pages(self) -> bool:
         """Whether page stamps are at the bottom of their pages: one ends the document, or item stamps follow most."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import replace
 
 from agendaparse.document import Block, Cell, Furniture, Item, Table
@@ -12,7 +12,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.lines import TextLine
-from agendaparse.grammar.numbers.pages import item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import find_page_stamps, item_stamp, page_stamp
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
@@ -25,19 +25,12 @@ MAX_STAMPED_CHARS = 80  # of a cell that ends in a stamp; a longer sentence ends
 MIN_LISTED = 3  # "Page N" in one column that make a list and not stamps
 MIN_LISTED_SHARE = 0.3  # of the rows of such a column
 
-_PAGE_STAMP = r"(?P<stamp>(?:Page|Tudalen)\s+\d{1,4})"
-_LEADING_STAMP = regex.compile(rf"{_PAGE_STAMP}\s+(?=\S)")
-_TRAILING_STAMP = regex.compile(rf"(?<=\S)\s+{_PAGE_STAMP}$")
 _TRAILING_ITEM_STAMP = regex.compile(r"\s+(?P<stamp>(?:Agenda\s+Item|Eitem\s+Agenda)\s+\d{1,3}[a-z]?)$", regex.I)
 _BEFORE_REFERENCE = regex.compile(  # "see Page 4"
     r"\b(?:see|on|at|to|from|of|and|or|the|in|under|with|refer|item|per|by|is|for|this|as|lines?)$", regex.IGNORECASE
 )
-_CITED_PAGE = regex.compile(  # without a series of stamps, these are references
-    rf"""{_PAGE_STAMP} \s+ (?: of | to | para\w* | [-–—] ) \s        # "Page 4 of the plan"
-       | [,:–—-] \s {_PAGE_STAMP}                                   # "Local Plan, Page 4"
-    """,
-    regex.VERBOSE,
-)
+_AFTER_CITED_PAGE = regex.compile(r"\s+(?:of|to|para\w*|[-–—])\s")  # "Page 4 of the plan"
+_BEFORE_CITED_PAGE = regex.compile(r"(?<=[,:–—-]\s)")  # "Local Plan, Page 4"
 _HEADS_PAGES = regex.compile(r"(?:pages?|see|source|where)\b(?! \d)", regex.IGNORECASE)
 _NUMBER = regex.compile(r"\d+")
 
@@ -106,9 +99,10 @@ def _take_from_cells(found: FoundFurniture) -> None:
     """Take the page stamps that lay over table cells. Their numbers must rise through the document."""
     in_cells: list[tuple[int, Table, Cell, int]] = []
     numbers: list[int] = []
+    prefixes = found.stamp_prefixes()
     for index, item in enumerate(found.items):
         if isinstance(item, Table):
-            stamped = _stamped_cells(item)
+            stamped = _stamped_cells(item, prefixes)
             in_cells += [(index, item, cell, number) for cell, number in stamped]
             numbers += [number for _, number in stamped]
         elif found.is_a(index, "page_stamp") and (number := parse_int(found.at(index)[0].value)) is not None:
@@ -116,19 +110,22 @@ def _take_from_cells(found: FoundFurniture) -> None:
     rising = {numbers[index] for index in longest_increasing(numbers)}
     for index, table, cell, number in in_cells:
         if number in rising and (len(rising) > 1 or not _cites_page(cell, table)):
-            found.cut(index, table, _remove_stamps(cell))
+            found.cut(index, table, _remove_stamps(cell, prefixes))
 
 
 def _cites_page(cell: Cell, table: Table) -> bool:
     """Whether a cell is worded as a reference, or is only "Page 4" in a later column that every row fills."""
     if page_stamp(cell.text) is not None:
         return cell.column > 0 and all(other.text for other in table.cells if other.column == cell.column)
-    return len(cell.blocks) == 1 and _CITED_PAGE.search(cell.text) is not None
+    return len(cell.blocks) == 1 and any(
+        _BEFORE_CITED_PAGE.match(cell.text, start) or _AFTER_CITED_PAGE.match(cell.text, end)
+        for _, start, end in find_page_stamps(cell.text, set())
+    )
 
 
-def _stamped_cells(table: Table) -> list[tuple[Cell, int]]:
+def _stamped_cells(table: Table, prefixes: Set[str]) -> list[tuple[Cell, int]]:
     """The cells with a page stamp, and its number. A column that lists pages has none."""
-    stamped = [(cell, number) for cell in table.cells if (number := _stamp_number(cell)) is not None]
+    stamped = [(cell, number) for cell in table.cells if (number := _stamp_number(cell, prefixes)) is not None]
     counts = Counter(cell.column for cell, _ in stamped)
     lists = {column for column, count in counts.items() if _lists_pages(table, column, count)}
     return [(cell, number) for cell, number in stamped if cell.column not in lists]
@@ -141,17 +138,17 @@ def _lists_pages(table: Table, column: int, count: int) -> bool:
     return count >= max(MIN_LISTED, MIN_LISTED_SHARE * len(table.rows)) or 1 < count == len(table.rows) - 1
 
 
-def _stamp_number(cell: Cell) -> int | None:
-    stamp = next((stamp for block in cell.blocks if (stamp := _split_stamp(block.text)[1])), "")
+def _stamp_number(cell: Cell, prefixes: Set[str]) -> int | None:
+    stamp = next((stamp for block in cell.blocks if (stamp := _split_stamp(block.text, prefixes)[1])), "")
     digits = _NUMBER.search(stamp)
     return parse_int(digits.group()) if digits else None
 
 
-def _remove_stamps(cell: Cell) -> list[Remnant]:
+def _remove_stamps(cell: Cell, prefixes: Set[str]) -> list[Remnant]:
     stamps: list[Remnant] = []
     blocks: list[Block] = []
     for block in cell.blocks:
-        rest, stamp = _split_stamp(block.text)
+        rest, stamp = _split_stamp(block.text, prefixes)
         if stamp is not None:
             stamps.append(Remnant("page_stamp", stamp, page_stamp(normalise(stamp)), standalone=False))
         if rest or (block.label and (stamp is None or not block.bullet)):  # "1.2 Page 9" keeps its number
@@ -160,16 +157,17 @@ def _remove_stamps(cell: Cell) -> list[Remnant]:
     return stamps
 
 
-def _split_stamp(text: str) -> tuple[str, str | None]:
+def _split_stamp(text: str, prefixes: Set[str]) -> tuple[str, str | None]:
     """A cell's text without the stamp at its start or end, and that stamp."""
     if page_stamp(text) is not None:
         return "", text
-    if match := _LEADING_STAMP.match(text):
-        return text[match.end() :], match["stamp"]
-    if match := _TRAILING_STAMP.search(text, max(len(text) - MAX_STAMPED_CHARS, 0)):
-        rest = text[: match.start()]
-        if rest.endswith(".") or (len(text) < MAX_STAMPED_CHARS and not _BEFORE_REFERENCE.search(rest)):
-            return rest, match["stamp"]
+    for _, start, end in find_page_stamps(text, prefixes):
+        if start == 0:
+            return text[end:].lstrip(), text[:end]
+        if end == len(text):
+            rest = text[:start].rstrip()
+            if rest.endswith(".") or (len(text) < MAX_STAMPED_CHARS and not _BEFORE_REFERENCE.search(rest)):
+                return rest, text[start:]
     return text, None
 
 

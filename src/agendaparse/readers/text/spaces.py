@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.readers.numerals import ordinal
 
@@ -14,8 +15,8 @@ _TAB_BETWEEN_WORDS = regex.compile(r"(?<=\S)\t(?=\S)")
 _WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+(?=(?P<last_word>\p{L}\S*+ ?$)?)")
 _RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
 _RAISED_ABOVE = regex.compile(
-    r"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
-        (?P<start> .{0,200}? ) \b(?P<day>\d{1,2}) \ {1,4}+ (?=Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)"""
+    rf"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
+        (?P<start> .{{0,200}}? ) \b(?P<day>\d{{1,2}}) \ {{1,4}}+ (?={regex.any_title_case(MONTHS)})"""
 )
 _RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
 _SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=(?P<rest>\p{Ll}{2,}+))")

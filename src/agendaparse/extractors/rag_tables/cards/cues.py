@@ -6,6 +6,7 @@ import re
 from collections.abc import Iterable
 
 from agendaparse.document import Block, Item
+from agendaparse.grammar.label_ends import DASH
 from agendaparse.grammar.tables.stated import rated_title, stated_status
 from agendaparse.grammar.tables.status import rag_grade, read_status
 
@@ -13,12 +14,17 @@ MIN_CARDS = 2  # one may be the title block of a report
 
 MAX_STATUS_CHARS = 40
 _CUE = re.compile(r"(?:[Ss]tatus|STATUS|RAG|[Rr]ating|Progress|[Tt]arget|TARGET)[^:.]{0,20}:")
-_WITHOUT_COLON = re.compile(r"Target (?=[£<>]?\d)|(?:Status|RAG(?: \w{6})?) [-–] ")
+_BEFORE_FIGURE = re.compile(r"Target (?=[£<>]?\d)")
+_BEFORE_DASH = re.compile(rf"(?:Status|RAG(?: \w{{6}})?){DASH} ")
 
 
 def cue_in(text: str) -> str | None:
     """The first label of a status or a target in a text, or None."""
-    match = _CUE.search(text) if ":" in text else _WITHOUT_COLON.match(text)
+    if ":" in text:
+        match = _CUE.search(text)
+    else:
+        match = _BEFORE_DASH.search(text) if "Status" in text or "RAG" in text else None
+        match = match or _BEFORE_FIGURE.match(text)
     return match.group() if match else None
 
 

@@ -13,6 +13,7 @@ from agendaparse.extractors.rag_tables.cards.fields import ACTUAL, STATUS, Field
 from agendaparse.extractors.rag_tables.columns import MAX_VALUE_WORDS, is_value
 from agendaparse.extractors.rag_tables.tables import is_heading
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import COLON, DASH
 from agendaparse.grammar.tables.card_labels import MAX_LABEL, labels_rating, labels_status
 from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.periods import is_time
@@ -22,11 +23,12 @@ from agendaparse.grammar.text import folded_words
 from agendaparse.grammar.values import has_digits
 from agendaparse.runtime.deadline import checkpoint
 
+_NAME = r"(?P<name>(?:\p{Lu}|^\p{Ll})[\w/%-]{0,15}(?:\ [\w/%()]{1,15}){0,3})"
 _LABEL = regex.compile(
-    r"""(?x)(?<!\S)(?:
-          (?P<name>(?:\p{Lu}|^\p{Ll})[\w/%-]{0,15}(?:\ [\w/%()]{1,15}){0,3}):   # Lead officer:
-        | ^(?P<name>Target|Actual|Previous|Status|RAG(?:\ \w{6})?)\ [-–]\B      # RAG status - Red
-        | ^(?P<name>Target|Actual|Previous)(?=\ [£<>]?\d[^:]{0,20}$)            # Target 90%
+    rf"""(?x)(?<!\S)(?:
+          {_NAME} {COLON} (?<!-(?=£?\d))                                    # "Lead officer:", but not a minus sign
+        | {_NAME} (?P<dash>{DASH})                                          # RAG status - Red
+        | ^(?P<name>Target|Actual|Previous)(?=\ [£<>]?\d[^:]{{0,20}}$)      # Target 90%
     )"""
 )
 _CURRENT_RESULT = regex.compile(r"(?:current |latest )?(?:performance|result|value)", regex.I)
@@ -158,7 +160,7 @@ def _label_by_value(field: Field) -> str:
 def _labelled_parts(paragraph: Cell) -> Iterator[Field]:
     """The labelled values of a paragraph. Any text before them has an empty label."""
     checkpoint()
-    if is_subheading(label := paragraph.text.rstrip(":")):
+    if is_subheading(label := paragraph.text.rstrip(" :-–—")):
         yield Field(label, _part(paragraph, paragraph.blocks[0], 0, 0), paragraph)
         return
     for block in split_at_labels(paragraph.blocks[0], _names_field):
@@ -177,8 +179,12 @@ def _labels_in(block: Block) -> list[regex.Match[str]]:
     if block.kind == "heading" and block.text.removeprefix("Target ").isdecimal():
         return []  # "Target 2"
     labels: list[regex.Match[str]] = []
-    end = max(block.text.rfind(":") + 1, MAX_LABEL)  # only the first label can lack a colon
+    first = _LABEL.match(block.text)
+    has_dashes = first is not None and first["dash"] and is_subheading(first["name"])  # not "Finance - Amber"
+    end = len(block.text) if has_dashes else max(block.text.rfind(":") + len(":-£1"), MAX_LABEL)
     for match in _LABEL.finditer(block.text, 0, end, overlapped=True):
+        if match["dash"] and not (has_dashes and is_subheading(match["name"])):
+            continue
         is_usual = is_known_header(match["name"]) or labels_rating(match["name"])
         is_clear = is_usual or not (match.start() or block.emphasised)
         if is_clear and _names_field(match["name"]) and match.start() > (labels[-1].end() + 1 if labels else -1):
