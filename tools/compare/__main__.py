@@ -3,6 +3,7 @@
     python -m tools.compare papers/                      against the last release
     python -m tools.compare papers/ --base HEAD          what the uncommitted changes do
     python -m tools.compare papers/ --as text markdown   also each PDF as a converter's output
+    python -m tools.compare papers/ --sample 30          no comparison: 30 records of each kind, to check by eye
 
 Results are kept, so the base parses each paper only once. Positions and the blocks of the full text are not compared.
 """
@@ -11,7 +12,7 @@ import argparse
 import importlib.util
 import shutil
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from pathlib import Path
@@ -23,9 +24,11 @@ from agendaparse.batch.jobs import FileLimits
 from tests.conftest import ROOT
 from tests.versions.releases import RELEASES
 from tools.benchmark.bench import source_of
+from tools.compare.audit import audit
 from tools.compare.differences import Difference, Record, differences
 from tools.compare.report import report
 from tools.compare.results import CONVERTERS, Parser, convert
+from tools.compare.sample import KINDS, Population, council_of
 
 PAPER_SUFFIXES = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".mht", ".mhtml", ".eml", ".md", ".txt")
 
@@ -50,9 +53,8 @@ def find_papers(paths: Sequence[Path]) -> dict[str, Path]:
 def compare(papers: dict[str, Path], base: Parser, tree: Parser) -> tuple[dict[str, list[Difference]], dict[str, str]]:
     """Return the differences of each paper, and the error for each one that neither version parses."""
     found, failures = {}, {}
-    console = Console(stderr=True)
     with ThreadPoolExecutor(1) as background, closing(base), closing(tree):
-        for name, paper in track(papers.items(), "Parsing", console=console, disable=not console.is_terminal):
+        for name, paper in _with_progress(papers):
             pending = background.submit(base.result, paper)
             after, before = tree.result(paper), pending.result()
             if isinstance(before, str) and isinstance(after, str):
@@ -70,16 +72,45 @@ def _differences_or_failure(before: Record | str, after: Record | str) -> list[D
     return list(differences(before, after))
 
 
+def sample(papers: dict[str, Path], parser: Parser, options: argparse.Namespace) -> Iterator[str]:
+    """Yield the lines that show a sample of each kind of record, and that name the papers which were left out."""
+    populations = [Population(kind) for kind in options.kinds]
+    with closing(parser):
+        for name, paper in _with_progress(papers):
+            result = parser.result(paper)
+            if isinstance(result, str):
+                yield f"Not sampled: {name}: {result}"
+                continue
+            council = council_of(paper, result, options.papers)
+            for population in populations:
+                population.add(council, paper, result)
+    for population in populations:
+        yield from audit(population, options.sample, options.seed)
+
+
+def _with_progress(papers: dict[str, Path]) -> Iterable[tuple[str, Path]]:
+    console = Console(stderr=True)
+    return track(papers.items(), "Parsing", console=console, disable=not console.is_terminal)
+
+
 def read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("papers", nargs="+", type=Path, help="files, or folders that are searched at any depth")
-    parser.add_argument("--base", default=RELEASES[-1], help="a commit or source tree (default: %(default)s)")
+    parser.add_argument("--base", help=f"a commit or source tree (default: {RELEASES[-1]})")
     parser.add_argument("--as", dest="forms", nargs="+", choices=CONVERTERS, default=[], help="also convert each PDF")
     parser.add_argument("--ocr", action="store_true", help="read scanned pages, which is slow")
     parser.add_argument("--limit", type=int, default=5, help="lines for each kind of record in a paper; 0 for all")
     parser.add_argument("--timeout", type=float, default=FileLimits().seconds, help="seconds for one file")
     parser.add_argument("--cache", type=Path, default=ROOT / "build" / "compare", help="where results are kept")
+    sampling = parser.add_argument_group("audit", "Sample the records of the working tree, or of --base if given.")
+    sampling.add_argument("--sample", type=int, metavar="N", help="show N records of each kind beside their text")
+    sampling.add_argument("--seed", type=int, default=1, help="another seed draws other records")
+    sampling.add_argument("--kinds", nargs="+", choices=KINDS, default=list(KINDS), metavar="KIND", help="%(choices)s")
     options = parser.parse_args(arguments)
+    if options.sample is not None and options.sample < 1:
+        parser.error("--sample needs a number of records, such as 30.")
+    if options.sample and options.forms:
+        parser.error("--sample does not convert papers. Leave out --as, and name a folder of converted texts.")
     if "text" in options.forms and not shutil.which("pdftotext"):
         parser.error("--as text needs pdftotext. Install Poppler (on Debian, poppler-utils).")
     if "markdown" in options.forms and not importlib.util.find_spec("pymupdf4llm"):
@@ -90,9 +121,13 @@ def read_options(arguments: Sequence[str] | None) -> argparse.Namespace:
 def main(arguments: Sequence[str] | None = None) -> None:
     options = read_options(arguments)
     papers = find_papers(options.papers)
-    sources = source_of(options.base), ROOT / "src"
     limits = FileLimits(seconds=options.timeout)
+    if options.sample:
+        source = source_of(options.base) if options.base else ROOT / "src"
+        print(*sample(papers, Parser(source, options.cache, limits, ocr=options.ocr), options), sep="\n")
+        return
 
+    sources = source_of(options.base or RELEASES[-1]), ROOT / "src"
     pdfs = {name: path for name, path in papers.items() if path.suffix.lower() == ".pdf"}
     not_converted = {}
     for form in options.forms:

@@ -49,7 +49,7 @@ class Difference:
 def differences(before: Record, after: Record) -> Iterator[Difference]:
     """Compare two results, part by part, and then their warnings."""
     for part in PARTS:
-        old, new = _records(before[part]), _records(after[part])
+        old, new = records_in(before[part]), records_in(after[part])
         if part not in LISTS_OF_PAPERS and bool(old) != bool(new):
             records = old or new
             name = f"all {len(records)}, from {_name(records[0])}"
@@ -121,8 +121,8 @@ def _in_fields(before: Record, after: Record, path: str, place: str) -> Iterator
             continue
         if _is_record(old) and _is_record(new):
             yield from _in_fields(old, new, f"{path}.{field}", place)
-        elif _records(old) or _records(new):
-            yield from _in_lists(_records(old), _records(new), f"{path}.{field}", place)
+        elif records_in(old) or records_in(new):
+            yield from _in_lists(records_in(old), records_in(new), f"{path}.{field}", place)
         else:
             yield Difference("changed", f"{path}.{field}", place, _name(before), (old, new))
 
@@ -176,7 +176,7 @@ def _is_record(value: object) -> bool:
     return isinstance(value, dict) and "where" in value
 
 
-def _records(value: Any) -> list[Record]:
+def records_in(value: Any) -> list[Record]:
     """The records that a field holds: none, one or a list."""
     return [one for one in (value if isinstance(value, list) else [value]) if _is_record(one)]
 
