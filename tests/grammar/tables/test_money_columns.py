@@ -169,3 +169,13 @@ def test_the_last_firm_is_no_total():
 def test_a_budget_lists_no_payments(title, header, count):
     rows = grid("Payments||;Mowing|4100|£900;Lighting|4250|£340")
     assert sum(cell.payment for row in read_money(header.split("|"), rows, (), (title,)) for cell in row) == count
+
+
+@pytest.mark.parametrize(
+    ("header", "figure", "payment", "paid"),
+    [("Capacity", "120", "On exit", []), ("Capacity", "120", "45", [45]), ("Amount", "120", "BACS", [120]),
+     ("", "£120", "BACS", [120])],
+)  # fmt: skip
+def test_a_column_of_payment_methods_needs_amounts_beside_it(header, figure, payment, paid):
+    (row,) = read_money(["Name", header, "Payment"], [["Quay Yard", figure, payment]])
+    assert [cell.amount.pounds for cell in row if cell.payment] == paid

@@ -315,7 +315,7 @@ def _subject(
 ) -> Subject | None:
     """What a table lists, according to its headers and the nearest text that says so."""
     is_cash_book = all(any(map(pattern.fullmatch, headers)) for pattern in _CASH_BOOK_HEADERS)
-    if is_cash_book or any(header.casefold().rstrip("s £()") == "payment" for header in headers):
+    if is_cash_book or _has_column_of_payments(headers, rows):
         return "payments"
     if _compares_amounts(headers, (*captions, *context[:1])):
         return "other"
@@ -324,6 +324,17 @@ def _subject(
         return own
     around = next(filter(subject_of, context), None)
     return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
+
+
+def _has_column_of_payments(headers: Sequence[str], rows: Sequence[Sequence[str]]) -> bool:
+    """Whether a column headed "Payment" has amounts, or is beside them. Otherwise it may say how customers pay."""
+    for column, header in enumerate(headers):
+        if header.casefold().rstrip("s £()") == "payment":
+            if any(read_amount(row[column]) for row in rows if column < len(row)):
+                return True
+            has_amounts = any(has_money(text) for row in rows for text in row)
+            return has_amounts or any(names_money(other) for other in headers if other != header)
+    return False
 
 
 def _compares_amounts(headers: Sequence[str], above: Sequence[str | None] = ()) -> bool:
