@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from agendaparse.extractors.applications.advice import join_advice
 from tests.extractors.reports.build import report
 
 
@@ -89,3 +90,7 @@ def test_an_address_may_have_a_remark():
     Recommendation: Refuse
     """
     assert summary(text)[0][1] == "The Barn, which is off Long Lane"
+
+
+def test_joined_advice_has_no_stray_stops_or_numbers():
+    assert join_advice(["Consider it.", "", "1. Note the plan."]) == "Consider it. Note the plan"

@@ -14,17 +14,23 @@ _ADVISES = regex.compile(
       | \bis\ recommended\ for\ (?:approval|refusal)""",
     regex.IX,
 )
+_NUMBER = regex.compile(r"^\d{1,2}\. ")
 _CUE = regex.compile(  # "Recommendation Approve", "RECOMMENDATION A", but not "Recommendation of the Parish Council"
     r"(?:Recommendation|RECOMMENDATION|Recommended(?= (?!Cond)\p{Lu}))\b"
     r"(?i:(?! (?:of|at|from|was)\b|.{0,30}\b(?:parish|town)\b))[\s:–-]*"
 )
 
 
+def join_advice(texts: Iterable[str]) -> str:
+    """Join recommendations so that each is a sentence."""
+    return ". ".join(_NUMBER.sub("", text).rstrip(".") for text in texts if text)
+
+
 def advice_in(lines: Sequence[FieldLine]) -> str:
     """The recommendation among some opening details or, failing that, in a sentence of the summary."""
     labelled = [line.text for line in lines if line.field == "recommendation"]
     narrated = (sentence for line in lines for sentence in decision_sentences(line.text) if _ADVISES.search(sentence))
-    return ". ".join(labelled) or next(narrated, "")
+    return join_advice(labelled) or next(narrated, "")
 
 
 def cued_advice(lines: Iterable[FieldLine]) -> FieldLine | None:

@@ -7,7 +7,7 @@ from itertools import chain, dropwhile, pairwise, takewhile
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.extractors.applications.advice import advice_in, cued_advice
+from agendaparse.extractors.applications.advice import advice_in, cued_advice, join_advice
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
 from agendaparse.extractors.applications.lines import FieldLine, schedule_columns, table_lines
 from agendaparse.extractors.applications.opening import (
@@ -61,7 +61,7 @@ def label_report_applications(
     opening = read_opening(items, title or "", header)
     if not opening.lines:
         return []
-    return _described(items, opening, ". ".join(text.rstrip(".") for text in _of_officers(recommendations, opening)))
+    return _described(items, opening, join_advice(_of_officers(recommendations, opening)))
 
 
 def _of_officers(recommendations: Sequence[str], opening: Opening) -> Sequence[str]:
@@ -161,7 +161,7 @@ def _recommended(advice: str) -> StatedOutcome | None:
 def _with_advice(details: Details, opening: Opening, advice: str, body: Iterable[FieldLine]) -> Details:
     """Add the recommendation. If the report's own states no outcome, its opening or another of its lines may."""
     if not read_decision(advice, recommending=True):
-        advice = ". ".join(filter(None, (advice_in(opening.lines), advice)))
+        advice = join_advice((advice_in(opening.lines), advice))
         if not read_decision(advice, recommending=True) and (cued := cued_advice(body)):
             return {**details, "recommendation": cued}
     if not advice:
