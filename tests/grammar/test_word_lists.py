@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 
 import agendaparse
+from agendaparse.grammar.applications.labels import CASE_DETAILS, field_of
+from agendaparse.grammar.applications.subjects import split_subject
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WORDS, LOST_WORDS, REJECTED_WORDS
 from agendaparse.grammar.debates.results import find_results
@@ -24,6 +26,7 @@ from agendaparse.grammar.names.words import (
 )
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.sentences import first_sentence
+from agendaparse.grammar.streets import STREET_WORDS
 
 MINUTES = """# Elmbury District Council
 Minutes of a meeting of the Harbour {noun} held on 4 June 2030
@@ -247,3 +250,17 @@ def test_titles_and_outcomes_come_from_their_vocabularies():
     package = Path(agendaparse.__file__).parent
     found = (path for path in package.rglob("*.py") if has_own_synonym(path.read_text("utf8")))
     assert {path.relative_to(package).as_posix() for path in found} == MAY_SPELL_OUT
+
+
+@pytest.mark.parametrize("word", STREET_WORDS)
+def test_any_street_ends_a_site(word):
+    site = f"4 Pier {word.capitalize()}"
+    assert split_subject(f"{site} Dropped kerb and new driveway") == (site, "Dropped kerb and new driveway")
+
+
+@pytest.mark.parametrize(
+    "label", ["Name of Applicant", "Premises", "Nature of Works", "Electoral Division", "Date Registered"]
+)
+def test_the_split_and_the_extractor_know_the_same_planning_labels(label):
+    assert field_of(label)
+    assert sum(bool(detail.match(f"{label}: x")) for detail in CASE_DETAILS) == 1

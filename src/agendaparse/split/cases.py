@@ -7,9 +7,9 @@ from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.applications.labels import CASE_NUMBER, LEADING_CASE_DETAILS
 from agendaparse.grammar.numbers.item_numbers import named_item
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.case_labels import CASE_NUMBER, LEADING_CASE_DETAILS
 from agendaparse.split.pages.cases import CASE_BLOCKS, case_number, if_described, labelled_number
 from agendaparse.split.paper import Paper
 from agendaparse.split.repeated_forms import find_forms

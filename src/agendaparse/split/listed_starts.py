@@ -13,6 +13,7 @@ from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, DocumentLayout, Item, Table
 from agendaparse.document.texts import blocks_in
+from agendaparse.grammar.applications.labels import CASE_DETAILS, CASE_NUMBER, LEADING_CASE_DETAILS
 from agendaparse.grammar.paper_lines import END_FEATURES, MAIN_LABELS, Feature, Labelled
 from agendaparse.grammar.paper_marks import (
     Mark,
@@ -23,7 +24,6 @@ from agendaparse.grammar.paper_marks import (
     names_referral,
     subject_words,
 )
-from agendaparse.grammar.reports.case_labels import CASE_DETAILS, CASE_NUMBER, LEADING_CASE_DETAILS
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.assignment import Listing
 from agendaparse.split.candidates import MAX_LINES, TITLE_LINES, Lines, read_candidate

@@ -14,11 +14,10 @@ from typing import NamedTuple
 
 from agendaparse.document import Block, DocumentLayout, Item, Table
 from agendaparse.document.texts import blocks_in
-from agendaparse.grammar.applications.labels import field_of, heads_planning_section, split_labelled
+from agendaparse.grammar.applications.labels import DECIDED_CASE, field_of, heads_planning_section, split_labelled
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import is_address, split_subject, starts_proposal
 from agendaparse.grammar.paper_marks import Mark, marks_in
-from agendaparse.grammar.reports.case_labels import DECIDED_CASE
 from agendaparse.grammar.text import lower_case_words
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.assignment import Listing

@@ -24,6 +24,8 @@ _PARTY_ENDING = r"(?:['’]?s|\ ?\(s\))?(?:\ name(?:\ (?:and|&)\ address)?)?"  #
 _PLACE = r"(?:site|location|address|locus)"
 _WORKS = r"(?:development|proposal)"
 _AND = r"(?:\ ?/\ ?|\ and\ |\ &\ )"
+_AREA = r"wards?(?:\(s\))? | parish | electoral\ division"
+_DATE = r"date\ (?:valid|received|registered|of\ (?:receipt|validation)) | (?:valid|expiry|target)\ date"
 _LABELS: dict[Field, str] = {
     "site": r"""(?:(?:application|development)\ )?(?:site(?:\ (?:address|location))?|location|address)
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
@@ -39,8 +41,8 @@ _LABELS: dict[Field, str] = {
     "agent": rf"(?:name\ of\ )?agent{_PARTY_ENDING}",
     "applicant_or_agent": rf"(?:applicant|agent){_PARTY_ENDING}\ ?/\ ?(?:applicant|agent){_PARTY_ENDING}",
     "case_officer": r"(?:case|planning)\ officer",
-    "other": r"""wards?(?:\(s\))? | parish | (?:grid|map)\ ref(?:erence)? | (?:applicant|agent)(?:['’]?s)?\ address
-                | application\ type | (?:date\ (?:valid|received)|(?:valid|expiry|target)\ date)""",
+    "other": rf"""{_AREA} | {_DATE} | (?:grid|map)\ ref(?:erence)? | (?:applicant|agent)(?:['’]?s)?\ address
+                | application\ type""",
 }
 _ANY_LABEL = "|".join(f"(?P<{field}>{pattern})" for field, pattern in _LABELS.items())
 _LABEL_ONLY = regex.compile(rf"(?:the\ )?(?:{_ANY_LABEL})(?:\ \([^()]*\))?[\s:.–-]*", regex.IX)
@@ -59,6 +61,30 @@ _FORM_WORDS = frozenset(
 )
 MAX_LABEL_CHARS = 45  # characters
 
+CASE_NUMBER = regex.compile(rf"{LEAD_IN}\b", regex.IX)
+"""The start of a line that labels an application's number."""
+CASE_DETAILS = tuple(
+    regex.compile(rf"(?:{label})\b", regex.IX)
+    for label in (
+        rf"(?:{_LABELS['site']})(?!\ (?:description|visit|and))",
+        rf"(?!description\ (?!:|of\ (?:the\ )?{_WORKS}))(?:{_LABELS['proposal']}) | proposed",
+        f"{_LABELS['applicant']} | {_LABELS['agent']}",
+        _AREA,
+        rf"{_LABELS['case_officer']} | (?:contact\ )?officer",
+        _LABELS["recommendation"],
+        _DATE,
+    )
+)
+"""The start of a line with each kind of detail. The split counts the kinds, so it needs no colon or value."""
+LEADING_CASE_DETAILS = CASE_DETAILS[:4]
+"""The labels that may be printed above the number, and that never end a report."""
+DECIDED_CASE = regex.either(
+    r"^appeals?\b|^appellant\b|^inspector\b",
+    r"^(?:date of decision|decision (?:date|issued|made))\b",
+    r"^decision ?(?:[:–-] ?)?(?:$|(?:conditional(?:ly)? )?"
+    r"(?:approv|grant|refus|permit|permission|withdrawn|no objection|dismiss))",
+)
+"""The labels of an appeal or a delegated decision, which describe a case that is already decided."""
 REGULATORY_BODY = regex.compile(
     r"""\b(?: planning | plans | licensing | regulatory | development\ (?:control|management|committee)
             | public\ protection | review\ body | applications | cynllunio | trwyddedu )\b""",

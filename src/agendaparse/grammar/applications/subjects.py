@@ -7,20 +7,21 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
+from agendaparse.grammar.streets import CERTAIN_STREET_WORDS, STREET_WORDS
+from agendaparse.grammar.text import POSTCODE
 
-_POSTCODE = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]? ?\d[A-Z]{2}\b|\b(?:[NS][EW]?|[EW]C?)\d{1,2}$")
+_POSTCODE = regex.compile(rf"{POSTCODE.pattern}|\b(?:[NS][EW]?|[EW]C?)\d{{1,2}}$")  # or a London district: "SE1"
+_STREET_WORD = regex.any_of(STREET_WORDS)
 _PLACE_WORD = regex.compile(
-    r"""\b(?=\p{Lu})(?i:
-        road|rd|street|st|lane|avenue|close|drive|way|gardens|crescent|place|terrace|square|hill|grove|court|park|row
-      | walk|mews|parade|wharf|quay|green|end|view|rise|drove|gate|broadway|estate|farm|cottages?|house|hall|lodge
-      | barns?|mill|school|college|church|inn|arms|hotel|centre|works|yard|manor|meadows?|fields?|quarry|station
-      | ffordd|heol|stryd|lôn|brae|wynd|croft
+    rf"""\b(?=\p{{Lu}})(?i:
+        {_STREET_WORD}|st|green|end|view|rise|gate|estate|farm|cottages?|house|hall|lodge|barns?|mill|school|college
+      | church|inn|arms|hotel|centre|works|yard|manor|meadows?|fields?|quarry|station|ffordd|heol|stryd|lôn|croft
     )\b""",
     regex.VERBOSE,
 )
-_STREET = regex.compile(r"\b(?:road|street|lane|avenue)\b", regex.IGNORECASE)
+_STREET = regex.compile(rf"\b(?:{regex.any_of(CERTAIN_STREET_WORDS)})\b", regex.IGNORECASE)
 _STREET_IN_ADDRESS = regex.compile(  # with a house before it and a town after it: "Fernlea Back Lane Overton"
-    r"^(?:\p{L}+ ){2,5}(?:road|street|lane|avenue)(?: (?!ward\b)\p{L}+){1,4}$", regex.IGNORECASE
+    rf"^(?:\p{{L}}+ ){{2,5}}{_STREET.pattern}(?: (?!ward\b)\p{{L}}+){{1,4}}$", regex.IGNORECASE
 )
 _LOCATION = r"""(?:
       (?:garden\ |vacant\ )?(?:lands?|site|plot|field|tir)\b,?\ (?:at|to|off|adj\w*|on|of|in|between|bounded|opposite
@@ -59,8 +60,9 @@ _MENTIONS_WORKS = regex.compile(
     regex.IGNORECASE,
 )
 _PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX)
-_SENTENCE_AFTER_SITE = regex.compile(
-    r"(?<=\b(?:Road|Street|Lane|Close|Avenue|Farm|\d[A-Z]{2})),? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
+_SENTENCE_AFTER_SITE = regex.compile(  # "4 Quay Drive Dropped kerb"
+    rf"(?:\b(?=\p{{Lu}})(?i:{_STREET_WORD}|farm)|{POSTCODE.pattern})\K"
+    r",? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
 )
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of

@@ -4,19 +4,19 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import last_sentence
+from agendaparse.grammar.streets import STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
 
 PLACE_WORDS: tuple[str, ...] = (
     "room", "rooms", "hall", "halls", "chamber", "chambers", "house", "centre", "center", "office", "offices",
     "building", "buildings", "school", "church", "chapel", "library", "pavilion", "club", "clubhouse", "institute",
-    "theatre",
-    "museum", "college", "suite", "street", "road", "lane", "avenue", "square", "court", "hotel", "inn", "barn",
+    "theatre", "museum", "college", "suite", "hotel", "inn", "barn",
     "guildhall", "headquarters", "hq", "station", "depot", "annexe", "annex", "gallery", "stadium", "arena", "academy",
     "parlour", "zoom", "teams", "virtual", "online", "remote", "remotely", "neuadd", "siambr", "ystafell", "canolfan",
     "swyddfa", "swyddfeydd", "village hall", "town hall", "city hall", "county hall", "shire hall", "civic", "hub",
-    "complex", "auditorium", "drive", "way", "hill", "quay", "terrace", "place", "park", "gardens", "yard", "mill",
-    "lodge", "village green", "corn exchange",
+    "complex", "auditorium", "yard", "mill", "lodge", "village green", "corn exchange",
     "memorial", "campus", "vestry", "scout", "legion", "manor", "castle", "abbey", "rectory", "tower", "ysgol", "capel",
+    *(word for word in STREET_WORDS if word != "close"),  # not "at the close of the annual meeting"
 )  # fmt: skip
 """Words of a place where a council meets."""
 

@@ -24,6 +24,7 @@ from agendaparse.grammar.names.split import is_run_on
 from agendaparse.grammar.names.titles import CHAIR, PRESIDER, SHORT_TITLE, VICE
 from agendaparse.grammar.names.words import JOB_WORDS, NON_NAME_WORDS, PARTIES, RARE_SURNAMES
 from agendaparse.grammar.sentences import has_open_bracket, without_brackets
+from agendaparse.grammar.text import POSTCODE
 from agendaparse.grammar.values import has_digits
 from agendaparse.grammar.vocabulary import cached
 
@@ -34,7 +35,6 @@ _FORENAME_LAST = regex.compile(  # has the groups that `read_inverted` needs
     (?P<initials> (?&word) (?:\s(?&word))? ) (?P<rest> (?: \s?\([^()]*\) | \t.* | \s[-–]\s.* )? )"""
 )
 _NAME_END = regex.compile(r"\s*[(,;:\t]|\s[-–—|]|[–—]|-\s|\s(?:and|&|in\s+the)\s")
-_POSTCODE = regex.compile(r"\b\p{Lu}{1,2}\d\w? \d\p{Lu}{2}\b")  # of the venue
 _PAIRED_WORD = regex.compile(r"\S+\s(?:and|&)\s[^,;()]+")
 _NAME = regex.compile(rf"(?:{PARTICLE}*(?:\p{{Ll}}{{0,3}}['’\-]?\p{{Lu}}|ff)[\p{{L}}\p{{M}}'’‐.\-]*(?:\s|$))+")
 _TITLE_AT_END = regex.compile(  # searched from the end
@@ -124,7 +124,7 @@ def is_prose(text: str) -> bool:
 @cached(maxsize=1024)
 def is_one_person(text: str) -> bool:
     """Whether a text is one name, with or without a role or post after it."""
-    if not is_name_cell(text) or is_prose(text) or _POSTCODE.search(text):
+    if not is_name_cell(text) or is_prose(text) or POSTCODE.search(text):
         return False
     return sum(word.islower() for word in _NAME_END.split(text, maxsplit=1)[0].split()) <= MAX_PARTICLES
 

@@ -7,12 +7,14 @@ from agendaparse.grammar.names.parse import MAX_NAME_CHARS, parse_standalone_nam
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.labels import label_field
+from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
 from agendaparse.grammar.vocabulary import cached
 
 MAX_CONTACT_CHARS = 110  # in a line with a name and a post
 
+_STREET = regex.any_of(word for word in CERTAIN_STREET_WORDS if word != "lane")  # too common as a surname
 ADDRESS_END = regex.compile(  # the last word of a line of an address
-    r"\b(?:street|road|square|avenue|crescent|terrace|floor|buildings?|offices?|centre)(?=,|$)", regex.IGNORECASE
+    rf"\b(?:{_STREET}|square|floor|buildings?|offices?|centre)(?=,|$)", regex.IGNORECASE
 )
 
 

@@ -17,6 +17,7 @@ from agendaparse.grammar.names.titles import ANY_TITLE
 from agendaparse.grammar.names.words import MEMBER_TITLES, SECOND_SURNAMES
 from agendaparse.grammar.numbers.examples import match_unusual_number
 from agendaparse.grammar.numbers.syntax import NUMBER
+from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
 from agendaparse.grammar.values import look_up, parse_int
 from agendaparse.grammar.vocabulary import cached
 
@@ -30,7 +31,7 @@ COUNT_NOUNS: tuple[str, ...] = (
     "Act", "Acts", "Members", "Member", *MEMBER_TITLES.values(), "Officers", "Order", "Regulations", "For",
     "Against", "Abstentions", "Votes", "Ayes", "Noes", *FULL_MONTHS, "FTE", "GMT", "BST", "Hours",
     "AM", "PM", "Noon", "NOON", "Million", "Billion", "MW", "KW", "GB", "MB", "Rhagfyr", "Tachwedd",
-    "Street", "Road", "Lane", "Avenue",
+    *map(str.capitalize, CERTAIN_STREET_WORDS),
 )  # fmt: skip
 """Capitalised words that follow a count, a day or a house number rather than an item number."""
 

@@ -26,7 +26,7 @@ from agendaparse.grammar.reports.meeting_lines import (
     is_date_line,
     title_case,
 )
-from agendaparse.grammar.text import fold
+from agendaparse.grammar.text import POSTCODE, fold
 from agendaparse.grammar.vocabulary import cached
 
 LineKind = Literal[
@@ -82,7 +82,7 @@ _YEAR = regex.compile(
     """,
     regex.IX,
 )
-_ADDRESS = regex.compile(r"\b[A-Z]{1,2}\d[A-Z\d]?\s+\d[A-Z]{2}$|^(?i:(?:town|county|city)\s+hall|civic\s+centre),")
+_ADDRESS = regex.compile(rf"{POSTCODE.pattern}$|^(?i:(?:town|county|city)\s+hall|civic\s+centre),")
 _DEPARTMENT = regex.compile(
     r"""
     (?:[\p{L}’',&]+\s+){1,6}(?:directorate|department|division|services)     # Roads and Infrastructure Services

@@ -7,8 +7,8 @@ from itertools import pairwise
 
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
+from agendaparse.grammar.applications.labels import CASE_DETAILS, CASE_NUMBER, DECIDED_CASE
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.grammar.reports.case_labels import CASE_DETAILS, CASE_NUMBER, DECIDED_CASE
 from agendaparse.split.pages.page_cache import cached_on_page
 
 CASE_BLOCKS = 20  # leading blocks that may hold the details of an application
