@@ -2,6 +2,8 @@
 
 import json
 import shutil
+import sqlite3
+from contextlib import closing
 from pathlib import Path
 
 import openpyxl
@@ -9,7 +11,8 @@ import pytest
 
 import agendaparse
 from agendaparse.archive.export import csv
-from agendaparse.archive.export.ownership import CHECKSUMS
+from agendaparse.archive.export.drafts import draft_folder
+from agendaparse.archive.export.ownership import CHECKSUMS, is_exported_file
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.archive.storage.manifest import load_catalogue, vacuum
 from agendaparse.utils.paths import expand_home
@@ -145,12 +148,73 @@ def test_any_other_tilde_is_part_of_a_name(path):
 
 @pytest.mark.parametrize("has_checksums", [True, False], ids=["this version", "before 0.11"])
 def test_a_csv_export_replaces_an_earlier_one(minutes, report, tmp_path, has_checksums):
-    assert tmp_path / "printed/table-001.csv" in minutes.export(tmp_path, bom=True)
+    earlier = minutes.export(tmp_path, bom=True)
+    assert tmp_path / "printed/table-001.csv" in earlier
+    backups = [] if has_checksums else [path.with_suffix(".csv.bak") for path in earlier]
     if not has_checksums:
         (tmp_path / CHECKSUMS).unlink()
     own = add_files(tmp_path, *LIKELY_NAMES)
     written = report.export(tmp_path)
-    assert contents(tmp_path).keys() == {*own, *written, tmp_path / CHECKSUMS}
+    assert contents(tmp_path).keys() == {*own, *written, *backups, tmp_path / CHECKSUMS}
+
+
+@pytest.fixture
+def old_export(minutes, tmp_path):
+    """An export without checksums, whose line endings Git has changed."""
+    for path in minutes.export(tmp_path):
+        path.write_bytes(path.read_bytes().replace(b"\r\n", b"\n"))
+    (tmp_path / CHECKSUMS).unlink()
+    return tmp_path
+
+
+def edit(path, old, new):
+    path.write_bytes(path.read_bytes().replace(old, new, 1))
+    return path.read_bytes()
+
+
+def test_without_checksums_each_file_that_changes_is_backed_up(minutes, old_export):
+    expected = add_files(old_export, "attendance.csv.bak") | {
+        old_export / "attendance.csv.bak1": edit(old_export / "attendance.csv", b'"Elm"', b'"Bo Elm"'),
+        old_export / "printed/table-001.csv.bak": edit(old_export / "printed/table-001.csv", b"500", b"550"),
+        old_export / "resolutions.csv.bak": edit(old_export / "resolutions.csv", b',"page_file"\n', b"\n"),
+    }
+    minutes.export(old_export)
+    assert {path: path.read_bytes() for path in old_export.rglob("*.bak*")} == expected
+
+
+def test_without_checksums_a_file_with_an_added_column_is_the_users(minutes, old_export):
+    edit(old_export / "attendance.csv", b"\n", b',"checked by"\n')
+    with pytest.raises(agendaparse.UsageError, match=r"since: attendance\.csv\."):
+        minutes.export(old_export)
+
+
+def test_without_checksums_a_saved_query_on_other_papers_stays(minutes, old_export):
+    (old_export / "applications.csv").write_text(f'"id","pack"\n"1","{"a" * 64}"\n')
+    minutes.export(old_export)
+    assert (old_export / "applications.csv").exists()
+
+
+def test_an_export_deletes_the_drafts_of_a_killed_one_but_not_of_a_running_one(report, tmp_path):
+    with draft_folder(tmp_path) as running:
+        kept = add_files(running, "files.csv") | add_files(tmp_path, ".draft-notes/files.csv", ".draft-11111111/lock")
+        add_files(tmp_path, ".draft-0a1b2c3d/files.csv")
+        report.export(tmp_path)
+        assert set(tmp_path.glob(".draft-*")) == {path.parent for path in kept}
+
+
+def test_a_database_is_recognised_by_its_tables_wherever_they_are_stored(tmp_path):
+    path = tmp_path / "50% of #1.sqlite"
+    with closing(sqlite3.connect(path)) as database:
+        database.executescript("create table files as select zeroblob(100000); create table packs (id)")
+        assert not is_exported_file(path, "sqlite")
+        database.execute(f"create table agenda_items ({'long_name' * 1000})")
+    assert is_exported_file(path, "sqlite")
+
+
+def test_an_export_of_long_chunks_is_recognised(tmp_path):
+    path = tmp_path / "pack.chunks.jsonl"
+    path.write_text(json.dumps({"text": "word " * 20_000, "metadata": {"heading_path": []}}))
+    assert is_exported_file(path, "chunks")
 
 
 def test_an_exported_file_that_was_edited_is_kept(minutes, report, tmp_path):

@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 import os
-import shutil
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, suppress
-from itertools import chain
+from itertools import chain, count
 from pathlib import Path
 from typing import Any
 
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.archive.export.ownership import CHECKSUMS, PRINTED_FOLDER, exported_csv_files, write_checksums
+from agendaparse.archive.export.drafts import draft_folder
+from agendaparse.archive.export.ownership import (
+    CHECKSUMS,
+    PRINTED_FOLDER,
+    exported_csv_files,
+    unverified_csv_files,
+    write_checksums,
+)
 from agendaparse.archive.export.printed import printed_tables
 from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import write_rows
 from agendaparse.errors import SourceError, UsageError
-from agendaparse.utils.atomic import temporary_name
 
 
 def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
@@ -27,7 +32,8 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
 
     Args:
         rowset: What to write.
-        folder: The output folder, which is created if necessary. An earlier export in it is replaced.
+        folder: The output folder, which is created if necessary. An earlier export in it is replaced. If that
+            has no checksums, each file that changes is kept as `NAME.csv.bak`.
         bom: Whether each file starts with a byte order mark, without which Excel misreads "£".
 
     Returns:
@@ -38,19 +44,18 @@ def write_csv(rowset: Rowset, folder: Path, *, bom: bool = False) -> list[Path]:
         SourceError: A file cannot be written.
     """
     is_new_folder = not os.path.lexists(folder)
-    drafts = folder / temporary_name()
     try:
         folder.mkdir(parents=True, exist_ok=True)
-        names = _write_drafts(rowset, drafts, "utf-8-sig" if bom else "utf-8")
-        earlier = exported_csv_files(folder)
-        _refuse_to_replace(folder, [name for name in names if name not in earlier])
-        _swap(folder, drafts, earlier, names)
+        with draft_folder(folder) as drafts:
+            names = _write_drafts(rowset, drafts, "utf-8-sig" if bom else "utf-8")
+            earlier = _earlier_files(folder, drafts)
+            _refuse_to_replace(folder, [name for name in names if name not in earlier])
+            _swap(folder, drafts, earlier, names)
     except SourceError:  # a stale archive is an `OSError` too, and has its own remedy
         raise
     except OSError as error:
         raise SourceError.for_writing(folder, error) from error
     finally:
-        shutil.rmtree(drafts, ignore_errors=True)
         if is_new_folder:
             with suppress(OSError):
                 folder.rmdir()  # it is empty only after a failure
@@ -80,6 +85,21 @@ def _write_drafts(rowset: Rowset, drafts: Path, encoding: str) -> list[str]:
     return names
 
 
+def _earlier_files(folder: Path, drafts: Path) -> dict[str, Path]:
+    """Where to move each file of the earlier export: to the drafts, which are deleted, unless it may have edits."""
+    has_checksums = (folder / CHECKSUMS).exists()
+    unedited = exported_csv_files(folder, listed_in=folder if has_checksums else drafts)
+    discarded = {name: drafts / "earlier" / name for name in unedited}
+    if has_checksums:
+        return discarded | {CHECKSUMS: drafts / "earlier" / CHECKSUMS}
+    return {name: _backup_path(folder / name) for name in unverified_csv_files(folder)} | discarded
+
+
+def _backup_path(path: Path) -> Path:
+    candidates = (path.with_name(f"{path.name}.bak{number or ''}") for number in count())
+    return next(candidate for candidate in candidates if not os.path.lexists(candidate))
+
+
 def _refuse_to_replace(folder: Path, names: list[str]) -> None:
     if taken := [name for name in names if os.path.lexists(folder / name)]:
         raise UsageError(
@@ -89,21 +109,19 @@ def _refuse_to_replace(folder: Path, names: list[str]) -> None:
         )
 
 
-def _swap(folder: Path, drafts: Path, earlier: list[str], names: list[str]) -> None:
+def _swap(folder: Path, drafts: Path, earlier: dict[str, Path], names: list[str]) -> None:
     """Move the earlier export out and the new one in. If a file cannot be moved, as when it is open, undo it all.
 
     The checksums leave last and arrive first, so that they cover every exported file even if the process is killed.
     """
-    if (folder / CHECKSUMS).exists():
-        earlier = [*earlier, CHECKSUMS]
-    moves = [(name, folder, drafts / "earlier") for name in earlier]
-    moves += [(name, drafts, folder) for name in (CHECKSUMS, *names)]
+    moves = [(name, folder / name, destination) for name, destination in earlier.items()]
+    moves += [(name, drafts / name, folder / name) for name in (CHECKSUMS, *names)]
     with ExitStack() as undo:
         for name, origin, destination in moves:
             try:
-                (destination / name).parent.mkdir(parents=True, exist_ok=True)
-                (origin / name).replace(destination / name)
+                destination.parent.mkdir(parents=True, exist_ok=True)
+                origin.replace(destination)
             except OSError as error:
                 raise SourceError.for_writing(folder / name, error) from error
-            undo.callback((destination / name).replace, origin / name)
+            undo.callback(destination.replace, origin)
         undo.pop_all()

@@ -1,6 +1,7 @@
 """Tell the files of an earlier export from the user's own, which an export never deletes or replaces.
 
 A folder of CSV files has a hidden list of their checksums, so a file that was edited since counts as the user's.
+Without the list, an export can be recognised but an edit cannot, so such files are kept as backups.
 """
 
 from __future__ import annotations
@@ -8,9 +9,12 @@ from __future__ import annotations
 import codecs
 import hashlib
 import re
+import sqlite3
 import zipfile
+from contextlib import closing
 from pathlib import Path
 from typing import Final
+from urllib.parse import quote
 
 from agendaparse.archive.definitions.schema import TABLES
 
@@ -18,9 +22,10 @@ CHECKSUMS: Final = ".agendaparse-export"
 PRINTED_FOLDER: Final = "printed"
 
 _HEAD_BYTES: Final = 1 << 16
+_RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which may be a whole report
 _SHEET_LIST_BYTES: Final = 1 << 20
-_TABLE_HEADER: Final = b'"id","pack",'
-_PRINTED_HEADER: Final = re.compile(rb'"[^\r]*"\r\n')
+_PACK_OF_ROW: Final = re.compile(rb'^"[^"\n]*","([0-9a-f]{64})"', re.MULTILINE)
+_DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
 
 
 def write_checksums(folder: Path, names: list[str]) -> None:
@@ -28,32 +33,61 @@ def write_checksums(folder: Path, names: list[str]) -> None:
     (folder / CHECKSUMS).write_text("".join(f"{_checksum_line(folder, name)}\n" for name in names), "utf-8")
 
 
-def exported_csv_files(folder: Path) -> list[str]:
-    """Return the relative names of the files that an export wrote in a folder, and that are unchanged."""
-    tables = [f"{table}.csv" for table in TABLES if (folder / f"{table}.csv").is_file()]
-    printed = [f"{PRINTED_FOLDER}/{path.name}" for path in folder.glob(f"{PRINTED_FOLDER}/table-[0-9][0-9][0-9].csv")]
-    if (folder / CHECKSUMS).exists():
-        recorded = (folder / CHECKSUMS).read_text("utf-8", "replace").splitlines()
-        return [name for name in (*tables, *printed) if _checksum_line(folder, name) in recorded]
+def exported_csv_files(folder: Path, listed_in: Path) -> list[str]:
+    """Return the relative names of a folder's files that match the checksums in the folder `listed_in`."""
+    recorded = (listed_in / CHECKSUMS).read_text("utf-8", "replace").splitlines()
+    names = [*_table_files(folder), *_printed_files(folder)]
+    return [name for name in names if _checksum_line(folder, name) in recorded]
 
-    # Versions before 0.11 kept no list. They always wrote files.csv, and quoted every header, unlike Excel or pandas.
-    tables = [name for name in tables if _head(folder / name).startswith(_TABLE_HEADER)]
+
+def unverified_csv_files(folder: Path) -> list[str]:
+    """Return the files that look exported in a folder without checksums, as versions before 0.11 left it.
+
+    An export always has `files.csv`, which lists its packs. It quotes every text, unlike Excel or pandas.
+    """
+    tables = [name for name in _table_files(folder) if _has_exported_header(folder / name)]
     if "files.csv" not in tables:
         return []
-    return [*tables, *(name for name in printed if _PRINTED_HEADER.match(_head(folder / name)))]
+    packs = set(_PACK_OF_ROW.findall((folder / "files.csv").read_bytes()))
+    tables = [name for name in tables if packs.issuperset(_PACK_OF_ROW.findall(_head(folder / name)))]
+    return [*tables, *(name for name in _printed_files(folder) if _head(folder / name).startswith(b'"'))]
+
+
+def _table_files(folder: Path) -> list[str]:
+    return [f"{table}.csv" for table in TABLES if (folder / f"{table}.csv").is_file()]
+
+
+def _printed_files(folder: Path) -> list[str]:
+    return [f"{PRINTED_FOLDER}/{path.name}" for path in folder.glob(f"{PRINTED_FOLDER}/table-[0-9][0-9][0-9].csv")]
+
+
+def _has_exported_header(path: Path) -> bool:
+    """Whether a file starts with the quoted columns of its table. An earlier version lacked the last of them."""
+    header = _head(path).partition(b"\n")[0].decode(errors="replace").rstrip().split(",")
+    return header == [f'"{name}"' for name in TABLES[path.stem].names[: len(header)]]
 
 
 def is_exported_file(path: Path, form: str) -> bool:
     """Whether a file has the structure of an export to "excel", "sqlite", "jsonl" or "chunks"."""
     if form == "excel":
         return _is_exported_workbook(path)
-    head = _head(path)
     if form == "sqlite":
-        return b"CREATE TABLE packs (" in head
-    if not head:  # the export of an empty archive
+        return _is_exported_database(path)
+    with path.open("rb") as file:
+        first_record = file.readline(_RECORD_BYTES)
+    if not first_record:  # the export of an empty archive
         return True
-    first_record = head.partition(b"\n")[0]
     return (b'"schema_version"' if form == "jsonl" else b'"heading_path"') in first_record
+
+
+def _is_exported_database(path: Path) -> bool:
+    # An immutable database is read without locks or journals, so nothing is created beside it.
+    uri = f"file:{quote(bytes(path), safe='')}?immutable=1"
+    try:
+        with closing(sqlite3.connect(uri, uri=True)) as database:
+            return _DATABASE_TABLES.issubset(name for (name,) in database.execute("select name from sqlite_master"))
+    except sqlite3.DatabaseError:
+        return False
 
 
 def _is_exported_workbook(path: Path) -> bool:

@@ -46,7 +46,7 @@ def locked(store: Store) -> Iterator[str]:
         return
     with _open_lock_file(Path(store.local, "lock")) as file:
         try:
-            _lock(file.fileno())
+            lock_file(file.fileno())
         except OSError as error:
             if error.errno in _LOCK_HELD_ERRORS:
                 raise UsageError(
@@ -103,10 +103,12 @@ def _fenced(store: Store) -> Iterator[str]:
 if sys.platform == "win32":
     import msvcrt
 
-    def _lock(descriptor: int) -> None:
+    def lock_file(descriptor: int) -> None:
+        """Lock a file until it is closed. Raise `OSError` if it is locked already."""
         msvcrt.locking(descriptor, msvcrt.LK_NBLCK, 1)
 else:
     import fcntl
 
-    def _lock(descriptor: int) -> None:
+    def lock_file(descriptor: int) -> None:
+        """Lock a file until it is closed. Raise `OSError` if it is locked already."""
         fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
