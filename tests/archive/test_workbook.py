@@ -106,3 +106,16 @@ def test_a_printed_table_names_its_file_and_its_pages_or_lines(book):
     assert list(book["printed 3"].values) == [("Site", "file", "printed on"), ("Quay", "pier.pdf", "PDF page 3")]
     assert list(book["printed 4"].values) == [("Quay", "annex.pdf", "PDF pages 3-4")]
     assert list(book["printed 5"].values) == [("Quay", "pier.pdf", "line 7")]
+
+
+def test_sums_are_readable_and_no_number_is_rounded(tmp_path):
+    texts = ["That it be let.", "That £4,662 be paid.", "That £1,200 and £3.50 be paid."]
+    meters = Table(columns=["Site", "Reading"], rows=[["Quay", "1234567890123456789"], ["Pier", "123456789012345"]])
+    item = MinuteItem(title="Pier", resolutions=[Resolution(text=text) for text in texts], tables=[meters])
+    pack = AgendaPack(source=Source(sha256="a" * 64), minutes=[Minutes(items=[item])])
+    book = openpyxl.load_workbook(pack.export(tmp_path / "pier.xlsx")[0])
+    assert [cell.value for cell in cells_under(book["decisions"], "pounds")] == [None, 4662, "£1,200; £3.50"]
+    assert [cell.value for cell in cells_under(book["printed 1"], "Reading")] == [
+        "1234567890123456789",
+        123456789012345,
+    ]

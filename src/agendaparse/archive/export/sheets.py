@@ -28,6 +28,8 @@ MAX_CELL_CHARS: Final = 32_767
 """Excel's limit for a cell."""
 TRUNCATION_MARK: Final = " […]"
 """Appended to a text that was too long for its cell."""
+MAX_NUMBER_DIGITS: Final = 15
+"""Excel rounds a longer number."""
 MIN_COLUMN_CHARS: Final = 7
 
 _MAIN_SHEETS: Final = {
@@ -167,16 +169,23 @@ def _printed_cells(column: FigureColumn) -> Iterator[Any]:
     """The cells of a printed column. Each number has a format that shows its decimals, currency and scale."""
     for text, amount in zip(column.texts, column.amounts, strict=True):
         digits = format(0, f".{decimal_places(text)}f")
-        if amount is None:
+        if amount is None or sum(map(str.isdecimal, text)) > MAX_NUMBER_DIGITS:
             yield _cell("", text)
         elif amount.pounds is None:
             has_unit = "%" in text or has_own_scale(text)  # which a number would lose
             yield _cell("", text) if has_unit else Styled(amount.number, Style(number_format=digits))
         elif column.has_scales_in_rows:
-            yield Styled(amount.pounds, Style(number_format='"£"#,##0.00' if amount.pounds % 1 else '"£"#,##0'))
+            yield _pounds_cell([amount.pounds])
         else:
             suffix = _SCALE_SUFFIXES.get(amount.unit or "", "")
             yield Styled(amount.number, Style(number_format=f'"£"#,##{digits}{suffix}'))
+
+
+def _pounds_cell(sums: Sequence[float]) -> Styled | str | None:
+    """One sum as a number, and several as text."""
+    if len(sums) == 1:
+        return Styled(sums[0], Style(number_format='"£"#,##0.00' if sums[0] % 1 else '"£"#,##0'))
+    return "; ".join(f"£{pounds:,.2f}".removesuffix(".00") for pounds in sums) or None
 
 
 def _filled(cell: Any, fill: str | None) -> Any:
@@ -191,6 +200,8 @@ def _cell(column: str, value: Any) -> Any:
     """Convert a value to a type that Excel accepts, with formulas escaped and overlong text truncated."""
     if isinstance(value, _UNCONVERTED) or column in _DATE_COLUMNS:
         return value
+    if column == "pounds":
+        return _pounds_cell(value)
     if isinstance(value, str):
         value = _CONTROL.sub("", value)
         if column in _NUMERIC_COLUMNS and _NUMBER.fullmatch(value):
