@@ -5,6 +5,8 @@ from copy import deepcopy
 import pytest
 
 import agendaparse
+from agendaparse import models
+from agendaparse.model_reader.merge import merge_starts
 from agendaparse.model_reader.merge.records import completed_applications
 from agendaparse.models import Application
 from agendaparse.pipeline import stages
@@ -149,3 +151,24 @@ def test_the_models_applications_keep_the_rules_applicants():
         Application(reference="31/0412/F", site="Quay", applicant="Ms Roe"),
     ]
     assert [case.applicant for case in completed_applications(ours, rules)] == ["Ms Roe", "Mr Lee", None]
+
+
+@pytest.mark.parametrize(
+    ("first_page", "answered", "expected"),
+    [
+        ({}, {1: "report"}, [1]),
+        ({"reports": [models.Report(author="Clerk")]}, {1: "report"}, [1]),
+        ({}, {1: "report", 2: "report"}, [1, 2]),
+        ({}, {1: "appendix"}, [1, 2]),
+        ({"reports": [models.Report(title="Ferry")]}, {1: "report"}, [1, 2]),
+        ({"agenda": [models.AgendaItem(title="Ferry")]}, {1: "report"}, [1, 2]),
+        ({"minutes": [models.Minutes(items=[models.MinuteItem()])]}, {1: "report"}, [1, 2]),
+    ],
+)
+def test_a_paper_may_start_on_the_page_before_if_that_has_no_business_of_its_own(first_page, answered, expected):
+    def paper(**fields):
+        return models.AgendaPack.model_construct(sections=[models.Section.model_construct(kind="report")], **fields)
+
+    advice = models.Recommendation(text="That it be let.", where=[models.Where(page=2)])
+    rules = {1: paper(**first_page), 2: paper(reports=[models.Report(title="Pier", recommendations=[advice])])}
+    assert sorted(merge_starts(answered, rules)) == expected

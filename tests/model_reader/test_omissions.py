@@ -98,6 +98,13 @@ def test_a_contact_without_a_name_is_kept_unless_the_answer_has_its_address():
     assert with_omitted_contacts([ash, named], [ash, desk]) == (ash, named)
 
 
+def test_a_bare_name_is_not_restored_among_contacts_with_details():
+    ash, elm = m.Contact(name="Ann Ash", email="ash@harnwell.example"), m.Contact(name="Bo Elm", role="Clerk")
+    rules = [m.Contact(name="Ann Ash"), elm, m.Contact(name="Site History")]
+    assert with_omitted_contacts([ash], rules) == (ash, elm)
+    assert with_omitted_contacts(rules[:1], rules) == tuple(rules)
+
+
 def test_a_voter_is_not_restored_to_a_second_side(tmp_path):
     text = short_minutes(
         "Cllr Elm moved that it be let.\nFor: Cllrs A Ash and B Elm\nAgainst: Cllrs C Oak and D Yew\nCarried."

@@ -45,7 +45,7 @@ ENTRIES = (
     CatalogueEntry(
         "model-disagrees",
         "warning",
-        "The model and the rules disagree on a decision, a vote or an attendance status, and the message gives both. "
+        "The model and the rules disagree on a decision, a vote, an outcome or a status, and the message gives both. "
         "It is `info` unless they contradict each other, or only one has a decision with a cue. "
         "It is also `info` if the rules "
         "flagged that part of the paper or left it empty.",
