@@ -2,11 +2,13 @@
 
 import datetime as dt
 import sys
+from unittest.mock import Mock
 
 import pytest
 
 from agendaparse import AgendaPack, AgendaParseWarning, RagRow, RagTable, Report, Source, UsageError
 from agendaparse.display.plots import plot_rag_bars, plot_status_timeline
+from agendaparse.matching import repeats as repeats_module
 from agendaparse.matching.repeats import find_repeats
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
@@ -139,3 +141,16 @@ def test_rows_of_one_form_without_references_or_figures_are_not_paired_by_title_
     pier = table("Pier", RISKS)
     pier = pier.model_copy(update={"rows": tuple(row.model_copy(update={"ref": None}) for row in pier.rows)})
     assert not find_repeats(pack_of(pier, pier.model_copy(update={"title": "Depot"})).rag_tables)
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [lambda n: {"title": f"Lock{n} gate{n} repairs"}, lambda n: {"title": f"Lock gate {n}", "ref": f"L{n}"}],
+    ids=["by words", "by reference"],
+)
+def test_a_row_is_not_compared_with_every_other(monkeypatch, fields):
+    compare = Mock(wraps=repeats_module._may_be_same)
+    monkeypatch.setattr(repeats_module, "_may_be_same", compare)
+    rows = [RagRow(status="red", **fields(number)) for number in range(50)]
+    pack = pack_of(RagTable(columns=("Risk", "RAG"), rows=rows), RagTable(columns=("Risk", "Status"), rows=rows))
+    assert len(find_repeats(pack.rag_tables)) == compare.call_count == 50

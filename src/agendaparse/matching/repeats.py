@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import datetime as dt
+import math
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import combinations, product
+from itertools import chain, combinations
 from typing import NamedTuple
 
 from agendaparse.grammar.dates import parse_date
@@ -19,6 +20,7 @@ MIN_TITLE_OVERLAP = 0.6  # share of the shorter title's words that two wordings 
 _STOP_WORDS = frozenset(
     "a an and are by for in number of percentage proportion that the to were which who with".split()
 )
+_IDENTIFYING_FIELDS = ("ref", "actual", "target")
 _OWN_FIELDS = {"ref_raw", "group", "title", "status", "status_raw", "status_source", "history", "cells", "where"}
 _FIELDS = tuple(name for name in RagRow.model_fields if name not in _OWN_FIELDS)
 """The fields that a row takes from its repeat if it lacks them."""
@@ -103,7 +105,7 @@ def period_date(period: str | None, reported: dt.date | None) -> dt.date | None:
 
 def _candidates(tables: Sequence[RagTable]) -> Iterator[tuple[float, _ComparedRow, _ComparedRow]]:
     """The pairs of rows with one pack, item, period and status that may be one indicator, with their similarity."""
-    groups: dict[object, dict[int, list[_ComparedRow]]] = defaultdict(lambda: defaultdict(list))
+    groups: dict[object, list[_ComparedRow]] = defaultdict(list)
     for number, table in enumerate(tables):
         pack = parent_pack(table)
         if pack.sha256 is None:
@@ -115,18 +117,43 @@ def _candidates(tables: Sequence[RagTable]) -> Iterator[tuple[float, _ComparedRo
             if words:
                 statuses[words] = row.status
                 candidate = _ComparedRow((number, index), row, table.columns, words, statuses)
-                groups[pack, table.agenda_item, date, row.status][number].append(candidate)
+                groups[pack, table.agenda_item, date, row.status].append(candidate)
     for group in groups.values():
-        for first_rows, second_rows in combinations(group.values(), 2):
-            for first, second in product(first_rows, second_rows):
-                if _may_be_same(first, second):
-                    yield len(first.words & second.words) / len(first.words | second.words), first, second
+        if group[0].position[0] == group[-1].position[0]:  # all are in one table
+            continue
+        pairs = [pair for pair in _likely_pairs(group) if _may_be_same(*pair)]
+        pairs.sort(key=lambda pair: (pair[0].position[0], pair[1].position[0], pair[0].position, pair[1].position))
+        for first, second in pairs:
+            yield len(first.words & second.words) / len(first.words | second.words), first, second
+
+
+def _likely_pairs(rows: Sequence[_ComparedRow]) -> Iterator[tuple[_ComparedRow, _ComparedRow]]:
+    """The pairs from different tables that are worth comparing, found with an inverted index.
+
+    A match has the same value or none in each identifying field. It also has most words of the shorter title, and so
+    one of that title's rarest. Each row is looked up by whichever of these conditions the fewest rows meet.
+    """
+    by_word: dict[str, list[int]] = defaultdict(list)
+    by_value: dict[tuple[str, str], list[int]] = defaultdict(list)
+    for index, compared in sorted(enumerate(rows), key=lambda entry: -len(entry[1].words)):
+        values = [(name, fold(getattr(compared.row, name) or "")) for name in _IDENTIFYING_FIELDS]
+        may_lack = len(compared.words) - math.ceil(MIN_TITLE_OVERLAP * len(compared.words))
+        lookups = [sorted((by_word[word] for word in compared.words), key=len)[: may_lack + 1]]
+        lookups += [[by_value[name, value], by_value[name, ""]] for name, value in values if value]
+        narrowest = min(lookups, key=lambda lists: sum(map(len, lists)))
+        for other in set(chain.from_iterable(narrowest)):
+            if rows[other].position[0] != compared.position[0]:
+                yield rows[min(index, other)], rows[max(index, other)]
+        for word in compared.words:
+            by_word[word].append(index)
+        for key in values:
+            by_value[key].append(index)
 
 
 def _may_be_same(first: _ComparedRow, second: _ComparedRow) -> bool:
     if len(first.words & second.words) < MIN_TITLE_OVERLAP * min(len(first.words), len(second.words)):
         return False
-    if any(_differ(first.row, second.row, name) for name in ("ref", "actual", "target")):
+    if any(_differ(first.row, second.row, name) for name in _IDENTIFYING_FIELDS):
         return False
     if first.columns[1:] != second.columns[1:]:
         return True
