@@ -150,3 +150,17 @@ def test_an_addendum_does_not_replace_its_report(top, more, kept):
     first = report("Pier", "it be mended", top="Published: 20 May 2030") + more
     later = report("Pier", "it be mended", top=f"{top}\n\nPublished: 28 May 2030")
     assert len(merged(first, later).reports) == kept
+
+
+def test_an_update_that_repeats_the_proposal_and_the_advice_does_not_replace_a_planning_report():
+    def paper(title, day, text):
+        return (
+            f"Published {day} May 2030\n\nReport to: Planning Committee\n\nDate: 4 June 2030\n\nSubject: {title}\n\n"
+            "## Proposal\n\nConversion of the net loft into nine flats, with a bin store and steps to the beach.\n\n"
+            "## Recommendation\n\nThat planning permission be granted once a flood plan has been agreed.\n\n"
+            f"## Assessment\n\n{text}\n"
+        )
+
+    assessment = " ".join(f"Flat {number} has {number + 40} square metres." for number in range(1, 17))
+    pack = merged(paper("2 Weir Road", 20, assessment), paper("2 Weir Road - Update", 28, "Nobody objects."))
+    assert [len(one.applications) for one in pack.reports] == [1, 1]

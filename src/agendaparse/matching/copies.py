@@ -339,7 +339,10 @@ def _overlap(a: _Content, b: _Content) -> float:
 def _adds_to(later: _Content, report: _Content) -> bool:
     """Whether a later paper lacks most of a report, and does not claim to be a new edition of it."""
     new, old = later.edition, report.edition
-    if new.kind != "reports" or report.share_in(later) >= MIN_OVERLAP:
+    if new.kind != "reports":
+        return False
+    # Each pair of words counts once, because several fields repeat a report's title, proposal and recommendation.
+    if len(report.pairs.keys() & later.pairs.keys()) >= MIN_OVERLAP * len(report.pairs):
         return False
     marks = (new.marks, old.marks), (new.name_marks, old.name_marks)
     is_revised = any(own.version > other.version or own.status > other.status for own, other in marks)
