@@ -33,7 +33,7 @@ from agendaparse.errors import SourceError
 from agendaparse.models import AgendaPack, TextChunk
 from agendaparse.models.chunk import MAX_CHARS
 from agendaparse.models.guesses import no_attribute
-from agendaparse.models.lists import RecordList
+from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, RecordList
 from agendaparse.readers import Source, open_source
 from agendaparse.utils.arguments import checks_types
 
@@ -183,7 +183,7 @@ class Archive(ArchiveResult):
         since: dt.date | str | None = None,
         until: dt.date | str | None = None,
         kind: str | None = None,
-        limit: float | None = 20,
+        limit: float | None = DEFAULT_SEARCH_LIMIT,
         since_run: bool = False,
         progress: Callable[[int, int], None] | None = None,
     ) -> SearchResults:

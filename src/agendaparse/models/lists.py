@@ -249,3 +249,11 @@ class Result(Displayed):
     def __post_init__(self) -> None:
         """Convert the tuples."""
         _convert_tuples(self)
+
+
+class _Default(int):
+    """A default that `is` can tell from the same number given by a caller."""
+
+
+DEFAULT_SEARCH_LIMIT: int = _Default(20)
+"""The length of a list of hits. Only a caller who did not choose the limit is warned that a frame is incomplete."""

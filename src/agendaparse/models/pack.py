@@ -15,7 +15,7 @@ from agendaparse.models.common import MarkdownMixin, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
 from agendaparse.models.guesses import TABLES_OF_PACK, no_attribute
-from agendaparse.models.lists import EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
+from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
 from agendaparse.models.parents import ParentPack, with_parent
@@ -188,7 +188,9 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         return navigation.section_of(self, record)
 
     @checks_types()
-    def search(self, words: str, *, kind: str | None = None, limit: float | None = 20) -> SearchResults:
+    def search(
+        self, words: str, *, kind: str | None = None, limit: float | None = DEFAULT_SEARCH_LIMIT
+    ) -> SearchResults:
         """Search all the text of the pack, as `Archive.search` does. Nothing is written to disk.
 
         Args:

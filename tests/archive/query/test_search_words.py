@@ -219,7 +219,7 @@ def test_only_a_long_stop_word_can_be_part_of_a_compound(archive):
 
 
 @pytest.mark.filterwarnings("error")
-def test_a_frame_warns_if_the_limit_left_matches_out():
+def test_a_frame_warns_if_the_default_limit_left_matches_out():
     pack = agendaparse.parse_text("\n\n".join(f"The dredger worked in week {week}." for week in range(25)))
     with pytest.warns(AgendaParseWarning, match="20 of 25 matches.*limit=None") as caught:
         assert len(pack.search("dredger").to_frame()) == 20
@@ -229,7 +229,19 @@ def test_a_frame_warns_if_the_limit_left_matches_out():
     assert len(pack.search("dredger", limit=None).by_item.to_frame()) == 1
     assert len(pack.search("dredger", limit=None).to_frame()) == 25
     assert len(pack.search("dredger")[:5].to_frame()) == 5
+    for limit in (1, 20):
+        hits = pack.search("dredger", limit=limit)
+        assert (len(hits.to_frame()), len(hits.by_item.to_frame()), hits.more) == (limit, 1, 25 - limit)
 
 
 def test_an_archive_can_be_searched_without_a_limit(archive):
     assert keys(archive.search("flytipping", limit=None)) == "abc"
+
+
+@pytest.mark.parametrize("printed", ["EBC/31/00750/FUL", "EBC/31/00<br>750/FUL", "EBC/3<br>1/007<br>50/FUL"])
+def test_the_reference_of_an_application_is_found_once_even_if_it_is_wrapped(printed):
+    pack = agendaparse.parse_text(
+        "# Minutes of the Pier Committee held on 7 May 2031\n\nPresent: Cllrs Ash and Elm\n\n## 1. Planning\n\n"
+        f"| Reference | Site | Proposal |\n| --- | --- | --- |\n| {printed} | 2 Weir Road | New porch |\n"
+    )
+    assert [hit.item_title for hit in pack.search("EBC/31/00750/FUL")] == ["Planning"]

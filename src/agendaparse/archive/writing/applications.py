@@ -21,3 +21,7 @@ def add_applications(parent: RowNode, applications: Sequence[models.Application]
             outcome=None if recommended else application.outcome,
             recommendation=application.outcome if recommended else None,
         )  # fmt: skip
+        if application.reference and parent.printed.is_wrapped(application.reference, application.where):
+            # Search would otherwise know only its pieces.
+            kind = "report" if recommended else "minute"
+            parent.add_text(kind, application.reference, f"applications/{index}", where=application.where)

@@ -43,6 +43,13 @@ class PrintedText:
             found.append((None, heading))
         return [{"offset": at, "page": one.page, "label": one.label, "bbox": one.bbox} for at, one in found] or None
 
+    def is_wrapped(self, word: str, evidence: Sequence[Where]) -> bool:
+        """Whether the cited pages print a word only in pieces, as a narrow column does."""
+        texts = [span.text for page in {where.page for where in evidence} for span in self._spans[page]]
+        if any(word in text for text in texts):
+            return False
+        return any(word in text.replace(" ", "") for text in texts)
+
     def _heading(self, title: str, page: int) -> Where | None:
         """The shortest block with the last part of a title, on a page or else on the one before."""
         heading = title.rpartition(TITLE_SEPARATOR)[2]

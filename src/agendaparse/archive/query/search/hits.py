@@ -131,12 +131,12 @@ class ItemHits(Result, _ItemHits):
 
 
 class _BestItems(RecordTuple[ItemHits]):
-    """The items of a search. `unlisted` counts the matches beyond its limit, in these items or in others."""
+    """The items of a search. `unlisted` counts the matches beyond the default limit, in these items or in others."""
 
     unlisted = 0
 
     def to_frame(self, *, tidy: bool = False, repeats: bool | None = None) -> pd.DataFrame:
-        """Return a data frame with a row for each item, and warn if the limit left matches out."""
+        """Return a data frame with a row for each item, and warn if the default limit left matches out."""
         _warn_if_cut(sum(len(item.hits) for item in self), self.unlisted)
         return super().to_frame(tidy=tidy, repeats=repeats)
 
@@ -165,23 +165,27 @@ class SearchResults(RecordList[Hit]):
     searched: Searched | None = None
     query: Query = Query()
     _type_if_empty = Hit
+    _unlisted = 0
 
-    def __init__(self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None) -> None:
+    def __init__(
+        self, hits: Iterable[Hit] = (), matches: Mapping[str, int] | None = None, *, is_limit_chosen: bool = False
+    ) -> None:
         """Group hits. `matches` has the number of matching texts in each item, unless the hits are all of them."""
         super().__init__(hits)
         groups = grouped(self, lambda hit: item_key(hit.item_id, hit.citation.pack, hit.item_title, hit.date))
         more = {item: count - len(groups.get(item, ())) for item, count in (matches or {}).items()}
         by_item = (ItemHits(RecordTuple(group), more.get(item, 0)) for item, group in groups.items())
         items = _BestItems.of(ItemHits, by_item)
-        self.more = items.unlisted = sum(more.values())
+        self.more = sum(more.values())
+        self._unlisted = items.unlisted = 0 if is_limit_chosen else self.more
         self.by_item: RecordTuple[ItemHits] = items
 
     def _view(self) -> DisplayPart:
         return results_view(self)
 
     def to_frame(self, *, tidy: bool = False) -> pd.DataFrame:
-        """Return a data frame with a row for each hit. If the limit left matches out, issue an `AgendaParseWarning`."""
-        _warn_if_cut(len(self), self.more)
+        """Return a data frame with a row for each hit, and warn if the default limit left matches out."""
+        _warn_if_cut(len(self), self._unlisted)
         return super().to_frame(tidy=tidy)
 
     @cached_property

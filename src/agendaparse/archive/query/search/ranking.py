@@ -20,6 +20,7 @@ from agendaparse.archive.query.search.tokens import any_form, find_words, is_irr
 from agendaparse.archive.query.search.vocabulary import Vocabulary, any_of, close_together
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.errors import UsageError
+from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT
 
 MAX_NEAR: Final = 100  # however high the limit
 MAX_NEAR_CANDIDATES: Final = 1000
@@ -67,7 +68,8 @@ class Search:
         found = self._select(self._expression(query.terms, query.terms), *self._weight())
         matches = _spread(self._without_repeats(found), self._item)
         best = matches[: int(max(0, min(limit, len(matches))))]
-        results = SearchResults(self._hits(best, query), Counter(map(self._item, matches)))
+        by_item = Counter(map(self._item, matches))
+        results = SearchResults(self._hits(best, query), by_item, is_limit_chosen=limit is not DEFAULT_SEARCH_LIMIT)
         results.query, results.searched = query, None if matches else self._scope.summary
         if near and len(matches) < limit and len(query.terms) <= MAX_NEAR_TERMS:
             words = (word for term in query.terms if not term.is_required for word in term.words)
