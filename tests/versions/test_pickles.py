@@ -5,6 +5,9 @@ import pkgutil
 
 import pytest
 
+from agendaparse.archive.query.tables import TableReader
+from agendaparse.archive.storage.folder import open_store
+from agendaparse.archive.storage.manifest import load_catalogue
 from agendaparse.batch.removal import Removal
 from tests.versions.pickles import pickled_fields, public_classes, recorded
 
@@ -46,3 +49,9 @@ def test_every_public_class_is_recorded():
 
 def test_an_old_and_empty_removal_prints():
     assert str(pickle.loads(pickle.dumps(Pickled(Removal, "list", [()] * 7)))) == "The removal deletes no paper."
+
+
+def test_a_table_that_was_read_before_it_was_pickled_has_todays_columns(tmp_path):
+    rows = TableReader("rag_rows", load_catalogue(open_store(tmp_path, create=True)))
+    vars(rows)["dataset"] = "the dataset of an earlier release"
+    assert tuple(pickle.loads(pickle.dumps(rows)).to_arrow().column_names) == rows.columns

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
@@ -9,6 +10,16 @@ from agendaparse.utils.extras import import_pandas
 
 if TYPE_CHECKING:
     import pandas as pd
+
+
+class NumbersCell(tuple[float, ...]):
+    """A tuple of numbers in a data frame. Unlike a plain tuple, it survives `to_sql`."""
+
+    __slots__ = ()
+
+    def __conform__(self, protocol: object) -> str:
+        """Give `sqlite3` the numbers as JSON."""
+        return json.dumps(self)
 
 
 def tidy_frame(
@@ -43,5 +54,5 @@ def readable(value: object) -> object:
     if not value:
         return None
     if isinstance(value[0], int | float):
-        return tuple(value)
+        return NumbersCell(value)
     return "; ".join(str(readable(entry)) for entry in value if entry is not None)

@@ -23,4 +23,5 @@ def test_the_times_of_files_lose_their_zone_only_in_a_workbook(tmp_path, tidy):
     frame, workbook = files.to_frame(tidy=tidy).head(1), io.BytesIO()
     frame.to_excel(workbook)
     assert pd.read_excel(workbook).recorded[0].tz_localize("UTC") == frame.recorded[0] == RECORDED
+    pd.testing.assert_frame_equal(pd.DataFrame(frame), frame)
     assert type(files.to_frame("name", tidy=tidy)) is pd.DataFrame

@@ -79,6 +79,11 @@ class TableReader(ArchiveResult):
         """Its name, size and columns."""
         return f"<{self.name}: {len(self):,} rows of {', '.join(self.columns)}>"
 
+    def __setstate__(self, state: dict[str, object]) -> None:
+        """Unpickle without the cached dataset, which has only the columns of the version that opened it."""
+        vars(self).update(state)
+        vars(self).pop("dataset", None)
+
     def __arrow_c_stream__(self, requested_schema: object = None) -> object:
         """Export the rows through the Arrow C stream interface."""
         return self.to_arrow().__arrow_c_stream__(requested_schema)

@@ -10,7 +10,7 @@ import pyarrow.compute as pc
 
 from agendaparse.archive.definitions.columns import DECIMALS, TIMESTAMP, ArchiveTable
 from agendaparse.archive.query.row_names import Lookup, RowNames, is_internal, lookups_of
-from agendaparse.display.tidy import readable
+from agendaparse.display.tidy import NumbersCell, readable
 from agendaparse.models.rag import MAIN_FIELDS
 from agendaparse.utils.extras import import_pandas
 
@@ -77,7 +77,7 @@ def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame
     frame = frame_of(table, types_mapper=nullable.get, date_as_object=False)
     for field in table.schema:
         if field.type == DECIMALS:  # a NumPy array cannot be hashed, and is saved as "[1.2e+06]"
-            frame[field.name] = frame[field.name].map(lambda numbers: tuple(numbers.tolist()), na_action="ignore")
+            frame[field.name] = frame[field.name].map(lambda array: NumbersCell(array.tolist()), na_action="ignore")
     return frame
 
 
