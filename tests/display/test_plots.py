@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import datetime
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -136,3 +137,37 @@ def test_the_callers_own_labels_follow_the_statuses_in_the_legend():
     axes.axvline(1, label="Last year")
     plot_rag_bars(TABLES[0], axes)
     assert [text.get_text() for text in axes.get_legend().get_texts()] == ["amber", "green", "Last year"]
+
+
+@pytest.mark.extended
+def test_a_server_does_not_collect_figures() -> None:
+    pyplot = pytest.importorskip("matplotlib.pyplot")
+    pyplot.switch_backend("agg")
+    pyplot.close("all")
+    with ThreadPoolExecutor() as pool:
+        pool.submit(TABLES[0].plot).result()
+    assert pyplot.get_fignums() == []
+    first, second = TABLES[0].plot(), TABLES[0].plot()
+    assert (len(pyplot.get_fignums()), pyplot.gca()) == (1, second)
+    assert first._repr_png_() == second._repr_png_()
+    pyplot.close("all")
+
+
+@pytest.mark.extended
+def test_a_kernel_shows_each_plot_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    nbclient, nbformat = pytest.importorskip("nbclient"), pytest.importorskip("nbformat")
+    monkeypatch.delenv("MPLBACKEND", raising=False)
+    text = "Action | Lead | Status\nPier | Ash | Red\nLamps | Elm | Green"
+    pictures = {
+        f"import agendaparse; (table,) = agendaparse.extract_rag_tables(text={text!r})": 0,
+        "axes = table.plot(); axes.set_title('Harbour')": 1,
+        "axes": 1,
+        "table.plot()": 1,
+        "table.plot(); table.plot(by='lead')": 2,
+        "import matplotlib.pyplot as plt; table.plot(); plt.title('Harbour'); plt.show()": 1,
+        "table.plot(ax=plt.subplots()[1])": 1,
+        "plt.switch_backend('agg'); table.plot()": 1,
+    }
+    notebook = nbclient.execute(nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, pictures))))
+    shown = {cell.source: sum("image/png" in one.get("data", ()) for one in cell.outputs) for cell in notebook.cells}
+    assert shown == pictures

@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import os
+import sys
+import threading
 from io import BytesIO
 from typing import Any
 
+import matplotlib
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from agendaparse.utils.paths import expand_home
 
 PIXEL_RATIO = 2  # for sharp output on high-density screens
+FILE_BACKENDS = ("agg", "cairo", "pdf", "pgf", "ps", "svg", "template")  # these show nothing
 
 
 class Drawing(Axes):
@@ -25,6 +29,10 @@ class Drawing(Axes):
     def _repr_png_(self) -> tuple[bytes, dict[str, int]]:
         file, figure = BytesIO(), self._own_figure
         figure.savefig(file, format="png", dpi=PIXEL_RATIO * figure.dpi)
+        if figure.canvas.manager is not None and "inline" in matplotlib.get_backend():
+            from matplotlib import pyplot
+
+            pyplot.close(figure)  # or it would show the figure again at the end of the cell
         return file.getvalue(), {"width": round(figure.get_figwidth() * figure.dpi)}
 
     @property
@@ -36,6 +44,26 @@ class Drawing(Axes):
 
 def new_drawing(width: float, height: float) -> Drawing:
     """Create a figure of a size in inches, and return its axes."""
-    axes = Figure(figsize=(width, height), layout="constrained").add_subplot(axes_class=Drawing)
+    axes = _new_figure(width, height).add_subplot(axes_class=Drawing)
     assert isinstance(axes, Drawing)
     return axes
+
+
+def _uses_pyplot() -> bool:
+    """Whether the caller is a notebook, or has imported pyplot. A server's threads cannot share pyplot's state."""
+    if threading.current_thread() is not threading.main_thread():
+        return False
+    ipython = sys.modules.get("IPython")
+    return "matplotlib.pyplot" in sys.modules or (ipython is not None and hasattr(ipython.get_ipython(), "kernel"))
+
+
+def _new_figure(width: float, height: float) -> Figure:
+    """A figure, which is pyplot's current one if the caller uses pyplot."""
+    if not _uses_pyplot():
+        return Figure(figsize=(width, height), layout="constrained")
+    from matplotlib import pyplot
+
+    if matplotlib.get_backend().lower() not in FILE_BACKENDS:
+        return pyplot.figure(figsize=(width, height), layout="constrained")
+    pyplot.close(__name__)  # without a display, nothing else would close the previous figure
+    return pyplot.figure(__name__, figsize=(width, height), layout="constrained")
