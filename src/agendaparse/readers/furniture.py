@@ -43,7 +43,6 @@ _ROW = regex.compile(r"\s*+(?:\||!\[|<)|.*</t[dh]>|[^|]*+\|[^|]*+\|")  # of a ta
 _RULES = ("---", "----", "-----")
 _PAGE_BREAK = regex.compile(
     r"""<!--\s*(?:new\ ?page|page[-_\ ]?break|end\ (?:of\ )?page\b)
-      | \{[1-9]\d{0,4}\}-{8}                    # "{3}--------"
       | <(?:div|hr|p)\b[^<>]*(?:page.?break|break-\w+:\s*page)
     """,
     regex.VERBOSE | regex.IGNORECASE,
@@ -120,7 +119,7 @@ def _parts(rows: Sequence[str]) -> Iterator[_Part]:
     starts_page = follows_rule = False
     for row, source in enumerate(rows):
         text = texts[row]
-        if source == "\f" or (text.startswith(("<", "{")) and _PAGE_BREAK.match(text)):
+        if source == "\f" or (text.startswith("<") and _PAGE_BREAK.match(text)):
             page += 1
             starts_page = True
         elif text in _RULES:

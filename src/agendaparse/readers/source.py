@@ -16,6 +16,7 @@ from agendaparse import limits
 from agendaparse.errors import SourceError, TooLargeError, UsageError
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.web_archive import is_web_archive, page_in, to_utf8
+from agendaparse.readers.page_marks import with_form_feeds
 from agendaparse.readers.streams import BinaryFile, Upload, base_name, is_stream, read_stream, stream_name
 from agendaparse.readers.text.pseudo_markdown import without_stray_bold
 from agendaparse.runtime.interruptions import is_from_signal_handler
@@ -162,7 +163,7 @@ def identify_text(text: str) -> str:
     markdown_score = sum(len(pattern.findall(text)) for pattern in _MARKDOWN)
     if markdown_score == 1 and (is_snippet_with_bold or _ITALICS.search(text)):
         markdown_score += 1  # people type these in plain text too, so they only confirm another sign
-    if _TAG.match(start) and markdown_score < 2:
+    if _TAG.match(start) and markdown_score < 2 and _TAG.search(with_form_feeds(text)):  # not only "<!-- page 1 -->"
         return "text/vnd.hocr+html" if _HOCR.search(text) else "text/html"
     return "text/markdown" if markdown_score >= 2 else "text/plain"
 

@@ -10,6 +10,7 @@ from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
 from agendaparse.readers.html.error_pages import error_title
 from agendaparse.readers.lost_breaks import has_lost_line_breaks
+from agendaparse.readers.page_marks import with_form_feeds
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
 
 LINE_FORMATS = ("text/plain", "text/markdown")
@@ -42,6 +43,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
             f"{source.called} is a web server's error page: {title!r}.",
             remedy="Download it again; its address may have changed.",
         )
+    if text is not None and kind in LINE_FORMATS:
+        text = with_form_feeds(text)
     _check_size(text or "", kind, source.called)
     reader = _read_lines if kind in LINE_FORMATS else _read_markup
     document = None if text is None else reader(text, kind)

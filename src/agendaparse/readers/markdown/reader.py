@@ -28,6 +28,7 @@ from agendaparse.readers.furniture import separate_furniture
 from agendaparse.readers.html.flow import PARAGRAPH_END, WRAPPED
 from agendaparse.readers.html.reader import read_html
 from agendaparse.readers.markdown.emphasis import tag_emphasis, with_explicit_emphasis
+from agendaparse.readers.markdown.inner_lists import with_inner_lists
 from agendaparse.readers.markdown.tables import (
     FENCE,
     borderless_end,
@@ -51,7 +52,6 @@ from agendaparse.runtime.deadline import checkpoint
 
 # A parser ends an HTML table at an empty line.
 _HTML_TABLE = regex.compile(r"<table\b(?:(?!<table\b).)*?</table\s*>", regex.IGNORECASE | regex.DOTALL)
-_PAGE_RULE = regex.compile(r"^\s*\{(\d{1,5})\}-{8,}\s*$")  # one converter's page rule
 _FRONT_MATTER = regex.compile(r"\A---[ \t]*\n(?P<lines>(?:[\w-]+[ \t]*:.*\n)+)---[ \t]*\n")
 _PROPERTY = regex.compile(r"(?m)^([\w-]+)[ \t]*:[ \t]*(.*?)[ \t]*$")
 _PICTURE_WORDS = regex.compile(
@@ -133,7 +133,7 @@ def _rendered(kind: str, lines: Sequence[str], by_line: bool) -> str:
     """Render one chunk as HTML. A cell of a table that is drawn with dashes may have several blocks."""
     checkpoint()
     if kind == "":
-        return str(_parser().render(with_parts_apart("\n".join(with_empty_lines(lines)))))
+        return str(_parser().render(with_parts_apart("\n".join(with_inner_lists(with_empty_lines(lines))))))
     rows, headed = _TABLE_ROWS[kind](lines)
     if kind == "pipes" and by_line:
         rows = mark_wrapped_lines(rows, _WRAP)
@@ -173,13 +173,6 @@ class _Renderer(RendererHTML):
         token = tokens[idx]
         label = f"{token.info}{token.markup}" if token.info else BULLET
         return f'<li data-label="{label}">'
-
-
-def _prose_lines(line: str) -> list[str]:
-    """A line outside tables, rewritten where the parser would misread it."""
-    if rule := _PAGE_RULE.match(line):
-        return ["", _PAGE_BREAK if rule[1] != "0" else "", ""]
-    return [line if line.startswith("\t") else line.replace("\t", "    ")]
 
 
 def _unmarked_tables(lines: Sequence[str]) -> tuple[dict[int, TabTable], set[int]]:
@@ -228,7 +221,7 @@ def _chunks(lines: Sequence[str]) -> Iterator[tuple[str, list[str]]]:
             line = line.replace(".", "\\.")  # not an empty item of a list
         if at in listed:
             plain.append("")
-        plain += _prose_lines(line)
+        plain.append(line if line.startswith("\t") else line.replace("\t", "    "))
         at += 1
     if plain:
         yield "", plain
