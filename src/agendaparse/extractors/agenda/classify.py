@@ -8,6 +8,7 @@ from itertools import dropwhile
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import has_page_range, item_number
 from agendaparse.extractors.agenda.headings import MAX_TITLE_WORDS, is_lettered_part, is_short, names_part
+from agendaparse.extractors.agenda.list_order import is_indented
 from agendaparse.extractors.agenda.paragraphs import is_text_under_title
 from agendaparse.extractors.agenda.title_style import TitleStyle
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
@@ -380,6 +381,8 @@ class EntryClassifier:
         if _heads_membership(entry):
             return False
         if entry.position.follows_in_row or (entry.label is not None and parse_lone_number(entry.label) is None):
+            return True
+        if entry.label is not None and is_indented(entry, last) and entry.pages[0] == last.pages[-1]:
             return True
         is_only_row = self.first == self.last and last.heads_meeting_row  # with no other to compare
         return not self.titles.left_of(entry, self.item or last) and (is_only_row or self.titles.belongs(index))

@@ -10,6 +10,7 @@ from operator import attrgetter, itemgetter
 from agendaparse.document import Block
 from agendaparse.extractors.agenda.columns import is_item_number
 from agendaparse.extractors.agenda.entries import has_page_range, in_place_of, is_attachment, numbered_entry
+from agendaparse.extractors.agenda.list_order import with_misnumbered, without_inner_lists
 from agendaparse.extractors.agenda.paragraphs import text_left
 from agendaparse.extractors.common.outlines.candidates import EDGE_TOLERANCE, HeadingCandidate
 from agendaparse.extractors.common.outlines.series import (
@@ -57,7 +58,7 @@ def number_candidates(entries: Sequence[Block], start: int, breaks: Collection[i
     """
     numbers = list(_leading_numbers(entries, start))
     listed = [(index, number) for index, number in numbers if entries[index].heads_meeting_row]
-    return _weighted(entries, _numbered(entries, listed or numbers), breaks)
+    return without_inner_lists(entries, _weighted(entries, _numbered(entries, listed or numbers), breaks))
 
 
 def item_series(
@@ -81,6 +82,7 @@ def item_series(
         private = [one for one in candidates if one.index > found[-1].index and one.shape == "A#"]
         end = end_of(found, candidates)
         found = with_gaps_filled(*([one for one in lines if one.index < end] for lines in (found, candidates)))
+        found = with_misnumbered(entries, found, candidates)
         if private and found[-1].shape != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
             found += find_series(private)[0]
         return list(_without_lists(found))

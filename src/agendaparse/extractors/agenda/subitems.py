@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.agenda.entries import has_page_range, is_attachment, item_number, level_of
+from agendaparse.extractors.agenda.list_order import is_indented
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import is_interests_title
 from agendaparse.grammar.numbers.heading_numbers import parse_number
@@ -113,7 +114,7 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
     last: Label | None = None
     for position, entry in enumerate(entries[1:], 1):
         label = _label(entry)
-        if label is None:
+        if label is None or (found and _is_nested(entry, entries[found[-1] : position])):
             continue
         if last is None:
             if label.value.lower() not in ("a", "b", "i", "1") and not partial:
@@ -126,6 +127,11 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
     return found if len(found) > 1 or is_only_point or partial or _has_own_pages(entries, found) else []
 
 
+def _is_nested(entry: Block, above: Sequence[Block]) -> bool:
+    """Whether a number is in a list from 1 that is indented under a point. `above` starts with that point."""
+    return is_indented(entry, above[0]) and any(one.numeral == "1" for one in (*above[1:], entry))
+
+
 def _has_own_pages(entries: Sequence[Block], points: Sequence[int]) -> bool:
     """Whether a point directly under the title has a page range, beside it or on the next line."""
     return 1 in points and any(map(has_page_range, entries[1:3]))
@@ -133,6 +139,8 @@ def _has_own_pages(entries: Sequence[Block], points: Sequence[int]) -> bool:
 
 def _is_slip(last: Label, label: Label) -> bool:
     """Whether a letter that is printed like the one before repeats it or skips one, which does not end the list."""
+    if last.raw == label.raw == "1.":  # Markdown may number a whole list so
+        return True
     is_alike = label.kind == "letter" and last.raw.replace(last.value, label.value) == label.raw
     return is_alike and len(last.value + label.value) == 2 and ord(label.value) - ord(last.value) in (0, 2)
 

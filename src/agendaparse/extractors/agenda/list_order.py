@@ -1,0 +1,93 @@
+"""Find items by their place in a list where numbers mislead: an inner list counts on, or a number repeats."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Block
+from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
+from agendaparse.grammar.sentences import ends_clause
+from agendaparse.grammar.text_widths import GRID_FONT
+
+MIN_INDENT_PT = 10.0  # two typed spaces; one may only align "9." with "10."
+MAX_SLIP = 2  # by which a mistyped number differs from the one above
+
+
+def is_indented(entry: Block, above: Block) -> bool:
+    """Whether an entry is nested deeper than another, by its margin or by the markup of its list."""
+    if entry.left or above.left:
+        return (entry.number_left or entry.left) - (above.number_left or above.left) >= MIN_INDENT_PT
+    return entry.kind == above.kind == "list_item" and entry.level > above.level > 0
+
+
+def without_inner_lists(entries: Sequence[Block], candidates: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
+    """Leave out each list that is indented under an item and counts from 1."""
+    outer: list[HeadingCandidate] = []
+    position = 0
+    while position < len(candidates):
+        item = candidates[position]
+        position += 1
+        end = _end_of_inner_list(entries, candidates, position)
+        if end > position:
+            is_resumed = end < len(candidates) and _is_next(item, candidates[end])
+            is_directly_below = candidates[position].index == item.index + 1
+            if is_resumed or (is_directly_below and outer and _is_next(outer[-1], item)):
+                position = end
+        outer.append(item)
+    return outer
+
+
+def _end_of_inner_list(entries: Sequence[Block], candidates: Sequence[HeadingCandidate], start: int) -> int:
+    """Where the list ends that is indented under the candidate before `start`."""
+    item = candidates[start - 1]
+    expected = {1.0}  # any other number is an item, on a page with another margin
+    for position in range(start, len(candidates)):
+        one = candidates[position]
+        if one.ordinal not in expected or not is_indented(entries[one.index], entries[item.index]):
+            return position
+        expected.add(one.ordinal + 1)
+    return len(candidates)
+
+
+def _is_next(above: HeadingCandidate, below: HeadingCandidate) -> bool:
+    return below.ordinal - above.ordinal in (0, 1)
+
+
+def with_misnumbered(
+    entries: Sequence[Block], series: Sequence[HeadingCandidate], candidates: Sequence[HeadingCandidate]
+) -> list[HeadingCandidate]:
+    """Add the items that a series passes over because their numbers repeat or go back: "3, 3, 4", "1, 1, 1"."""
+    items = {one.index for one in series}
+    pairs = list(pairwise(candidates))
+    for above, below in reversed(pairs):
+        is_twin = above.value == below.value and above.index < series[0].index
+        if is_twin and below.index in items and _is_same_list(entries, above, below):
+            items.add(above.index)
+    for above, below in pairs:
+        if above.index in items and below.index not in items and _is_same_list(entries, above, below):
+            items.add(below.index)
+    found = [one for one in candidates if one.index in items]
+    if all(one.value == "1" for one in found):  # Markdown counts such a list itself
+        return [replace(one, number=one.number and replace(one.number, count=n)) for n, one in enumerate(found, 1)]
+    return found
+
+
+def _is_same_list(entries: Sequence[Block], above: HeadingCandidate, below: HeadingCandidate) -> bool:
+    """Whether two neighbouring numbers are close, and their entries are set and worded alike."""
+    first, second = entries[above.index], entries[below.index]
+    restarts = below.ordinal < 2 <= above.ordinal
+    if restarts or abs(below.ordinal - above.ordinal) > MAX_SLIP:
+        return False
+    if is_indented(first, second) or is_indented(second, first):
+        return False
+    is_reprinted = second.text.casefold().startswith(first.text.casefold())  # "3. Budget (continued)"
+    return not is_reprinted and _form(first, above) == _form(second, below)
+
+
+def _form(entry: Block, candidate: HeadingCandidate) -> tuple[object, ...]:
+    punctuation = (entry.label or "").replace(candidate.value, "#")
+    is_typed = entry.style is not None and entry.style.font == GRID_FONT  # its bold type is only a guess
+    style = entry.capitals if is_typed else (entry.kind, entry.bold, entry.size)
+    return style, punctuation, candidate.shape, candidate.part, ends_clause(entry.text)

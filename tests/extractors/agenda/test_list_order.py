@@ -1,0 +1,53 @@
+"""Typed lists keep their items, however they are numbered. In the cases, ">" is an indent and "/" ends a line."""
+
+import pytest
+
+from agendaparse import parse_text
+
+
+def read(typed, heading="Agenda", indent="   "):
+    agenda = parse_text(f"{heading}\n" + typed.replace(">", indent).replace(" / ", "\n")).agenda
+    return " / ".join(f"{'>' * item.level}{item.number}. {item.title}" for item in agenda)
+
+
+@pytest.mark.parametrize(("heading", "indent"), [("Agenda", "  "), ("Agenda", "\t"), ("# Pier Board\n## Agenda", "  ")])
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "1. Apologies / 2. Harbour / >1. Fees / >2. Buoys / >3. Lamps / 3. Ferry",
+        "1. Apologies / 2. Harbour / >1. Fees / >2. Buoys / >3. Lamps",
+        "1. Harbour / >1. Fees / >2. Buoys / 2. Ferry",
+        "1. Apologies / 2. Harbour / >a. Fees / >b. Buoys / 3. Ferry",
+        "1. Apologies / 1. Harbour / >1. Fees / >1. Buoys / 1. Ferry",
+    ],
+)
+def test_an_indented_list_gives_sub_items(typed, heading, indent):
+    assert read(typed, heading, indent) == typed
+
+
+@pytest.mark.parametrize("numbers", ["12334", "12344", "12223", "11111", "12435", "12323"])
+def test_a_mistyped_number_keeps_its_item(numbers):
+    typed = " / ".join(map("{}. {}".format, numbers, ["Buoys", "Minutes", "Harbour", "Ferry", "Lamps"]))
+    assert read(typed) == typed
+
+
+@pytest.mark.parametrize(
+    "line", ["3. Harbour (continued)", "3) Fees", "3. The fees are listed.", "9. Fees", ">3. Fees"]
+)
+def test_a_number_that_is_unlike_the_item_above_is_no_item(line):
+    typed = "1. Apologies / 2. Minutes / 3. Harbour / {}4. Ferry / 5. Lamps"
+    assert read(typed.format(f"{line} / ")) == typed.format("")
+
+
+def test_a_repeated_number_may_follow_a_description():
+    typed = "1. Apologies / 2. Harbour / {}2. Ferry / {}3. Lamps"
+    assert read(typed.format(">To set the fees. / ", ">To sell it. / ")) == typed.format("", "")
+
+
+def test_a_third_level_does_not_continue_the_second():
+    typed = "1. Apologies / 2. Harbour / >1. Fees / {}>2. Buoys / 3. Ferry"
+    assert read(typed.format(">>1. Yachts / >>2. Barges / ")) == typed.format("")
+
+
+def test_an_indented_agenda_is_no_list_under_an_address():
+    assert read("4. Quay Suite / >1. Apologies / >2. Harbour / >3. Ferry").endswith(" / 2. Harbour / 3. Ferry")
