@@ -6,7 +6,7 @@ import pytest
 
 from agendaparse.document import Table
 from agendaparse.extractors.rag_tables.structure import read_structure
-from tests.extractors.rag_tables.builders import heading, read_one, read_tables, table
+from tests.extractors.rag_tables.builders import heading, paragraph, read_one, read_tables, table
 
 RAG_TABLES = {
     "risk scores": table(
@@ -214,3 +214,46 @@ def test_the_colours_of_departments_are_no_status_although_most_cells_are_blank(
 def test_the_coloured_votes_of_councillors_are_no_statuses():
     votes = ["Ann Ash", "#G"], ["Bob Elm", "#R"], ["Cy Fir", "#A"], ["Di Oak", "#G"]
     assert read_tables(table(["Councillor", "Vote"], *votes))[0] == ()
+
+
+@pytest.mark.parametrize(
+    ("headers", "marks", "is_rated"),
+    [
+        ("Item, Day, Bin colour", "Green, Red, Green, Yellow", False),
+        ("Item, Day, Colour", "Green, Red, Green, Red", False),
+        ("Action, Day, Team", "Green, Red, Green, Red", False),
+        ("Project, Day, Colour", "Green, Red, Green, Red", True),
+        ("Item, Day, Colour", "Green, Red, Green, Amber", True),
+        ("Item, Day, Risk colour", "Green, Red, Green, Red", True),
+        ("Item, Day, Colour code", "Green, Red, Green, Red", True),
+        ("Item, Target, Zone", "Green, Red, Green, Red", True),
+        ("Item, Day, Validation", "#G ✔, #G ✔, #G ✔, #G ✔", False),
+        ("Item, Day, Agrees?", "✔, ✘, ✔, ✔", False),
+        ("Item, Day, Met", "✔, ✘, ✔, ✔", True),
+        ("Item, Lead, Done", "✔, ✘, ✔, ✔", True),
+        ("Action, Day, Done", "✔, ✘, ✔, ✔", True),
+        ("Milestone, Day, Done", "✔, ✘, ✔, ✔", True),
+        ("Item, Day, Directorate code", "@disc:G ENVS, @disc:R CORP, @disc:A HSG, @disc:R CORP", False),
+        ("Risk, Day, Directorate", "#G ENVS /, #R CORP, #A CORP, #G HSG", False),
+        ("Risk, Day, Directorate view", "#G LOW, #R HIGH, #G LOW, #A MED", True),
+    ],
+)
+def test_a_mark_is_a_status_only_if_something_says_that_it_rates(headers, marks, is_rated):
+    names = ["Garden waste", "Paper and card", "Glass jars", "Food scraps"]
+    rows = ([name, "Monday", mark] for name, mark in zip(names, marks.split(", "), strict=True))
+    assert bool(read_tables(table(headers.split(", "), *rows))[0]) == is_rated
+
+
+@pytest.mark.parametrize(("header", "status"), [("Lead", None), ("Partners", None), ("Ward", None), ("Notes", "green")])
+def test_a_name_does_not_fill_a_blank_status(header, status):
+    rows = [["Mend the gate", "Ash", "Red"], ["Paint the hall", "Green", ""], ["Dredge", "Elm", "Amber"]]
+    assert read_one(table(["Action", header, "Status"], *rows)).rows[1].status == status
+
+
+@pytest.mark.parametrize(("letters", "count"), [("ABCDEFG", 0), ("AGRGAGR", 7)])
+def test_the_letters_of_the_parts_of_a_form_are_no_ratings(letters, count):
+    names = ["Plays", "Films", "Darts", "Boxing", "Bands", "Discos", "Dances"]
+    items = []
+    for name, letter in zip(names, letters, strict=True):
+        items += [heading(name), paragraph(letter, bold=True), paragraph("Each performance is indoors.")]
+    assert sum(len(found.rows) for found in read_tables(*items)[0]) == count

@@ -21,7 +21,7 @@ _ASSESSMENT = regex.compile(
     r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
 )
 _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
-    r"""(?ix) \b(?: colour | party | group | ward | location | site | route | zone | bin | band | epc )\b
+    r"""(?ix) \b(?: colour | party | group | ward | location | site | route | zone | bin | band | epc | team )\b
             | ^(?:\w+\ )? (?: theme | fund | type | decision )\b (?!\ progress|\ performance)  # Type of fund"""
 )
 _NEUTRAL_HEADER = regex.compile(r"(?i)^$|\b(?:position|view|state|stage|level|key|symbol|update|latest|now)\b")
@@ -188,25 +188,31 @@ def _has_only_grades(column: RagColumn, rows: int, roles: Collection[str | None]
     """Whether the terms of RAG outweigh a header that suggests nothing, or something else: "Delivery to timescale"."""
     if column.is_earlier or column.is_prose or not column.mostly(rag_grade) or len(column.grades) < HEADED * rows:
         return False
-    if (column.role == "lead" or _OTHER_GREEN.search(column.header)) and not any(map(suggests_rating, column.texts)):
+    if holds_names(column) and not any(map(suggests_rating, column.texts)):
         return {"target", "actual"}.issubset(roles)
     is_tracker = "target" in roles or _may_rate_tasks(column, roles)
     if column.mostly(lambda text: text.lower() in LETTERS):  # "A" is also a band or a priority
         return column.variety == len(GRADES) or (is_tracker and "G" in column.texts)
     are_terms = column.variety > 1 and any(map(suggests_rating, column.texts))
-    return is_tracker or (column.index > 0 and (_names_assessment(column.header) or are_terms))
+    return is_tracker or (column.index > 0 and (names_assessment(column.header) or are_terms))
+
+
+def holds_names(column: RagColumn) -> bool:
+    """Whether a column's header shows that "Green" in it is a person, a place or the colour of a thing."""
+    return column.role in ("lead", "partners") or _OTHER_GREEN.search(column.header) is not None
 
 
 def _may_rate_tasks(column: RagColumn, roles: Collection[str | None]) -> bool:
     """Whether a column may be the progress in a list of tasks. "Green" under "Theme" is not, nor "G" under "Fund"."""
     if "title" not in roles or {"lead", "due", "commentary"}.isdisjoint(roles):
         return False
-    if column.period or _NEUTRAL_HEADER.search(column.header) or _names_assessment(column.header):
+    if column.period or _NEUTRAL_HEADER.search(column.header) or names_assessment(column.header):
         return True
     return any(map(suggests_rating, column.texts))
 
 
-def _names_assessment(header: str) -> bool:
+def names_assessment(header: str) -> bool:
+    """Whether a header has a word that goes with ratings, such as "Progress" or "Risk"."""
     return suggests_rating(header) or _ASSESSMENT.search(header) is not None
 
 

@@ -7,16 +7,16 @@ from enum import Enum
 from itertools import accumulate
 
 from agendaparse.extractors.common.printed_tables import BodyRow
-from agendaparse.extractors.rag_tables.cells import fill_name
+from agendaparse.extractors.rag_tables.cells import fill_name, symbol_in
 from agendaparse.extractors.rag_tables.columns import RANK, REPEATING, RagColumn, names_level
-from agendaparse.extractors.rag_tables.evidence import category_column, is_verdict
+from agendaparse.extractors.rag_tables.evidence import category_column, holds_names, is_verdict, names_assessment
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.names.words import PARTIES
 from agendaparse.grammar.tables.colours import GRADES
-from agendaparse.grammar.tables.columns import is_known_header
+from agendaparse.grammar.tables.columns import column_role, is_known_header
 from agendaparse.grammar.tables.stated import suggests_rating
-from agendaparse.grammar.tables.status import read_status
+from agendaparse.grammar.tables.status import COLOUR_WORDS, CROSSES, TICKS, read_status
 from agendaparse.grammar.tables.status_keys import colour_entries, defined_status
 from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
@@ -43,6 +43,8 @@ STAGE_OF_RISK = regex.compile(
 )
 _BOUND = regex.compile(r"(?:[<>≤≥]|under|over|above|below|within|between|up to|(?:less|more) than) ?£?\d", regex.I)
 _RANGE = regex.compile(r"\b\d{1,3}%? ?(?:[-–]|to) ?\d{1,3}%?(?:\)|$)")  # "High (15-25)"
+_INITIALS = regex.compile(r"[A-Z]{3,4}(?: ?/ ?[A-Z]{0,4})*")  # "ENV", "ENV / CORP"
+_WINGDINGS_TICKS = "üþûýPO"  # the letters that print as ticks and crosses in Wingdings and Wingdings 2
 
 MIN_KEY_ROWS, MAX_KEY_ROWS = 3, 7
 MIN_CRITERIA = 3  # subjects; one fewer if they look like criteria, and if one has all three ratings
@@ -66,6 +68,7 @@ class Objection(Enum):
     TIMETABLE = "it is a timetable"
     CATEGORIES = "its colours tell categories apart"
     ASPECTS = "several columns are coloured, and none is an overall rating"
+    CHECKLIST = "nothing says that its ticks are ratings"
     HIGHLIGHTS = "its colours only highlight some cells"
     RIVAL_COLUMNS = "more than one column may be the status"
     COLOURED_NAMES = "the colours of its names may be ratings or categories"
@@ -97,6 +100,10 @@ def objection_to(
         return Objection.CRITERIA
     if any(c.texts and all(map(STAGE_OF_RISK.fullmatch, c.texts)) for c in others[:1]):
         return Objection.NO_TITLE
+    if _is_checklist(status, others):
+        return Objection.CHECKLIST
+    if _is_headed_as_names(status, others):
+        return Objection.CATEGORIES
     if _names_colours_of_things(chosen, others):
         return Objection.COLOURED_NAMES
     grades = (grade for c in chosen for grade in c.grades)
@@ -112,7 +119,7 @@ def _objection_to_colours(
 ) -> Objection | None:
     """Why colours that no header or word calls a status may only tell categories apart."""
     is_palette = _has_other_colours(status, others) or _follows_groups(status, others, rows)
-    if is_palette or _is_about_members(status, columns):
+    if is_palette or _holds_group_codes(status) or _is_about_members(status, columns):
         return Objection.CATEGORIES
     if objection := _coloured_names(status, others):
         return objection
@@ -316,6 +323,26 @@ def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     return len(extra) > 1 or (is_palette and is_one_each and not any(c.role == "title" for c in others))
 
 
+def _is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+    """Whether the marks are ticks and crosses that no header, key, target or owner makes into ratings."""
+    marks = {symbol_in(cell) for cell in status.cells if status.read(cell)}
+    if not marks <= {*TICKS, *CROSSES, *_WINGDINGS_TICKS} or not marks.isdisjoint(status.key.symbols):
+        return False
+    if status.role == "status" or any(c.role in ("target", "lead", "due") for c in others):
+        return False
+    return not any(names_assessment(c.header) or _SUBJECT.search(c.header) for c in (status, *others))
+
+
+def _is_headed_as_names(status: RagColumn, others: Sequence[RagColumn]) -> bool:
+    """Whether colours are named under a header such as "Bin colour" or "Zone", and none is amber."""
+    if status.role == "status" or not holds_names(status) or not status.mostly(lambda text: fold(text) in COLOUR_WORDS):
+        return False
+    if fold(status.header) == "colour" and any(names_assessment(c.header) for c in others):  # "Project | Colour"
+        return False
+    is_scorecard = any(c.role == "target" for c in others)
+    return not (is_scorecard or names_assessment(status.header) or "amber" in map(fold, status.texts))
+
+
 def _names_colours_of_things(chosen: Sequence[RagColumn], others: Sequence[RagColumn]) -> bool:
     """Whether cells say "Blue" but never "Amber", as of bins or routes, and no header or key suggests a rating."""
     status = chosen[0]
@@ -353,6 +380,13 @@ def _is_code(text: str) -> bool:
     """Whether a text is initials such as a department's, and not a rating: "ENV", but not "LOW" or "YES"."""
     is_rating = names_level(text) or text == "YES"
     return len(text) == MAX_CODE and text.isalpha() and text.isupper() and not is_rating
+
+
+def _holds_group_codes(column: RagColumn) -> bool:
+    """Whether the colours are on initials under a header such as "Directorate" or "Service code"."""
+    if column_role(column.header.partition(" ")[0]) != "group" or names_assessment(column.header):
+        return False
+    return column.mostly(lambda text: _INITIALS.fullmatch(text) and not (is_verdict(text) or names_level(text)))
 
 
 def _coloured_names(status: RagColumn, others: Sequence[RagColumn]) -> Objection | None:

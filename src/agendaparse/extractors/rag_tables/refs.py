@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.pages import STAMP_WORDS
 from agendaparse.grammar.values import parse_int
 
 _PREFIX_AND_NUMBER = regex.compile(r"(?P<prefix>(?:\p{L}[\p{L} ./_-]*?)?[ .:/_-]*(?:\d+\.)*)(?P<number>\d+)\.?")
@@ -27,7 +28,7 @@ _NUMBERED = regex.compile(
     regex.DOTALL | regex.VERBOSE,
 )
 NUMBERED_SHARE = 0.7  # of the titles must begin with a reference; one alone may be a name such as "A20 junction"
-_STAMP = regex.compile(r"\b(?:page|agenda item|tudalen)\s*\d+[a-z]?\b", regex.IGNORECASE)
+_STAMP = regex.compile(rf"\b{STAMP_WORDS}\s*\d+[a-z]?\b", regex.IGNORECASE)
 _SUBDIVIDED = regex.compile(r"\d(?:\p{L}|[ .]?\(\p{L}{1,3}\)|[ .]\p{Ll})\.?$")  # "2.2a", "4 (ii)"
 _DIGITS = regex.compile(r"\d+")
 

@@ -17,6 +17,7 @@ from agendaparse.extractors.rag_tables.structure import RagStructure, read_struc
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
+from agendaparse.grammar.numbers.pages import STAMP_WORDS
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.stated import heading_status
@@ -25,7 +26,7 @@ from agendaparse.grammar.tables.status_keys import KEY_HEADING
 from agendaparse.split import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
-_STAMP = regex.compile(r"(?:agenda item|page|tudalen|eitem)\s*\d*\w?|\d{1,3}|", regex.IGNORECASE)
+_STAMP = regex.compile(rf"{STAMP_WORDS}\s*\d*\w?|\d{{1,3}}|", regex.IGNORECASE)
 _CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
 _CLOSING_SECTIONS = ("background_papers", "contacts")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")

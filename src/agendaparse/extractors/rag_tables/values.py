@@ -13,7 +13,7 @@ from agendaparse.extractors.rag_tables.aspects import aspect_columns
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, directions, read_cell
 from agendaparse.extractors.rag_tables.cell_texts import separated_text, start_with_themes
 from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, text_colour_status
-from agendaparse.extractors.rag_tables.evidence import category_column
+from agendaparse.extractors.rag_tables.evidence import category_column, holds_names
 from agendaparse.extractors.rag_tables.field_columns import Fields
 from agendaparse.extractors.rag_tables.leads import LeadSeparator
 from agendaparse.extractors.rag_tables.refs import repair_refs, split_refs
@@ -220,7 +220,7 @@ class _RowReader:
     def _misplaced_status(self, row: BodyRow) -> tuple[int, CellStatus] | None:
         """The status that exactly one other column states, alone or on a line above its text."""
         skipped = {self._fields.get(role) for role in ("status", "previous_status", "previous", "title", "ref")}
-        skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target")}
+        skipped |= {c.index for c in self._structure.columns if c.role in ("status", "target") or holds_names(c)}
         skipped |= {index for _, fields in self._structure.periods for index in fields.values()}
         readings = ((n, read_cell(cell, standalone=True)) for n, cell in row.cells.items() if n not in skipped)
         found = [(n, reading) for n, reading in readings if reading and reading.named and reading.status in GRADES]

@@ -68,6 +68,9 @@ _BLANK_NOTICE = regex.compile(
 )
 _PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a substituted font
 _OF_WHAT = r"(?:(?:agenda|pack|reports?|public|document)\s+){0,2}"  # "Agenda page 12", "Pack pages 3 - 8"
+STAMP_WORDS = rf"(?:{_OF_WHAT}(?:page|tudalen)|agenda\s+item|eitem)"
+"""A pattern for the words before the number of a page stamp or an item stamp."""
+
 _WORDS = "|".join(PAGE_WORDS)
 _WORD = rf"{_OF_WHAT}(?:(?:{_WORDS})\.?(?:\s*/\s*(?:{_WORDS})\.?)?|p\.?(?=\s?\d))"  # "Tudalennau / Pages"
 _NUMBER = r"\d{1,4}"

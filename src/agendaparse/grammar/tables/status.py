@@ -115,10 +115,13 @@ WINGDINGS: dict[str, dict[Arrow, str]] = {
 }
 """The letters for which symbol fonts draw arrows, by font."""
 
+TICKS = "✅✔✓☑\uf0fc\uf0fe"
+CROSSES = "❌❎✘✗☒\uf0fb\uf0fd"
+
 STATUS_SYMBOLS: dict[str, Status] = {
-    **dict.fromkeys("🟢🟩😀😃😊🙂☺✅✔✓☑\uf0fc\uf04a\uf0fe", "green"),
+    **dict.fromkeys("🟢🟩😀😃😊🙂☺\uf04a" + TICKS, "green"),
     **dict.fromkeys("🟠🟧🟡🟨😐\uf04b", "amber"),
-    **dict.fromkeys("🔴🟥☹🙁❌❎✘✗☒\uf0fb\uf04c\uf0fd", "red"),
+    **dict.fromkeys("🔴🟥☹🙁\uf04c" + CROSSES, "red"),
     **dict.fromkeys("🔵🟦", "blue"),
     **dict.fromkeys("⚫⚪", "grey"),
 }

@@ -77,6 +77,8 @@ class TextReader:
     def _read(self, cell: Cell, parts: Sequence[Field], following: Block | None) -> list[Field]:
         """The fields of a paragraph that does not follow a label, given its parts."""
         block = cell.blocks[0]
+        if len(block.text) == 1 and block.text.isalpha() and self._has_lettered_parts:
+            return [Field(Kind.TEXT, cell, cell)]
         has_status = any(is_status_label(part.label) for part in parts)
         titled = [] if has_status else _rated_heading(cell, following)
         is_aspect = titled and labels_rating(titled[0].value.text) and (self._has_labels or self._has_aspects)
@@ -90,6 +92,12 @@ class TextReader:
             return [Field(Kind.STATED, cell, cell)]
         text = Field(_kind_of_text(cell), _unnumbered(cell), cell)
         return [text] if text.label == Kind.HEADING else [*self._sentence(cell), text]
+
+    @cached_property
+    def _has_lettered_parts(self) -> bool:
+        """Whether lone letters label the parts of the paper, so that "A" is not amber: some are no status."""
+        letters = (block.text for block in self._blocks.values() if len(block.text) == 1 and block.text.isupper())
+        return not all(map(read_status, letters))
 
     @cached_property
     def _has_aspects(self) -> bool:
