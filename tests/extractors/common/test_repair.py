@@ -44,3 +44,13 @@ def test_other_numbers_need_emphasised_titles(bold):
     blocks = [Block(text=text) for text in ("FC21", "Trees", "FC22", "Ponds")]
     blocks[1].bold = blocks[3].bold = bold
     assert (joined(*blocks, by_titles=True) == [("FC21", "Trees"), ("FC22", "Ponds")]) == bold
+
+
+@pytest.mark.parametrize(
+    ("lone", "last", "bold", "is_joined"),
+    [("620", "3", True, False), ("4", "3", True, True), ("620", "1", True, True), ("620", "3", False, True)],
+)
+def test_a_large_number_between_consecutive_headings_labels_nothing(lone, last, bold, is_joined):
+    above, below = (Block(label=label, text="Grants", bold=bold) for label in ("2", last))
+    blocks = join_numbers([above, Block(label=lone), Block(text="Rowing Club"), below], lambda block: not block.text)
+    assert bool(blocks[1].text) == is_joined

@@ -270,6 +270,17 @@ def test_lone_amounts_are_not_joined_to_the_next_line(form, amounts, is_last):
     assert f" Grants\n{grants}" in joined
 
 
+@pytest.mark.parametrize("form", ["{}\n", "{}. "])
+@pytest.mark.parametrize("amounts", [(620, 621), (75, 200)])
+def test_lone_amounts_stay_in_the_text_of_their_minute(form, amounts):
+    grants = "".join(f"{amount}\nRowing Club\nIt will buy a pair of oars.\n" for amount in amounts)
+    items = ["Lamps\nAll are lit.\n", f"Grants\nThese were paid.\n{grants}", "Kiosks\nBoth are let.\n"]
+    text = "".join(f"\n{form.format(number)}{item}" for number, item in enumerate(items, 1))
+    (minutes,) = agendaparse.parse_text(f"{TOP}{PRESENT}{text}").minutes
+    assert [item.number for item in minutes.items] == ["1", "2", "3"]
+    assert all(str(amount) in minutes.item(2).to_markdown() for amount in amounts)
+
+
 def test_numbers_of_short_minutes_after_an_agenda_are_no_amounts():
     text = f"1\nApologies\n2\nMinutes\n{TOP}{PRESENT}350\nLamps\n351\nKiosks\n"
     assert with_labels_joined(text).endswith("350 Lamps\n351 Kiosks\n")

@@ -8,7 +8,7 @@ No function changes the blocks passed in.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import accumulate, pairwise, takewhile
 from typing import NamedTuple
@@ -29,6 +29,7 @@ from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.sentences import ends_clause, has_open_bracket, is_finished
 from agendaparse.grammar.text import join_lines
+from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.breaks import next_word_fitted
 from agendaparse.utils.grouping import join_consecutive
@@ -77,7 +78,7 @@ def join_numbers(
         return list(blocks)
     by_height = {key: at for at, block in enumerate(blocks) if _is_plain_text(block) and (key := _height(block))}
     joined: dict[int, Block | None] = {}
-    for index in numbers:
+    for index in sorted(set(numbers).difference(_figures_inside_items(blocks))):
         target = _level_with(blocks, index, by_height)
         if target is None or target in joined:
             is_next = index + 1 < len(blocks) and _labels_next(blocks, index, index in before_titles)
@@ -85,6 +86,20 @@ def join_numbers(
         if target is not None and index not in joined and target not in joined:
             joined[index], joined[target] = None, (join or with_number)(blocks[index], blocks[target])
     return [kept for index, block in enumerate(blocks) if (kept := joined.get(index, block)) is not None]
+
+
+def _figures_inside_items(blocks: Sequence[Block]) -> Iterator[int]:
+    """The lone numbers without geometry that are far beyond two consecutive headings around them: 2, 350, 351, 3."""
+    values = {at: value for at, block in enumerate(blocks) if not block.lines and (value := _plain_number(block))}
+    headings = [at for at in values if blocks[at].text and blocks[at].emphasised]
+    for above, below in pairwise(headings):
+        if values[below] == values[above] + 1:
+            yield from (at for at in range(above, below) if values.get(at, 0) > values[below] + MAX_SMALL_STEP)
+
+
+def _plain_number(block: Block) -> int | None:
+    digits = (block.label or "").removesuffix(".")
+    return parse_int(digits) if digits.isdecimal() else None
 
 
 def with_number(number: Block, block: Block) -> Block:
