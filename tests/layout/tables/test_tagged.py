@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+import pytest
+
 from agendaparse.document import Tag
 from agendaparse.extractors.common.printed_tables import read_printed
 from agendaparse.layout.tables.tagged import TaggedTables
@@ -284,3 +286,34 @@ def test_the_rest_of_a_cut_row_is_in_its_printed_column_although_empty_cells_are
     tagger = Tagger(Canvas().grid(ys=YS[:2]))
     row = Tag("TR", [tagger.cell(), tagger.cell(), tagger.cell("goes on overleaf", 155, 115)])
     assert texts_of(tagger.reader().table(Tag("Table", [row]))) == [["", "goes on overleaf", ""]]
+
+
+WIDE_XS = [50, 150, 210, 270, 330, 390]
+YEARS = [["Pool", "2029", "2030", "2029", "2030"], ["Lido", "1200", "1300", "4100", "4200"]]
+PAIRS = [(0, 1), (1, 2), (3, 2)]
+AS_TAGGED = [(0, 1), (1, 1), (2, 1)]
+
+
+@pytest.mark.parametrize(
+    ("rules", "cells", "expected"),
+    [
+        ([150, 270], [("", 0), ("Visits", 155), ("Income", 275)], PAIRS),
+        ([150, 270], [("Site", 55), ("Visits", 180), ("Income", 300)], PAIRS),
+        ([150, 210], [("", 0), ("Visits", 155), ("Income", 275)], [(0, 1), (1, 1), (2, 3)]),
+        ([150], [("", 0), ("Visits", 155)], [(0, 1), (1, 4)]),
+        ([150], [("", 0), ("Visits", 155), ("", 0)], AS_TAGGED),  # no column is left for the last cell
+        ([], [("Visits", 155), ("Income", 275)], [(1, 1), (3, 1)]),
+        ([], [("Visits", 215)], [(2, 1)]),
+        (None, [("", 0), ("Visits", 180), ("Income", 300)], PAIRS),
+        (None, [("", 0), ("Visits", 180), ("Income", 270)], AS_TAGGED),  # nothing is over the last column
+        (None, [("", 0), ("Visits", 180), ("Income", 340)], AS_TAGGED),  # not centred
+    ],
+)
+def test_headers_without_tagged_spans_take_the_columns_that_they_are_printed_over(rules, cells, expected):
+    canvas = Canvas()
+    if rules is not None:
+        canvas.grid([50, *rules, 390], YS[:2]).grid(WIDE_XS, YS[1:])
+    tagger = Tagger(canvas)
+    tag = tagger.table(YEARS, WIDE_XS, YS[1:])
+    tag.children.insert(0, Tag("TR", [tagger.cell(words, x, 115) for words, x in cells]))
+    assert [(cell.column, cell.colspan) for cell in tagger.reader().table(tag).rows[0]] == expected

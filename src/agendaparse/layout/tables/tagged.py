@@ -15,12 +15,14 @@ from agendaparse.layout.tables.grid_match import GridMatch
 from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
 from agendaparse.layout.tables.marks import with_marks
 from agendaparse.layout.tables.shifted_rows import place_second_halves, realigned
+from agendaparse.layout.tables.short_rows import align_short_rows
 from agendaparse.layout.tables.tagged_cells import (
     CELL_ROLES,
     ROW_GROUPS,
     RunsAt,
     TaggedCell,
     by_row,
+    clear_end_of_row_marks,
     read_cells,
     tagged_rows,
 )
@@ -68,8 +70,10 @@ class TaggedTables:
         pages = sorted({page for cell in tagged for page in cell.runs})
         if self._fragmented.issuperset(pages):
             return None
-        tagged = realigned(tagged)
         grids = {page: self._grids(page) for page in pages}
+        align_short_rows(tagged, grids)
+        clear_end_of_row_marks(tagged)
+        tagged = realigned(tagged)
         is_all_drawn = place_second_halves(tagged, grids)
         match = GridMatch(tagged, grids)
         if match.restore_columns(tagged):

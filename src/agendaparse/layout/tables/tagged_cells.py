@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from itertools import pairwise
 
 from agendaparse.document import Run, Spans, Tag
 from agendaparse.layout.tables.columns import Interval, extents_of
@@ -50,7 +49,7 @@ def tagged_rows(table: Tag, *, header: bool = False) -> Iterator[tuple[list[Tag]
 
 
 def read_cells(table: Tag, runs_at: RunsAt) -> list[TaggedCell]:
-    """The cells of a Table element, each in the column where it is printed; empty if none has text."""
+    """The cells of a Table element, each in the column that the tags give it; empty if none has text."""
     cells: list[TaggedCell] = []
     spans = Spans()
     for number, (row, header) in enumerate(tagged_rows(table)):
@@ -63,11 +62,7 @@ def read_cells(table: Tag, runs_at: RunsAt) -> list[TaggedCell]:
             colspan = min(tag.colspan, MAX_COLSPAN)
             column = spans.place(tag.rowspan, colspan)
             cells.append(TaggedCell(tag, number, column, tag.rowspan, colspan, header or tag.role == "TH", runs))
-    if not any(cell.runs for cell in cells):
-        return []
-    _align_short_rows(cells)
-    _clear_end_of_row_marks(cells)
-    return cells
+    return cells if any(cell.runs for cell in cells) else []
 
 
 def by_row(cells: Iterable[TaggedCell]) -> dict[int, list[TaggedCell]]:
@@ -80,28 +75,7 @@ def empty_cells(cells: Iterable[TaggedCell]) -> dict[tuple[int, int], TaggedCell
     return {(cell.row, cell.column): cell for cell in cells if not cell.runs and cell.colspan == 1}
 
 
-def _align_short_rows(cells: Sequence[TaggedCell]) -> None:
-    """Move the cells of rows that lack some to the columns where they are printed. A lone one may span the table."""
-    rows = by_row(cells).values()
-    width = max(cell.column + cell.colspan for cell in cells)
-    short = [row for row in rows if row[-1].column + row[-1].colspan < width]
-    if not short:
-        return
-    tall = (cell for cell in cells if cell.rowspan > 1)
-    spanned = {number for cell in tall for number in range(cell.row, cell.row + cell.rowspan)}
-    extents = extents_of((cell.column, *cell.extent) for row in rows if len(row) == width for cell in row if cell.runs)
-    for row in short:
-        if row[0].row in spanned:
-            continue
-        columns = [_overlapped_columns(cell, extents) for cell in row]
-        if len(row) == 1 and len(columns[0]) > 1:
-            row[0].column, row[0].colspan = 0, width
-        elif all(len(one) == 1 for one in columns) and all(left < right for left, right in pairwise(columns)):
-            for cell, (column,) in zip(row, columns, strict=True):
-                cell.column = column
-
-
-def _clear_end_of_row_marks(cells: Sequence[TaggedCell]) -> None:
+def clear_end_of_row_marks(cells: Sequence[TaggedCell]) -> None:
     """Move text out of the extra last cell with which Word tags the end of each row.
 
     Word puts the second half of a cell that a page break cut there. It goes to the empty cell where it is printed.
@@ -114,12 +88,13 @@ def _clear_end_of_row_marks(cells: Sequence[TaggedCell]) -> None:
     extents = extents_of((cell.column, *cell.extent) for cell in filled if cell.column < last and cell.runs)
     empty = empty_cells(cells)
     for cell in misplaced:
-        columns = _overlapped_columns(cell, extents)
+        columns = overlapped_columns(cell, extents)
         if len(columns) == 1 and (other := empty.get((cell.row, columns[0]))) is not None:
             other.column, cell.column = cell.column, other.column
 
 
-def _overlapped_columns(cell: TaggedCell, extents: dict[int, Interval]) -> list[int]:
+def overlapped_columns(cell: TaggedCell, extents: dict[int, Interval]) -> list[int]:
+    """The columns that have text directly above or below that of a cell."""
     if not cell.runs:
         return []
     x0, x1 = cell.extent
