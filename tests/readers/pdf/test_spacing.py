@@ -18,3 +18,8 @@ def test_equally_narrow_gaps_on_that_page_are_spaces() -> None:
 
 def test_on_other_pages_they_are_kerning() -> None:
     assert segments_of(KERNED) == ["balancesheet"]
+
+
+def test_the_narrow_ink_of_a_digit_leaves_no_space_before_a_hyphen() -> None:
+    assert segments_of("BT /F1 12 Tf 100 700 Td (Berths 1) Tj [-40 (-)] TJ (7) Tj ET") == ["Berths 1-7"]
+    assert segments_of("BT /F1 12 Tf 100 700 Td (Berth 1) Tj [-280 (-)] TJ (7) Tj ET") == ["Berth 1 -7"]

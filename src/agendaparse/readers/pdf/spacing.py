@@ -193,6 +193,8 @@ def _may_be_one_word(before: str, after: str) -> bool:
         return left.isalpha() and (right.islower() or left.isupper())
     if right.isdecimal():
         return left.isdecimal() or left in "£/"
+    if right == "-":  # "2031-32"
+        return left.isdecimal()
     return right in ".,:;)’/" and not after.startswith("..")
 
 
