@@ -2,9 +2,21 @@
 
 from __future__ import annotations
 
+import pytest
+
 from tests.extractors.reports import build
+from tests.extractors.reports.build import report
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
+TOP = "Title: Moorings\nReport of: Town Clerk\n# Background\nThe berths are full.\n"
+
+
+def papers(found):
+    return [paper.title for paper in found.background_papers]
+
+
+def contacts(found):
+    return [(contact.name, contact.role) for contact in found.contact_officers]
 
 
 def test_a_contact_printed_twice_is_merged() -> None:
@@ -84,3 +96,64 @@ def test_the_details_of_the_lead_member_are_not_the_authors() -> None:
     lines = "Author: Ada Brook\nEmail: ada@example.gov.uk\nLead Member: Bo Elm\nEmail: bo@example.gov.uk"
     found = build.report(f"{HEAD}{lines}\n# Introduction\nText.")
     assert [(one.name, one.email) for one in found.contact_officers] == [("Ada Brook", "ada@example.gov.uk")]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "# Contact Details\n| Author: | Chief Officer Responsible for the report: |\n"
+        "| Jo Fir | Sam Reed |\n| Parks Manager | Director of Place |\nVersion: Final Draft",
+        "# Contact Details\n| Jo Fir | Parks Manager |\n| Councillor Ash | Leader |",
+        "# Jo Fir\n# Parks Manager\n01632 960111",
+        "Jo Fir - Parks Manager\nT: 01632 960111\nE: jo@example.org",
+        "Jo Fir\nParks Manager, 01632 960111",
+        "# Contact Details\n| Author: | Jo Fir |\n| Job title: | Parks Manager |",
+        "# Contact Details\nAuthor:\nJo Fir\nParks Manager",
+    ],
+)
+def test_a_contact_is_read_with_their_post(text):
+    assert contacts(report(TOP + text)) == [("Jo Fir", "Parks Manager")]
+
+
+@pytest.mark.parametrize(
+    "first_row", ["Jo Fir | Mondays", "Mondays | Parks Manager", "Jo Fir", "Consulted: | Signed off:"]
+)
+def test_another_table_under_the_contacts_gives_none(first_row):
+    assert (
+        contacts(report(f"{TOP}# Contact Details\n| {first_row} |\n| Sam Reed | Fridays |\n| Di Yew | Sundays |")) == []
+    )
+
+
+@pytest.mark.parametrize("last_line", ["Jo Fir\n# Timetable", "Jo Fir\n01632 960111\n# Parks Manager"])
+def test_only_a_post_directly_under_a_name_stays_in_the_contacts(last_line):
+    found = report(f"{TOP}# Contact Details\n{last_line}\nWork starts in May.")
+    assert found.content[-1].paragraphs[0].text == "Work starts in May."
+
+
+@pytest.mark.parametrize(
+    ("between", "email"), [("Wards: All", "fir@example.org"), ("Portfolio holder: Cllr Ash", None)]
+)
+def test_details_after_a_portfolio_holder_are_not_those_of_the_contact(between, email):
+    (contact,) = report(
+        f"Contact officer: Jo Fir\nTel: 01632 960111\n{between}\nEmail: fir@example.org\n{TOP}"
+    ).contact_officers
+    assert (contact.telephone, contact.email) == ("01632 960111", email)
+
+
+@pytest.mark.parametrize("below", ["She retires in May.\n01632 960111", "Parks Manager\nShe retires in May."])
+def test_a_name_starts_no_contacts_without_details_directly_below_it_or_its_post(below):
+    assert report(f"{TOP}# Jo Fir\n{below}").content[-1].heading == "Jo Fir"
+
+
+@pytest.mark.parametrize(
+    ("rest", "is_contact"), [("contact: Jo Fir", True), ("Letter: Jo Fir", False), ("Contact: a guide", False)]
+)
+def test_a_contact_on_the_line_of_a_heading_is_not_in_its_list(rest, is_contact):
+    found = report(f"{TOP}1. They cost little.\nBackground papers: {rest}\nSurvey")
+    assert papers(found) == (["Survey"] if is_contact else [rest, "Survey"])
+    assert contacts(found) == ([("Jo Fir", None)] if is_contact else [])
+
+
+def test_the_heading_may_name_the_director_too():
+    found = report(f"{TOP}# 6. Report Author and Relevant Director\nJo Fir, Engineer")
+    assert [contact.name for contact in found.contact_officers] == ["Jo Fir"]

@@ -139,13 +139,22 @@ def test_a_statement_about_implications_is_not_a_heading(text, kind):
 
 
 LONG = "The berths at the north end of the harbour have all been full since the spring of last year"
+LONG_TITLE = "Use of the berths at the north end of the harbour since the spring of last year"
 
 
 @pytest.mark.parametrize(
     ("text", "bold", "is_heading"),
-    [(f"{LONG}.", False, False), (f"{LONG}.", True, True), (LONG, False, True), ("Berths.", False, True)],
+    [
+        (f"{LONG}.", False, False),
+        (f"{LONG}.", True, False),
+        (LONG, False, False),
+        (f"{LONG_TITLE}.", False, False),
+        (f"{LONG_TITLE}.", True, True),
+        (LONG_TITLE, False, True),
+        ("Berths.", False, True),
+    ],
 )
-def test_a_long_plain_sentence_in_a_heading_style_is_text(text, bold, is_heading):
+def test_a_long_sentence_in_a_heading_style_is_text(text, bold, is_heading):
     found = report_of([*items(TOP), replace(heading(text), bold=bold), *items("They cost little.")])
     assert (found.content[-1].heading != "Background") is is_heading
 

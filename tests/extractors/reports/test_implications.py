@@ -102,3 +102,11 @@ def test_an_implication_continues_through_a_paragraph_with_a_run_in_heading():
 def test_an_implication_includes_its_subsections():
     (financial,) = build.report(f"{HEAD}# Financial implications\nIt costs £900.\n## Barn\nIt is let.").implications
     assert financial.text == "It costs £900. Barn It is let."
+
+
+def test_an_equality_question_loses_only_its_letter():
+    rows = (
+        "| Question | Answer | Explanation |\n| a. Is it fair? | Yes | Free |\n| Who gains (or loses)? | All | Open |"
+    )
+    found = build.report(f"{HEAD}# Equality Impacts\n{rows}")
+    assert [row.question for row in found.equality] == ["Is it fair?", "Who gains (or loses)?"]

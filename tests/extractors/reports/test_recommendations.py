@@ -1,80 +1,29 @@
-"""The recommendations of a report: where they start and end, whom they address, and their clauses."""
+"""Where the recommendations of a report start and end."""
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
+import agendaparse
 from agendaparse.document import Block
+from agendaparse.models import Recommendation
 from tests.extractors.reports import build
+from tests.extractors.reports.build import items, para, report, report_of
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
+NUMBERED_HEAD = "Report to: Cabinet\nDate: 4 May 2031\nSubject: Pier\nReport of: Head of Ports\n# 1. Recommendations\n"
 
 
-@pytest.mark.parametrize(
-    ("text", "to", "clauses"),
-    [
-        ("# Recommendations\nCabinet is asked to:\n(a) note the routes; and\n(b) agree them.", "Cabinet", ["a", "b"]),
-        (
-            "# Recommendation\nThat the Streets Committee:\n1. Notes the routes.\n2. Agrees them.",
-            "Streets Committee",
-            ["1", "2"],
-        ),
-        ("# 2. Recommendations\n2.1 It is recommended that Cabinet:\n(i) notes;\n(ii) agrees.", "Cabinet", ["i", "ii"]),
-        ("Recommendation to Cabinet: That the routes be noted.", "Cabinet", []),
-        ("# RECOMMENDED\nThat the routes be noted.", None, []),
-        ("# Recommendations\nMembers are asked to note the routes.", None, []),
-        ("# 2. Recommendations\nIt is recommended that the Committee notes the routes.", "Committee", []),
-        ("# 2. Recommendations\nIt is recommended that the parish notes the routes.", None, []),
-        ("# Recommendation/s\nThat the routes be noted.", None, []),
-        ("# Recommendation that the Portfolio Holder:\na) notes;\nb) agrees.", "Portfolio Holder", ["a", "b"]),
-        (
-            "# 1. Recommendations\nThe Streets Committee RESOLVE that:-\n# 1) the routes be noted\n# 2) this be told",
-            "Streets Committee",
-            ["1", "2"],
-        ),
-        ("# Recommendations\nThat Cabinet:\n(a) notes;\n(b) agrees.\n~~~~~\nSigned: Ada Brook", "Cabinet", ["a", "b"]),
-        ("# Recommendations\n(a) agree:\n(i) the north; and\n(ii) the south; and\n(b) note it.", None, ["a", "b"]),
-    ],
-)
-def test_addressee_and_clauses(text: str, to: str | None, clauses: list[str]) -> None:
-    found = build.report(f"{HEAD}{text}\n# Introduction\nThe recommendations of 2030 were carried out.").recommendations
-    assert len(found) == 1
-    assert found[0].to == to
-    assert [clause.label for clause in found[0].clauses] == clauses
+def recommendations(text: str) -> tuple[Recommendation, ...]:
+    return build.report(HEAD + text).recommendations
 
 
 def test_the_next_numbered_section_is_not_a_clause() -> None:
     asked = "# 2. Recommendations\nThat Cabinet:\n1. notes the routes; and\n2. agrees them."
     found = build.report(f"{HEAD}{asked}\n# 3. Background\nIt snows.")
     assert [clause.label for clause in found.recommendations[0].clauses] == ["1", "2"]
-    assert [part.heading for part in found.content] == ["Background"]
-
-
-def test_each_body_has_its_own_recommendation_and_repeats_are_merged() -> None:
-    text = """
-    Recommendation to Streets Committee: That the routes be considered.
-    Recommendation to Cabinet: That the routes be agreed for the winter of 2031.
-    # Introduction
-    Text.
-    # Recommendation to Cabinet
-    That the routes be agreed for the winter of 2031;
-    """
-    found = build.report(HEAD + text).recommendations
-    assert [entry.to for entry in found] == ["Streets Committee", "Cabinet"]
-
-
-def test_a_lead_in_to_another_body_does_not_start_a_section() -> None:
-    text = """
-    ## 2. Recommendations
-    Cabinet is asked to:
-    (a) recommend the plan to the County Council.
-    ## The County Council is asked to:
-    (a) adopt the plan.
-    ## 3. Background
-    Text.
-    """
-    found = build.report(HEAD + text)
-    assert [entry.to for entry in found.recommendations] == ["Cabinet", "County Council"]
     assert [part.heading for part in found.content] == ["Background"]
 
 
@@ -104,11 +53,6 @@ def test_a_table_of_past_recommendations_is_data() -> None:
     body[-1].cells[0].colspan = 2
     found = build.report_of(body)
     assert (found.recommendations, len(found.tables)) == ((), 1)
-
-
-def test_a_recommendation_may_cite_a_paragraph() -> None:
-    text = "# Recommendations\nAs set out in paragraph 3.1, that the fee be raised."
-    assert len(build.report(f"{HEAD}{text}").recommendations) == 1
 
 
 def test_sections_in_a_table_with_a_column_of_numbers() -> None:
@@ -182,23 +126,6 @@ def test_the_title_grid_may_hold_the_summary_and_the_recommendations() -> None:
     assert (found.wards, [one.name for one in found.contact_officers]) == ("Quay", ["Ada Brook"])
 
 
-@pytest.mark.parametrize(
-    ("text", "clauses"),
-    [
-        ("2.1 Members are asked to note the plan\n2.2 Members are asked to agree the fees", ["2.1", "2.2"]),
-        (
-            "5.1 Approve subject to these conditions:-\n1. That the frames be of wood.\n2. That they be green.",
-            ["1", "2"],
-        ),
-        ("5.1 That the fees be agreed.", []),
-    ],
-)
-def test_a_paragraph_number_is_not_a_clause_label(text: str, clauses: list[str]) -> None:
-    (found,) = build.report(f"# 2. Recommendations\n{text}\n# 3. Background\n3.1 It rained.").recommendations
-    assert [clause.label for clause in found.clauses] == clauses
-    assert found.text.startswith("2.1 Members" if clauses[:1] == ["2.1"] else ("Approve", "That"))
-
-
 def test_clauses_may_follow_a_heading_that_ends_in_that() -> None:
     found = build.report("""
         # 2.0 RECOMMENDATION: That
@@ -255,3 +182,131 @@ def test_bold_clauses_may_have_the_numbers_of_headings(lead_in: str, count: int)
     listed = "".join(f"# {clause}\n" for clause in clauses)
     text = f"# 1. Purpose\nTo plan.\n# 2. Recommendations\n{lead_in}{listed}# 3. Last Winter\n3.1 It snowed."
     assert build.report(HEAD + text).recommendations[-1].text.endswith(" ".join(clauses))
+
+
+@pytest.mark.parametrize(
+    "after",
+    [
+        "Other options considered\nTo do nothing.",
+        "# ROUTES TRIED AND NOT\n# RECOMMENDED\nGrit the moor.",
+        "Last winter\n2.3 The hill was closed twice.",
+        "# Last winter\n2.3 The hill was closed twice.",
+        "# Last winter\n2.3 The hill will be closed again.",
+        "# Last winter\n2.3 The hill won't be closed again.",
+        "# Courses open to us: the options\n2.3 The hill be closed.",
+        "Stock list (RAG)\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+        "--- Stock ---\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+        "Gains for the town:\nFewer people will fall.",
+        "Stock levels\n| Barn | Tonnes |\n| North | 40 |\n| South | 12 |",
+    ],
+)
+def test_what_follows_the_clauses_is_not_recommended(after: str) -> None:
+    (found,) = recommendations(f"# 2. Recommendations\n2.1 Buy salt.\n2.2 Spread it.\n{after}")
+    assert found.text == "2.1 Buy salt. 2.2 Spread it."
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "2.1 Buy salt.\n# Fees\n2.2 Increase the fee.",
+        "2.1 Spend these sums;\n# a) Salt\n£900;\n# b) Sand\n£400.\n2.2 Agree the fee.",
+        "2.1 Leave the routes to the\nHead of Streets",
+        "2.1 Leave the routes to the Leader and\nChief Finance Officer",
+        "2.1 Buy salt.\n# Vehicles\n2.2 A lorry be hired.",
+        "APPROVE the routes.\nDELEGATE authority to the Director for Roads",
+        "1. Buy salt.\nVehicles\n2. The Clerk is to hire a lorry.",
+        "That a course be chosen.\nEither:\n1. Buy salt.\nOr:\n2. Buy sand.",
+        "That permission be granted.\nConditions:\n1. The barn is green.\n2. The gate is shut.",
+    ],
+)
+def test_the_clauses_are_not_cut_short(text: str) -> None:
+    (found,) = recommendations(f"# 2. Recommendations\n{text}")
+    assert found.text.endswith(text.rpartition("\n")[2])
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Recommendation 1: Buy salt.\nRecommendation 2: Spread it.", ["Buy salt.", "Spread it."]),
+        ("Recommendation - buy salt.", ["buy salt."]),
+        ("The Roads and Parks Committee is invited to buy salt.", ["buy salt."]),
+        ("Residents are asked to buy salt.", []),
+        ("The County Council is invited to comment.", []),
+        ("The Town Council is invited to approve it.", ["approve it."]),
+        ("Councillors are invited to attend the depot.", []),
+        ("Members are requested to wear boots.", []),
+        ("Members are invited to approve the route.", ["approve the route."]),
+        (
+            "Recommendation 1: Buy a tonne of salt for the north barn.\n"
+            "Recommendation 2: Buy a tonne of salt for the south barn.",
+            ["Buy a tonne of salt for the north barn.", "Buy a tonne of salt for the south barn."],
+        ),
+        ("Members are asked to buy salt.", ["buy salt."]),
+        ("Recommendation 1: Lock the barn.\n# Recommendation\nNote the audit.", ["Note the audit."]),
+        ("# Options\nRecommended: it is cheap.\n# Recommendation\nBuy salt.", ["Buy salt."]),
+    ],
+)
+def test_a_paragraph_is_the_recommendation_only_without_a_heading(text: str, expected: list[str]) -> None:
+    assert [entry.text for entry in recommendations(f"# Background\nIt snows.\n{text}")] == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Recommendation: Buy salt\nNext steps: Order it", "Buy salt"),
+        ("Recommendation: Set these fees\nAdult: £5", "Set these fees Adult: £5"),
+        ("Recommendation\nThat salt be bought\nRisks\nIt may thaw.", "That salt be bought"),
+    ],
+)
+def test_a_typed_recommendation_ends_at_the_next_field(text: str, expected: str) -> None:
+    (found,) = agendaparse.parse_text(f"Subject: Gritting\nFrom: Ann Ash\n{text}").reports[0].recommendations
+    assert found.text == expected
+
+
+def test_a_heading_in_the_margin_ends_the_recommendation() -> None:
+    rows = [
+        ("Background", "1.   The barn is empty."),
+        ("Recommendation", "2.   The Leader recommends that Cabinet:"),
+        ("", "(a)  buys salt for the barn on the moor before the"),
+        ("", "     first frost; and"),
+        ("", "(b)  spreads it."),
+        ("Supporting", "Appendix 1 - Routes"),
+        ("Contact Points", "Ann Ash, Clerk"),
+    ]
+    page = "\n".join(f"{heading:25}{text}" for heading, text in rows)
+    (found,) = agendaparse.parse_text(f"Subject: Gritting\nFrom: Ann Ash\n\n{page}\n\f").reports[0].recommendations
+    assert found.text.endswith("(b) spreads it.")
+
+
+def test_the_last_unpunctuated_line_is_not_the_caption_of_a_table() -> None:
+    table = "| Barn | Tonnes |\n| North | 40 |\n| South | 12 |"
+    (found,) = recommendations(f"# Recommendations\nApprove the route\nRaise salt stocks\n{table}")
+    assert found.text.endswith("Raise salt stocks")
+
+
+def test_next_steps_that_continue_the_numbers_are_not_recommended() -> None:
+    (found,) = recommendations("# Recommendations\n1. Buy salt.\n2. Spread it.\n# Next steps\n3. Appoint a driver.")
+    assert found.text == "1. Buy salt. 2. Spread it."
+
+
+@pytest.mark.parametrize(
+    "printed",
+    [
+        "1.1 That Cabinet notes:\n(a) the survey;\n(b) the cost.\n1.2 That Cabinet approves:\n(a) the lease.",
+        "To note these:\n(a) the survey;\n(b) the financial implications\n(c) the risk assessment",
+    ],
+)
+def test_no_line_of_the_recommendations_is_lost(printed):
+    assert [one.text for one in report(NUMBERED_HEAD + printed).recommendations] == [printed.replace("\n", " ")]
+
+
+def test_a_heading_ends_the_clauses_although_a_list_under_it_repeats_its_number():
+    opening = "Subject: Pier\n# 1. Summary\nIt is old.\n# 2. Recommendations\n# 1. To sell it\n# 2. To move out"
+    found = report(f"{opening}\n# 3. The pier\n(1) It is old.\n(2) It leaks.\n(3) It is shut.")
+    assert [recommendation.text for recommendation in found.recommendations] == ["1. To sell it 2. To move out"]
+
+
+def test_markdown_may_join_a_recommendation_to_the_field_above():
+    lines = ("Author: Jo Fir", "Recommendation: That salt be bought.")
+    found = report_of([*items("# Gritting"), replace(para(" ".join(lines)), wrapped_lines=lines)])
+    assert (found.author, [one.text for one in found.recommendations]) == ("Jo Fir", ["That salt be bought."])

@@ -7,7 +7,7 @@ import datetime as dt
 import pytest
 
 from agendaparse.extractors.reports import label_report
-from tests.extractors.reports.build import report_of
+from tests.extractors.reports.build import para, report_of, table
 from tests.layout.build import layout_pages, page, run
 
 PROSE = "The Council grits forty kilometres of footway whenever frost is forecast."
@@ -111,3 +111,11 @@ def test_a_department_beside_the_date_is_not_the_title():
     ]
     found = report_of(items(*rows))
     assert (found.title, found.committee) == ("PIER DUES", "HARBOUR BOARD")
+
+
+def test_a_long_description_in_the_cell_of_the_title_is_only_in_the_header():
+    grid = table(["Title", "North Pier"], ["Author", "Jo Reed"], ["Date", "4 May 2031"])
+    grid.cells[1].blocks += [para("to consist of:"), para("Repairs to the decking and the railings, " * 12)]
+    found = report_of([grid])
+    assert found.title == "North Pier"
+    assert "railings" in found.header["Title"]

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from itertools import takewhile
 
 from agendaparse.document import Block
-from agendaparse.extractors.reports.implications import is_implication
 from agendaparse.extractors.reports.paragraphs import paragraphs_of
-from agendaparse.extractors.reports.sections import ReportSection, Segmentation
+from agendaparse.extractors.reports.sections import CLOSING_SECTIONS, ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import BodyPart
 
 
@@ -27,10 +25,10 @@ def body_parts(
     kept, notes = set(map(id, unlisted)), set(map(id, table_notes))
     parts = [_part(ReportSection("body"), unused_lines)] if unused_lines else []
     seen: set[str] = set()
-    for index, section in enumerate(sections):
+    for section in sections:
         blocks = [block for block in section.blocks if id(block) not in notes]
-        if _belongs_to_body(sections, index, repeated=section.kind in seen):
-            if blocks or _keeps_empty_heading(sections, index):
+        if _belongs_to_body(section, repeated=section.kind in seen):
+            if blocks or _keeps_empty_heading(section):
                 parts.append(_part(section, blocks))
         elif rest := [block for block in blocks if id(block) in kept]:
             parts.append(_part(section, rest))
@@ -40,25 +38,21 @@ def body_parts(
     return parts
 
 
-def _belongs_to_body(sections: Sequence[ReportSection], index: int, *, repeated: bool) -> bool:
-    """Whether a section is part of the body. Numbered ones are, even if a field holds their text too."""
-    section = sections[index]
-    if section.kind in ("summary", "reason"):
-        return section.numbered or repeated
-    if section.kind in ("implication", "body", "topic"):
-        return section.numbered or not is_implication(sections, index)
-    return section.kind in ("purpose", "implications", "contents")
+def _belongs_to_body(section: ReportSection, *, repeated: bool = False) -> bool:
+    """Whether a section is part of the body.
+
+    One whose text is in a field is part of it only if it is numbered, or is the parent of another part.
+    """
+    if section.is_implication or (section.kind in ("summary", "reason") and not repeated):
+        return section.numbered or any(map(_belongs_to_body, section.children))
+    return section.kind not in ("recommendations", "supports", *CLOSING_SECTIONS)
 
 
-def _keeps_empty_heading(sections: Sequence[ReportSection], index: int) -> bool:
+def _keeps_empty_heading(section: ReportSection) -> bool:
     """Whether a heading without text stays in the body. It does not if other fields hold everything under it."""
-    section = sections[index]
     if section.title is None or section.labelled:
         return False
-    if section.kind != "implications" or section.items:
-        return True
-    under = takewhile(lambda i: sections[i].grouped, range(index + 1, len(sections)))
-    return any(sections[i].numbered or not is_implication(sections, i) for i in under)
+    return section.kind != "implications" or bool(section.items) or any(map(_belongs_to_body, section.children))
 
 
 def _part(section: ReportSection, blocks: Sequence[Block]) -> BodyPart:

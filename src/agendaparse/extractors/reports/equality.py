@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import Block, Cell, Table
 from agendaparse.extractors.reports.structure import EqualityRow
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.labels import parse_label
 
 _QUESTION = regex.compile(r"(?:question|equality\s+question|consideration|issue)s?\b.{0,40}", regex.IGNORECASE)
 _ANSWER = regex.compile(r"(?:answer|yes\s*/\s*no|response|y\s*/\s*n)\b.{0,20}", regex.IGNORECASE)
@@ -14,7 +15,6 @@ _EXPLANATION = regex.compile(
     r"(?:explanation|evidence|comments?|details?|reasons?|justification)\b.{0,60}", regex.IGNORECASE
 )
 _Columns = tuple[range, range, range]
-_LABEL = regex.compile(r"\(?(?:[a-z]|\d{1,2}|[ivx]{1,4})[.)]\s*")
 
 
 def is_equality_form(table: Table) -> bool:
@@ -55,7 +55,8 @@ def _add_row(cells: Sequence[Cell], columns: _Columns, found: list[EqualityRow])
     question, answer, explanation = (_text_in(cells, span) for span in columns)
     if _QUESTION.fullmatch(question) and _ANSWER.fullmatch(answer):  # the header
         return
-    question = _LABEL.sub("", question, count=1)
+    if (label := parse_label(question)) is not None:
+        question = question[label.end :]
     is_answered = bool(answer or explanation)
     if question:
         is_banner = not is_answered and any(cell.colspan > len(columns[0]) for cell in cells)

@@ -126,6 +126,8 @@ def is_heading(block: Block) -> bool:
         return False
     if block.kind == "heading":
         return not _is_text_in_heading_style(block)
+    if block.links and not block.bold and known_heading(block) is None:  # a link is underlined too
+        return False
     if block.lead and _BRACKETED.fullmatch(text.removeprefix(block.lead)):
         return True  # a bold heading with a plain reference after it
     if block.bold or block.underlined:

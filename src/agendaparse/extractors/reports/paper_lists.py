@@ -14,6 +14,7 @@ from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.extractors.reports.structure import ListedPaper
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.headings import is_sentence
 from agendaparse.grammar.reports.labels import label_field
 from agendaparse.grammar.reports.paper_lists import (
     AFTER_LIST,
@@ -32,6 +33,7 @@ from agendaparse.grammar.text import fold, join_lines
 
 _URL = regex.compile(r"(?:https?://|www\.)\S+")
 _BEFORE_ADDRESS = regex.compile(r",? available (?:online )?(?:at|from)$", regex.IGNORECASE)
+_REMARK = regex.compile(r"\((?!https?:|www\.)[^()]{1,80}\)")  # on the paper above: "(Cabinet, 4 May 2031)"
 _VERB = regex.compile(r"\b(?:is|are|have been)\b", regex.IGNORECASE)
 _SENTENCE_WORDS = 12
 _MAX_NAME_WORDS = 40
@@ -113,14 +115,15 @@ def _unheaded_list(section: ReportSection) -> list[Block]:
 
 
 def _appendix_under_label(section: ReportSection) -> str | None:
-    """The entry that a heading such as "Appendix A:" makes with the title below it; None for any other section."""
-    if section.heading is None or not section.heading.text.endswith(":") or not section.blocks:
+    """The entry that a first line such as "Appendix A:" makes with the title below it; None for any other section."""
+    lines = [block.text for block in (section.heading, *section.blocks) if block is not None]
+    if len(lines) < 2 or not lines[0].endswith(":"):
         return None
-    appendix = read_appendix(section.heading.text)
-    title = section.blocks[0].text
+    label, title = lines[:2]
+    appendix = read_appendix(label)
     if appendix is None or appendix.title or title.endswith((".", ":")):
         return None
-    return f"{section.heading.text} {title}"
+    return f"{label} {title}"
 
 
 def _is_remark_and_not_entry(first: Block, text: str, *, listed: bool) -> bool:
@@ -181,9 +184,14 @@ class _PaperList:
 
     def add_section(self, section: ReportSection) -> None:
         has_header = False  # then only the first column is the title; the others say where the paper is kept
+        is_below_entries = False  # of a table, or of a list with numbers or bullets
         for entry in _entries(section, self.rest):
             first, *others = entry
-            if _is_column_header(entry):
+            is_entry = bool(others or first.label) or first.position.grid == "list"
+            is_below_entries = is_below_entries or is_entry
+            if is_below_entries and not is_entry and _is_closing_note(first):
+                self.rest.append(first)
+            elif _is_column_header(entry):
                 has_header = True
             elif others:
                 self.add(first, first.full_text if has_header else " ".join(one.full_text for one in entry))
@@ -201,6 +209,9 @@ class _PaperList:
             self.rest.extend([block] if len(text.split()) > _MAX_NONE_WORDS else [])
         elif (not block.label and LEAD_IN.fullmatch(text)) or names_contact(text) or describes_list(text):
             self.rest.append(block)
+        elif self.found and not block.links and _REMARK.fullmatch(text):
+            above = self.found[-1]
+            self.found[-1] = ListedPaper(f"{above.title} {text}", above.url, [*above.sources, *block.sources])
         else:
             self._add_paper(block, text)
 
@@ -222,6 +233,13 @@ class _PaperList:
                 self.found[index] = ListedPaper(above.title, url, [*above.sources, *block.sources])
                 return
         self.found.append(ListedPaper(text, url, block.sources))
+
+
+def _is_closing_note(block: Block) -> bool:
+    """Whether a paragraph is a sentence that gives no paper's address."""
+    if block.links or _URL.search(block.text):
+        return False
+    return is_sentence(block.text) or _is_remark_and_not_entry(block, block.text, listed=False)
 
 
 def _split_papers(block: Block) -> list[tuple[Block, str]]:

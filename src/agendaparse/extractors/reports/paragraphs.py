@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from agendaparse.document import Block
+from agendaparse.document.texts import text_of_blocks
 from agendaparse.extractors.reports.flow_blocks import is_numbered
 from agendaparse.extractors.reports.structure import BodyParagraph
 from agendaparse.grammar import lazy_regex as regex
@@ -87,9 +89,8 @@ def _continues_paragraph(block: Block, found: Sequence[BodyParagraph], numbering
 
 
 def running_text_of(blocks: Sequence[Block]) -> str:
-    """The text of blocks with their list letters, without paragraph numbers and bullets."""
-    return " ".join(
-        text
+    """The text of blocks with their list letters and bullets, without paragraph numbers."""
+    return text_of_blocks(
+        replace(block, kind="paragraph", label=None) if _label_kind(block) in ("decimal", "number") else block
         for block in blocks
-        if (text := block.text if _label_kind(block) in ("decimal", "number") else block.full_text)
     )

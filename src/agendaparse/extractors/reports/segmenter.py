@@ -15,6 +15,7 @@ from agendaparse.extractors.reports.boundaries import (
     last_clause,
     stays_in,
 )
+from agendaparse.extractors.reports.false_headings import without_false_headings
 from agendaparse.extractors.reports.flow_blocks import (
     Flow,
     is_heading,
@@ -120,6 +121,7 @@ def segment(flow: Flow, main_headings: Collection[int] = ()) -> Segmentation:
         page = item.pages[-1]
     pairs = zip_longest(found.sections, found.sections[1:])
     found.sections = resolve_recommendations([part for pair in pairs for part in split_narrative(*pair)])
+    found.sections = without_false_headings(found.sections)
     nest_sections(found.sections)
     return found
 
@@ -463,7 +465,7 @@ class _Segmenter(LabelReader):
             return False
         rest = block.text.removeprefix(lead).strip()
         if rest != block.text:
-            opened = ReportSection("body", block, None, lead.rstrip(": "), run_in=True, level=section.level)
+            opened = ReportSection("body", block, None, lead.rstrip(": "), run_in=True)
             self.open_section(opened, with_text(block, rest))
         return rest != block.text
 

@@ -97,7 +97,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
     ("appendices", "accompanying|paper document", "reference to any list of", ""),
     ("contacts", "contact author cyswllt", "report officer key lead s further detail point person information name"
      " and for of the document query this background job title post position to manylion contributor"
-     " access paper", ""),
+     " access paper relevant director", ""),
     ("contacts", "officer director", "lead responsible relevant", ""),
     ("contacts", "contact further", "if you have would like any query enquiry question about this report need more for"
      " information please or wish to inspect of the background paper on regarding", ""),
@@ -113,6 +113,7 @@ COMPOSED: tuple[tuple[PartKind, str, str, str], ...] = (
      " assistant service group section s city borough county and", "of for"),
     ("implication", f"{TOPICS} {WIDER_TOPICS}|{ADVICE}", f"{TOPIC_MODIFIERS} and of the", "( by from and"),
     ("implication", "equality financial|analysis duty appraisal act", f"{TOPIC_MODIFIERS} and diversity impact", "("),
+    ("implication", "financial|implication consequence", "- revenue capital and of the this decision proposal", ""),
     ("implication", "planning|advice comment impact", "the", ""),
     ("implication", "human|right", "act 1998 the", ""),
     ("implication", "disorder 17", "crime section s and act 1998 of the", "crime"),
@@ -211,6 +212,8 @@ _MIN_MERGED_CHARS, _MAX_MERGED_HEADING_CHARS = 60, 50
 _MAX_HEADING_WORDS, _MAX_HEADING_CHARS = 18, 150
 _MAX_KIND_CHARS = 100  # of the name of a kind of implication
 _MAX_CASE_PART_CHARS = 70
+_MIN_SENTENCE_WORDS = 12
+_CLAUSE_WORDS = frozenset(("why", "when", "where", "how", "what", "who", "whether"))  # "Reasons why it is urgent:"
 _PROPOSAL = regex.compile(
     rf"""
       (?:the\s+|description\s+of\s+(?:the\s+)?)?(?:proposal|decision|conclusion|action|request)s?    # The Proposal
@@ -258,8 +261,8 @@ def read_heading(text: str) -> HeadingText | None:
         return HeadingText("recommendations")
     plain = _plain_spelling(tidied)
     if (body := _addressed_body(plain)) is not None:
-        is_sentence = text.endswith(".")  # "Recommended to the Council for approval."
-        return None if is_sentence else HeadingText("recommendations", body)
+        has_stop = text.endswith(".")  # "Recommended to the Council for approval."
+        return None if has_stop else HeadingText("recommendations", body)
     kind = _kind_by_words(_without_law(plain))
     return None if kind is None else HeadingText(kind)
 
@@ -349,15 +352,20 @@ def split_merged_sections(text: str, *, boxed: bool = False) -> list[str]:
     """Split "Summary: ... Recommendation: ..." before each heading. Unless `boxed`, the text must start with one."""
     if len(text) < _MIN_MERGED_CHARS or not (boxed or _starts_with_heading(text)):
         return [text]
-    starts = [at for at, _ in sentences(text) if at and _starts_with_heading(text[at:]) in _MERGED_KINDS]
+    starts = [at for at, _ in sentences(text) if at and starts_merged_section(text[at:])]
     return [text[start:end].strip() for start, end in pairwise([0, *starts, len(text)])]
+
+
+def starts_merged_section(text: str) -> bool:
+    """Whether a text starts with a heading that converters run into the text before it: "Recommendation: ..."."""
+    return _starts_with_heading(text) in _MERGED_KINDS
 
 
 def _starts_with_heading(text: str) -> PartKind | None:
     """The kind of the heading that a text starts with, before a colon or in capitals."""
     head, colon, _ = text[:_MAX_MERGED_HEADING_CHARS].partition(":")
-    is_sentence = "." in head or " is " in head or " are " in head  # "It is recommended that:" belongs to its section
-    return (heading_kind(head) if colon and not is_sentence else None) or heading_kind(capitalised_heading(text))
+    is_prose = "." in head or " is " in head or " are " in head  # "It is recommended that:" belongs to its section
+    return (heading_kind(head) if colon and not is_prose else None) or heading_kind(capitalised_heading(text))
 
 
 def may_head_recommendations(heading: str) -> bool:
@@ -395,6 +403,14 @@ def combined_with_recommendations(heading: str) -> Literal["summary", "body"] | 
 def is_opening_heading(text: str) -> bool:
     """Whether a heading is one that the text of a report may start with, so that it is not the title."""
     return _OPENING.fullmatch(tidy_heading(text)) is not None or heads_case_part(text)
+
+
+def is_sentence(text: str) -> bool:
+    """Whether an emphasised line is a statement that is long or has closing punctuation, unlike "Demand is rising"."""
+    if not text.endswith((".", ":")) and len(text.split()) < _MIN_SENTENCE_WORDS:
+        return False
+    statement = _STATEMENT.match(text)
+    return statement is not None and _CLAUSE_WORDS.isdisjoint(statement.group().casefold().split())
 
 
 def heads_alternatives(text: str) -> bool:

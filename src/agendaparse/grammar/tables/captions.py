@@ -15,6 +15,7 @@ MAX_NOTE_WORDS = 60
 
 _CAPTION = regex.compile(r"(?i)(?:table|chart|figure|tabl)(?!\p{L})")
 _NUMBERED_CAPTION = regex.compile(r"(?i:table?) ?\p{Lu}?\d[\w.]*+(?!,? \p{Ll})")  # but not "Table 2 shows"
+_FIGURE_CAPTION = regex.compile(r"(?i:figure|fig\.?|chart|graph|image) ?[\d:]")
 _CHART_LABEL = regex.compile(r"\d{1,3}(?:,\d{3})+")  # a figure on a line of its own, as on an axis
 _NOTE = regex.compile(
     r"""
@@ -70,6 +71,11 @@ def choose_title(own: str | None, beside: str | None, *, is_explicit: bool) -> t
     title, other = (beside, own) if beside and (is_explicit or not own) else (own, beside)
     is_needed = other and scales_in(other) and not scales_in(title or "")
     return title, other if is_needed else None
+
+
+def is_numbered_caption(text: str) -> bool:
+    """Whether a line starts as the caption of a table or picture does: "Table 2", "Figure 1: Visits"."""
+    return bool(_NUMBERED_CAPTION.match(text) or _FIGURE_CAPTION.match(text))
 
 
 def _beside(texts: dict[int, TextLine], table: int, step: int) -> list[int]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime as dt
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from itertools import chain, pairwise
+from itertools import accumulate, chain, pairwise
 from operator import itemgetter
 
 from agendaparse.document import Block, RoleName
@@ -55,6 +55,7 @@ _CASE_EVENT = regex.compile(
     r"\b(?:site visit|received:|(?:amended|revised) (?:\w+ )?(?:plan|drawing))", regex.IGNORECASE
 )
 _SIGNATURE_LINES = 6
+_MAX_TITLE_CHARS = 400
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
     ("site", "site address", "location", "address", "address of site", "site location", "application site")
@@ -85,7 +86,7 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     choice = choose_lines(
         lines, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
     )
-    title, title_blocks = (entry.value, entry.blocks) if entry else (None, [])
+    title, title_blocks = _labelled_title(entry) if entry else (None, [])
     if choice.meeting is not None:
         text = choice.meeting.text
         body, line_date = read_meeting_line(text)
@@ -97,6 +98,16 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     date = date or _unlabelled_date(_outside_case_details(loose, labels), committee)
     identity = Identity(title, committee, date, title_blocks, used)
     return _with_date_split_from_title(_completed_from_other_labels(identity, labels, chooser), listed_title)
+
+
+def _labelled_title(entry: LabelledValue) -> tuple[str, list[Block]]:
+    """The value of a title's label. If it runs on into a long description, only the paragraphs before that."""
+    count = sum(length <= _MAX_TITLE_CHARS for length in accumulate(map(len, entry.texts)))
+    if count in (0, len(entry.texts)):
+        return entry.value, entry.blocks
+    if count > 1 and entry.texts[count - 1].endswith(":"):  # the label of the description
+        count -= 1
+    return " ".join(entry.texts[:count]), entry.blocks[:count]
 
 
 def _title_at(line: Block, lines: Sequence[Block], labels: Sequence[LabelledValue]) -> tuple[str, list[Block]]:

@@ -1,0 +1,182 @@
+"""Decide, once for a report, how its styles of heading rank and which of its numbers are those of chapters."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import pairwise
+from statistics import median_low
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.extractors.reports.flow_blocks import number_stem
+from agendaparse.extractors.reports.sections import TEXT_SECTIONS, ReportSection
+from agendaparse.grammar.numbers.labels import integers_in
+from agendaparse.grammar.reports.headings import is_opening_heading
+
+_NO_LEVEL = 9  # ranks below every heading level
+_MIN_INDENT_PT = 12
+_MAX_CHAPTER_STEP = 3  # from the number of one chapter to the next
+
+
+class Rank(NamedTuple):
+    """The prominence of a heading. The fields are compared in this order, and greater is more prominent."""
+
+    size: int
+    is_main_style: bool
+    capitals: bool
+    source_level: int  # negated; only without geometry
+    bold: bool
+    underlined: bool
+    upright: bool
+    tag_level: int = 0  # negated
+
+
+@dataclass
+class RankedHeading:
+    """The heading of a section.
+
+    Attributes:
+        depth: 1 for chapter 4, and 2 for 4.1. 0 without a number, or with that of a paragraph or list.
+        is_closed: Whether it starts a chapter, and the chapter with the next number follows.
+    """
+
+    section: ReportSection
+    block: Block
+    rank: Rank
+    depth: int
+    is_closed: bool = False
+
+    @property
+    def is_usual(self) -> bool:
+        """Whether many reports have this heading."""
+        return self.section.kind != "body" or is_opening_heading(self.section.title or "")
+
+    def numbers_paragraphs_of(self, section: ReportSection) -> bool:
+        """Whether a section has a paragraph such as 4.3, where this heading is numbered 4."""
+        stem = f"{number_stem(self.section.number)}."
+        return any((block.numeral or "").startswith(stem) for block in section.blocks)
+
+    def is_indented_from(self, other: RankedHeading) -> bool:
+        """Whether it starts clearly to the right of another heading."""
+        indent = (self.block.number_left or 0) - (other.block.number_left or 0)
+        return indent > _MIN_INDENT_PT and not self.block.centred
+
+
+def rank_headings(sections: Sequence[ReportSection]) -> list[RankedHeading]:
+    """Rank the heading of each section that has one."""
+    headings = [RankedHeading(one, one.heading, _rank(one.heading), _depth(one)) for one in sections if one.heading]
+    standalone = [heading for heading in headings if not heading.section.run_in]
+    _correct_odd_styles(standalone)
+    _mark_main_styles(headings)
+    if all((one.block.tag or "").startswith("H") for one in standalone):  # most authors tag only a few
+        for heading in headings:
+            heading.rank = heading.rank._replace(tag_level=-_level(heading.block))
+    chapters = _chapters(headings)
+    for heading in headings:
+        if heading.depth == 1:
+            heading.depth = 0
+    for chapter in chapters:
+        chapter.depth = 1
+    for chapter, following in pairwise(chapters):
+        chapter.is_closed = _number(following) == _number(chapter) + 1
+    return headings
+
+
+def _rank(block: Block) -> Rank:
+    return Rank(
+        size=block.size if block.lines else 0,
+        is_main_style=False,
+        capitals=block.capitals,
+        source_level=0 if block.lines else -_level(block),  # converters set it unreliably, so capitals count first
+        bold=block.bold or bool(block.lead),
+        underlined=block.underlined,
+        upright=not block.italic,
+    )
+
+
+def _level(block: Block) -> int:
+    return block.level if block.kind == "heading" and block.level else _NO_LEVEL
+
+
+def _depth(section: ReportSection) -> int:
+    if not section.number or not section.number[0].isdecimal():
+        return 0
+    return number_stem(section.number).count(".") + 1
+
+
+def _number(heading: RankedHeading) -> int:
+    return integers_in(heading.section.number or "")[0]
+
+
+def _correct_odd_styles(headings: Sequence[RankedHeading]) -> None:
+    """Keep a style that is used only once from becoming a level of its own.
+
+    One point from a common style, it is a slip. Above all the usual headings, it is a title, such as that of a chart.
+    """
+    counts = Counter(heading.rank for heading in headings)
+    usual = {heading.rank for heading in headings if heading.is_usual}
+    for heading in headings:
+        rank = heading.rank
+        if counts[rank] > 1:
+            continue
+        if usual and rank > max(usual):
+            heading.rank = max(usual)
+        elif usual != {rank}:  # the only usual heading is no slip
+            similar = (rank._replace(size=rank.size + step) for step in (0, 1, -1))
+            heading.rank = max(similar, key=counts.__getitem__)
+
+
+def _mark_main_styles(headings: Sequence[RankedHeading]) -> None:
+    """Rank the style of both "Background" and "Recommendations" above others of its size that head nothing usual.
+
+    A report with bold main headings may have subheadings that are underlined too, or are in capitals.
+    """
+    usual = [one for one in headings if one.is_usual and one.block.lines and not one.section.run_in]
+    opening = {one.rank for one in usual if one.section.kind == "body"}
+    recommending = {one.rank for one in usual if one.section.kind == "recommendations"}
+    if both := opening & recommending:
+        main = {one.rank for one in usual if one.rank >= max(both)}
+        for heading in headings:
+            heading.rank = heading.rank._replace(is_main_style=heading.rank in main)
+
+
+def _chapters(headings: Sequence[RankedHeading]) -> list[RankedHeading]:
+    """Of the headings with a whole number, those that number the report, and not a list or its paragraphs."""
+    numbered = [heading for heading in headings if heading.depth == 1]
+    styles = {heading.rank for heading in numbered if _is_like_chapter(heading)}
+    chapters: list[RankedHeading] = []
+    entry = 0  # the last number of a list inside the open chapter
+    for heading in numbered:
+        is_chapter = heading.rank in styles
+        if chapters:
+            is_chapter = _follows(chapters[-1], heading, has_style=is_chapter, in_list=_number(heading) == entry + 1)
+        if is_chapter or _is_like_chapter(heading):
+            chapters.append(heading)
+            entry = 0
+        else:
+            entry = _number(heading)
+    if not chapters or median_low(map(_number, chapters)) > len(chapters) + 1:  # paragraphs have most of the numbers
+        return []
+    return [] if _are_inside_section(chapters, headings) else chapters
+
+
+def _is_like_chapter(heading: RankedHeading) -> bool:
+    return heading.is_usual or heading.numbers_paragraphs_of(heading.section)
+
+
+def _follows(chapter: RankedHeading, heading: RankedHeading, *, has_style: bool, in_list: bool) -> bool:
+    """Whether a heading has the next chapter's number. In the style of chapters, it may skip a few."""
+    if in_list and (not has_style or heading.is_indented_from(chapter)):
+        return False
+    return 0 < _number(heading) - _number(chapter) <= (_MAX_CHAPTER_STEP if has_style else 1)
+
+
+def _are_inside_section(numbered: Sequence[RankedHeading], headings: Sequence[RankedHeading]) -> bool:
+    """Whether the body has a more prominent style of heading both before and after the numbered ones."""
+    positions = {id(heading): index for index, heading in enumerate(headings)}
+    before, after = headings[: positions[id(numbered[0])]], headings[positions[id(numbered[-1])] :]
+    highest = max(heading.rank for heading in numbered)
+    outer = {one.rank for one in before if one.section.kind in TEXT_SECTIONS and one.rank > highest}
+    return any(one.rank in outer and one.section.kind in (*TEXT_SECTIONS, "implications") for one in after)
