@@ -5,6 +5,8 @@ from email.message import EmailMessage
 import pytest
 
 import agendaparse
+from agendaparse.display.console import PageBar
+from agendaparse.runtime.ocr_monitor import OcrProgress, current_monitor
 from tests.readers.word.build import docx, p
 from tests.runtime.papers import PDF, TEXT, needs_ocr, repeated, scan
 
@@ -52,3 +54,26 @@ def test_an_exception_in_the_callback_cancels_the_parse(engine):
 
     with pytest.raises(ValueError, match="cancelled at 1 of 2"):
         agendaparse.parse(repeated(PDF, 2), engine=engine, progress=cancel)
+
+
+@pytest.mark.parametrize(("scans", "mentions"), [(2, 0), (40, 1)])
+def test_a_command_mentions_no_ocr_once_before_a_long_wait(scans, mentions, capsys):
+    with PageBar("pack.pdf"):
+        for done in range(2):
+            current_monitor().on_ocr(OcrProgress("scanned page", done, scans))
+    assert capsys.readouterr().err.count("--no-ocr") == mentions
+
+
+@pytest.mark.parametrize(("has_model", "last"), [(False, "processing"), (True, None)])
+def test_the_bar_counts_ocr_and_stays_unless_a_model_needs_its_line(has_model, last, capsys, monkeypatch):
+    def status():
+        return bar._bar and bar._bar.tasks[0].fields["status"]
+
+    monkeypatch.setattr("sys.stderr.isatty", lambda: True)
+    with PageBar("pack.pdf", has_model=has_model) as bar:
+        bar.on_ocr(OcrProgress("picture", 1, 2))
+        bar.step(3, 5)
+        assert status() == "OCR: 1/2 pictures"
+        bar.on_ocr(OcrProgress("picture", 2, 2))
+        bar.step(4, 5)
+        assert status() == last

@@ -45,7 +45,7 @@ class ParseOptions:
 
         files = file if isinstance(file, list) else [file]
         sources = [sys.stdin.buffer if name == "-" else name for name in files]
-        with PageBar(Path(files[0]).name) as bar:
+        with PageBar(Path(files[0]).name, has_model=self.reader is not None) as bar:
             pack = parse(
                 sources if isinstance(file, list) else sources[0],
                 form=self.form,

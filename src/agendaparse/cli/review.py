@@ -59,7 +59,7 @@ def review(
 
         destination = output or f"{stem(file[0])}-review.html"
         target = Output(destination, file)
-        with PageBar(stem(file[0])) as bar:
+        with PageBar(stem(file[0]), has_model=reader is not None) as bar:
             text = write_review(
                 [sys.stdin.buffer if one == "-" else one for one in file],
                 password=password,

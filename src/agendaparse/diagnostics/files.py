@@ -41,6 +41,12 @@ ENTRIES = (
         "Run `tesseract` on an image of the cited page to see its error.",
     ),
     CatalogueEntry(
+        "ocr-out-of-time",
+        "error",
+        "A batch stopped OCR to keep to its time limit. The scans or pictures on the named pages were not read.",
+        "Run the batch again with --retry-failed and a longer --timeout.",
+    ),
+    CatalogueEntry(
         "ocr-language-missing",
         "warning",
         "A requested OCR language is not installed. Pages were read in the remaining languages, if any.",

@@ -5,15 +5,16 @@ from __future__ import annotations
 import sys
 import time
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from types import TracebackType
 from typing import TYPE_CHECKING, Any, Self
 
 from agendaparse.errors import AgendaParseError
+from agendaparse.runtime.ocr_monitor import OcrMonitor, OcrProgress, monitoring_ocr
 
 if TYPE_CHECKING:
     from rich.console import Console
-    from rich.progress import Progress, TaskID
+    from rich.progress import Progress
 
 MIN_PAGES_FOR_BAR = 30  # shorter files are read before a bar would be noticed
 
@@ -78,47 +79,77 @@ def status_line(describe: Callable[[], str]) -> Iterator[None]:
         yield
 
 
-class PageBar:
-    """A progress bar for one file, shown on a terminal if the file is long.
+class PageBar(OcrMonitor):
+    """A progress bar for one file, shown on a terminal if the file is long or needs OCR.
 
     Use it as a context manager, and pass `step` to `parse` as `progress`.
     """
 
-    def __init__(self, name: str) -> None:
-        """Prepare a bar labelled `name`; nothing is shown yet."""
+    def __init__(self, name: str, *, has_model: bool = False) -> None:
+        """Prepare a bar labelled `name`. With a model, it ends after reading, to make way for the model's status."""
         self._name = escape_controls(name)
+        self._has_model = has_model
         self._bar: Progress | None = None
-        self._task: TaskID | None = None
+        self._is_ocr_running = False
+        self._has_explained_ocr = False
+        self._stack = ExitStack()
 
     def __enter__(self) -> Self:
-        """Return the bar."""
+        """Start to follow OCR."""
+        self._stack.enter_context(monitoring_ocr(self))
         return self
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
         """Remove the bar from the screen."""
+        self._stack.close()
         self._remove()
+
+    def step(self, done: int, total: int) -> None:
+        """Show that `done` of `total` pages are read."""
+        if self._is_ocr_running or (total < MIN_PAGES_FOR_BAR and self._bar is None):
+            return
+        if done >= total - 1:  # the last page stands for the later stages
+            self._show_later_stages()
+        else:
+            self._show(f"{done}/{total} pages", done, total)
+
+    def on_ocr(self, progress: OcrProgress) -> None:
+        """Count the images in place of the pages. A long wait is explained once, even if there is no terminal."""
+        if progress.is_long and not self._has_explained_ocr:
+            self._has_explained_ocr = True
+            print_message(f"{self._name}: {progress.advice()}")
+        self._is_ocr_running = progress.done < progress.total
+        if self._is_ocr_running:
+            self._show(f"OCR: {progress.done}/{progress.total} {progress.unit}", progress.done, progress.total)
+        else:
+            self._show_later_stages()
+
+    def _show_later_stages(self) -> None:
+        if self._has_model:
+            self._remove()
+        else:
+            self._show("processing", 0, None)
+
+    def _show(self, status: str, done: int, total: int | None) -> None:
+        """Move the bar. Without a total, it pulses."""
+        if self._bar is None:
+            if not sys.stderr.isatty():
+                return
+            from rich.console import Console
+            from rich.progress import BarColumn, Progress, TextColumn
+
+            columns = (TextColumn("{task.description}", markup=False), BarColumn(), TextColumn("{task.fields[status]}"))
+            self._bar = Progress(*columns, console=Console(stderr=True), transient=True)
+            self._bar.add_task(self._name, status=status)
+            self._bar.start()
+        (task,) = self._bar.tasks
+        is_new_stage = task.total != total
+        task.total = total  # `update` would take None to mean no change
+        self._bar.update(task.id, completed=done, status=status, refresh=is_new_stage)
 
     def _remove(self) -> None:
         if self._bar is not None:
             self._bar.stop()
             self._bar = None
-
-    def step(self, done: int, total: int) -> None:
-        """Show that `done` of `total` pages are read."""
-        if total < MIN_PAGES_FOR_BAR or not sys.stderr.isatty():
-            return
-        if done >= total - 1:  # the last page stands for the later stages, which may show a status line
-            self._remove()
-            return
-        if self._bar is None:
-            from rich.console import Console
-            from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn
-
-            columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TextColumn("pages"))
-            self._bar = Progress(*columns, console=Console(stderr=True), transient=True)
-            self._task = self._bar.add_task(self._name, total=total)
-            self._bar.start()
-        if self._task is not None:
-            self._bar.update(self._task, completed=done, total=total)

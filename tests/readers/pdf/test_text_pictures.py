@@ -6,9 +6,12 @@ import pypdfium2
 import pytest
 
 import agendaparse
+from agendaparse.document import Page
 from agendaparse.readers import read
 from agendaparse.readers.scan import availability
+from agendaparse.runtime.ocr_monitor import OcrMonitor, monitoring_ocr
 from tests.readers.pdf.build import pdf_of, text
+from tests.runtime.papers import repeated
 
 needs_ocr_engine = pytest.mark.skipif(availability.ocr_missing() is not None, reason="OCR is not installed")
 
@@ -111,3 +114,23 @@ def test_a_pasted_table_is_recognised():
         ("B3", "amber"),
     ]
     assert "ocr-used" in codes(pack)
+
+
+@needs_ocr_engine
+def test_a_page_is_counted_after_its_picture(monkeypatch):
+    events, monitor = [], OcrMonitor()
+    monitor.on_ocr = events.append
+    monkeypatch.setattr("agendaparse.readers.scan.runner.read_page", lambda *_, **__: (Page(1, 9, 9), []))
+    with monitoring_ocr(monitor):
+        read(repeated(report_with(table_picture()), 2), progress=lambda done, _: events.append(done))
+    assert events == [("picture", 0, 2), 1, ("picture", 1, 2), 2, ("picture", 2, 2)]
+
+
+@needs_ocr_engine
+def test_pictures_for_which_there_is_no_time_are_reported():
+    monitor = OcrMonitor()
+    monitor.is_out_of_time = lambda: True
+    with monitoring_ocr(monitor):
+        notes = read(repeated(report_with(table_picture()), 2)).notes
+    assert [note.code for note in notes] == ["ocr-out-of-time", "picture-not-read", "picture-not-read"]
+    assert "2 pictures (PDF pages 1-2)" in notes[0].message

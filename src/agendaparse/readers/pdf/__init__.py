@@ -30,7 +30,7 @@ from agendaparse.readers.pdf.guard import STRUCTURE_ERRORS, Guard
 from agendaparse.readers.pdf.layers import name_hidden_layers
 from agendaparse.readers.pdf.lock import pdfium_lock
 from agendaparse.readers.pdf.metadata import page_label, read_language, read_outline, read_properties
-from agendaparse.readers.pdf.opening import open_structure, opened, reason_of, release_freed_memory
+from agendaparse.readers.pdf.opening import encodable_password, open_structure, opened, reason_of, release_freed_memory
 from agendaparse.readers.pdf.outlined_text import find_outlined_text, outlined_text_notices
 from agendaparse.readers.pdf.page_counter import PageCounter
 from agendaparse.readers.pdf.rendering import count_pages
@@ -69,8 +69,7 @@ def read_pdf(
 ) -> Document:
     """Read a PDF. The arguments and errors are those of `agendaparse.readers.read`."""
     _check_options(engine, ocr)
-    if password is not None:  # undecodable bytes from a terminal would fail deep inside the libraries
-        password = password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
+    password = encodable_password(password)
     with ExitStack() as stack:
         notes: list[Notice] = []
         structure = open_structure(source, password, notes)
@@ -111,7 +110,7 @@ def read_pdf(
 
         tags = _read_tags(structure, source, pages and numbers, notes)
         attach_alt_texts(read, tags)
-        notes += _read_text_pictures(document, read, ocr=bool(ocr))
+        notes += _read_text_pictures(document, read, counter, ocr=bool(ocr))
         with pdfium_lock():
             properties = read_properties(document.raw, structure)
             outline = read_outline(document.raw)
@@ -130,8 +129,7 @@ def read_pdf(
         )
     if len(read) >= LONG_DOCUMENT_PAGES:
         release_freed_memory()
-    for page in read:
-        counter.count(page)
+    counter.count_all(read)
     return result
 
 
@@ -221,16 +219,19 @@ def _read_scans(
         return []
     from agendaparse.readers.scan.runner import read_scans  # slow to import: it loads OpenCV
 
-    return list(read_scans(document, scans, anew=anew, faulty=faults, on_page=counter.count))
+    return read_scans(document, scans, anew=anew, faulty=faults, on_page=counter.count)
 
 
-def _read_text_pictures(document: pypdfium2.PdfDocument, pages: list[Page], *, ocr: bool) -> list[Notice]:
+def _read_text_pictures(
+    document: pypdfium2.PdfDocument, pages: list[Page], counter: PageCounter, *, ocr: bool
+) -> list[Notice]:
     """Run OCR on tables and text that are pasted as pictures, or report them."""
     pictures = find_text_pictures(document, pages)
     if pictures and ocr and not ocr_missing():
         from agendaparse.readers.scan.runner import read_pictures
 
-        return list(read_pictures(document, pictures))
+        counter.count_all(pages, but={page.number for page, _ in pictures})
+        return read_pictures(document, pictures, on_page=counter.count)
     return [picture_not_read(page, box, "OCR is not installed" if ocr else "OCR is off") for page, box in pictures]
 
 

@@ -24,6 +24,11 @@ from agendaparse.runtime.interruptions import reraise_interruption, suppress_fai
 MAX_IN_MEMORY_BYTES = 4 << 20
 
 
+def encodable_password(password: str | None) -> str | None:
+    """Replace undecodable bytes from a terminal, which would fail deep inside the libraries."""
+    return password and password.encode("utf-8", "replace").decode("utf-8").replace("\0", "?")
+
+
 def open_structure(source: Source, password: str | None, notes: list[Notice]) -> pikepdf.Pdf | None:
     """Open the file in pikepdf, and add a note if it is damaged. Return None if pikepdf cannot open it."""
     try:

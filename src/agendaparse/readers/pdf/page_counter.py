@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Container, Iterable
 from dataclasses import dataclass, field
 from typing import Literal
 
 from agendaparse.document import Page
-from agendaparse.readers.scan.selection import needs_ocr
+from agendaparse.readers.pdf.text_pictures import large_pictures
+from agendaparse.readers.scan.selection import is_garbled, needs_ocr
 from agendaparse.runtime.progress import Progress
 
 
@@ -25,9 +27,20 @@ class PageCounter:
             self._counted.add(page.number)
             self.progress(len(self._counted), self.total)
 
+    def count_all(self, pages: Iterable[Page], but: Container[int] = ()) -> None:
+        """Report pages as read, except those with some numbers."""
+        for page in pages:
+            if page.number not in but:
+                self.count(page)
+
     def count_unless_scanned(self, page: Page) -> None:
-        """Report a page as read, unless its OCR is still to come."""
+        """Report a page as read, unless OCR may still read it or a picture on it."""
         if self.progress is None:
             return
-        if not self.ocr or not needs_ocr(page, garbled=False, anew=self.ocr is True):
+        if not self.ocr or not _may_need_ocr(page):
             self.count(page)
+
+
+def _may_need_ocr(page: Page) -> bool:
+    """A copier's text counts too, because it is judged only when all pages have been read."""
+    return needs_ocr(page, garbled=is_garbled(page), anew=True) or any(large_pictures(page))

@@ -42,7 +42,7 @@ def find_text_pictures(document: pypdfium2.PdfDocument, pages: Sequence[Page]) -
     """The pictures that appear to show a table or text, each with its page."""
     found = []
     for page in pages:
-        if boxes := list(_candidates(page))[:MAX_PICTURES_PER_PAGE]:
+        if boxes := list(large_pictures(page))[:MAX_PICTURES_PER_PAGE]:
             checkpoint()
             pictures = _rendered(document, page.number, boxes)
             found += [(page, box) for box, picture in pictures if looks_like_text(picture)]
@@ -60,7 +60,7 @@ def _rendered(document: pypdfium2.PdfDocument, number: int, boxes: Sequence[Box]
     return pictures
 
 
-def _candidates(page: Page) -> Iterator[Box]:
+def large_pictures(page: Page) -> Iterator[Box]:
     """The parts of a page that a large picture has to itself."""
     if page.problem or page.confidence is not None or page.is_textless:
         return

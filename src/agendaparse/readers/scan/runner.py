@@ -1,13 +1,12 @@
-"""Run OCR on the pages of a PDF in parallel."""
+"""Run OCR on the scanned pages and pasted pictures of a PDF, and put what it reads into the pages."""
 
 from __future__ import annotations
 
 import logging
-import os
-from collections import deque
 from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import Future
 from dataclasses import replace
+from functools import partial
 
 import numpy as np
 import pypdfium2
@@ -17,13 +16,13 @@ from agendaparse.limits import MAX_OCR_PIXELS
 from agendaparse.readers.pdf.rendering import render_page, scale_within
 from agendaparse.readers.scan.engine import EngineError, OcrEngine
 from agendaparse.readers.scan.image import render
-from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, with_warning
+from agendaparse.readers.scan.notices import RELIABLE_CONFIDENCE, out_of_time, with_warning
 from agendaparse.readers.scan.page import read_page
+from agendaparse.readers.scan.pool import read_in_parallel
 from agendaparse.readers.scan.selection import picture_not_read, reads_better, runs_without_stamps
 from agendaparse.readers.scan.tesseract import Tesseract, find_tesseract
-from agendaparse.runtime.deadline import checkpoint
 from agendaparse.runtime.interruptions import reraise_interruption
-from agendaparse.runtime.workers import WorkerPool, result_of
+from agendaparse.runtime.workers import WorkerPool
 
 logger = logging.getLogger(__name__)
 
@@ -32,6 +31,8 @@ __all__ = ["read_pictures", "read_scans"]
 PICTURE_DPI = 300
 BORDER_PT = 18.0
 MIN_PICTURE_CONFIDENCE = 80.0  # below this, a picture's words would do more harm to the text around it than good
+
+_Reading = Future[tuple[Page, list[Notice]]]
 
 
 def read_scans(
@@ -42,84 +43,103 @@ def read_scans(
     anew: bool = False,
     faulty: Collection[int] = (),
     on_page: Callable[[Page], None] = lambda _: None,
-) -> Iterator[Notice]:
+) -> list[Notice]:
     """Replace the content of pages by the words and rules that OCR finds in their images.
 
-    The engine runs in its own processes, so threads are enough to keep all processors busy. Only a few images are in
-    memory at a time.
-
     Args:
-        document: The open document. Pages are rendered one at a time, because PDFium is not thread-safe.
+        document: The open document.
         pages: The pages to read. They are changed in place.
         engine: Tesseract by default.
         anew: Whether to replace a page's text even if the new reading is no better.
         faulty: The numbers of the pages whose copier's text any reliable reading replaces.
         on_page: Called with each page when it is done.
 
-    Yields:
-        For each page, the engine's confidence or why it failed.
+    Returns:
+        For each page, the engine's confidence or why it was not read.
     """
     engine = engine or find_tesseract()
     if engine is None or not pages:
-        return
-    jobs = _jobs()
-    waiting: deque[tuple[Page, Future[tuple[Page, list[Notice]]]]] = deque()
+        return []
+    notices: list[Notice] = []
 
-    def finish_oldest() -> Iterator[Notice]:
-        page, future = waiting.popleft()
-        yield from _finish(page, future, engine, anew, faulty)
+    def start(page: Page, pool: WorkerPool) -> _Reading | None:
+        try:
+            pixels, dpi = render(document, page.number - 1)
+        except pypdfium2.PdfiumError:
+            return None
+        return pool.submit(read_page, page.number, pixels, dpi, engine)
+
+    def finish(page: Page, future: _Reading) -> None:
+        notices.extend(_finish(page, future, engine, anew, faulty))
         on_page(page)
 
-    with WorkerPool(jobs, "agendaparse-ocr") as pool:
-        for page in pages:
-            checkpoint()
-            try:
-                pixels, dpi = render(document, page.number - 1)
-            except pypdfium2.PdfiumError:
-                continue
-            waiting.append((page, pool.submit(read_page, page.number, pixels, dpi, engine)))
-            del pixels
-            if len(waiting) > jobs:
-                yield from finish_oldest()
-        while waiting:
-            yield from finish_oldest()
+    if unread := read_in_parallel(pages, "scanned page", start, finish):
+        notices.append(out_of_time("scanned page", [page.number for page in unread]))
     for language in sorted(engine.missing_languages) if isinstance(engine, Tesseract) else ():
         package = f"tesseract-ocr-{language.lower().replace('_', '-')}"
-        yield Notice("ocr-language-missing", f"The language {language!r} is not installed; on Debian it is {package}.")
+        message = f"The language {language!r} is not installed; on Debian it is {package}."
+        notices.append(Notice("ocr-language-missing", message))
+    return notices
 
 
 def read_pictures(
-    document: pypdfium2.PdfDocument, pictures: Sequence[tuple[Page, Box]], engine: OcrEngine | None = None
-) -> Iterator[Notice]:
+    document: pypdfium2.PdfDocument,
+    pictures: Sequence[tuple[Page, Box]],
+    engine: OcrEngine | None = None,
+    *,
+    on_page: Callable[[Page], None] = lambda _: None,
+) -> list[Notice]:
     """Add the words and rules of pasted pictures to the pages of real text that they are on.
 
     Args:
         document: The open document.
         pictures: Each picture's page, which is changed in place, and its box.
         engine: Tesseract unless given.
+        on_page: Called with each page when its last picture is done.
 
-    Yields:
+    Returns:
         For each picture, the engine's confidence or why it was not read.
     """
     engine = engine or find_tesseract()
-    for page, box in pictures:
+    if engine is None:
+        return [picture_not_read(page, box, "OCR is not installed") for page, box in pictures]
+    notices: list[Notice] = []
+    last_boxes = {page.number: box for page, box in pictures}
+
+    def start(picture: tuple[Page, Box], pool: WorkerPool) -> _Reading:
+        page, box = picture
         dpi = int(72 * scale_within(PICTURE_DPI / 72, box.width, box.height, MAX_OCR_PIXELS))
         rgb = np.asarray(render_page(document, page.number, dpi / 72, box))
         border = round(BORDER_PT * dpi / 72)  # a table's outer rules are at the very edge of its picture
         pixels = np.pad(rgb[:, :, ::-1], ((border, border), (border, border), (0, 0)), constant_values=255)
-        try:
-            read = read_page(page.number, pixels, dpi, engine)[0] if engine else None
-        except Exception as error:  # as for a page: a failure costs the picture, not the document
-            reraise_interruption(error)
-            logger.exception("OCR failed on a picture on PDF page %d", page.number)
-            yield picture_not_read(page, box, f"OCR failed ({error})")
-            continue
-        if read is None or read.ocr_rotation or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
-            yield picture_not_read(page, box, "OCR could not make out its words")
-            continue
-        _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
-        message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
-        yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence or 0)
+        return pool.submit(partial(read_page, is_text=True), page.number, pixels, dpi, engine)
+
+    def finish(picture: tuple[Page, Box], future: _Reading) -> None:
+        page, box = picture
+        notices.extend(_finish_picture(page, box, future))
+        if box == last_boxes[page.number]:
+            on_page(page)
+
+    if unread := read_in_parallel(pictures, "picture", start, finish):
+        notices.append(out_of_time("picture", [page.number for page, _ in unread]))
+        notices.extend(picture_not_read(page, box, "time ran out") for page, box in unread)
+    return notices
+
+
+def _finish_picture(page: Page, box: Box, future: _Reading) -> Iterator[Notice]:
+    try:
+        read, _ = future.result()
+    except Exception as error:  # as for a page: a failure costs the picture, not the document
+        reraise_interruption(error)
+        logger.exception("OCR failed on a picture on PDF page %d", page.number)
+        yield picture_not_read(page, box, f"OCR failed ({error})")
+        return
+    if read.ocr_rotation or (read.confidence or 0) < MIN_PICTURE_CONFIDENCE:
+        yield picture_not_read(page, box, "OCR could not make out its words")
+        return
+    _paste(read, page, box.x0 - BORDER_PT, box.top - BORDER_PT)
+    message = f"A picture on PDF page {page.number} was read by OCR with a confidence of {read.confidence:.0f}%."
+    yield from with_warning(Notice("ocr-used", message, page.number, box), read.confidence or 0)
 
 
 def _paste(picture: Page, page: Page, left: float, top: float) -> None:
@@ -136,18 +156,9 @@ def _paste(picture: Page, page: Page, left: float, top: float) -> None:
         page.shapes.append(replace(shape, box=moved(shape.box), points=points))
 
 
-def _jobs() -> int:
-    wanted = os.environ.get("AGENDAPARSE_OCR_JOBS", "")
-    if wanted.isdecimal() and int(wanted):
-        return int(wanted)
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
-
-
-def _finish(
-    page: Page, future: Future[tuple[Page, list[Notice]]], engine: OcrEngine, anew: bool, faulty: Collection[int]
-) -> Iterator[Notice]:
+def _finish(page: Page, future: _Reading, engine: OcrEngine, anew: bool, faulty: Collection[int]) -> Iterator[Notice]:
     try:
-        read, stamps = result_of(future)
+        read, stamps = future.result()
     except Exception as error:  # even a bug loses only this page, not the document
         reraise_interruption(error)
         logger.exception("OCR failed on PDF page %d", page.number)
@@ -166,6 +177,11 @@ def _finish(
     page.height = read.height
     page.ocr_rotation = read.ocr_rotation
     page.shapes, page.confidence = read.shapes, read.confidence
+    page.is_illustration = read.is_illustration
+    if page.is_illustration:
+        message = f"PDF page {page.number} looks like a map or photograph. Only its clearly legible words were kept."
+        yield Notice("ocr-used", message, page.number)
+        return
     yield from stamps
     confidence = f"with a confidence of {page.confidence:.0f}%"
     message = f"The text of PDF page {page.number} was recognised by {engine.name} {confidence}."
