@@ -12,9 +12,11 @@ import agendaparse
 from agendaparse import AgendaParseWarning, SourceError, UsageError, extract_agenda, extract_membership, extract_minutes
 from agendaparse.extract import ExtractOptions
 from agendaparse.models import Diagnostic
+from agendaparse.pipeline.parts import FIRST_PAGES, GROWTH, MAX_SHORT_PAGES
 from agendaparse.pipeline.single_part import warnings_about
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.split.joining import front, pdf
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 
@@ -212,3 +214,52 @@ def test_text_in_place_of_a_path_is_an_error_that_names_the_argument(text):
 def test_there_is_either_a_source_or_a_string(arguments):
     with pytest.raises(UsageError, match="text"):
         extract_agenda(**arguments)
+
+
+FEES = ["Report to: Cabinet", "Subject: Market Fees", "Report of: Clerk", "# 1. Recommendation", "1.1 That fees rise."]
+SUPPLEMENT = front("Flood Grants", heading="SUPPLEMENTARY AGENDA", first=3)
+
+
+def papers_of(pages, *titles):
+    """A front sheet with members, and a report of many pages."""
+    sheet = front("Apologies", *titles)
+    sheet.insert(3, "Members: Councillors Ann Ash (Chair) and Bo Elm")
+    return [sheet, FEES, *([f"Stall {number} is let by the week."] for number in range(pages - 2))]
+
+
+def pages_read(part, *papers):
+    """How many pages an `extract_` function reads. Its records must be those of `parse`."""
+    data, totals = pdf(*papers), []
+    records = extract(part, data, progress=lambda _, total: totals.append(total))
+    assert records == getattr(agendaparse.parse(data), part) != ()
+    return max(totals)
+
+
+@pytest.mark.parametrize("part", ["agenda", "membership"])
+def test_only_the_front_of_a_long_pack_is_read(part):
+    assert pages_read(part, *papers_of(MAX_SHORT_PAGES + 1, "Market Fees (Pages 1 - 50)")) == FIRST_PAGES
+
+
+@pytest.mark.extended
+@pytest.mark.parametrize(
+    ("part", "papers", "pages"),
+    [
+        pytest.param("agenda", papers_of(MAX_SHORT_PAGES, "Market Fees"), MAX_SHORT_PAGES, id="short pack"),
+        pytest.param("reports", papers_of(60, "Market Fees"), 60, id="another part"),
+        pytest.param("agenda", [*papers_of(60, "Market Fees"), SUPPLEMENT], 61, id="supplement behind"),
+        pytest.param("agenda", [*papers_of(60, "Market Fees (Pages 1 - 59)"), SUPPLEMENT], 61, id="behind ranges"),
+        pytest.param("agenda", [SUPPLEMENT, *papers_of(60)[1:], *papers_of(2, "Fees")], 62, id="supplement before"),
+        pytest.param("agenda", [*papers_of(60, "Market Fees"), ["# Addendum"]], FIRST_PAGES, id="undated heading"),
+    ],
+)
+def test_all_pages_are_read_if_they_may_matter(part, papers, pages):
+    assert pages_read(part, *papers) == pages
+
+
+@pytest.mark.extended
+def test_a_long_front_sheet_is_read_to_its_end():
+    places = "Pier Depot Market Library Lido Museum Harbour Cemetery Theatre".split()
+    titles = [f"{place} {subject}" for place in places for subject in ("Lease", "Repairs", "Budget")]
+    sheet, *papers = papers_of(60, *titles)
+    pages = [sheet[:8], *(sheet[first : first + 3] for first in range(8, len(sheet), 3))]
+    assert pages_read("agenda", *pages, *papers) == FIRST_PAGES * GROWTH

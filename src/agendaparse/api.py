@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 import os
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -17,7 +17,14 @@ from agendaparse.layout import TableReader, reread
 from agendaparse.models import AgendaPack, PartName
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.model_options import ModelOptions, reader_of
-from agendaparse.pipeline.parts import checked_parts, only_parts, parse_front
+from agendaparse.pipeline.parts import (
+    FRONT_PARTS,
+    MAX_SHORT_PAGES,
+    checked_parts,
+    extract_front,
+    only_parts,
+    parse_front,
+)
 from agendaparse.pipeline.profile import using_profile
 from agendaparse.pipeline.stages import SplitPack, Stages, check_pack, read_papers, run_stages, split_pack
 from agendaparse.readers import (
@@ -233,7 +240,7 @@ class FileParser:
         with collector_paused() if reader is None else nullcontext():  # a model may take minutes to answer
             pack = None
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
-                pack = parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
+                pack = self._parse_front(opened, lay_out_pages, is_merged=is_merged)
             if pack is None:
                 pack = self._parse_layout(lay_out_pages(self.pages), reader)
         if self.corrections is None:
@@ -241,6 +248,18 @@ class FileParser:
         from agendaparse.corrections import with_corrections
 
         return with_corrections(pack, self.corrections)
+
+    def _parse_front(
+        self, pdf: Source, lay_out_pages: Callable[[range], DocumentLayout], *, is_merged: bool
+    ) -> AgendaPack | None:
+        """Parse only the first pages of a PDF, or return None if what the caller wants needs all of them."""
+        if self.expected is None:
+            return parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
+        from agendaparse.readers.pdf.skimming import may_have_page, peek_page_count  # slow to import
+
+        if self.expected not in FRONT_PARTS or peek_page_count(pdf, self.password) <= MAX_SHORT_PAGES:
+            return None
+        return extract_front(lay_out_pages, gather, partial(may_have_page, pdf, self.password), self.expected)
 
     def _lay_out(
         self, opened: Source, table_reader: TableReader | None, progress: Progress | None, pages: range | None

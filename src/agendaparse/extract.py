@@ -62,6 +62,8 @@ def extract_membership(
 ) -> RecordTuple[Member]:
     """Return the members of the committee with their roles, as in `AgendaPack.membership`.
 
+    Of a PDF with more than 50 pages, only the front is read if that has the members.
+
     Args:
         source: A path, bytes, a binary file or a list of them, as for `parse`.
         text: A string in place of `source`. It may be a fragment, such as "Cllr Ash (Chair), Cllr Elm".
@@ -78,6 +80,8 @@ def extract_agenda(
     source: Sources | None = None, *, text: str | None = None, **options: Unpack[ExtractOptions]
 ) -> RecordTuple[AgendaItem]:
     """Return the items of the agenda, as in `AgendaPack.agenda`.
+
+    Of a PDF with more than 50 pages, only the front is read if that has the agenda.
 
     Args:
         source: A path, bytes, a binary file or a list of them, as for `parse`.
