@@ -5,6 +5,9 @@ import subprocess
 import sys
 import time
 
+from agendaparse.batch.heartbeat import SEND_HEARTBEAT, Heartbeat
+from agendaparse.runtime.ocr_monitor import OcrProgress
+
 _held = []
 
 
@@ -59,3 +62,10 @@ def fail(_):
 
 def start_subprocess(_):
     return subprocess.Popen([sys.executable, "-c", "import time; time.sleep(600)"]).pid
+
+
+def outlast_limit(seconds):
+    """Ask for more time as OCR does, and then hang. The child's own timer would end it halfway, unless it is reset."""
+    sys.modules["__main__"]._exit_after(seconds / 2 - sys.modules["__main__"]._GRACE_SECONDS)
+    SEND_HEARTBEAT.get()(Heartbeat("id", OcrProgress("picture", 1, 2), seconds))
+    hang(None)

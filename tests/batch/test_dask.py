@@ -5,15 +5,19 @@ from __future__ import annotations
 import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import closing
 
 import pytest
 
 from agendaparse.archive.storage.folder import open_store
 from agendaparse.batch import run_batch
+from agendaparse.batch.engines import make_engine
 from agendaparse.batch.progress import Progress
 from tests.batch.archives import assert_same, table, wait_for_packs
 from tests.batch.samples import LIMITS, archive_of, few_samples
+from tests.batch.slow_scans import check_partial_result_and_retry
 from tests.profiles.local_wording import MINUTES
+from tests.runtime.papers import needs_ocr
 
 QUICK_START = {
     "distributed.worker.multiprocessing-method": "forkserver",  # Dask is imported once, not by each worker
@@ -58,3 +62,11 @@ def test_the_memory_limit_is_enforced_inside_a_dask_worker(cluster, tmp_path):
     (tmp_path / "eat.pdf").write_text("eat")
     summary = run_on(cluster, tmp_path / "eat.pdf", tmp_path / "archive", parser="tests.batch.parsers:misbehaving")
     assert summary.failed == {"memory": 1}
+
+
+@needs_ocr
+@pytest.mark.cluster
+def test_a_partial_result_is_stored_and_completed_on_dask(tmp_path):
+    pytest.importorskip("distributed")
+    with closing(make_engine("dask", workers=1)) as engine:
+        check_partial_result_and_retry(engine, tmp_path)

@@ -16,6 +16,7 @@ from agendaparse.batch.progress import Progress
 from tests.batch.archives import files, press_ctrl_c, start_script, wait_for_packs
 from tests.batch.parsers import write_gated_papers
 from tests.profiles.local_wording import MINUTES
+from tests.runtime.papers import needs_ocr
 
 RUN = """
 import sys
@@ -27,6 +28,14 @@ for _ in range(2):
     print(summary.interrupted)
 run_batch([sys.argv[3]], sys.argv[4], engine=engine, profile={"decisions": {"resolved": ["ordained"]}})
 engine.close()
+"""
+
+LONG_SCAN = """
+import contextlib, pathlib, sys
+from agendaparse.batch.engines import make_engine
+from tests.batch.slow_scans import check_partial_result_and_retry
+with contextlib.closing(make_engine("ray", workers=1)) as engine:
+    check_partial_result_and_retry(engine, pathlib.Path(sys.argv[1]))
 """
 
 
@@ -76,3 +85,12 @@ def test_a_run_on_ray_stops_at_ctrl_c_resumes_and_uses_a_profile(tmp_path: Path)
         assert len(list(archive.packs())) == 20
     with agendaparse.open_archive(profiled) as archive:
         assert len(archive.tables.resolutions) == 2
+
+
+@needs_ocr
+@pytest.mark.cluster
+@pytest.mark.skipif(find_spec("ray") is None, reason="needs agendaparse[ray]")
+def test_a_partial_result_is_stored_and_completed_on_ray(tmp_path: Path) -> None:
+    process = start_script(LONG_SCAN, tmp_path)
+    _, errors = process.communicate(timeout=600)
+    assert process.returncode == 0, errors

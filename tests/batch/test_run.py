@@ -16,6 +16,7 @@ from agendaparse.archive.storage.lock import Superseded, check_token, locked
 from agendaparse.archive.storage.manifest import load_catalogue, sweep, vacuum
 from agendaparse.batch import run_batch
 from agendaparse.batch.progress import Progress
+from agendaparse.cli.batch import _closing_lines
 from agendaparse.errors import UsageError
 from tests.batch.archives import content, files, table
 
@@ -318,3 +319,15 @@ def test_a_run_with_nothing_new_needs_no_child_process(tmp_path, engine, monkeyp
     agendaparse.run_batch(paper, tmp_path / "archive", **options)
     monkeypatch.delattr("agendaparse.batch.supervisor.Supervisor.call")
     assert agendaparse.run_batch(paper, tmp_path / "archive", **options).skipped == 1
+
+
+@pytest.mark.extended
+def test_an_earlier_failure_is_counted_until_the_file_is_replaced(run, papers, tmp_path):
+    (papers / "0.pdf").write_text("fail")
+    (papers / "sums.csv").write_text("a,b\n1,2\n")
+    first, second = (run(papers, tmp_path, parser=MISBEHAVING) for _ in range(2))
+    assert (first.failed, first.failed_earlier) == ({"defect": 1}, 0)
+    assert (second.failed, second.failed_earlier) == ({}, 1)
+    assert "1 file failed in earlier runs" in " ".join(_closing_lines(second, "archive", None))
+    (papers / "0.pdf").write_text("Item nought")
+    assert run(papers, tmp_path, parser=MISBEHAVING).failed_earlier == 0

@@ -22,6 +22,7 @@ from tests.batch.calls import (
     hang,
     hang_in_c,
     hold_memory,
+    outlast_limit,
     pid_of,
     print_noise,
     start_subprocess,
@@ -109,6 +110,13 @@ def test_a_call_that_exceeds_its_budget_is_killed(supervisor, function, budget, 
     assert caught.value.reason == reason
     assert words in caught.value.message
     assert supervisor.call(double, 4, budget=LIMITS) == 8
+
+
+@pytest.mark.extended
+def test_a_heartbeat_moves_the_time_limit_of_its_own_call(supervisor):
+    with pytest.raises(Killed, match="not finished after 2 seconds"):
+        supervisor.call(outlast_limit, 2, budget=FileLimits(1, 300))
+    assert supervisor.heartbeat is None
 
 
 def test_printed_output_does_not_corrupt_replies(supervisor):

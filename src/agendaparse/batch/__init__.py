@@ -40,7 +40,7 @@ def run_batch(
     *,
     lines: Iterable[str] = (),
     workers: int | None = None,
-    timeout: float = 300.0,
+    timeout: float | None = None,
     memory: int = 2048,
     redo: bool = False,
     retry: bool = False,
@@ -65,10 +65,11 @@ def run_batch(
         out: Folder or URL of the archive, which is created if necessary.
         lines: More sources, one per line.
         workers: Number of files to parse at once on this machine. The default is the number of processors.
-        timeout: Time limit for parsing one file, and for downloading it, in seconds.
+        timeout: Time limit for parsing one file, and for downloading it, in seconds. The default is 300, plus the time
+            that OCR takes, up to two hours. If time runs out during OCR, what was read is stored and flagged.
         memory: Memory limit for one file, in megabytes.
         redo: Parse every file again, not only those that are new, changed or parsed by an older version.
-        retry: Also parse the files that failed before, for example with a longer timeout.
+        retry: Also parse the files that failed or were only partly read before, for example with a longer timeout.
         ocr: Whether to read scanned pages. By default they are read if OCR is installed.
         engine: "local", "dask" or "ray"; or an existing engine, which is left open.
         cluster: Address of a running cluster.
@@ -98,7 +99,7 @@ def run_batch(
     with archive_needed():
         from agendaparse.archive.storage.folder import open_store
         from agendaparse.batch.engines import make_engine
-        from agendaparse.batch.jobs import PROFILED, FileLimits, Setup
+        from agendaparse.batch.jobs import DEFAULT_LIMITS, PROFILED, FileLimits, Setup
         from agendaparse.batch.progress import suitable
         from agendaparse.batch.run import FILES_PER_CHUNK, BatchRun
         from agendaparse.readers.scan.availability import how_to_install_ocr, ocr_missing
@@ -113,8 +114,9 @@ def run_batch(
     stored_version = f"{version}+ocr" if uses_ocr else version
     if loaded:
         stored_version += f"{PROFILED}{loaded.digest}"
+    limits = replace(DEFAULT_LIMITS, memory_mb=memory) if timeout is None else FileLimits(timeout, memory)
     setup = Setup(
-        store, stored_version, FileLimits(timeout, memory), "auto" if ocr is None else ocr, parser,
+        store, stored_version, limits, "auto" if ocr is None else ocr, parser,
         corrections=_load_corrections(corrections),
         council=council or (loaded.council if loaded else None), profile=loaded,
     )  # fmt: skip
@@ -129,7 +131,7 @@ def run_batch(
                 sources=[*names, *listed],
             )  # fmt: skip
             summary = run.execute(
-                reporter.passing(_find_tracking_empty(names, listed, timeout, empty)), redo=redo, retry=retry,
+                reporter.passing(_find_tracking_empty(names, listed, limits.seconds, empty)), redo=redo, retry=retry,
                 reset_corrections=reset_corrections,
             )  # fmt: skip
             rejected = summary.failed or summary.left

@@ -19,8 +19,11 @@ import sys
 import threading
 import time
 import traceback
+from functools import partial
 from importlib import import_module
 from typing import Any, BinaryIO
+
+from agendaparse.batch.heartbeat import SEND_HEARTBEAT, Heartbeat
 
 READY = "ready"
 """The child's first message. The supervisor waits for it, so that startup time does not count against a file."""
@@ -73,6 +76,16 @@ def _watch_parent(parent: int) -> None:
     os._exit(3)
 
 
+def _exit_after(seconds: float) -> None:
+    """End a call that hangs, even if the supervisor is gone. This timer does not need the GIL."""
+    faulthandler.dump_traceback_later(max(seconds, 0) + _GRACE_SECONDS, exit=True)
+
+
+def _send_heartbeat(results: BinaryIO, started: float, heartbeat: Heartbeat) -> None:
+    _exit_after(started + heartbeat.seconds - time.monotonic())
+    send(results, heartbeat)
+
+
 def main() -> None:
     """Serve calls until the parent is gone."""
     calls, results = sys.stdin.buffer, os.fdopen(os.dup(1), "wb")
@@ -93,8 +106,8 @@ def main() -> None:
             function, args, seconds = receive(calls)
         except EOFError:
             return
-        # A call that hangs must end even if the supervisor is gone. This timer does not need the GIL.
-        faulthandler.dump_traceback_later(seconds + _GRACE_SECONDS, exit=True)
+        _exit_after(seconds)
+        SEND_HEARTBEAT.set(partial(_send_heartbeat, results, time.monotonic()))
         try:
             reply: tuple[bool, object] = True, function(*args)
         except BaseException as error:

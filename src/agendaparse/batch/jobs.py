@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from agendaparse.profiles import Profile
     from agendaparse.readers import Ocr
 
-_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left", "unmatched"})
+_NOT_COLUMNS: Final = frozenset({"job", "pictured", "left", "unmatched", "partial"})
 ANSWERS_FOLDER: Final = "answers"
 """The folder of an archive that holds a language model's answers."""
 MODELLED: Final = "+model-"
@@ -40,10 +40,16 @@ class FileLimits:
     Attributes:
         seconds: Wall-clock time.
         memory_mb: Memory of its process and all subprocesses.
+        ocr_seconds: The most time that OCR may add to `seconds`.
     """
 
     seconds: float = 300.0
     memory_mb: int = 2048
+    ocr_seconds: float = 0.0
+
+
+DEFAULT_LIMITS: Final = FileLimits(ocr_seconds=7200.0)
+"""The limits if the user sets none. Two hours are enough for about 2,000 scanned pages on one processor."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +68,7 @@ class Setup:
         council: The council of papers that do not print theirs.
         profile: The council's own names and wording. It travels with each job, so workers need no file.
         model: The model reader, if the run names a model or the archive has answers.
+        may_stop_ocr: Whether to store a partial result if time runs out. False for a file that has a whole one.
     """
 
     store: Store
@@ -75,6 +82,7 @@ class Setup:
     council: str | None = None
     profile: Profile | None = None
     model: ModelSetup | None = None
+    may_stop_ocr: bool = True
 
     def version_for(self, pack: str | None) -> str:
         """The value of `files.version` for a paper: the parser version, and marks of the model and its corrections."""
@@ -121,8 +129,8 @@ class Waiting:
 class Outcome:
     """The result of a job.
 
-    The fields are columns of `files`, except `pictured` (some pages need OCR), `left` (the file is not a paper) and
-    `unmatched` (the profile's entries that it does not print).
+    The fields are columns of `files`, except `pictured` (some pages need OCR), `left` (the file is not a paper),
+    `unmatched` (the profile's entries that it does not print) and `partial` (time ran out during OCR).
     Their names are stored in the staging folder, so they must stay compatible between versions.
     """
 
@@ -142,6 +150,7 @@ class Outcome:
     left: bool = False
     needs_review: bool | None = None
     unmatched: Sequence[str] | None = None
+    partial: bool = False
 
     @property
     def retry(self) -> bool:

@@ -22,6 +22,7 @@ from agendaparse.archive.writing.locations import time_added
 from agendaparse.archive.writing.writer import select_files
 from agendaparse.batch.jobs import CORRECTED, MODELLED, FileLimits, Job, Outcome, file_id, mark_in, profile_digest
 from agendaparse.batch.locations import is_gone, outermost
+from agendaparse.batch.unfinished import is_partial
 from agendaparse.batch.work import hash_files, unreadable_outcome
 from agendaparse.errors import SourceError
 
@@ -33,6 +34,7 @@ _COLUMNS = (
     "pack",
     "status",
     "reason",
+    "review_reasons",
     "version",
     "council",
     "council_from",
@@ -177,6 +179,7 @@ class KnownFiles:
     Attributes:
         outdated: File id → its chunk, for files that must be parsed again.
         parsed: The outdated files that were parsed successfully before.
+        whole: Those of them that were parsed with OCR, and with time to finish it.
         from_older_parser: The outdated files that an older parser stored.
         outdated_in: Chunk → its number of outdated files.
         of_other_council: Source → its current files that print no council and do not yet have the user's.
@@ -194,7 +197,7 @@ class KnownFiles:
         Args:
             version: The current parser version.
             redo: Treat every file as outdated.
-            retry: Treat failed files as outdated.
+            retry: Treat failed and partly read files as outdated.
             marks: Pack → mark of its corrections, empty if they were removed. A paper with another mark is outdated.
             council: The council that the user names for papers that do not print theirs.
             model: The digest of the model's options, if the run names a model. A paper with another is outdated.
@@ -213,6 +216,7 @@ class KnownFiles:
         self._packs: dict[bytes, bytes] = {}
         self.outdated: dict[str, str] = {}
         self.parsed: set[str] = set()
+        self.whole: set[str] = set()
         self.of_other_council: dict[str, list[str]] = {}
         self.from_older_parser: set[str] = set()
         self.outdated_in: Counter[str] = Counter()
@@ -252,7 +256,7 @@ class KnownFiles:
             return True
         if row["status"] == "failed":
             return self._retry or (row["pack"] is not None and row["reason"] == "unreadable")  # a failed download
-        if not self.has_current_options(row["version"]):
+        if not self.has_current_options(row["version"]) or (self._retry and is_partial(row)):
             return True
         return row["pack"] in self._marks and self._marks[row["pack"]] != mark_in(row["version"], CORRECTED)
 
@@ -261,6 +265,8 @@ class KnownFiles:
         self.outdated_in[chunk] += 1
         if row["status"] == "parsed":
             self.parsed.add(row["id"])
+            if _has_ocr(row["version"]) and not is_partial(row):
+                self.whole.add(row["id"])
             if dropped := list(self._dropped_options(row)):
                 self.dropped[row["id"]] = dropped
         if is_older(_without_options(row["version"]), _without_options(self._version) or ""):

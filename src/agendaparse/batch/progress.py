@@ -5,13 +5,14 @@ from __future__ import annotations
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from importlib import import_module
 from typing import TYPE_CHECKING, Self, TextIO
 
 from agendaparse.archive.inputs.sources import FoundFile
 from agendaparse.batch.jobs import Outcome
 from agendaparse.display.console import escape_controls
+from agendaparse.runtime.ocr_monitor import OcrProgress
 
 if TYPE_CHECKING:
     from rich.progress import Progress as Bar
@@ -22,6 +23,9 @@ _REDRAW_SECONDS = 0.5  # in a notebook
 
 class Progress:
     """A silent progress reporter that only keeps counts, and the base class of the others. A context manager."""
+
+    _ocr: tuple[OcrProgress, ...] = ()
+    _has_explained_ocr = False
 
     def __init__(self) -> None:
         """Start all counts at zero."""
@@ -57,6 +61,19 @@ class Progress:
         self.show()
         if outcome.status == "failed" and not outcome.left:
             self.note(f"failed ({outcome.reason}): {outcome.job.source}: {outcome.message}")
+        elif outcome.partial:
+            self.note(f"partly read: {outcome.job.source}: {outcome.message}")
+
+    def show_ocr(self, files: Mapping[str, OcrProgress]) -> None:
+        """Report how far OCR has got in the files that are being parsed. The first long wait is explained."""
+        for source, progress in files.items():
+            if progress.is_long and not self._has_explained_ocr:
+                self._has_explained_ocr = True
+                self.note(f"{source}: {progress.advice()}")
+        running = tuple(progress for progress in files.values() if progress.done < progress.total)
+        if running != self._ocr:
+            self._ocr = running
+            self.show()
 
     def retrying(self, outcome: Outcome) -> None:
         """Report that a file's process was killed and that the file will be retried."""
@@ -69,9 +86,12 @@ class Progress:
         """Update the display."""
 
     def rates(self) -> str:
-        """Format the rates and the number of failures."""
+        """Format the rates, the progress of OCR and the number of failures."""
         seconds = max(time.monotonic() - self._started, 1e-6)
         words = f"{self.finished / seconds:.1f} files/s, {self.pages / seconds:.0f} pages/s"
+        if ocr := self._ocr:
+            units = " and ".join(sorted({f"{one.kind}s" for one in ocr}))
+            words += f", OCR: {sum(one.done for one in ocr)} of {sum(one.total for one in ocr)} {units}"
         return f"{words}, {self.failed} failed" if self.failed else words
 
     def remaining(self) -> float | None:

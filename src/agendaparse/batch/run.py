@@ -31,7 +31,8 @@ from agendaparse.batch.locations import MissingPapers
 from agendaparse.batch.plan import KnownFiles, Planner, corrected_papers
 from agendaparse.batch.progress import Progress
 from agendaparse.batch.removal import unfinished_removals
-from agendaparse.batch.supervisor import Killed
+from agendaparse.batch.supervisor import Killed, latest_heartbeats
+from agendaparse.batch.unfinished import count_unfinished
 from agendaparse.batch.work import commit, link, process, read_staged, reassign, relocate, remove_failures
 from agendaparse.checks.profile_entries import UnmatchedEntries
 from agendaparse.display.view import DisplayPart
@@ -82,6 +83,8 @@ class Summary(Displayed):
         councils: How many councils the archive has papers of.
         gone: Locations of the papers that are no longer in the folders that the run was given. The archive keeps them.
         partly_removed: Locations of the papers whose removal was interrupted, and must be repeated.
+        partly_read: How many of the archive's files lack pages or pictures, because time ran out during OCR.
+        failed_earlier: How many of the archive's files failed in an earlier run, and were not tried in this one.
     """
 
     parsed: int = 0
@@ -108,6 +111,8 @@ class Summary(Displayed):
     councils: int = 0
     gone: tuple[str, ...] = ()
     partly_removed: tuple[str, ...] = ()
+    partly_read: int = 0
+    failed_earlier: int = 0
 
     def _view(self) -> DisplayPart:
         return summary_view(self)
@@ -172,6 +177,7 @@ class BatchRun:
         self._summary, self._unmatched = Summary(), UnmatchedEntries()
         self._known = KnownFiles(setup.version)
         self._warned: set[str] = set()
+        self._failed: set[str] = set()
         self._stop = threading.Event()
         self._jobs: dict[Future[Outcome | Waiting], tuple[Job, _Chunk]] = {}
         self._commits: dict[Future[list[str]], list[Outcome]] = {}
@@ -192,7 +198,7 @@ class BatchRun:
         Args:
             found: The input files.
             redo: Parse every file again.
-            retry: Also parse the files that failed before.
+            retry: Also parse the files that failed or were only partly read before.
             reset_corrections: Remove the corrections of earlier runs.
 
         Raises:
@@ -242,6 +248,7 @@ class BatchRun:
         """Fill in the parts of the summary that are about the whole archive."""
         summary = self._summary
         summary.without_council = many_without_council(catalogue)
+        summary.partly_read, summary.failed_earlier = count_unfinished(catalogue, self._failed)
         summary.councils = count_councils(catalogue)
         summary.conflicts = tuple(files_in_conflict(catalogue))
         summary.not_held = meetings_not_held(catalogue)
@@ -279,8 +286,15 @@ class BatchRun:
                     self._start(item)
             self._collect()
             for waiting, chunk in self._waiting.take_ready() if self._waiting else ():
-                setup = replace(self._setup, model=waiting.model)
+                setup = replace(self._setup_for(waiting.job), model=waiting.model)
                 self._jobs[self._engine.submit(process, waiting.job, setup, waiting.attempt)] = (waiting.job, chunk)
+
+    def _setup_for(self, job: Job) -> Setup:
+        return replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
+
+    def _show_ocr(self, jobs: Iterable[Job]) -> None:
+        sources = {job.id: job.source for job in jobs}
+        self._progress.show_ocr({sources[one.file]: one.progress for one in latest_heartbeats() if one.file in sources})
 
     def _has_room(self) -> bool:
         is_model_busy = self._waiting is not None and self._waiting.is_full
@@ -294,7 +308,7 @@ class BatchRun:
         if job.found_at and self._progress.total:
             self._progress.total += 1  # it was counted once already, as a duplicate
         if isinstance(item, Job):
-            self._jobs[self._engine.submit(process, item, self._setup)] = (item, chunk)
+            self._jobs[self._engine.submit(process, item, self._setup_for(item))] = (item, chunk)
         else:
             self._record(item, chunk)
 
@@ -326,6 +340,7 @@ class BatchRun:
         """Wait briefly, then handle the jobs and commits that have finished."""
         running: list[Future[Any]] = [*self._jobs, *self._commits, *(self._waiting.futures() if self._waiting else ())]
         done, _ = wait(running, timeout=_POLL_SECONDS, return_when=FIRST_COMPLETED)
+        self._show_ocr(job for job, _ in self._jobs.values())
         for future in done:
             if future in self._commits:
                 self._committed(future)
@@ -367,6 +382,8 @@ class BatchRun:
                 self._summary.upgraded += 1
             for option in self._known.dropped.get(outcome.job.id, ()):
                 self._summary.dropped[option] = self._summary.dropped.get(option, 0) + 1
+        elif outcome.status == "failed":
+            self._failed.add(outcome.job.id)
         self._progress.done(outcome)
         if outcome.status == "failed" and outcome.job.id in self._known.parsed:
             self._setup.store.remove(staged_name(outcome.job.id))  # keep the earlier result
@@ -401,9 +418,10 @@ class BatchRun:
                 return
             while self._commits:
                 self._collect()
-            future = self._engine.submit(process, job, self._setup, 2)
+            future = self._engine.submit(process, job, self._setup_for(job), 2)
             while not future.done() and not self._stop.is_set():
                 wait([future], timeout=_POLL_SECONDS)
+                self._show_ocr([job])
             if self._stop.is_set():
                 self._jobs[future] = (job, retried)
                 return

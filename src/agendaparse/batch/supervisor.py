@@ -17,6 +17,7 @@ from typing import Any, TypeVar
 import psutil
 
 from agendaparse.batch.child import READY, receive, send
+from agendaparse.batch.heartbeat import Heartbeat
 from agendaparse.batch.jobs import FileLimits
 from agendaparse.utils.logs import is_debugging
 
@@ -48,7 +49,11 @@ class Killed(Exception):
 
 
 class Supervisor:
-    """Manages one child process. Only `kill` may be called from another thread."""
+    """Manages one child process. Only `kill` may be called from another thread.
+
+    Attributes:
+        heartbeat: The latest from the running call, if it has sent any. Its time limit replaces the call's.
+    """
 
     def __init__(self, recycle: int = 200, preload: tuple[str, ...] = ()) -> None:
         """Configure the supervisor. The child starts with the first call.
@@ -57,6 +62,7 @@ class Supervisor:
             recycle: Number of calls after which the child is replaced by a new one.
             preload: Modules that the child imports at startup, outside any call's time limit.
         """
+        self.heartbeat: Heartbeat | None = None
         self._preload = preload
         self._recycle = recycle
         self._process: subprocess.Popen[bytes] | None = None
@@ -89,7 +95,10 @@ class Supervisor:
             send(process.stdin, (function, args, budget.seconds))  # type: ignore[arg-type]
         except OSError:
             raise self._crashed(started, 0) from None
-        succeeded, value = self._wait_for_reply(budget, started)
+        try:
+            succeeded, value = self._wait_for_reply(budget, started)
+        finally:
+            self.heartbeat = None
         if not succeeded:
             error, trace = value
             error.add_note(trace)
@@ -105,10 +114,12 @@ class Supervisor:
         peak = 0
         while True:
             with contextlib.suppress(queue.Empty):
-                reply: tuple[bool, Any] | None = self._replies.get(timeout=_POLL_SECONDS)
+                reply: tuple[bool, Any] | Heartbeat | None = self._replies.get(timeout=_POLL_SECONDS)
                 if reply is None:
                     raise self._crashed(started, peak)
-                return reply
+                if not isinstance(reply, Heartbeat):
+                    return reply
+                self.heartbeat = reply
             used = self._gauge.megabytes()
             peak = max(peak, used)
             if self._interrupted and self._interruptible:
@@ -116,8 +127,9 @@ class Supervisor:
             if used > budget.memory_mb:
                 text = f"It used {used} MB of memory; the limit is {budget.memory_mb} MB."
                 raise self._abort("memory", text, started, peak)
-            if time.monotonic() - started > budget.seconds:
-                raise self._abort("timeout", f"It was not finished after {budget.seconds:g} seconds.", started, peak)
+            seconds = self.heartbeat.seconds if self.heartbeat else budget.seconds
+            if time.monotonic() - started > seconds:
+                raise self._abort("timeout", f"It was not finished after {seconds:g} seconds.", started, peak)
 
     def kill(self) -> None:
         """Interrupt the running call, if there is one. This may be called from another thread."""
@@ -207,6 +219,11 @@ def thread_supervisor(recycle: int, preload: tuple[str, ...] = ()) -> Supervisor
     if thread not in _supervisors:
         _supervisors[thread] = Supervisor(recycle, preload)
     return _supervisors[thread]
+
+
+def latest_heartbeats() -> list[Heartbeat]:
+    """Return those of the calls that this process supervises. On a cluster, other processes do that."""
+    return [heartbeat for supervisor in list(_supervisors.values()) if (heartbeat := supervisor.heartbeat)]
 
 
 def interrupt_supervisors(threads: Iterable[threading.Thread]) -> None:

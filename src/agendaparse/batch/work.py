@@ -9,7 +9,7 @@ from collections.abc import Callable
 from dataclasses import replace
 from functools import partial
 from importlib import import_module
-from typing import Any, TypeVar
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from agendaparse.archive.inputs.sources import FoundFile, digest, fetch_with_url
 from agendaparse.archive.linking.links import update_links
@@ -22,10 +22,15 @@ from agendaparse.archive.writing.locations import update_locations
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import remove_files, set_council, write_chunk
 from agendaparse.batch.jobs import AnswersNeeded, FileLimits, Job, Outcome, Setup, Waiting, file_id
+from agendaparse.batch.ocr_budget import OcrBudget
 from agendaparse.batch.supervisor import Killed, Supervisor, thread_supervisor
 from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.errors import AgendaParseError, NotAPdfError, SourceError, failure_reason
 from agendaparse.readers import FORMS
+from agendaparse.runtime.ocr_monitor import OUT_OF_TIME, monitoring_ocr
+
+if TYPE_CHECKING:
+    from agendaparse.models import AgendaPack
 
 logger = logging.getLogger(__name__)
 
@@ -83,7 +88,9 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         profiled = {"profile": setup.profile} if setup.profile else {}
         modelled = {"model": setup.model.reader} if setup.model else {}
         file, url = fetch_with_url(job.found_at or job.source, job.name, setup.budget.seconds)
-        pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
+        budget = OcrBudget(job.id, setup.budget, started, may_stop=setup.may_stop_ocr, is_retry=attempt > 1)
+        with monitoring_ocr(budget):
+            pack = _import_parser(setup.parser)(file, ocr=setup.ocr, **corrected, **profiled, **modelled)
         pack = with_url(pack, job.source, url)
         data = compress(pack.to_json())
     except AnswersNeeded as needed:
@@ -95,14 +102,11 @@ def parse_job(job: Job, setup: Setup, attempt: int = 1) -> Outcome | Waiting:
         sha = pack.source.sha256  # the file may have changed since it was found
         job = job if sha == job.pack else _with_hash(job, sha)
         version = setup.version_for(sha if corrected else None)
-        setup.store.write(json_name(sha, version), data)
-        form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
-        pictured = form == "pdf" and any(diagnostic.code == "no-text-layer" for diagnostic in pack.diagnostics)
-        outcome = Outcome(
-            job, "parsed", version, pages=pack.source.page_count, form=form, pictured=pictured,
-            needs_review=None if pack.quality is None else pack.quality.needs_review,
-            unmatched=unmatched_in(pack, setup.profile),
-        )  # fmt: skip
+        name = json_name(sha, version)
+        fuller = _fuller_result(setup.store, name, pack)
+        if fuller is None:
+            setup.store.write(name, data)
+        outcome = _parsed(job, setup, version, fuller or pack)
     outcome = _with_measurements(outcome, attempt, time.monotonic() - started)
     setup.store.write(staged_name(job.id), outcome.to_json())
     return outcome
@@ -197,6 +201,33 @@ def _write(setup: Setup, function: Callable[..., T], *args: object) -> T:
 
 def _supervisor(setup: Setup) -> Supervisor:
     return thread_supervisor(setup.recycle, (*_ALWAYS_PRELOADED, *_PRELOADED_MODULES.get(setup.parser, ())))
+
+
+def _fuller_result(store: Store, name: str, pack: AgendaPack) -> AgendaPack | None:
+    """The result that is stored under a name, if OCR got further in it than in a new one."""
+    if not _unread_images(pack) or not store.exists(name):
+        return None
+    try:
+        stored = store.read_pack(name)
+    except (OSError, ValueError):
+        return None
+    return stored if _unread_images(stored) < _unread_images(pack) else None
+
+
+def _unread_images(pack: AgendaPack) -> int:
+    return sum(one.counts["unread"] for one in pack.diagnostics if one.code == OUT_OF_TIME)
+
+
+def _parsed(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
+    form = _FORMAT_BY_MEDIA_TYPE.get(pack.source.media_type)
+    outcome = Outcome(
+        job, "parsed", version, pages=pack.source.page_count, form=form,
+        needs_review=None if pack.quality is None else pack.quality.needs_review,
+        unmatched=unmatched_in(pack, setup.profile),
+    )  # fmt: skip
+    if unread := [one.message for one in pack.diagnostics if one.code == OUT_OF_TIME]:
+        return replace(outcome, partial=True, message=" ".join(unread), remedy=_REMEDIES["timeout"])
+    return replace(outcome, pictured=form == "pdf" and any(one.code == "no-text-layer" for one in pack.diagnostics))
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:

@@ -37,13 +37,21 @@ def batch(
         int | None, typer.Option("--workers", "-w", min=1, help="Files to parse at once. [default: one per CPU]")
     ] = None,
     timeout: Annotated[
-        float, typer.Option("--timeout", min=0.1, metavar="S", help="Seconds to download or parse a file.")
-    ] = 300,
+        float | None,
+        typer.Option(
+            "--timeout",
+            min=0.1,
+            metavar="S",
+            help="Seconds to download or parse a file. [default: 300, plus up to two hours of OCR]",
+        ),
+    ] = None,
     memory: Annotated[int, typer.Option("--memory", min=64, metavar="MB", help="Memory limit per file.")] = 2048,
     redo: Annotated[
         bool, typer.Option("--redo/--resume", help="Parse every file again, or only new, changed and outdated ones.")
     ] = False,
-    retry: Annotated[bool, typer.Option("--retry-failed", help="Retry the files that failed before.")] = False,
+    retry: Annotated[
+        bool, typer.Option("--retry-failed", help="Retry the files that failed or were partly read.")
+    ] = False,
     ocr: OcrOption = None,
     corrections: CorrectionsOption = None,
     reset_corrections: Annotated[
@@ -107,6 +115,7 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         f"{summary.parsed} parsed, {summary.duplicates} duplicates, {summary.skipped} unchanged, "
         f"{sum(summary.failed.values())} failed{reasons}; {summary.pages} pages; {summary.links} links"
     )
+    yield from _lines_on_unfinished_files(summary, archive)
     yield from _lines_on_stored_files(summary, council)
     yield from _lines_on_removals(summary, archive)
     yield from usage_lines(summary.model) if summary.model else ()
@@ -145,6 +154,20 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
         yield f"Nothing could be read in {', '.join(map(repr, summary.empty))}."
 
 
+def _lines_on_unfinished_files(summary: Summary, archive: str) -> Iterator[str]:
+    """Count the files of the whole archive that have no result, or only part of one."""
+    if summary.partly_read:
+        yield (
+            f"Only partly read, because time ran out during OCR: {_counted(summary.partly_read, 'file')} in the "
+            "archive. Run again with --retry-failed and a longer --timeout."
+        )
+    if summary.failed_earlier:
+        yield (
+            f"{_counted(summary.failed_earlier, 'file')} failed in earlier runs. To try again, add --retry-failed. "
+            f"For the reasons, run: agendaparse check {quote(archive)}"
+        )
+
+
 def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[str]:
     """Describe what happened to the results of earlier runs."""
     if summary.moved:
@@ -167,8 +190,8 @@ def _lines_on_stored_files(summary: Summary, council: str | None) -> Iterator[st
             else 'If they are all of one council, run again with --council "NAME"'
         )
         yield (
-            f"The council of {summary.without_council} papers is not known, so they are not linked to their meetings "
-            f"or people. {advice}; nothing is parsed again."
+            f"The council of {summary.without_council} papers is not known (in the whole archive), so they are not "
+            f"linked to their meetings or people. {advice}; nothing is parsed again."
         )
 
 
