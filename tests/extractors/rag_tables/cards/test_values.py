@@ -1,17 +1,195 @@
-"""Cards that need one exception of the reader each. `printed_records` explains the templates."""
+"""The status, ratings and other values of a card."""
 
 import pytest
 
-from tests.extractors.rag_tables.builders import read_tables
-from tests.extractors.rag_tables.printed_records import RECORDS, printed
+import agendaparse
+from agendaparse.document import Table
+from agendaparse.layout.tables.normal_columns import with_normal_columns
+from tests.extractors.rag_tables.builders import (
+    heading,
+    read_one,
+    read_tables,
+    table,
+)
+from tests.extractors.rag_tables.cards.samples import (
+    BOX,
+    DETAILS,
+    FIGURES,
+    FORM,
+    FORM_CARDS,
+    PIER,
+    PROJECT_FORM,
+    RATED_FORM,
+    STRIP,
+    parsed,
+    read,
+    read_records,
+    rows_of,
+)
+from tests.extractors.rag_tables.printed_records import RECORDS, items_of, lines_of, printed
 
-PIER = "Relight the pier"
+
+def test_a_highlight_report_alone_has_its_ratings_and_commentary():
+    (row,) = read_one(*printed(FORM_CARDS["a form and a strip"], RECORDS[:1])).rows
+    assert row.ratings == {"Overall status": "green", "Time": "amber", "Cost": "green"}
+    assert row.commentary == "Tenders came back on 1 May."
+
+
+def test_one_card_may_word_its_label_differently():
+    items = printed(PROJECT_FORM + STRIP, RECORDS[:3]) + printed(
+        PROJECT_FORM + STRIP.replace("status", "RAG"), RECORDS[3:]
+    )
+    assert read_records(items) == [record[:2] for record in RECORDS]
+
+
+def test_a_blank_status_in_the_first_row_of_a_card_is_no_spacer():
+    (top,) = printed("*Project ; *{title} ; *Status ; {fill}", RECORDS[:1])
+    assert with_normal_columns(top).width == 4
+
+
+def test_a_cards_status_may_fill_its_label_too():
+    card = """<h2>{0}</h2><table><tr><td bgcolor="{1}">RAG status</td><td bgcolor="{1}"></td></tr>
+        <tr><td>Project</td><td>{0}</td></tr><tr><td>Lead</td><td>Al Oak</td></tr></table>"""
+    cards = card.format("New pool", "#ff0000") + card.format("Depot roof", "#00b050")
+    pack = agendaparse.parse_text(f"<html><body><h1>Project update</h1>{cards}</body></html>")
+    assert [row.status for table in pack.rag_tables for row in table.rows] == ["red", "green"]
+
+
+def test_labels_followed_by_values() -> None:
+    tables, _ = read_tables(
+        heading("Roads"),
+        table(["**Potholes filled in time**", "#G GREEN"], ["Latest: 93%|Target: 90%", "Previous: 91%"], header=False),
+    )
+    row = tables[0].rows[0]
+    assert (row.actual, row.target, row.previous) == ("93%", "90%", "91%")
+
+
+def test_the_colour_of_the_latest_result_is_the_status_of_a_box() -> None:
+    def indicator(name: str, latest: str, comment: str) -> Table:
+        names = ["Owner", "Target", "Q4 2029/30", "Q1 2030/31"]
+        return table([name], names, ["Head of Roads", "90%", "88%", latest], [f"Comment: {comment}"], header=False)
+
+    tables, _ = read_tables(
+        heading("Roads"),
+        indicator("KPI 1: Potholes filled in time", "#G 93%", "A mild winter."),
+        indicator("KPI 2: Lamps lit", "#R 70%", "Two lorries broke down: one is mended."),
+    )
+    assert [(row.ref, row.title, row.status, row.target, row.actual) for row in tables[0].rows] == [
+        ("KPI 1", "Potholes filled in time", "green", "90%", "93%"),
+        ("KPI 2", "Lamps lit", "red", "90%", "70%"),
+    ]
+    row = tables[0].rows[1]
+    assert (row.commentary, row.lead) == ("Two lorries broke down: one is mended.", "Head of Roads")
+
+
+PERIODS = "*Period ; *Target ; *Actual ; *RAG\nQ1 ; 9 ; 5 ; Red\nQ2 ; 9 ; 8 ; {word}"
 NOTE = "Tenders came back on 2 May."
-FORM = "\n*Project ; {title}\n*Owner ; {lead}\n"
-FIGURES = "Target ; Latest ; Floor\n90% ; 8{n}% ; 70%"
+VALUES = {  # a template, a field, and its value for the second record
+    "a filled aspect in words": (
+        FORM + "*Status ; #G Green\n*Cost ; {fill} Tight",
+        "ratings",
+        {"Status": "green", "Cost": "red"},
+    ),
+    "a shaded remark": (FORM + "*Status ; {word}\n*Site ; {fill} By quay {n}", "ratings", {}),
+    "an arrow in the rating": (FORM + "*Status ; @up {word}", "direction", "improving"),
+    "a row in the rating's colour": (FORM + "{fill} Current score ; {score}", "status", "red"),
+    "a word that is no term of RAG": (FORM + "*Status ; Overdue", "status", "red"),
+    "a labelled name": (FORM + "*Status ; Red", "cells", {"Project": PIER, "Owner": "Bo Birch", "Status": "Red"}),
+    "a list of aspects": (FORM + "\n*Area ; *RAG\nCost ; Red\nOverall ; {word}", "status", "red"),
+    "a level of risk": ("\n*Risk ; {title}\n\n*Budget ; *Risk level\n£{n}00 ; {fill}", "status", "red"),
+    "a rated banner": ("\n*{title} - {WORD} ; <\n{note} ; <", "title", PIER),
+    "a reference in the banner": ("\n*SR{n} ; *{title}\n" + DETAILS, "ref", "SR2"),
+    "a badge above a plain form": ("\n*{title} ; 4{n}\n" + DETAILS, "title", PIER),
+    "a colon in a comment": (
+        FORM + "*Status ; {rag}\nComment: {note}|Bids: few ; <",
+        "commentary",
+        NOTE + " Bids: few",
+    ),
+    "a label inside prose": ("\n*{title} ; {rag}\nWe met.|Lead: in the pipes. ; <", "lead", None),
+    "an amber triangle": ("\n*{title} ; < ; #A ▲\n" + FIGURES, "status", "amber"),
+    "a figure under the figures": (BOX + "\n2031 was a wet year ; < ; <", "actual", "82%"),
+    "a row of figures with its name": (
+        "=Aim {n}\n*Ref ; *Job ; *Target ; *Actual ; *RAG\nA{n} ; {title} ; 9 ; 8 ; {rag}",
+        "title",
+        PIER,
+    ),
+    "a comment before the status": (
+        "={title}\n*Update ; *Overall status ; *Cost\n{note} ; {rag} ; {other}",
+        "title",
+        PIER,
+    ),
+    "a sum before the status": ("={title}\n*Outlay ; *Overall status ; *Cost\n£{n}00 ; {rag} ; {other}", "title", PIER),
+    "a service before the status": (
+        "=Coast {n} works\n*Service ; *RAG ; *Lead\n{title} ; {rag} ; {lead}",
+        "title",
+        PIER,
+    ),
+    "a ward as a title": ("=Ward: {title}\n>Status: {word}", "title", f"Ward: {PIER}"),
+    "a plain caption": (">Table {n}: {title}\n" + PERIODS, "title", f"Table 2: {PIER}"),
+    "a bold status under its label": (
+        "={title}\n>Lead: {lead}\n=RAG\n={WORD}",
+        "cells",
+        {"column 1": PIER, "Lead": "Bo Birch", "RAG": "RED"},
+    ),
+    "a bold sentence as a title": ("={title}.\n>Bids are in\n>Status: {word}", "title", f"{PIER}."),
+    "a bold sentence as a remark": ("={title}\n={note}\n*Overall ; *Cost\n{rag} ; {other}", "title", PIER),
+    "a target without a colon": ("={title}\n>Target {n}\n>Status: {word}", "target", "2"),
+    "a numbered label as a title": ("=Target {n}\n>Status: {word}", "title", "Target 2"),
+    "forms in two tables": (
+        "=Coast {n} works" + FORM + "*Status ; {rag}\n\n*Update ; {note}",
+        "group",
+        "Coast 2 works",
+    ),
+    "a heading above all cards": ("!=Coast" + FORM + "\n*Overall ; *Cost\n{rag} ; {other}", "group", None),
+}
+
+
+@pytest.mark.parametrize(("template", "field", "expected"), VALUES.values(), ids=VALUES)
+def test_a_card_gives_the_value_that_it_prints(template, field, expected):
+    assert read(printed(template, RECORDS[:3]), [field])[1] == (expected,)
+
+
+def test_a_form_may_lack_its_rating():
+    items = printed(FORM + "*Status ; {rag}", RECORDS[:3]) + printed(FORM, RECORDS[3:])
+    assert read(items)[2:] == [RECORDS[2][:2], (RECORDS[3][0], None)]
+
+
+@pytest.mark.parametrize(
+    "card",
+    [
+        "\n*Field ; *Detail\nTitle ; {title}\nOwner ; Ann Ash\nStatus ; {lead}",
+        "\n{title} ; {lead}\nTarget ; 90%\nActual ; 8{n}%",
+        "={title}\n*Target ; *Actual ; *RAG\n90% ; 8{n}% ; {lead}",
+    ],
+)
+def test_cards_may_be_rated_in_words_that_are_no_terms_of_rag(card):
+    records = [("Let huts", "red", "Overdue"), ("Mow grass", "green", "Complete")]
+    assert read(printed(card, records)) == [("Let huts", "red"), ("Mow grass", "complete")]
+
+
+def test_the_fill_of_a_whole_banner_does_not_rate_the_score_in_it():
+    assert read(printed("#G {title} ; #G Risk score ; #G 2{n}\nOwner ; {lead} ; <\n\n")) == []
+
+
+def test_a_coloured_result_rates_a_card_whose_status_is_empty():
+    cards = printed("={title}\nTarget ; Actual ; RAG\n90% ; {fill} 8{n}% ; ")
+    assert read(cards) == [(title, status) for title, status, _ in RECORDS]
+
+
+def test_a_paragraph_that_repeats_the_status_is_commentary():
+    cards = printed("={title}\n>This project is rated {WORD}.\n>It is rated {WORD} because of the tenders.")
+    assert read_one(*cards).rows[1].commentary == "This project is rated RED. It is rated RED because of the tenders."
+
+
+def test_a_sentence_about_something_else_does_not_rate_the_bold_words_before_it():
+    cards = "**Dredging.** The project is rated green.\n\n**Pier.** The project is rated red.\n\n"
+    pack = parsed(cards + "**Slipway.** The weather forecast is rated amber.")
+    assert [row.title for row in pack.rag_tables[0].rows] == ["Dredging", "Pier"]
+
+
 RATINGS = "*Overall ; *Cost\n{rag} ; {other}"
 QUARTERS = " ; *Target ; *Actual ; *RAG\nQ1 ; 9 ; 5 ; Red\nQ2 ; 9 ; 8 ; {word}"
-CARDS = {  # a template, and what the second record has besides its title and status
+UNUSUAL_CARDS = {  # a template, and what the second record has besides its title and status
     "a status after a note in its cell": ("\n{title} ; <\n{note}|Status: {word} ; <", {"commentary": NOTE}),
     "a title that all share": (">Project: Harbour plan\n>Milestone: {title}\n>Status: {word}", {}),
     "a badge before the name": ("\n{rag} ; *{title}\n*Owner ; {lead}", {}),
@@ -219,6 +397,16 @@ CARDS = {  # a template, and what the second record has besides its title and st
         {"direction": "improving"},
     ),
 }
+
+
+@pytest.mark.parametrize(("template", "values"), UNUSUAL_CARDS.values(), ids=UNUSUAL_CARDS)
+def test_a_card_gives_one_row_with_its_printed_values(template, values):
+    rows = rows_of(template)
+    assert [row.status for row in rows] == ["green", "red", "amber"]
+    expected = {"title": PIER} | values
+    assert {name: getattr(rows[1], name) for name in expected} == expected
+
+
 COLUMNS = [
     ("={title}\n>Status: {word} ↑", "column 1,Status"),
     ("\n{title} ; {fill}\nTarget ; 90%\nActual ; 8{n}%", "column 1,Target,Actual"),
@@ -251,47 +439,9 @@ COLUMNS = [
 ]
 
 
-def rows_of(template, records=RECORDS[:3]):
-    tables, _ = read_tables(*printed("!=Seafront\n" + template, records))
-    return [row for table in tables for row in table.rows]
-
-
-@pytest.mark.parametrize(("template", "values"), CARDS.values(), ids=CARDS)
-def test_a_card_gives_one_row_with_its_printed_values(template, values):
-    rows = rows_of(template)
-    assert [row.status for row in rows] == ["green", "red", "amber"]
-    expected = {"title": PIER} | values
-    assert {name: getattr(rows[1], name) for name in expected} == expected
-
-
 @pytest.mark.parametrize(("template", "names"), COLUMNS)
 def test_each_printed_value_is_in_one_column(template, names):
     assert list(rows_of(template)[1].cells) == names.split(",")
-
-
-@pytest.mark.parametrize(
-    "template",
-    [
-        "={title}\n*Net ; *Cost\n#R 20 ; {other}",
-        "\n*{title} ; On track\n*Ward ; Abbey",
-        "\n*{title} ; #R\n*Owner ; {lead}",
-    ],
-)
-def test_one_colour_throughout_without_a_status_label_gives_no_rows(template):
-    assert rows_of(template) == []
-
-
-@pytest.mark.parametrize(
-    "template",
-    ["\n*{title} ; < ; <\nOwner: {lead}|Due: May ; < ; Status: {word}", FORM + "*Our verdict ; {fill}"],
-)
-def test_a_single_box_or_form_is_a_card(template):
-    assert [(row.title, row.status) for row in rows_of(template, RECORDS[1:2])] == [(PIER, "red")]
-
-
-def test_a_stray_amber_does_not_make_cards_of_green_lines():
-    tables, _ = read_tables(*printed("!=AMBER\n={title}\n=GREEN\n>Progress is slow."))
-    assert tables == ()
 
 
 @pytest.mark.parametrize(
@@ -303,23 +453,6 @@ def test_a_stray_amber_does_not_make_cards_of_green_lines():
 )
 def test_one_colour_throughout_rates_cards_that_speak_of_ratings(template):
     assert [row.status for row in rows_of(template)] == ["red"] * 3
-
-
-def test_a_single_box_with_a_banner_needs_no_target():
-    (row,) = rows_of("\n*{title} ; <\n*Actual ; {fill} 90%\n*Previous ; 70%", RECORDS[1:2])
-    assert (row.title, row.status, row.actual) == (PIER, "red", "90%")
-
-
-@pytest.mark.parametrize(
-    "template",
-    [
-        "\n*Title ; {title}\n*Berth ; North\n*Tide ; Spring\n*Wind ; West\n*Author ; {lead}\n*Status ; {rag}",
-        "={title}\nLatest ; Previous\n{fill} 8{n}% ; 90%",
-        "!=Let huts\n!>Target: 90%\n={title}\n>Status: {word}",
-    ],
-)
-def test_one_rating_without_the_layout_of_a_card_gives_no_rows(template):
-    assert rows_of(template, RECORDS[1:2]) == []
 
 
 @pytest.mark.parametrize(
@@ -336,3 +469,25 @@ def test_a_shaded_name_two_shaded_labels_or_a_long_remark_is_no_rating(template)
 
 def test_a_plain_status_that_is_also_a_header_rates_its_card():
     assert [row.status for row in rows_of("={title}\n>Target: 9\n>On target")] == ["green"] * 3
+
+
+@pytest.mark.parametrize("count", [1, 2])
+def test_a_labelled_paragraph_under_each_form_is_its_commentary(count):
+    rows = read_one(*printed(RATED_FORM + "\n=Progress\n>{note}", RECORDS[:count])).rows
+    assert [row.commentary for row in rows] == [f"Tenders came back on {n + 1} May." for n in range(count)]
+
+
+def test_a_cell_may_hold_a_label_a_status_and_a_comment():
+    found = read_one(*printed("\n*Project ; {title}\n**Current status**|{WORD}|{note} ; <\n*Owner ; {lead}"))
+    assert [(row.title, row.status, row.lead) for row in found.rows] == RECORDS
+
+
+def test_the_only_action_of_a_card_does_not_rate_it():
+    card = "\n*{title} ; < ; <\n*Owner ; {lead} ; <\n*Status ; {rag} ; <\n*Action ; *Due ; *RAG\nHire a van ; May ; Red"
+    assert [(row.title, row.status, row.lead) for row in read_one(*printed(card)).rows] == RECORDS
+
+
+def test_a_rating_that_only_one_form_has_is_kept():
+    first = ["*Project ; Lamps", "*Planning consent ; #G Green", "*Status ; Red", "*Owner ; Clerk"]
+    found = read_one(*items_of([*first, *lines_of(RATED_FORM, RECORDS[:1])]))
+    assert found.rows[0].ratings["Planning consent"] == "green"
