@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import pytest
+
 from agendaparse.extractors.applications.advice import join_advice
 from tests.extractors.reports.build import report
 
@@ -94,3 +96,16 @@ def test_an_address_may_have_a_remark():
 
 def test_joined_advice_has_no_stray_stops_or_numbers():
     assert join_advice(["Consider it.", "", "1. Note the plan."]) == "Consider it. Note the plan"
+
+
+@pytest.mark.parametrize(
+    ("title", "advice", "count"),
+    [
+        ("Application for", "", 1),
+        ("Representations on", "", 0),
+        ("RE: Objection to", "", 0),
+        ("Representations on", "# Recommendation\nThat the licence be granted.", 1),
+    ],
+)
+def test_letters_about_an_application_do_not_put_it_forward(title, advice, count):
+    assert len(summary(f"Subject: {title} a premises licence at 4 Mill Lane\nDate: 9 July 2031\n{advice}")) == count

@@ -1,7 +1,7 @@
 """Planning and licensing applications.
 
-A labelled minute item or report goes in, and `Application` models come out of `records`. Start at `minutes` or
-`reports`, for which `opening` reads the details.
+A labelled minute item or report goes in, and `Application` models come out of `records`. Start at `minutes`, for
+which `entries` cuts a list and `drafts` reads each entry, or at `reports`, for which `opening` reads the details.
 """
 
 from agendaparse.extractors.applications.annex import annexed_schedules, refers_to_annex

@@ -9,17 +9,21 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
-from agendaparse.grammar.applications.references import find_references
-from agendaparse.grammar.applications.subjects import address_score, starts_proposal, starts_site
+from agendaparse.grammar.applications.outcomes import read_comment
+from agendaparse.grammar.applications.references import SERIAL_DIGITS, find_references
+from agendaparse.grammar.applications.subjects import address_score, is_address_line, starts_proposal, starts_site
 from agendaparse.grammar.line_breaks import ends_mid_phrase
-from agendaparse.grammar.text import join_lines
+from agendaparse.grammar.numbers.amounts import read_amount
+from agendaparse.grammar.tables.money_columns import names_payees
+from agendaparse.grammar.tables.payments import has_money
+from agendaparse.grammar.text import POSTCODE, join_lines
 from agendaparse.utils.grouping import join_consecutive
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
 _NEXT_ENTRY = regex.compile(
-    r"""(?<=\p{L}{4}\.|\breceived:)[ ]           # the end of a sentence or a run-in heading, but not "No."
-        (?:[\d.]{2,8}\ |\(?\w{1,3}\)\ )?         # "2.2", "(b)"
+    r"""(?<=\p{L}{4}\.|\b(?i:received|note|only):)[ ] # the end of a sentence or a run-in heading, but not "No."
+        (?:[\d.]{2,8}\ |•\ |(?:\(?\w{1,3}\)|[ivx]{1,4}\.)\ (?:\p{L}+\ \p{L}+\ [-–]\ )?)?  # "2.2", "(b) For comment -"
         (?=(?P<number>[A-Z\d]{1,10}/\S{3,30})(?:,\ (?!which)|\ \W{0,2}[\p{Lu}\d]))  # not "31/0412/F was refused" """,
     regex.VERBOSE,
 )
@@ -39,6 +43,7 @@ class FieldLine(NamedTuple):
         source: What to cite.
         emphasised: Whether it is styled as a heading, or starts a row of a table.
         decision: The index of the resolution that it belongs to, or None.
+        continued: The sources of any later lines that were joined to it.
     """
 
     text: str
@@ -46,6 +51,7 @@ class FieldLine(NamedTuple):
     source: Block | Cell
     emphasised: bool = False
     decision: int | None = None
+    continued: tuple[Block | Cell, ...] = ()
 
 
 def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
@@ -54,7 +60,9 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
         yield from table_lines(block.table)
         return
     if text is None:
-        is_reference = "/" in (block.label or "") and any(one.certain for one in find_references(block.label or ""))
+        is_reference = "/" in (block.label or "") and any(
+            one.certain or one.leading_digits > SERIAL_DIGITS for one in find_references(block.label or "")
+        )
         text = block.full_text if has_house_number(block) or is_reference else block.text
     text = _ITEM_LETTER.sub("", text) if block.emphasised else text
     entries = (entry for lines in _entries(block, text) for entry in _numbered_entries(lines))
@@ -98,8 +106,15 @@ def _numbered_entries(text: str) -> Iterator[str]:
 
 def table_lines(table: Table) -> Iterator[FieldLine]:
     """The lines of a schedule with a row for each application, or of a form with a label beside each value."""
+    if table.rows and names_payees([cell.text for cell in table.rows[0]]):
+        return
     for cells, columns in _rows_with_columns(table):
         first = max(filter(_reference_in, cells), key=_has_certain_reference, default=None)
+        if first is not None and not _has_certain_reference(first) and columns.get(first.column) != "reference":
+            if not columns and any(read_amount(cell.text) and has_money(cell.text) for cell in cells):
+                continue  # a cheque or an invoice
+            if first.column in columns:  # its header names something else, such as a grid reference
+                first = None
         if first is not None and (columns or not any(field_of(cell.text) for cell in cells)):
             yield FieldLine(_reference_in(first) or "", "reference", first, emphasised=True)
             cells.remove(first)
@@ -176,6 +191,25 @@ def with_values(lines: Iterable[FieldLine]) -> list[FieldLine]:
         lambda label, line: line._replace(field=label.field),
     )
     return [line for line in joined if line.text]
+
+
+def with_whole_addresses(lines: Sequence[FieldLine]) -> list[FieldLine]:
+    """Join the lines of an address that is printed as on an envelope, down to its postcode."""
+    joined: list[FieldLine] = []
+    for line in lines:
+        if POSTCODE.search(line.text) and not address_score(POSTCODE.sub("", line.text)) and is_address_line(line.text):
+            while joined and line.field is None and not starts_site(line.text) and _is_above_postcode(joined[-1]):
+                above = joined.pop()
+                line = above._replace(text=f"{above.text} {line.text}", continued=(line.source, *line.continued))
+        joined.append(line)
+    return joined
+
+
+def _is_above_postcode(line: FieldLine) -> bool:
+    """Whether a line can be an earlier part of the address below it."""
+    if line.field not in (None, "site") or line.emphasised or POSTCODE.search(line.text):
+        return False
+    return is_address_line(line.text) and not (find_references(line.text) or read_comment(line.text))
 
 
 def _without_stacked_labels(lines: list[FieldLine]) -> Iterator[FieldLine]:

@@ -1,14 +1,15 @@
-"""The headings under which a consultee, such as a parish council, lists the planning authority's decisions."""
+"""The headings and verdicts that a consultee, such as a parish council, prints before its applications."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.extractors.applications.drafts import heading_references
+from agendaparse.extractors.applications.headings import heading_references, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_comment, read_outcome
+from agendaparse.grammar.applications.subjects import split_subject, starts_proposal
 
 _LIST_HEADING = regex.compile(
     r"""  (?:planning\ )? application(?P<certain>s)? [^.\d]{0,80}  # "Applications refused by the District Council"
@@ -16,6 +17,40 @@ _LIST_HEADING = regex.compile(
     """,
     regex.IX,
 )
+_LEADING_VERDICT = regex.compile(
+    r"""(?P<reference>(?:ref\w*\W{1,3}(?:no\W{1,3})?)?\S{1,12}/[\w/]{3,20}\W{1,3})?
+        (?P<verdict>(?:(?:\w+\ ){0,2}(?:permission|consent)\ (?:is\ |was\ |has\ been\ )?)?
+                    (?:approved|granted|refused|withdrawn)(?:\ [\d/.]{6,10})?)   # "Approved 9/7/31"
+        \W{1,3}(?:for\ |to\ )?(?P<details>\w.+)""",
+    regex.IX,
+)
+
+
+def with_verdicts_last(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
+    """Put the details of an entry before its verdict: "Permission is granted for a porch at 4 Mill Lane".
+
+    A whole entry may also follow a heading that looks like the label of a verdict: "For comment: 31/0412/F ...".
+    """
+    for line in lines:
+        plain = line._replace(field=None) if line.field == "decision" else line
+        match = _LEADING_VERDICT.fullmatch(line.text) if plain.field in (None, "reference") else None
+        if match and _describes_application(match):
+            yield plain._replace(text=(match["reference"] or "") + match["details"])
+            yield line._replace(text=match["verdict"], field="decision")
+        elif line.field == "decision" and heading_references(plain) and _is_entry(line.text):
+            yield plain
+        else:
+            yield line
+
+
+def _describes_application(verdict: regex.Match[str]) -> bool:
+    """Whether the words after a verdict say what was applied for, and are not its reasons or terms."""
+    details = verdict["details"]
+    return _is_entry(details) or bool(verdict["reference"] and starts_proposal(details))
+
+
+def _is_entry(text: str) -> bool:
+    return all(split_subject(split_remark(text)[0]))
 
 
 def without_list_headings(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:

@@ -7,14 +7,15 @@ from itertools import groupby
 from typing import NamedTuple, Protocol
 
 from agendaparse.document import Block
-from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
-from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
-from agendaparse.extractors.applications.list_headings import without_list_headings
+from agendaparse.extractors.applications.drafts import ApplicationText, Draft
+from agendaparse.extractors.applications.entries import Entry, split_entries
+from agendaparse.extractors.applications.headings import split_remark
+from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values, with_whole_addresses
+from agendaparse.extractors.applications.list_headings import with_verdicts_last, without_list_headings
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import (
     CONSULTEE,
     OTHER_BUSINESS,
-    PARTY_FIELDS,
     REGULATORY_BODY,
     mentions_permission,
 )
@@ -34,9 +35,9 @@ from agendaparse.grammar.applications.outcomes import (
     recommended_outcome,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
-from agendaparse.grammar.applications.subjects import Subject, address_score
+from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
 from agendaparse.grammar.names.titles import ANY_CLLR
-from agendaparse.grammar.sentences import first_sentence, sentences
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
@@ -98,29 +99,44 @@ def label_applications(
         return []
     if OTHER_BUSINESS.match(title) and not (powers.consultee and _reprints_applications(title, blocks)):
         return []
-    on_topic = powers.regulatory or bool(REGULATORY_BODY.search(title) or mentions_permission(text))
+    is_planning_item = powers.regulatory or REGULATORY_BODY.search(title) is not None
+    on_topic = is_planning_item or mentions_permission(text) or (powers.consultee and _numbers_application(title))
     if not (on_topic or has_type_code(text)):
         return []
-    lines = with_values(_lines(blocks, resolutions))
+    lines = with_whole_addresses(with_values(_lines(blocks, resolutions)))
     if powers.consultee:
-        lines = list(without_list_headings(lines))
-    drafts = _split_by_application(with_values(block_lines(heading, title)) if heading and title else [], lines)
+        lines = list(without_list_headings(list(with_verdicts_last(lines))))
+    title_lines = with_values(block_lines(heading, title)) if heading and title else []
+    entries = split_entries(title_lines, lines, is_consultee=powers.consultee)
     found: list[ApplicationText] = []
-    for draft in drafts:
-        decisions = _decisions(draft, resolutions, covers_all=len(drafts) == 1)
+    for entry in entries:
+        draft = _draft(entry)
+        decisions = _decisions(draft, resolutions, covers_all=len(entries) == 1)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
             continue
         stated = (
             _comment(draft, decisions)
             if powers.consultee
-            else _decided_outcome(draft, decisions, carried if len(drafts) == 1 else ())
+            else _decided_outcome(draft, decisions, carried if len(entries) == 1 else ())
         )
-        draft.references = draft.references or _mentioned_reference(draft, stated)
-        if _is_application(draft, stated, powers, on_topic=on_topic):
-            applications = draft.applications(stated, " ".join(decisions))
+        if not draft.references and (is_planning_item or not powers.consultee or decisions or all(draft.subject)):
+            draft.references = _mentioned_reference(draft, stated)
+        if powers.consultee and not draft.references:
+            is_application = on_topic and _is_listed_without_number(draft, stated, is_planning_item=is_planning_item)
+        else:
+            is_application = bool(entry.unclear) or _is_application(draft, stated, powers, on_topic=on_topic)
+        if is_application:
+            applications = [
+                one._replace(unclear=entry.unclear) for one in draft.applications(stated, " ".join(decisions))
+            ]
             only_comments = powers.consultee and not (stated and stated.outcome)
             found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
     return _merge_duplicates(found)
+
+
+def _numbers_application(title: str) -> bool:
+    """Whether a title is like "Application 310412, Land at Fernlea"."""
+    return title.lower().startswith("application") and any(one.start == 0 for one in find_references(title))
 
 
 def _reprints_applications(title: str, blocks: Sequence[Block]) -> bool:
@@ -143,7 +159,9 @@ def _lines(blocks: Sequence[Block], resolutions: Sequence[DecisionSpan]) -> Iter
         while end < len(blocks) and _is_tabbed_heading(block, blocks[end - 1], blocks[end]):
             end += 1
         text = " ".join(part.full_text for part in blocks[index:end]) if end > index + 1 else None
-        lines = [*block_lines(block, text), *(line for part in block.side_blocks for line in block_lines(part))]
+        following = {other.text for other in blocks[end : end + len(block.side_blocks)]}
+        beside = (part for part in block.side_blocks if part.text not in following)
+        lines = [*block_lines(block, text), *(line for part in beside for line in block_lines(part))]
         yield from (line._replace(decision=inside.get(index)) for line in lines)
 
 
@@ -156,59 +174,12 @@ def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
     return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
-def _split_by_application(title: Sequence[FieldLine], lines: Sequence[FieldLine]) -> list[Draft]:
-    """Divide the lines of a minute among its applications. The title starts the first."""
-    drafts = [Draft()]
-    for line in title:
-        drafts[0].add(line, heading_references(line, is_title=True), is_title=True)
-    titled = bool(drafts[0].references)
-    for line in lines:
-        draft = drafts[-1]
-        references = _introduced(line, draft, titled=titled)
-        if _starts_another(line, references, draft):
-            drafts.append(draft := Draft())
-        draft.add(line, references)
-    return drafts
-
-
-def _introduced(line: FieldLine, draft: Draft, *, titled: bool) -> list[ApplicationNumber]:
-    """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
-    references = heading_references(line)
-    if not references or {one.text for one in references} <= {one.text for one in draft.references}:
-        return references
-    if titled and not (_is_decided(draft) and line.decision is None and (line.emphasised or line.field == "reference")):
-        return []
-    if references[0].text in draft.file_numbers:
-        return []
-    awaits_details = bool(draft.references) and draft.subject == Subject()
-    if awaits_details and _follows_sentence(references[0], line.text):
-        return []  # its description recalls an earlier one: "Later start. Relates to condition 8 re 29/0412/FUL"
-    is_condition = line.decision is not None and not references[0].certain
-    return [] if is_condition else references
-
-
-def _follows_sentence(reference: ApplicationNumber, text: str) -> bool:
-    """Whether a sentence comes before a number. The "b." or "Item 2." of a list is not one."""
-    words = [word for word in text[: reference.start].split() if word[0].isalpha()]
-    return len(words) > 1 and reference.start > len(first_sentence(text))
-
-
-def _starts_another(line: FieldLine, references: Sequence[ApplicationNumber], draft: Draft) -> bool:
-    if references:
-        if {one.text for one in references} <= {one.text for one in draft.references}:
-            return False
-        if not draft.references:
-            has_address = bool(draft.site and address_score(draft.site) > 1)  # its reference may come much later
-            return _is_decided(draft) or (len(draft.remarks) > 1 and not has_address)
-        site, proposal = draft.subject  # linked references may have a line each, beside the site and the proposal
-        return bool(draft.remarks or proposal or (site and not references[0].is_listed_building))
-    is_address = line.emphasised and line.field is None and address_score(line.text) > 1
-    is_detail = line.field in ("site", "proposal", *PARTY_FIELDS, "case_officer", "other")
-    return line.decision is None and (is_address or is_detail) and _is_decided(draft)
-
-
-def _is_decided(draft: Draft) -> bool:
-    return any(line.decision is not None or line.field == "decision" for line in draft.lines)
+def _draft(entry: Entry) -> Draft:
+    """Read the fields of an entry."""
+    draft = Draft()
+    for part in entry.parts:
+        draft.add(part.line, part.references, is_title=part.is_title)
+    return draft
 
 
 def _decisions(draft: Draft, resolutions: Sequence[DecisionSpan], *, covers_all: bool) -> list[str]:
@@ -278,6 +249,8 @@ def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
     above = text_of(draft.remarks[: draft.remarks_above])
     is_for_whole_list = above.endswith(":") and read_comment(above) is not None  # "No objections were raised to:"
     starts = (draft.remarks_above, 0) if above and not is_for_whole_list else (0,)  # its own remarks come first
+    if above.lower().rstrip(":").endswith("for approval"):  # which is still to be given
+        starts = (draft.remarks_above,)
     remarks = [text_of(draft.remarks[start:]) for start in starts]
     comment = next(filter(None, map(read_comment, (*decisions, *remarks))), None)
     comment = comment or (_first_sentence(decisions[0]) if decisions else None)
@@ -329,13 +302,25 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
     """Whether a decision without any reference is about an application."""
     site, proposal = draft.subject
     address = address_score(site) if site else 0
-    if powers.consultee:
-        return bool(proposal and address)
     names_application = is_about_application(stated.raw) and (powers.regulatory or mentions_permission(stated.raw))
     is_about_one = names_application or (powers.regulatory and site is not None and proposal is not None)
     if stated.outcome is None and not stated.conflicts:
         return is_about_one and address > 0
     return is_about_one or (powers.regulatory and address > 1)
+
+
+def _is_listed_without_number(draft: Draft, comment: StatedOutcome | None, *, is_planning_item: bool) -> bool:
+    """Whether a consultee comments on works at a site. Other business needs a verdict or the word "application"."""
+    site, proposal = draft.subject
+    if site is None or comment is None:
+        return False
+    is_verdict = not split_remark(comment.raw)[0]
+    if proposal is None:
+        return is_planning_item and is_verdict and is_address(site)
+    if is_planning_item:
+        return address_score(site) > 0 or starts_proposal(proposal) or is_verdict
+    is_called_application = draft.site is None and draft.proposal is None
+    return address_score(site) > 0 and (is_verdict or is_called_application)
 
 
 def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
@@ -346,7 +331,7 @@ def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[Applicati
         if (first := merged.get(key)) is not None:
             decided = one if one.outcome_raw else first
             one = decided._replace(
-                site=first.site or one.site,
+                site=max(first.site or one.site, one.site, key=lambda site: is_address(site or "")),
                 proposal=first.proposal or one.proposal,
                 applicant=first.applicant or one.applicant,
                 sources=[*first.sources, *one.sources],

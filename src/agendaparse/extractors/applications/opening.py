@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from itertools import islice, pairwise, takewhile
 
 from agendaparse.document import Block, Item
-from agendaparse.extractors.applications.drafts import (
-    Draft,
+from agendaparse.extractors.applications.drafts import Draft
+from agendaparse.extractors.applications.headings import (
     applicant_in,
     heading_references,
     is_description,

@@ -8,7 +8,8 @@ from itertools import chain, dropwhile, pairwise, takewhile
 from agendaparse.document import Block, Item, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.applications.advice import advice_in, cued_advice, join_advice
-from agendaparse.extractors.applications.drafts import ApplicationText, Draft, heading_references
+from agendaparse.extractors.applications.drafts import ApplicationText, Draft
+from agendaparse.extractors.applications.headings import heading_references
 from agendaparse.extractors.applications.lines import FieldLine, schedule_columns, table_lines
 from agendaparse.extractors.applications.opening import (
     Details,
@@ -40,6 +41,11 @@ from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.utils.grouping import join_consecutive
 
 _LICENSING = regex.compile(r"\b(?:licen[cs](?:e|ing act)|temporary event notice|street trading consent)\b", regex.I)
+_REPRESENTATIONS = regex.compile(  # the title of other people's letters, which quote the application's details
+    r"(?:(?:appendix|annex) \w{1,3}\W+|(?:re|fwd?): |letters? of |(?:public|consultee) ){0,2}"
+    r"(?:representations?|objections?|comments?)\b",
+    regex.IGNORECASE,
+)
 
 
 def label_report_applications(
@@ -54,6 +60,8 @@ def label_report_applications(
         recommendations: The text of its recommendations.
     """
     if title and OTHER_BUSINESS.match(title) and not _is_below_details(title, items, header):
+        return []
+    if title and _REPRESENTATIONS.match(title) and not recommendations:
         return []
     scheduled = [row for item in items if isinstance(item, Table) for row in _scheduled(item)]
     if scheduled:

@@ -184,11 +184,17 @@ def split_labelled(text: str) -> list[tuple[Field | None, str]]:
     if (field := field_of(text)) is not None:
         return [(field, "")]
     matches = list(_INLINE_LABEL.finditer(text)) if contains_any(text, (":", " - ", " – ", " — ")) else []
+    matches = [match for match in matches if not _is_type_of_application(match)]
     ends = [*(match.start() for match in matches), len(text)]
     parts: list[tuple[Field | None, str]] = [(None, text[: ends[0]].strip())] if ends[0] else []
     return parts + [
         (_field(match), text[match.end() : end].strip()) for match, end in zip(matches, ends[1:], strict=True)
     ]
+
+
+def _is_type_of_application(label: regex.Match[str]) -> bool:
+    """Whether a supposed label for a number only ends a phrase: "Reserved Matters Application: Two houses"."""
+    return bool(label["reference"]) and label.start() > 0 and starts_proposal(label.string[label.end() :].lstrip())
 
 
 def _field(match: regex.Match[str]) -> Field:

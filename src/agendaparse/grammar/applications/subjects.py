@@ -51,28 +51,36 @@ _PROPOSAL_WORD = r"""(?:
     | (?:rear|side|front|roof)\ (?:extension|dormer) | (?:residential|mixed[\ -]use)\ development
     | (?:new|detached)\ (?:\w+\ ){0,2}(?:dwelling|house|garage|access|premises|building)\w*
     | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
+    | non[\ -]?material\ amendments? | works\ to | renovation | rebuild(?:ing)? | relocation\ of | continued\ use
+    | prior\ (?:approval|notification) | lawful\ development | compliance\ with\ conditions?
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
-_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_PROPOSAL_WORD}|{_NUMBER_OF_HOMES}", regex.IX)
+_KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)[\ /]){0,2}"
+_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_KIND_OF_WORKS}{_PROPOSAL_WORD}|{_NUMBER_OF_HOMES}", regex.IX)
 _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
-    r"|dormers?|parking|turbines?|conservatory|porch|bungalows?)\b",
+    r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
+    r"|fenc(?:e|ing)|shed|carport|outbuildings?|(?-i:fell))\b",
     regex.IGNORECASE,
 )
-_PROPOSAL_AFTER_SITE = regex.compile(rf"(?:,\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX)
+_PROPOSAL_AFTER_SITE = regex.compile(
+    rf"(?:[,;]\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX
+)
 _SENTENCE_AFTER_SITE = regex.compile(  # "4 Quay Drive Dropped kerb"
     rf"(?:\b(?=\p{{Lu}})(?i:{_STREET_WORD}|farm)|{POSTCODE.pattern})\K"
     r",? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
 )
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
-       | ,?\ (?:at|for\ premises\ known\ as|in\ respect\ of)\ (?=(?-i:[\p{{Lu}}\d]))        # a porch at 4 Mill Lane""",
+       | ,?\ (?:(?:at|for\ premises\ known\ as|in\ respect\ of)\ (?-i:the\ )?|(?-i:at))
+         (?=(?-i:[\p{{Lu}}\d]))                                                             # a porch at 4 Mill Lane""",
     regex.IX,
 )
 _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word before it: "a porch, Hill Farm, Overton"
     r"""(?: (?<=\b\p{Ll}{3,20}\)?) ,
           # Without a comma, only after a noun: "a wall along Mill Lane, Overton" is all a proposal.
-          | (?<=\b(?:access|(?:dwelling|elevation|extension|garage)s?|porch))
+          | (?<=\b(?i:access|porch|property|conservatory|site
+                     |(?:building|dwelling(?:\ ?house)?|elevation|extension|garage)s?)) ,?
         )\ (?=[\p{Lu}\d])""",
     regex.VERBOSE,
 )
@@ -83,9 +91,11 @@ _AFTER_LICENCE = regex.compile(
 )
 _AFTER_LEAD_IN = regex.compile(r"(?<=\b(?:on|consider) an )application for\b", regex.I)  # "Report on an application"
 _SEPARATOR = regex.compile(
-    r"""  (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
+    r"""  \([^()]{1,200}+\)(*SKIP)(*FAIL)                                # nothing inside brackets
+        | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
-        | \ ?[:;|]\  | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                # a colon, or the end of a sentence""",
+        | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
+        | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                              # the end of a sentence""",
     regex.VERBOSE,
 )
 _ASIDE = regex.compile(
@@ -101,9 +111,12 @@ _NOTE_ON_PAPERS = r"\((?:\w+ ){1,2}(?:details|plans?|drawings?|information|appli
 _NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", regex.IGNORECASE)
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
-    rf"|^{COMMON_HONORIFIC} \w+ \w+$",  # a correspondent
+    r"|\b(?:appeal|awaiting|conditions?|consultation|decisions?|notification|received|required|status|validated)\b"
+    r"|\d/|\b20\d\d$|\b(?:of|for|re|to|an?)$"  # another number, a date, or part of a phrase
+    rf"|^(?:{COMMON_HONORIFIC}\.?|\w\.) ",  # an applicant or a correspondent
     regex.I,
 )
+_NUMBERED_TREE = regex.compile(r" T\.?1\b")
 _BEFORE_SITE = regex.compile(r" (?:at|on|for) (?:the )?$", regex.IGNORECASE)
 _TRIM = " ,;:.–—-"
 MAX_SITE_CHARS = 120  # of an address that follows a proposal with no word between them
@@ -157,6 +170,7 @@ def clean(text: str) -> str | None:
     return _ASIDE.sub("", text).strip(_TRIM) or None
 
 
+@lru_cache(maxsize=512)  # a line is read to cut its list, and again for its fields
 def split_subject(text: str, *, named: bool = False) -> Subject:
     """Split a heading, without its reference, into site and proposal.
 
@@ -164,6 +178,8 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
         text: "4 Mill Lane - Rear extension", "Erection of a barn at Hill Farm".
         named: Whether the text followed a reference, so that a plain name ("Fernlea, Overton") is the site.
     """
+    if (tree := _NUMBERED_TREE.search(text)) and (above := _split_heading(text[: tree.start()], named=False)).site:
+        return Subject(above.site, above.proposal or clean(text[tree.start() :]))  # its dashes divide only the works
     subject = _split_heading(text, named=named)
     if subject.site is None and _APPLICANT_BEFORE_SITE.search(text):  # "Porch for Ms Roe at 4 Mill Lane"
         without_name = _split_heading(_APPLICANT_BEFORE_SITE.sub("", text), named=named)
@@ -174,20 +190,33 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
 
 def _split_heading(text: str, *, named: bool) -> Subject:
     sites: list[str] = []
+    others: list[str] = []
     proposals: list[str] = []
     for segment in filter(None, map(clean, _SEPARATOR.split(_ASIDE.sub("", text)))):
         site, proposal = _split_segment(segment)
         site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
         sites += [site] if site else []
         proposals += [proposal] if proposal else []
-    site = max(sites, key=address_score, default=None)
+        others += [segment] if not (site or proposal) and _may_be_works(segment) else []
+    site = max(sites, key=lambda one: (address_score(one), is_address(one)), default=None)
     if site is not None and not address_score(site):
         names = [one for one in sites if len(one.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(one)]
         site = max(names, key=len) if names and (named or proposals) else None
     described = [one for one in proposals if not one.lower().endswith("application")] or proposals  # not its type
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
         site = described.pop(0)  # "3 Council Houses - Rear extension"
+    if others and site and (named or address_score(site)) and all(" " not in one for one in described):
+        described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(described, key=_rank_as_proposal, default=None))
+
+
+def _may_be_works(text: str) -> bool:
+    """Whether a part of a heading is in sentence case and reports no event: "works to trees"."""
+    return (
+        text[1:].islower()
+        and (" " in text or text.islower())
+        and not (_REPORTS_EVENT.search(text) or _NOT_A_SITE.search(text))
+    )
 
 
 def _rank_as_proposal(text: str) -> tuple[bool, int]:
@@ -200,7 +229,7 @@ def split_description(text: str) -> Subject:
     site = split_subject(text).site
     if site == clean(text):  # works in unusual words, which read like the start of the address
         site = _split_before_site(text).site or site
-    if site is None or not address_score(site):
+    if site is None or not (address_score(site) or ("," in site and f" at {site}" in text)):
         return Subject(None, clean(text))
     return Subject(site, clean(_BEFORE_SITE.sub("", text.partition(site)[0])))
 
@@ -231,7 +260,8 @@ def _has_works_before_site(text: str) -> bool:
     works, *site = _SITE_AFTER_PROPOSAL.split(text, maxsplit=1)
     is_place = address_score(works) > 0 or works.startswith("The ")  # "Barn and yard at", "The old dairy at"
     wording = " ".join(word for word in works.split() if "/" not in word)  # "Amendment to 29/0412/FUL (new door)"
-    return any(map(is_address, site)) and _is_in_sentence_case(wording) and not is_place
+    is_works = _is_in_sentence_case(wording) or _MENTIONS_WORKS.search(works) is not None
+    return any(map(is_address, site)) and is_works and not is_place
 
 
 def _split_before_site(text: str) -> Subject:
@@ -242,13 +272,20 @@ def _split_before_site(text: str) -> Subject:
         site = text[split.end() :]
         if _closes_bracket(site):
             continue
-        if _is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS):
+        if _is_bare_address(site) or (_is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS)):
             return Subject(clean(site), clean(text[: split.start()]))
     for split in _BEFORE_CAPITALS.finditer(text, max(len(text) - MAX_SITE_CHARS, 0)):
         works, site = text[: split.start()], text[split.end() :]
-        if starts_proposal(works) and _is_bare_address(site):
+        if (starts_proposal(works) or (split[0] == ", " and _MENTIONS_WORKS.search(works))) and _ends_description(site):
             return Subject(clean(site), clean(works))
     return Subject()
+
+
+def _ends_description(text: str) -> bool:
+    """Whether the last words of a description are its site: an address, a street, or "Land north of Fernlea"."""
+    if _STARTS_LOCATION.match(text) or ((", " in text or _STREET.search(text, 1)) and _is_capitalised(text)):
+        return _is_name(text) and "/" not in text and not _closes_bracket(text)
+    return _is_bare_address(text)
 
 
 def _is_bare_address(text: str) -> bool:
@@ -270,6 +307,13 @@ def continues_address(site: str, line: str) -> bool:
     if _STREET.search(site) and _PLACE_WORD.search(line):  # only a town follows the street, so this is another place
         return False
     return _is_bare_address(line)
+
+
+def is_address_line(text: str) -> bool:
+    """Whether a short line may be a house, a street or a town."""
+    if len(text.split()) > MAX_NAME_WORDS or starts_proposal(text) or _NOT_A_SITE.search(text):
+        return False
+    return _is_name(text) or POSTCODE.fullmatch(text) is not None
 
 
 def _is_capitalised(text: str) -> bool:

@@ -1,0 +1,219 @@
+"""Cut the lines of a minute into entries, one for each application, before any field is read.
+
+An entry has each detail once, and the entries of a list print their details in the same order. So an entry ends at the
+next bullet or row of its list, or where a detail repeats. The reference is one such detail, and may come last or be
+missing.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from itertools import zip_longest
+
+from agendaparse.document import Block
+from agendaparse.extractors.applications.headings import (
+    file_numbers,
+    heading_references,
+    is_prose,
+    leads_line,
+    read_subject,
+    split_remark,
+)
+from agendaparse.extractors.applications.lines import FieldLine, has_house_number
+from agendaparse.extractors.applications.order import (
+    LABELLED_DETAILS,
+    MAIN_DETAILS,
+    SUBJECT,
+    ListOrder,
+    Part,
+    classify,
+    find_order,
+)
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.references import ApplicationNumber
+from agendaparse.grammar.applications.subjects import address_score, is_address
+
+_SERIAL = regex.compile(r"\d+|\p{L}+")
+
+
+@dataclass
+class Entry:
+    """The lines of one application, or of other business between applications."""
+
+    parts: list[Part] = field(default_factory=list)
+    unclear: tuple[str, ...] = ()  # the details that were left out, because they may be a neighbour's
+
+
+class _Seen:
+    """What the entry that is being cut has so far."""
+
+    def __init__(self, parts: Iterable[Part] = ()) -> None:
+        self.first: FieldLine | None = None  # the first line below the title with a reference or a detail
+        self.numbers: set[str] = set()
+        self.file_numbers: set[str] = set()
+        self.details: set[str] = set()
+        self.remarks = 0
+        self.has_address = False
+        self.is_led_by_number = False
+        self.is_decided = False
+        for part in parts:
+            self.add(part)
+
+    def add(self, part: Part) -> None:
+        line = part.line
+        if self.first is None and (part.references or part.details) and not part.is_title:
+            self.first = line
+        if part.references and not self.numbers:
+            self.remarks, self.is_decided = 0, False  # those above it introduce the list
+            self.is_led_by_number = not part.is_title and leads_line(part.references[0], line)
+        self.numbers.update(one.text for one in part.references)
+        self.file_numbers |= file_numbers(line.text, part.references)
+        self.details |= part.details
+        self.has_address |= not self.remarks and "site" in part.details and address_score(line.text) > 1
+        self.remarks += part.has_remark
+        self.is_decided |= part.has_remark and (line.decision is not None or line.field == "decision")
+
+
+def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_consultee: bool) -> list[Entry]:
+    """Divide a minute among its applications. The title starts the first.
+
+    Args:
+        title: The lines of its title.
+        lines: The lines below it.
+        is_consultee: Whether the body only comments. Such minutes list applications, often without their numbers,
+            whereas a planning committee's bullets and addresses are part of its debate.
+    """
+    entries = [Entry([classify(line, heading_references(line, is_title=True), is_title=True) for line in title])]
+    seen = _Seen(entries[0].parts)
+    is_titled = bool(seen.numbers)
+    is_list = is_consultee and not is_titled
+    references = list(map(heading_references, lines))
+    order = ListOrder({}) if is_titled else find_order(lines, references)
+    leading = {index - offset - 1 for index, above in order.leading.items() for offset in range(len(above))}
+    for index, (line, below) in enumerate(zip_longest(lines, lines[1:])):
+        part = classify(line, _introduced(line, references[index], seen, is_titled=is_titled))
+        if index in leading or (part.details & order.unclear and not part.references):
+            continue
+        above = order.leading.get(index, [])
+        if above and part.references:
+            is_next = seen.first is not None or seen.remarks > 0
+        elif is_list and part.references and not seen.numbers and (seen.first or len(entries) > 1):
+            is_next = not _numbers_entry_above(part, below, seen, order)
+        else:
+            is_next = _repeats(part, seen) or (is_list and _is_next_in_list(part, below, seen))
+        if is_next:
+            entries.append(Entry())
+            seen = _Seen()
+        for own in (*above, part):
+            entries[-1].parts.append(own)
+            seen.add(own)
+        if part.references:
+            entries[-1].unclear = tuple(sorted(order.unclear))
+    return entries
+
+
+def _introduced(
+    line: FieldLine, references: list[ApplicationNumber], seen: _Seen, *, is_titled: bool
+) -> list[ApplicationNumber]:
+    """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
+    if not references or references[0].text in seen.file_numbers:
+        return []
+    if {one.text for one in references} <= seen.numbers:
+        return references
+    if is_titled and not (seen.is_decided and line.decision is None and (line.emphasised or line.field == "reference")):
+        return []
+    is_described = "proposal" in seen.details or ("site" in seen.details and seen.remarks > 0)
+    awaits_description = seen.is_led_by_number and not is_described and _marker(line) is None
+    if awaits_description and not leads_line(references[0], line):
+        return []  # its description cites an earlier one: "Later start. Relates to condition 8 re 29/0412/FUL"
+    is_condition = line.decision is not None and not references[0].certain and line.text != references[0].text
+    return [] if is_condition else references
+
+
+def _repeats(part: Part, seen: _Seen) -> bool:
+    """Whether a line has a detail that the entry already has, or that comes too late for it."""
+    line = part.line
+    if part.references:
+        return _is_another_reference(part, seen)
+    if line.field in MAIN_DETAILS and seen.first and line.field == seen.first.field and seen.details >= SUBJECT:
+        return True
+    is_heading = line.emphasised and line.field is None and address_score(line.text) > 1
+    is_late = line.field in (seen.details if seen.numbers else LABELLED_DETAILS)  # a form may give its decision first
+    return seen.is_decided and line.decision is None and (is_heading or is_late)
+
+
+def _is_another_reference(part: Part, seen: _Seen) -> bool:
+    if {one.text for one in part.references} <= seen.numbers:
+        return False
+    if not seen.numbers:  # under an address, its reference may come much later
+        return seen.is_decided or (seen.remarks > 1 and not seen.has_address)
+    # Linked references may have a line each, beside the site and the proposal.
+    has_other_site = "site" in seen.details and not part.references[0].is_listed_building
+    return seen.remarks > 0 or "proposal" in seen.details or has_other_site
+
+
+def _numbers_entry_above(part: Part, below: FieldLine | None, seen: _Seen, order: ListOrder) -> bool:
+    """Whether a reference belongs to the entry above it, which has none."""
+    if seen.first is None or part.details & seen.details:
+        return False
+    if part.line.source is seen.first.source:
+        return True
+    if _marker(part.line) or not seen.details >= SUBJECT:
+        return False
+    return order.ends_with_reference or below is None or not classify(below, []).details
+
+
+def _is_next_in_list(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
+    """Whether a line starts the next entry of a consultee's list, or the business after it."""
+    line, first = part.line, seen.first
+    if first is None:  # only the introduction is above it
+        return bool(part.details) and not part.references and not seen.details and seen.remarks > 0
+    if part.references or line.source is first.source:
+        return False
+    marker = _marker(line)
+    if marker is None:
+        return _describes_another(part, below, seen)
+    if line.field is not None or (line.decision is not None and not part.details >= SUBJECT):
+        return False
+    if marker != _marker(first) and not line.emphasised:  # a list inside the entry, such as its reasons
+        return False
+    if part.details:
+        is_numbered = _SERIAL.search(marker) is not None  # a bullet may hold one detail of an entry
+        return is_numbered or bool(part.details & seen.details) or seen.remarks > 0
+    return not _is_on_same_application(line.text)
+
+
+def _is_on_same_application(text: str) -> bool:
+    """Whether a bullet is a verdict, or a sentence of discussion, and has no heading of its own."""
+    heading = split_remark(text)[0]
+    return not heading or (is_prose(heading) and not address_score(heading))
+
+
+def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
+    """Whether a line, alone or with the next, is as complete as an entry, although the entry has its own site."""
+    if not (part.details & SUBJECT and "site" in seen.details):
+        return False
+    if "proposal" not in seen.details and not seen.remarks:
+        return False
+    if part.has_remark:  # "9 Ash Road - garage - Support"
+        return "site" in part.details and (seen.remarks > 0 or part.details >= SUBJECT)
+    if part.details >= SUBJECT:
+        return address_score(read_subject(part.line.text, named=False).site or "") > 1
+    if below is None or "proposal" not in seen.details or classify(below, []).details != SUBJECT - part.details:
+        return False
+    site = part.line if "site" in part.details else below
+    return site.field == "site" or is_address(site.text)
+
+
+def _marker(line: FieldLine) -> str | None:
+    """What the numbers or bullets of a line's list have in common, or None if it has neither."""
+    block = line.source
+    if (
+        not isinstance(block, Block)
+        or not block.label
+        or has_house_number(block)
+        or block.label in line.text.split()[:1]
+    ):
+        return None
+    return _SERIAL.sub(lambda serial: "1" if serial[0].isdecimal() else "a", block.label)

@@ -1,0 +1,175 @@
+"""What one line says about an application: the references that it introduces, its details and any remark."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from functools import lru_cache
+from itertools import pairwise
+
+from agendaparse.extractors.applications.lines import FieldLine
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.applicants import read_applicant
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
+from agendaparse.grammar.applications.subjects import (
+    Subject,
+    address_score,
+    split_subject,
+    starts_proposal,
+    starts_site,
+)
+from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.sentences import first_sentence, sentences
+from agendaparse.grammar.tables.payments import has_money
+
+_BEFORE_REFERENCE = regex.compile(
+    r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?"
+    r"(?:application for (?:\w+ ){1,2}(?:permission|consent) )?",
+    regex.I,
+)
+NARRATIVE = regex.compile(
+    r"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
+          | advised|asked|discussed|explained|gave|said|wished
+          | (?:committee|members)\ (?:\w+ly\ )?(?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_NOT_A_DESCRIPTION = regex.compile(
+    rf"^(?:the|this|an?|{ANY_TITLE}|members|note|see|comments?|moved|seconded)\b|\b(?:report|officer|pages?|item)\b",
+    regex.I,
+)
+_MENTION = regex.compile(
+    r"""\b(?: of|under|to|on|following|permission|approved|previous
+            | pursuant\ to\ [\w ]{1,40}\(                  # pursuant to outline permission (ref. 29/0412/OUT)
+    )\s*$""",
+    regex.IX,
+)
+_REMARK = regex.compile(
+    r"""(?:^|\s*[-–—:.,]\s+|\ [-–]|\s+(?=(?-i:\p{Lu})))(?=
+          (?:no\ (?:objections?|comments?|observations?)|objections?\b|object(?:ed)?\b|support(?:ed)?\b)
+        | (?:(?:planning\ )?permission\ (?:has\ been\ |was\ )?|application\ )?
+          (?:approved|granted|refused|permitted|deferred|withdrawn)\b(?!\ (?:plans|under|scheme|development))
+        | (?:it\ was|this\ application|the\ (?:application|council|committee|(?:parish|town)\ council))
+          \ (?:\w+ly\ )?(?:\w+ed|objects|supports|recommends|ha[sd]\ no)\b
+        | (?:it|this\ application|the\ application)\ was\b | resolved\b | recommend
+    ) | \s*[-–—.]\s*(?=(?:permission|permit|refus(?:e|al)|approv(?:e|al)|pending|noted)(?:\ with\ conditions)?\W*$)
+      | \s*[-–—.]\s+(?=(?:\w+\ ){1,3}(?-i:no\ (?:objection|comment)|support(?:s|ed)?\ th|object(?:s|ed)?\ to))
+      | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+HEADS_LIST = regex.compile(r":$|\b(?:applications|decisions)\b", regex.IGNORECASE)
+_DASH = regex.compile(r"(?: [-–—]|:) (?=\p{Lu})")
+_ASIDE_START = regex.compile(r"\(|\b(?:which|where|that)\b")
+MAX_ADDRESS_WORDS = 25
+WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
+MAX_HEADING_WORDS = 60
+
+
+def heading_references(line: FieldLine, *, is_title: bool = False) -> list[ApplicationNumber]:
+    """The references that a line introduces, as opposed to those that a sentence or a proposal mentions."""
+    found = find_references(line.text) if line.field not in ("decision", "recommendation") else []
+    if not found:
+        return []
+    if leads_line(found[0], line):
+        labelled = line.field == "reference"
+        if not (labelled or found[0].certain) and has_money(line.text):  # the number of a cheque
+            return []
+        return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
+    heading = line.text if is_title else split_remark(line.text)[0]
+    found = [one for one in found if one.end <= len(heading)]
+    if not found or not (is_title or _is_heading(heading)):
+        return []
+    chosen = _own_references(line._replace(text=heading), found, is_title=is_title)
+    return [one for one in linked_references(heading, chosen) if one.certain or is_title]
+
+
+def leads_line(reference: ApplicationNumber, line: FieldLine) -> bool:
+    """Whether only a label, or the number of an item, comes before a reference."""
+    return line.field == "reference" or _BEFORE_REFERENCE.fullmatch(line.text, 0, reference.start) is not None
+
+
+def _is_heading(text: str) -> bool:
+    """Whether a text is short and is no sentence. A description may have a verb: "Removal of a wall that is unsafe"."""
+    return len(text.split()) <= MAX_HEADING_WORDS and (
+        not NARRATIVE.search(text) or (all(split_subject(text)) and starts_proposal(text))
+    )
+
+
+def _own_references(heading: FieldLine, found: list[ApplicationNumber], *, is_title: bool) -> list[ApplicationNumber]:
+    """The numbers of a heading from its own onwards, without those of earlier applications that it cites."""
+    text = heading.text
+    bracketed = [index for index, one in enumerate(found) if text[: one.start].rstrip().endswith("(")]
+    if heading.field == "proposal" and not bracketed:
+        return []
+    if not (bracketed or is_title) and ((closing := _closing_reference(text, found)) or starts_proposal(text)):
+        found = closing
+    if not found or _MENTION.search(text, 0, found[0].start):
+        return []  # "Variation of condition 2 of 29/0412/FUL to allow ..."
+    return found[bracketed[-1] :] if bracketed and starts_proposal(text) else found
+
+
+def _closing_reference(works: str, found: list[ApplicationNumber]) -> list[ApplicationNumber]:
+    """The numbers that end a description. If it cites others, they must directly follow the address."""
+    start = next(at for at in range(len(found)) if linked_references(works, found[at:])[-1] == found[-1])
+    before = works[: found[start].start]
+    is_in_aside = len(found) > 1 and before.count("(") > before.count(")")
+    if is_in_aside or found[-1].end < len(works.rstrip(" .)")):
+        return []
+    if start:
+        between = works[found[start - 1].end : found[start].start]
+        if not address_score(between) or between.split()[-1].islower():
+            return []
+    return found[start:]
+
+
+def file_numbers(text: str, references: Sequence[ApplicationNumber]) -> set[str]:
+    """The numbers that are the first application's in another series: "31/00412/FUL EB.0645/1/D"."""
+    if len(references) < 2 or text[references[0].end : references[1].start] not in (" ", " / "):
+        return set()
+    first, *others = references
+    untyped = (one for one in others if not one.is_planning or "." in one.text)  # the "F" of "EB.0645/F" is no type
+    return {one.text for one in untyped if one.leading_digits != first.leading_digits}
+
+
+def without_references(text: str, references: Sequence[ApplicationNumber]) -> str:
+    """A heading with a dash in place of its references."""
+    if not references:
+        return text
+    return regex.sub(r"\(\s+-\s+\)", " - ", f"{text[: references[0].start]} - {text[references[-1].end :]}")
+
+
+def applicant_in(line: FieldLine) -> str | None:
+    """The applicant's name in the value of a label."""
+    return read_applicant(line.text, may_be_agent=line.field == "applicant_or_agent")
+
+
+def is_prose(text: str) -> bool:
+    """Whether a text is a sentence about a site or a proposal, and not the address or the description itself."""
+    verbs = NARRATIVE.finditer(_ASIDE_START.split(first_sentence(text), maxsplit=1)[0])
+    is_detail = (starts_site(text) or starts_proposal(text)) and not text.startswith("The propos")
+    return not is_detail and any(verb.group().islower() for verb in verbs)
+
+
+def is_description(text: str) -> bool:
+    """Whether the line after a site can be a proposal, although it has none of the usual words."""
+    return len(text.split()) > 2 and not _NOT_A_DESCRIPTION.search(text)
+
+
+@lru_cache(maxsize=512)  # a line is read to cut its list, and again for its fields
+def split_remark(text: str) -> tuple[str, str]:
+    """Split a heading from the verdict or the sentences of discussion that follow it."""
+    match = _REMARK.search(text)
+    end, resume = match.span() if match else (len(text), len(text))
+    starts = {start for start, _ in sentences(text[:end])} | {dash.end() for dash in _DASH.finditer(text, 0, end)}
+    for start, stop in pairwise([*sorted(starts - {0}), end]):
+        clause = text[start:stop]
+        if is_prose(clause):
+            is_set_apart = _DASH.match(text, end) is not None  # "The roof is low - NO OBJECTION"
+            return text[:start].rstrip(" :-–—"), f"{text[start:end]}. {text[resume:]}" if is_set_apart else text[start:]
+    return text[:end], text[resume:]
+
+
+def read_subject(heading: str, *, named: bool) -> Subject:
+    """The site and the proposal in a heading. A site that is too long for an address is left out."""
+    site, proposal = split_subject(heading, named=named)
+    if site and len(site.split()) > MAX_ADDRESS_WORDS + WORDS_PER_FEATURE * address_score(site):
+        site = None
+    return Subject(site, proposal)

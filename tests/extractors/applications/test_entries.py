@@ -1,0 +1,170 @@
+"""Cutting a list into entries, so that no application takes a neighbour's details."""
+
+from itertools import permutations
+
+import pytest
+
+import agendaparse
+
+TOP = "# Overton Parish Council\nMinutes of the meeting held on 9 July 2031\n## 1. Apologies\nNone.\n"
+ENTRIES = [
+    ("31/0412/F", "4 Mill Lane", "Erection of a porch", "No objection"),
+    ("31/0500/F", "9 Ash Road", "Rear extension", "Objection"),
+]
+PORCH = "31/0412/F - 4 Mill Lane - Porch"
+READ_PORCH = "31/0412/F|4 Mill Lane|Porch|"
+
+
+def parse(body, title="Planning"):
+    text = f"{TOP}## 2. {title}\n{body}\n## 3. Next meeting\nIn May."
+    return agendaparse.parse(text.replace("\n", "\n\n").replace("|\n\n|", "|\n|").encode())
+
+
+def applications(pack):
+    return [one for item in pack.minutes[0].items for one in item.applications]
+
+
+def fields(body, **options):
+    return [(one.reference, one.site, one.proposal, one.outcome_raw) for one in applications(parse(body, **options))]
+
+
+def summary(body, **options):
+    return ["|".join(value or "" for value in one) for one in fields(body, **options)]
+
+
+@pytest.mark.parametrize("introduction", ["", "Two were considered:\n", "Applications for comment\n"])
+@pytest.mark.parametrize("order", list(permutations(["Ref. No: {0}", "{1}", "{2}"])))
+def test_details_may_come_in_any_order(order, introduction):
+    form = "\n".join([*order, "{3}."])
+    assert fields(introduction + "\n".join(form.format(*entry) for entry in ENTRIES)) == ENTRIES
+
+
+@pytest.mark.parametrize(
+    "form",
+    [
+        "{2} at {1} {0} {3}",
+        "{2} at {1} - {3}\nRef: {0}",
+        "{1}\n{0} - {2}\n{3}",
+        "{0}\nDecision: {3}\nSite: {1}\nProposal: {2}",
+        "- {0}\n- {1}\n- {2}\n- {3}",
+        "- {0}\n- Site: {1}\n- Proposal: {2}\n- Comment: {3}",
+        "Comment: {0} - {2} at {1} - {3}",
+        "{0}\nSite: {1}\nProposal: {2}. {3}",
+        "{0} - {1} - {2}. The roof is low - {3}",
+    ],
+)
+def test_other_forms_of_entry(form):
+    assert fields("\n".join(form.format(*entry) for entry in ENTRIES)) == ENTRIES
+
+
+@pytest.mark.parametrize(
+    "form",
+    ["- {2} at {1} - {3}", "{1} - {2} -{3}", "{2} at {1}\n{3}", "{1}\n{2}\n{3}", "Site: {1}\nProposal: {2}\n{3}"],
+)
+def test_entries_need_no_reference(form):
+    assert fields("\n".join(form.format(*entry) for entry in ENTRIES)) == [(None, *entry[1:]) for entry in ENTRIES]
+
+
+APPLICANTS = (
+    "Applicant: Ms Roe\nRef: 31/0412/F\nSite: 4 Mill Lane\nApplicant: Mr Teal\nRef: 31/0500/F\nSite: 9 Ash Road"
+)
+
+
+@pytest.mark.parametrize(("spare", "names"), [("", ["Ms Roe", "Mr Teal"]), ("\nApplicant: Mr Elm", [None, None])])
+def test_a_detail_at_both_ends_of_a_list_is_left_empty_with_a_warning(spare, names):
+    pack = parse(APPLICANTS + spare)
+    assert [one.applicant for one in applications(pack)] == names
+    assert [one.site for one in applications(pack)] == ["4 Mill Lane", "9 Ash Road"]
+    warnings = [one for one in pack.diagnostics if one.severity == "warning" and "no applicant" in one.message]
+    assert len(warnings) == names.count(None)
+
+
+CUTS = {
+    "unusual words above a reference": (
+        "Poultry unit\n4 Mill Lane\nRef: 31/0412/F\nRear extension\nFernlea, Overton\nRef: 31/0500/F",
+        ["31/0412/F|4 Mill Lane|Poultry unit|", "31/0500/F|Fernlea, Overton|Rear extension|"],
+    ),
+    "a person is no site": ("Rear extension\nMs A Roe\nRef: 31/0412/F", ["31/0412/F||Rear extension|"]),
+    "an area above the list": ("Wen National Park\n31/0412/F - Porch\n9 Ash Road", ["31/0412/F|9 Ash Road|Porch|"]),
+    "details of a number in a sentence": (
+        "Members discussed 31/0100/F\nRear extension\n31/0412/F\n4 Mill Lane",
+        ["31/0412/F|4 Mill Lane||"],
+    ),
+    "one entry without a reference": (
+        "Rear extension at 9 Ash Road - Support\n31/0412/F\n4 Mill Lane\nPorch",
+        ["|9 Ash Road|Rear extension|Support", READ_PORCH],
+    ),
+    "a row without a reference": (
+        "| Ref | Site | Proposal | Comment |\n|---|---|---|---|\n| 31/0412/F | 4 Mill Lane | Porch | |\n"
+        "| | Fernlea | Hay store | Objection |",
+        [READ_PORCH, "|Fernlea|Hay store|Objection"],
+    ),
+    "other business below": (f"a) {PORCH}\nb) Bus shelter - grant approved", [READ_PORCH]),
+    "other business above": (f"a) Village Hall - new windows\nb) Bus fares approved\nc) {PORCH}", [READ_PORCH]),
+    "a numbered neighbour": ("a) 31/0412/F - Porch\nb) Village Hall", ["31/0412/F||Porch|"]),
+    "a numbered comment": (f"a) {PORCH}\nb) There was no objection.", [READ_PORCH + "There was no objection"]),
+    "reasons in bullets": (f"a) {PORCH}\n- Loss of parking\n- Noise\nObjection", [READ_PORCH + "Objection"]),
+    "reasons in lines": (f"{PORCH}\nLoss of parking\nAccess onto Mill Lane\nObjection", [READ_PORCH + "Objection"]),
+    "only a site and a verdict": ("- 9 Ash Road - withdrawn", ["|9 Ash Road||withdrawn"]),
+    "a list in a resolution": (
+        "It was resolved that these comments be sent:\nE/31412\nErection of a porch\n4 Mill Lane\nNo objection",
+        ["E/31412|4 Mill Lane|Erection of a porch|No objection"],
+    ),
+    "a list in a paragraph": (
+        f"{PORCH}. Support. ii. 31/0500/F - 9 Ash Road - Porch. Decisions to note: 31/0600/F - 7 Elm Road - Porch",
+        [READ_PORCH + "Support", "31/0500/F|9 Ash Road|Porch|", "31/0600/F|7 Elm Road|Porch|"],
+    ),
+}
+
+
+@pytest.mark.parametrize(("body", "expected"), CUTS.values(), ids=CUTS)
+def test_where_an_entry_ends(body, expected):
+    assert summary(body) == expected
+
+
+@pytest.mark.parametrize(
+    ("body", "expected"),
+    [
+        ("31/0412/F\nPorch\nFernlea\nOverton\nHW1 2AB", "Fernlea Overton HW1 2AB|Porch|"),
+        ("31/0412/F\n4 Mill Lane\nT1 Ash - Fell. T2 Oak - Lift", "4 Mill Lane|T1 Ash - Fell. T2 Oak - Lift|"),
+        ("31/0412/F\nDead ash - fell at 4 Mill Lane", "4 Mill Lane|Dead ash - fell|"),
+        ("31/0412/F\n4 Mill Lane\nMoved by A. Ash", "4 Mill Lane||"),
+        ("31/0412/F - Approved Erection of a porch\nSite: 4 Mill Lane", "4 Mill Lane|Erection of a porch|Approved"),
+        ("Consent is granted for a porch at 4 Mill Lane 31/0412/F", "4 Mill Lane|a porch|Consent is granted"),
+        ("Renewal of 29/0100/F at 4 Mill Lane 31/0412/F", "4 Mill Lane|Renewal of 29/0100/F|"),
+        ("31/0412/F EB.0645/F\nPorch at 4 Mill Lane", "4 Mill Lane|Porch|"),
+        ("31/0412/F Outline Application: Erection of a barn at Hill Farm", "Hill Farm|Erection of a barn|"),
+        (
+            "31/0412/F County Matter\nProposal: Pit at Hill Farm, Overton",
+            "Hill Farm, Overton|Pit at Hill Farm, Overton|",
+        ),
+        (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
+        (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
+        (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),
+    ],
+)
+def test_the_fields_of_one_entry(body, expected):
+    assert summary(body) == [f"31/0412/F|{expected}"]
+
+
+def test_a_title_that_numbers_an_application_needs_no_other_word_of_planning():
+    found = summary("Description: Porch\nNo objection.", title="Application 310412 Land at Fernlea")
+    assert found == ["310412|Land at Fernlea|Porch|No objection"]
+
+
+def test_a_sentence_may_describe_the_application_in_the_title():
+    body = "Members considered application R/31/58F for a porch at 4 Mill Lane.\nRESOLVED: No objection."
+    assert summary(body, title="Planning Application R/31/58F") == ["R/31/58F|4 Mill Lane|a porch|No objection"]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        "| Cheque | Payee | Purpose | Sum |\n|---|---|---|---|\n| 100231 | Village Hall | Premises licence | 70 |",
+        "| No. | To | For | Sum |\n|---|---|---|---|\n| 100231 | Village Hall | Premises licence | £70.00 |",
+        "100231 Village Hall - Premises licence £70.00",
+        "Village Hall - new windows\nThe Clerk has asked for support. No planning permission is needed.",
+    ],
+)
+def test_cheques_and_other_business_are_no_applications(body):
+    assert fields(body, title="Finance") == []
