@@ -32,7 +32,8 @@ from agendaparse.extractors.applications.order import (
 )
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import ApplicationNumber
-from agendaparse.grammar.applications.subjects import address_score, is_address
+from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
+from agendaparse.grammar.sentences import first_sentence
 
 _SERIAL = regex.compile(r"\d+|\p{L}+")
 
@@ -92,7 +93,11 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
     order = ListOrder({}) if is_titled else find_order(lines, references)
     leading = {index - offset - 1 for index, above in order.leading.items() for offset in range(len(above))}
     for index, (line, below) in enumerate(zip_longest(lines, lines[1:])):
-        part = classify(line, _introduced(line, references[index], seen, is_titled=is_titled))
+        introduced = _introduced(line, references[index], seen, is_titled=is_titled)
+        if not introduced and seen.remarks > 1 and _continues_discussion(line, is_list=is_list):
+            part = Part(line, [], frozenset(), has_remark=True)
+        else:
+            part = classify(line, introduced)
         if index in leading or (part.details & order.unclear and not part.references):
             continue
         above = order.leading.get(index, [])
@@ -111,6 +116,13 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
         if part.references:
             entries[-1].unclear = tuple(sorted(order.unclear))
     return entries
+
+
+def _continues_discussion(line: FieldLine, *, is_list: bool) -> bool:
+    """Whether a line below several remarks is another. Only a label, or in a list an entry's start, ends them."""
+    if line.field is not None:
+        return False
+    return not (is_list and (_marker(line) or starts_proposal(line.text) or address_score(first_sentence(line.text))))
 
 
 def _introduced(

@@ -9,6 +9,7 @@ from itertools import pairwise
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import read_applicant
+from agendaparse.grammar.applications.outcomes import read_comment
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
 from agendaparse.grammar.applications.subjects import (
     Subject,
@@ -28,7 +29,7 @@ _BEFORE_REFERENCE = regex.compile(
 )
 NARRATIVE = regex.compile(
     r"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
-          | advised|asked|discussed|explained|gave|said|wished
+          | advised|asked|explained|gave|said|wished
           | (?:committee|members)\ (?:\w+ly\ )?(?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -51,7 +52,6 @@ _REMARK = regex.compile(
           \ (?:\w+ly\ )?(?:\w+ed|objects|supports|recommends|ha[sd]\ no)\b
         | (?:it|this\ application|the\ application)\ was\b | resolved\b | recommend
     ) | \s*[-–—.]\s*(?=(?:permission|permit|refus(?:e|al)|approv(?:e|al)|pending|noted)(?:\ with\ conditions)?\W*$)
-      | \s*[-–—.]\s+(?=(?:\w+\ ){1,3}(?-i:no\ (?:objection|comment)|support(?:s|ed)?\ th|object(?:s|ed)?\ to))
       | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -60,6 +60,7 @@ _DASH = regex.compile(r"(?: [-–—]|:) (?=\p{Lu})")
 _ASIDE_START = regex.compile(r"\(|\b(?:which|where|that)\b")
 MAX_ADDRESS_WORDS = 25
 WORDS_PER_FEATURE = 5  # by which an address may be longer for each point of its `address_score`
+MAX_COMMENT_WORDS = 10  # of a comment that is no sentence; a longer phrase may describe works "to support" a roof
 MAX_HEADING_WORDS = 60
 
 
@@ -161,10 +162,18 @@ def split_remark(text: str) -> tuple[str, str]:
     starts = {start for start, _ in sentences(text[:end])} | {dash.end() for dash in _DASH.finditer(text, 0, end)}
     for start, stop in pairwise([*sorted(starts - {0}), end]):
         clause = text[start:stop]
-        if is_prose(clause):
+        runs_into_remark = stop == end and text.startswith(", it was", end)
+        if is_prose(clause) or runs_into_remark or _is_comment(clause):
             is_set_apart = _DASH.match(text, end) is not None  # "The roof is low - NO OBJECTION"
             return text[:start].rstrip(" :-–—"), f"{text[start:end]}. {text[resume:]}" if is_set_apart else text[start:]
     return text[:end], text[resume:]
+
+
+def _is_comment(clause: str) -> bool:
+    """Whether a clause is like "Approval recommended", and not "Approval of reserved matters"."""
+    if len(clause.split()) > MAX_COMMENT_WORDS or find_references(clause):
+        return False
+    return split_subject(clause) == Subject() and read_comment(clause) is not None
 
 
 def read_subject(heading: str, *, named: bool) -> Subject:

@@ -310,10 +310,13 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
 
 
 def _is_listed_without_number(draft: Draft, comment: StatedOutcome | None, *, is_planning_item: bool) -> bool:
-    """Whether a consultee comments on works at a site. Other business needs a verdict or the word "application"."""
+    """Whether a consultee lists works at a site. Other business needs a verdict or the word "application"."""
     site, proposal = draft.subject
-    if site is None or comment is None:
+    if site is None:
         return False
+    if comment is None:
+        is_in_list = any(isinstance(line.source, Block) and line.source.label for line in draft.lines[-1:])
+        return is_planning_item and is_in_list and is_address(site) and starts_proposal(proposal or "")
     is_verdict = not split_remark(comment.raw)[0]
     if proposal is None:
         return is_planning_item and is_verdict and is_address(site)

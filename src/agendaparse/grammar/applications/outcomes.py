@@ -123,7 +123,7 @@ _DECLINED_BEFORE = regex.compile(r"(?r)\b(?:no|not\ (?:to\ )?\w+\ an?)\ ", regex
 _REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", regex.IX)
 _TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", regex.IX)
 _ADVISORY = regex.compile(
-    r"""\b(?: (?:no|raises?\ (?:an|no))\ objections? | objects?\b | objected
+    r"""\b(?: (?:no|raises?\ (?:an|no))\ obj(?:ections?|\b) | objects?\b | objected
             | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
             | ^(?:strong\ )?objection\b  # with its reasons or terms, and not as a subject: "Objection period ends"
               (?= \ ?[^\w\s] | \ (?:in|as|due|because|for|over|with|subject|unless|\w+ing|(?!received)\w+ed)\b )

@@ -181,6 +181,10 @@ def split_subject(text: str, *, named: bool = False) -> Subject:
     if (tree := _NUMBERED_TREE.search(text)) and (above := _split_heading(text[: tree.start()], named=False)).site:
         return Subject(above.site, above.proposal or clean(text[tree.start() :]))  # its dashes divide only the works
     subject = _split_heading(text, named=named)
+    if tree and subject.site and address_score(subject.site) and not text[: tree.start()].strip(_TRIM):
+        return Subject(subject.site, clean(_BEFORE_SITE.sub("", text.partition(subject.site)[0])))
+    if named and subject == Subject() and text.lstrip(_TRIM).startswith(("for the ", "for a ", "for an ")):
+        return Subject(None, clean(text.partition("for ")[2]))  # "Application 31/0412/F for a manege"
     if subject.site is None and _APPLICANT_BEFORE_SITE.search(text):  # "Porch for Ms Roe at 4 Mill Lane"
         without_name = _split_heading(_APPLICANT_BEFORE_SITE.sub("", text), named=named)
         if is_address(without_name.site or ""):  # and not the applicant's firm
