@@ -243,3 +243,18 @@ def test_a_line_with_a_list_marker_is_not_the_rest_of_the_label_above():
     rows = [["i) Hall hire", "12.50"], ["ii) Grass cutting,", ""], ["Second quarter", "40.00"], ["iii) Rent", "7.50"]]
     (table,) = tables_in(rows, [60, 300], step=12)
     assert "Grass" not in texts_of(table)[0][0]
+
+
+@pytest.mark.parametrize(
+    ("top", "names", "expected"),
+    [
+        (",,East,,West", "Plan,Cost,Plan,Cost", "East Plan,East Cost,West Plan,West Cost"),
+        (",,East,,West", "Plan,Cost,Fees,Cost", "Plan,East Cost,Fees,West Cost"),
+        (",,East,,West", "Cost,Cost,Cost,Cost", "Cost,East Cost,Cost,West Cost"),
+        (",,,East,West", "Plan,Cost,Plan,Cost", "Plan,Cost,East Plan,West Cost"),
+    ],
+)
+def test_a_short_header_names_the_whole_of_a_group_of_columns_that_repeats(top, names, expected):
+    body = [[name, "10.0", "20.0", "30.0", "40.0"] for name in ("Pay", "Fuel", "Rent")]
+    (table,) = tables_in([top.split(","), ["Item", *names.split(",")], *body], [60, 200, 280, 360, 440])
+    assert texts_of(table)[0][1:] == expected.split(",")

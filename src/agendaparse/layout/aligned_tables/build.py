@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from itertools import zip_longest
 from math import ceil
 
 from agendaparse.document import Block, Box, Cell, Line, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
-from agendaparse.layout.aligned_tables.columns import TableColumns, spanned_headers
+from agendaparse.layout.aligned_tables.columns import TableColumns, repeated_groups, spanned_headers
 from agendaparse.layout.aligned_tables.header_lines import is_date
 from agendaparse.layout.aligned_tables.rows import LineRange, TextLine, breaks_off, group_into_rows
 from agendaparse.layout.aligned_tables.tolerances import LINE_HEIGHT_POINTS, NARROW_COLUMN_CHARS
@@ -142,7 +143,11 @@ class _CellBuilder:
 def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterator[tuple[int, Chunk]]:
     """Each chunk of the header with a column that it names. A chunk that spans several is given for each."""
     narrowed = columns.narrowed_by(header)
-    for row in header:
+    for row, below in zip_longest(header, header[1:]):
+        if below is not None and (groups := repeated_groups(row, below)):
+            for chunk, group in zip(row.chunks, groups, strict=True):
+                yield from ((narrowed.below_header(other), chunk) for other in group)
+            continue
         if row.is_plain_text and len(row.chunks) == columns.count:
             yield from enumerate(row.chunks)
             continue

@@ -221,6 +221,24 @@ def spanned_headers(chunk: Chunk, header: Sequence[ChunkRow]) -> list[Chunk]:
     return []
 
 
+def repeated_groups(row: ChunkRow, below: ChunkRow) -> list[Sequence[Chunk]]:
+    """The headers under each chunk of a row, if all have the same ones: "Budget", "Spent", "Left" under each year.
+
+    Empty for any other rows. The first header below may be that of the names of the rows.
+    """
+    if len(row.chunks) < 2:
+        return []
+    size, start = divmod(len(below.chunks), len(row.chunks))
+    if size < 2 or start > 1:
+        return []
+    groups: list[Sequence[Chunk]] = [below.chunks[at : at + size] for at in range(start, len(below.chunks), size)]
+    names = {tuple(chunk.text for chunk in group) for group in groups}
+    if len(names) > 1 or len(set(names.pop())) < 2:  # a row of units shows no groups
+        return []
+    pairs = zip(row.chunks, groups, strict=True)
+    return groups if all(group[0].start <= chunk.middle <= group[-1].end for chunk, group in pairs) else []
+
+
 def is_list_marker(text: str) -> bool:
     """Whether a text is a bullet or the letter of a list item."""
     label = parse_label(f"{text} X") if len(text) <= MAX_MARKER else None
