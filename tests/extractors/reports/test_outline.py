@@ -17,11 +17,19 @@ PROSE = "The berths at the north end have been full since last spring."
 def block(line, y):
     """A line such as "bu14>:2. Fees", which is a bold, underlined, indented heading of 14 points.
 
-    Also "i" is italic, "c" centred, "h" tagged and "p" not a heading. A line without styles is text, and "~" is prose.
+    Also "i" is italic, "c" centred, "s" slightly indented, "h" tagged and "p" not a heading.
+    A line without styles is text, and "~" is prose.
     """
     styles, text = re.fullmatch(r"(?:([a-z\d>]+):)?(.*)", line.replace("~", PROSE)).groups("")
     size = int(re.sub(r"\D", "", styles) or 12)
-    printed = run(text, 72 + 30 * styles.count(">"), y, size=size, bold="b" in styles, italic="i" in styles)
+    printed = run(
+        text,
+        72 + 30 * styles.count(">") + 15 * styles.count("s"),
+        y,
+        size=size,
+        bold="b" in styles,
+        italic="i" in styles,
+    )
     parsed, level = para(text), styles.count("h")
     return replace(
         make_block(lines_of([printed], 1)),
@@ -78,6 +86,8 @@ def test_levels(headings, levels):
         ("b:FEES / 1.2 ~", ">FEES"),
         ("i:Fees / 1.2 ~ / u:Boats / ~", ">Fees, >>Boats"),
         ("i:Fees / 1.2 ~ / u:Boats / 1.3 ~", ">Fees, >Boats"),
+        ("b:Fees / ~ / bs:Boats / ~", "Fees, Boats"),
+        ("b:Fees / ~ / bs:Boats / ps:~", "Fees, >Boats"),
         ("bp:2. Plans for the pier. / 2.1 ~", "Plans for the pier"),
         ("b:Cost and risk implications / b:Risk / 2 ~", "Cost and risk implications, >Risk"),
         ("b:Legal implications / ~ / u:Leases / ~ / b:Plans / ~", "Legal implications, >Leases, Plans"),
@@ -173,3 +183,16 @@ def test_the_number_of_a_chapter_may_follow_its_title(title, number, is_heading)
 @pytest.mark.parametrize("title", ["Financial Consequences - Revenue", "Financial consequences of the decision"])
 def test_financial_consequences_are_an_implication(title):
     assert [one.kind for one in report(f"{TOP}# Background\n{PROSE}\n# {title}\nNone.").implications] == [title]
+
+
+@pytest.mark.parametrize(
+    ("lines", "is_heading"),
+    [
+        ("p>:1. Method / p>:2. Recommendations", False),
+        ("p>:1. Method / b>:2. Recommendations", True),
+        ("1. Method / 2. Recommendations", True),
+        ("p>:1. ~ / p>:2. Recommendations", True),
+    ],
+)
+def test_an_entry_of_a_list_may_be_worded_like_a_heading(lines, is_heading):
+    assert bool(printed(f"b:Background / ~ / b:5. Fees / {lines} / That fees rise.").recommendations) is is_heading

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.extractors.reports.grids import grid_kind
+from agendaparse.extractors.reports.grids import grid_kind, grid_kind_at_top
 from tests.extractors.reports.build import para, report_of, table
 
 
@@ -35,3 +35,10 @@ def test_a_known_label_beside_a_side_heading_is_read():
 )
 def test_half_the_rows_of_a_title_block_are_labelled_apart_from_text(rows, is_title_block):
     assert (grid_kind(table(["Title", "Fees"], *rows)) == "labels") is is_title_block
+
+
+@pytest.mark.parametrize(("corner", "kind"), [("", None), ("Item", "labels")])
+def test_a_numbered_row_under_a_header_is_not_a_title_block(corner, kind):
+    assert (
+        grid_kind_at_top(table([corner, "Title", "Leader", "Date"], ["1", "Tides", "Jo", "May"], header=True)) == kind
+    )

@@ -56,7 +56,7 @@ def _add_row(cells: Sequence[Cell], columns: _Columns, found: list[EqualityRow])
     if _QUESTION.fullmatch(question) and _ANSWER.fullmatch(answer):  # the header
         return
     if (label := parse_label(question)) is not None:
-        question = question[label.end :]
+        question = question[label.end :] or question
     is_answered = bool(answer or explanation)
     if question:
         is_banner = not is_answered and any(cell.colspan > len(columns[0]) for cell in cells)

@@ -85,7 +85,7 @@ def grid_kind_at_top(table: Table) -> GridKind | None:
     rows = filled_rows(table.rows)
     if any("£" in cell.text and FIGURE.fullmatch(cell.text) for row in rows for cell in row):
         return None
-    if _rates_rows(rows) or (min(len(rows), len(rows[0]) if rows else 0) > 2 and _has_header(rows)):
+    if _rates_rows(rows) or _has_records(rows):
         return None
     if 2 * sum(_starts_with_label(row) or _may_start_with_label(row) for row in rows) >= len(rows):
         return "labels"
@@ -278,6 +278,14 @@ def _has_paragraph_numbers(rows: Rows) -> bool:
 
 def _is_emphasised(cell: Cell) -> bool:
     return cell.bold or cell.fill is not None or cell.text.endswith((":", "?"))
+
+
+def _has_records(rows: Rows) -> bool:
+    """Whether a header of three or more columns is above several rows, or one that has a number under no header."""
+    if not _has_header(rows) or len(rows[0]) < 3:
+        return False
+    first = rows[1][0]
+    return len(rows) > 2 or (first.text.isdecimal() and first.column < rows[0][0].column)
 
 
 def _has_header(rows: Rows) -> bool:

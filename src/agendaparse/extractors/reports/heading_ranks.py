@@ -17,6 +17,7 @@ from agendaparse.grammar.reports.headings import is_opening_heading
 
 _NO_LEVEL = 9  # ranks below every heading level
 _MIN_INDENT_PT = 12
+_TAB_PT = 20  # the narrowest
 _MAX_CHAPTER_STEP = 3  # from the number of one chapter to the next
 
 
@@ -59,9 +60,10 @@ class RankedHeading:
         return any((block.numeral or "").startswith(stem) for block in section.blocks)
 
     def is_indented_from(self, other: RankedHeading) -> bool:
-        """Whether it starts clearly to the right of another heading."""
-        indent = (self.block.number_left or 0) - (other.block.number_left or 0)
-        return indent > _MIN_INDENT_PT and not self.block.centred
+        """Whether it starts clearly to the right of another heading: by a whole tab, or together with its text."""
+        margin = other.block.number_left or 0
+        indents = [(block.number_left or 0) - margin for block in (self.block, *self.section.blocks[:1])]
+        return not self.block.centred and (indents[0] > _TAB_PT or min(indents) > _MIN_INDENT_PT)
 
 
 def rank_headings(sections: Sequence[ReportSection]) -> list[RankedHeading]:
