@@ -87,7 +87,7 @@ CUTS = {
     "a person is no site": ("Rear extension\nMs A Roe\nRef: 31/0412/F", ["31/0412/F||Rear extension|"]),
     "an area above the list": ("Wen National Park\n31/0412/F - Porch\n9 Ash Road", ["31/0412/F|9 Ash Road|Porch|"]),
     "details of a number in a sentence": (
-        "Members discussed 31/0100/F\nRear extension\n31/0412/F\n4 Mill Lane",
+        "Members considered 31/0100/F\nRear extension\n31/0412/F\n4 Mill Lane",
         ["31/0412/F|4 Mill Lane||"],
     ),
     "one entry without a reference": (
