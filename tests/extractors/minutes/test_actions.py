@@ -1,4 +1,4 @@
-"""Numbered actions, and the chair's signature in the place of an action's owner."""
+"""Actions after a label, in a column and at the margin: their text, owner and deadline."""
 
 from types import SimpleNamespace
 
@@ -6,7 +6,7 @@ import pytest
 
 import agendaparse
 from agendaparse.extractors.minutes.block_roles import _is_signature
-from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.build import minutes_of, table
 from tests.readers.pdf.build import pdf_of
 
 HEAD = "Present: Cllrs Ash and Elm\n**1. Apologies**\nThere were none.\n**2. Fees**\n"
@@ -69,3 +69,115 @@ def test_the_chair_may_be_last_in_a_column_of_owners():
     column = [block_at("Clerk", 100), block_at("Chair", 200)]
     assert not _is_signature([block_at("The gate would be mended.", 200), *column], 2)
     assert _is_signature([block_at("The gate would be mended.", 100), *column], 2)
+
+
+def actions_of(*texts):
+    items = minutes_of("**PRESENT: Cllrs Ann Ash and Bo Elm**", *texts).items
+    return [(action.owner, action.text, action.due) for item in items for action in item.actions]
+
+
+def typed(text):
+    return actions_of("**1. Apologies**\nThere were none.\n**2. Gate**", text)
+
+
+def in_column(cell, text="The gate is broken."):
+    rows = [["1.", "**Apologies**\nThere were none.", ""], ["2.", f"**Gate**\n{text}", cell]]
+    return actions_of(table(["Item", "", "Action"], *rows))
+
+
+@pytest.mark.parametrize(
+    "cell",
+    [
+        *("Noted", "No", "No objections to this plan", "Approved", "C/F", "Follow Up", "For information", "Status"),
+        *("Feb", "?", "X", "£40", "Notice Boards", "Website", "Next meeting", "TBC"),
+    ],
+)
+def test_an_entry_without_an_owner_or_a_task_gives_no_action(cell):
+    assert in_column(cell) == []
+
+
+@pytest.mark.parametrize(
+    "cell",
+    ["NO", "BMcE", "Jan", "All councillors", "Highways", "Cllr. A. Ash", "Head of Parks and Open Spaces", "clerk"],
+)
+def test_a_person_post_or_body_owns_the_paragraph_beside_it(cell):
+    assert in_column(cell) == [(cell, "The gate is broken.", None)]
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"),
+    [
+        ("Noted/Clerk", ("Clerk", "The gate is broken.", None)),
+        ("Clerk\n30 June", ("Clerk", "The gate is broken.", "30 June")),
+        ("Clerk by 30 June", ("Clerk", "The gate is broken.", "30 June")),
+        ("Clerk - ongoing", ("Clerk", "The gate is broken.", None)),
+        ("Action: Clerk", ("Clerk", "The gate is broken.", None)),
+        ("Clerk to tell members", ("Clerk", "Clerk to tell members", None)),
+        ("CLERK TO WRITE", ("CLERK", "CLERK TO WRITE", None)),
+        ("Order hinges", (None, "Order hinges", None)),
+        ("Order hinges\nAA", ("AA", "Order hinges", None)),
+    ],
+)
+def test_each_entry_of_a_cell_is_read_by_its_content(cell, expected):
+    assert in_column(cell) == [expected]
+
+
+def test_a_status_keeps_the_task_that_its_paragraph_assigns():
+    assert in_column("Ongoing", "It is broken. Clerk to chase.") == [("Clerk", "It is broken. Clerk to chase.", None)]
+    assert in_column("Noted", "The Police will close the lane.") == []
+
+
+def test_without_heights_an_owner_goes_to_the_paragraph_that_gives_the_task():
+    found = in_column("Clerk\nAA", "The Clerk will order hinges.\nAA agreed to fit them.\nThe hedge looks well.")
+    assert found == [("Clerk", "The Clerk will order hinges.", None), ("AA", "AA agreed to fit them.", None)]
+
+
+def test_an_action_has_both_halves_of_a_sentence_that_was_cut():
+    assert in_column("AA", "New hinges\nare needed.") == [("AA", "New hinges are needed.", None)]
+
+
+@pytest.mark.parametrize(
+    ("task", "owner"),
+    [
+        ("Cllr Ash will ask for a price.", "Cllr Ash"),
+        ("The Clerk was asked to write.", "The Clerk"),
+        ("Jo, Al and Di to meet on site.", "Jo, Al and Di"),
+        ("Harbour users group to report.", "Harbour users group"),
+        ("Clerk to write to the county council (HCC).", "Clerk"),
+        ("Will Oak to ask for a price.", "Will Oak"),
+        ("Write to residents.", None),
+        ("Letter to go out.", None),
+        ("Volunteers to be found.", None),
+        ("Thank the volunteers.", None),
+        ("Update members.", None),
+        ("Mend the gate (Hazel Moor).", None),
+    ],
+)
+def test_the_subject_of_a_task_owns_it_if_it_is_somebody(task, owner):
+    assert typed(f"Action: {task}") == [(owner, task, None)]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("Action: Mend the gate (Bo Elm).", ("Bo Elm", "Mend the gate", None)),
+        ("Action: Mend the gate - Town Clerk", ("Town Clerk", "Mend the gate", None)),
+        ("It sticks. Action: - AA to ask Al (a smith) today.", ("AA", "AA to ask Al (a smith) today.", None)),
+        ("It sticks.\n(Action: Clerk)", ("Clerk", "It sticks.", None)),
+        ("Action: AA to oil it. Update: It still sticks.", ("AA", "AA to oil it.", None)),
+        ("Action: AA to oil it.\nDue: 4 June 2031", ("AA", "AA to oil it.", "4 June 2031")),
+        ("Action: Oil it.\nOwner: Clerk\nDeadline: June", ("Clerk", "Oil it.", "June")),
+        ("Action: Oil it. Owner: Clerk. Due date: June", ("Clerk", "Oil it.", "June")),
+        ("Action: AA to oil it.\nA bill came.\nDue: June", ("AA", "AA to oil it.", None)),
+        ("Action: AA to oil it by 4 June and report.", ("AA", "AA to oil it by 4 June and report.", "4 June")),
+        ("Action: Hinges to be ordered by Clerk", (None, "Hinges to be ordered by Clerk", None)),
+        ("Action: Hinges to be fitted by June Oak", (None, "Hinges to be fitted by June Oak", None)),
+    ],
+)
+def test_the_text_owner_and_deadline_of_a_labelled_action(text, expected):
+    assert typed(text) == [expected]
+
+
+@pytest.mark.parametrize("text", ["Action: Noted", "It works. Action: No further action.", "It works.\nAction by: N/A"])
+def test_a_label_with_only_a_remark_gives_no_action(text):
+    assert typed(text) == []

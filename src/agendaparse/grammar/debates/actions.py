@@ -2,15 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS, WEEKDAYS
+from agendaparse.grammar.debates.action_owners import is_certain_owner, is_owner, is_remark, owners_in
+from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.label_ends import COLON, LABEL_END
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.reports.nil_values import is_nil_value
+from agendaparse.grammar.sentences import sentences
 
-MAX_OWNER_WORDS = 4
+MIN_TASK_WORDS = 2
 
 ACTION_NUMBER = r"(?:\s+(?:[Nn][Oo]\.?\s*)?\d[\d./]{0,8})?"
 """A pattern for the number that the label of an action may have: "Action 1:", "Action no. 4.2:"."""
@@ -22,7 +26,7 @@ _OWNER_LINE = regex.compile(  # "ACTION BY: A Ash, Chief Executive", "No action 
 _ACTION = regex.compile(  # "Action point (Clerk): write to the club"
     rf"""
     (?:actions?|gweithredu) (?:\s+(?:point|by|for|required))? {ACTION_NUMBER} (?:\s*\((?P<owner>[^)]{{2,40}})\))?
-    \s*(?>{LABEL_END}|;|\s[-–—])\s* (?P<text>.+)""",
+    \s*(?>{LABEL_END}|;|\s[-–—])[\s–-]*+ (?P<text>.+)""",
     regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
 )
 _PROGRESS = regex.compile(  # on an action of an earlier meeting
@@ -33,14 +37,17 @@ _PROGRESS = regex.compile(  # on an action of an earlier meeting
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_PROGRESS_NOTE = regex.compile(r"(?<=\.)\s(?:Update|Response|Progress|Status)(?:\sfrom\s[^:.]{3,150})?:")
 _NEXT_ACTION = regex.compile(r"(?<=[.;)\d])\s+(?=(?:ACTION|Action)\b[^:]{0,40}:)")
 _INLINE_ACTION = regex.compile(
     rf"""
     (?:^|[.;\s(\[])
     (?! (?<=\w\s) Action\s\d )                      # not "progress on Action 3:" or "Climate Action 2030:"
-    (?:ACTION|Action) (?:\s+(?:by|for))? {ACTION_NUMBER} \s*{COLON}\s* (?P<text>[^()\[\]]+)""",
+    (?:ACTION|Action) (?:\s+(?:by|for))? {ACTION_NUMBER} \s*{COLON}[\s–-]*+
+    (?P<text> (?: (?!\b(?:ACTION|Action)\s?:)[^()\[\]] | \((?!ACTION|Action)[^()]*\) )+ )""",
     regex.VERBOSE,
 )
+_LABEL_IN_CELL = regex.compile(rf"(?im)^action\s?{LABEL_END}\s*")
 _COLUMN_ENTRY = regex.compile(
     r"""
     (?P<text>\p{Lu}[^:\n]{4,300}?):\s*                                                          # Write to the club:
@@ -51,90 +58,162 @@ _COLUMN_ENTRY = regex.compile(
     regex.VERBOSE,
 )
 _INFINITIVE = regex.compile(r"\bto\s+\p{Ll}")  # "ACTION BY: Clerk to write to the club"
-_NAMES_ONLY = regex.compile(r"\p{Lu}[\p{L}'’.-]*+(?:(?:\s|\s?[,/&+]\s?)(?:and|of|the|\p{Lu}[\p{L}'’.-]*+))*+\s*\.?")
-_STATUS = regex.compile(  # in the action column, but not an owner
-    r"on[\s-]*going|(?:to\s+)?noted?|complet(?:ed?|ion)|done|closed|open|pending|in\s+progress", regex.IGNORECASE
+_DAY = r"\d{1,2}(?:st|nd|rd|th)?"
+_MONTH = rf"{regex.any_title_case(MONTHS)}\b"
+_WEEKDAY = rf"{regex.any_title_case(WEEKDAYS)}\b"
+_DEADLINE = rf"""
+    (?:the\s)? (?:end\s(?:of\s)?)?
+    (?: (?:{_WEEKDAY},?\s)? (?:{_DAY}\s(?:of\s)?)? {_MONTH} (?:\s{_DAY}\b)?
+      | \d{{1,2}}[/.]\d{{1,2}}[/.]\d{{2,4}} | {_WEEKDAY} | Christmas | Easter | Spring | Summer | Autumn | Winter
+      | [Nn]ext\s[Mm]eeting )
+    (?:,?\s\d{{4}}|\smeeting)?+ (?!\w|\s\p{{Lu}}\p{{Ll}})     # not "by June Ash"
+"""
+_DUE = regex.compile(rf"\b(?i:by|before|due:?|deadline:?)\s(?P<due>{_DEADLINE})", regex.VERBOSE)
+_DUE_LAST = regex.compile(rf"\b(?i:by\s)?(?P<due>{_DEADLINE})\.?$", regex.VERBOSE)
+_FIELD = regex.compile(
+    rf"""(?:^|(?<=[.,;|]\s)|(?<=\s)(?=(?-i:D)))     # not the end of a post: "Project Lead: ..."
+    (?: (?P<due> due(?:\s(?:date|by))? | deadline | by\swhen | target\sdate | timescale )
+      | owner | lead | responsible | by\swhom ) \s?{COLON}""",
+    regex.IX,
 )
-_DUE = regex.compile(
-    r"""
-    \b(?:by|before|due:?)\s+
-    (?P<due> (?:the\s+)?(?:end\s+of\s+)?(?:\d{1,2}(?:st|nd|rd|th)?\s+)?\p{Lu}\p{Ll}+(?:\s+\d{4})?   # the end of May
-           | next\s+meeting )
-    \s*\.?$""",
-    regex.VERBOSE,
+_UNDERTAKES = regex.compile(
+    r"\s(?:(?:is|are|was|were|agreed|offered|undertook|(?:was|were)\s(?:asked|requested))\s)?(?:to|will|would|should)\b"
 )
-_OWNER_FIRST = regex.compile(  # "Head of Parks to ...", "Cllr Ash - ..."
-    rf"(?P<owner>(?:{ANY_TITLE}|The|Parish|Town)?\.?\s*[\p{{Lu}}/&][\p{{L}}'’./&-]*"
-    r"(?:\s+(?:(?:and|of|for)\s+(?:the\s+)?)?[\p{Lu}/&][\p{L}'’./&-]*){0,5})\s*(?:to\b|[-–—:])\s*"
+_SUBJECT = regex.compile(
+    rf"""(?P<owner>.{{2,100}}?)
+    (?: {_UNDERTAKES.pattern} (?P<other>\s(?:be|the|an?|all)\s)?     # not "Volunteers to be found"
+      | \s[-–—] | [-–—:]\s )""",
+    regex.IX,
 )
-_OWNER_LAST = regex.compile(  # "... to be invited (PB & CW)"
-    r"\s*[(\[](?:(?:owner|lead|by)\s*:\s*)?(?P<owner>\p{Lu}{2,4}(?:\s*(?:[/,&+]|and)\s*\p{Lu}{2,4})*)[)\]]\.?$"
+_OWNER_LAST = regex.compile(  # "... to be invited (PB & CW)", "... - Clerk"
+    r"\s?[(\[](?i:(?:owner|lead|by)\s?:\s?)?(?P<owner>[^()\[\]]{2,80})[)\]]\.?$|\s[-–—]\s(?P<owner>[^-–—]{2,40}?)\.?$"
 )
 
 
 class ActionText(NamedTuple):
-    """What is to be done, by whom and by when. `printed` is the text that it was read from."""
+    """What is to be done, by whom and by when. `printed` is the text to cite, or None for whole paragraphs."""
 
     text: str
     owner: str | None
-    due: str | None
-    printed: str
+    due: str | None = None
+    printed: str | None = None
 
 
 def owner_below(text: str) -> str | None:
     """Return the owner in a line that only says who acts on the paragraph above: "ACTION BY: Chief Executive"."""
     match = _OWNER_LINE.match(text)
-    return match["owner"] if match is not None and match["owner"] and not _INFINITIVE.search(match["owner"]) else None
+    owner = match["owner"] if match is not None else None
+    return owner if owner and not (_INFINITIVE.search(owner) or is_remark(owner)) else None
 
 
-def actions_in(text: str, above: str) -> Iterator[ActionText]:
+def with_fields(action: ActionText, line: str) -> ActionText | None:
+    """Complete an action from a line such as "Owner: Clerk. Due: 4 June"; None if it is no such line."""
+    if _FIELD.match(line) is None:
+        return None
+    labels = list(_FIELD.finditer(line))
+    ends = [*(label.start() for label in labels[1:]), len(line)]
+    for label, end in zip(labels, ends, strict=True):
+        value = line[label.end() : end].strip(" .,;|")
+        if label["due"] and value and not is_nil_value(value):
+            action = action._replace(due=value)
+        elif is_owner(value):
+            action = action._replace(owner=value)
+    return action._replace(printed=None)
+
+
+def actions_in(text: str, above: str, attending: Sequence[PersonText]) -> Iterator[ActionText]:
     """Yield the actions in a paragraph. One that only names its owner refers to the text before it, or to `above`."""
     if text[:2].lower() in ("ac", "gw") and _ACTION.fullmatch(text) is not None:
         for match in filter(None, map(_ACTION.fullmatch, _NEXT_ACTION.split(text))):
-            if not _PROGRESS.match(match.group()):
-                yield _action(match["text"].strip(), match["owner"], above)
+            if not _PROGRESS.match(match.group()) and _says_something(match["text"]):
+                yield _action(match["text"].strip(), match["owner"], above, attending)
     elif "Action" in text or "ACTION" in text:
         end = 0
         for match in _INLINE_ACTION.finditer(text):
-            yield _action(match["text"].strip(), None, text[end : match.start() + 1].strip(" (["))
+            if _says_something(match["text"]):
+                preceding = text[end : match.start() + 1].lstrip(" .)]").rstrip(" ([")
+                yield _action(match["text"].strip(), None, preceding or above, attending)
             end = match.end()
 
 
-def column_actions(text: str) -> list[ActionText] | None:
-    """Read a cell of the action column ("Write to the club: Clerk"); None if it only names the owners."""
-    if entries := list(_COLUMN_ENTRY.finditer(text)):
+def column_actions(cell: str, beside: str) -> list[ActionText]:
+    """Read a cell of the action column, which has an entry on each line, and the paragraph beside it.
+
+    An entry may state its task: "Write to the club: Clerk". If it only names owners, the paragraph is their task.
+    Any other entry, such as "Ongoing", gives an action only if the paragraph itself assigns one.
+    """
+    cell = _LABEL_IN_CELL.sub("", cell)
+    if entries := list(_COLUMN_ENTRY.finditer(cell)):
         return [
             ActionText(
                 one["text"].strip(), one["owner"].strip(), one["due"].strip(" .") if one["due"] else None, one[0]
             )
             for one in entries
         ]
-    if is_nil_value(text):
-        return []
-    lines = text.split("\n")
-    if len(text.split()) <= MAX_OWNER_WORDS or all(map(is_owner, lines)):
-        return None
-    return [_action(line, None, "") for line in lines]
+    owners: list[str] = []
+    tasks: list[ActionText] = []
+    due = None
+    for line in dict.fromkeys(cell.split("\n")):
+        date = _DUE_LAST.search(line)
+        names = line[: date.start()].strip(" ,–-") if date else line
+        if (owner := owners_in(line) or owners_in(names)) is not None:
+            owners.append(owner.strip(" ,;/"))
+        elif _is_task(names):
+            tasks.append(_action(line, None, "", ()))
+            continue
+        if date is not None and owner != line:  # "Jan" is a name
+            due = date["due"]
+    named = ", ".join(owners) or None
+    if tasks:
+        return [task._replace(owner=task.owner or named, due=task.due or due) for task in tasks]
+    named = named or _assigned_in(beside)
+    return [ActionText(beside, named, due)] if named else []
 
 
-def is_owner(text: str) -> bool:
-    """Whether a text only names people or posts: "Clerk", "Ann Ash/BE"."""
-    return len(text.split()) <= MAX_OWNER_WORDS and _NAMES_ONLY.fullmatch(text) is not None
+def assigns_task(paragraph: str, owner: str) -> bool:
+    """Whether a paragraph says that an owner is to do something: "The Clerk will write"."""
+    return any(paragraph.endswith(owner, 0, verb.start()) for verb in _UNDERTAKES.finditer(paragraph))
 
 
-def column_owners(text: str) -> str | None:
-    """Return the owners in a cell of the action column; None if it only gives a status such as "Ongoing"."""
-    owners = (line for line in dict.fromkeys(text.split("\n")) if not _STATUS.fullmatch(line.strip(" .")))
-    return ", ".join(owners) or None
+def _says_something(text: str) -> bool:
+    """Whether the words after a label are more than "None" or "Noted"."""
+    return any(map(str.isalpha, text)) and not is_remark(text)
 
 
-def _action(text: str, owner: str | None, preceding: str) -> ActionText:
+def _is_task(entry: str) -> bool:
+    """Whether an entry is a phrase such as "Order salt", unlike "Notice Boards" or "For information"."""
+    words = entry.split()
+    is_phrase = any(word.islower() or word == "TO" for word in words)
+    return len(words) >= MIN_TASK_WORDS and is_phrase and not is_remark(entry)
+
+
+def _assigned_in(paragraph: str) -> str | None:
+    """Return the owner in the first sentence that is like "Clerk to write"."""
+    subjects = (_subject(sentence.strip()) for _, sentence in sentences(paragraph))
+    return next((one for one in subjects if one and is_certain_owner(one) and f"{one} to " in paragraph), None)
+
+
+def _subject(task: str) -> str | None:
+    """Return the owner that a task starts with: "Head of Parks to ...", "Ann will ...", "Cllr Ash - ..."."""
+    match = _SUBJECT.match(task)
+    return match["owner"].strip() if match and not match["other"] and is_owner(match["owner"]) else None
+
+
+def _action(text: str, owner: str | None, preceding: str, attending: Sequence[PersonText]) -> ActionText:
     """Parse the text after "Action:". If it is only names, the task is the `preceding` text."""
-    if owner is None and (bracket := _OWNER_LAST.search(text)):
-        text, owner = text[: bracket.start()], bracket["owner"]
+    text, fields = _PROGRESS_NOTE.split(text, maxsplit=1)[0], ""
+    if (field := _FIELD.search(text, 1)) is not None:
+        text, fields = text[: field.start()].rstrip(), text[field.start() :]
+    owner = owner or _subject(text)
     due = _DUE.search(text)
-    if owner is None and (subject := _OWNER_FIRST.match(text)):
-        owner = subject["owner"].strip()
-    elif owner is None and is_owner(text):
+    if owner is None and is_owner(text):
         owner, text = text.strip(" ."), preceding or text
-    return ActionText(text, owner, due["due"] if due else None, text)
+    elif owner is None and (last := _OWNER_LAST.search(text)) and _are_people(last["owner"], attending):
+        owner, text = last["owner"], text[: last.start()]
+    action = ActionText(text, owner, due["due"] if due else None, text)
+    return with_fields(action, fields) or action
+
+
+def _are_people(text: str, attending: Sequence[PersonText]) -> bool:
+    """Whether words in brackets name owners, and not a place or a firm."""
+    return is_certain_owner(text) or (is_owner(text) and is_known(text.partition(",")[0], attending))

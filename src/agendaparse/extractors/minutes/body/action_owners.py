@@ -6,6 +6,8 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block, Line, RoleName
 from agendaparse.extractors.minutes.block_roles import OWNER, RIGHT_MARGIN_START
+from agendaparse.grammar.debates.action_owners import is_whole_entry
+from agendaparse.grammar.debates.actions import assigns_task
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.runtime.deadline import checkpoint
 
@@ -13,6 +15,7 @@ from agendaparse.runtime.deadline import checkpoint
 def attach_owners(body: Sequence[Block]) -> list[Block]:
     """Attach each name at the right margin to the paragraph beside it, and rejoin that paragraph if it was split."""
     found: list[Block] = []
+    further: list[tuple[Line, str, Block]] = []  # entries that may be beside a paragraph which is still to come
     interrupted: Block | None = None
     for block in body:
         if interrupted is not None and _continues(interrupted, block):
@@ -21,16 +24,44 @@ def attach_owners(body: Sequence[Block]) -> list[Block]:
             continue
         interrupted = None
         match = OWNER.fullmatch(block.text) if _is_at_margin(block) else None
-        above = found[-1] if found else None
-        if match is not None and above is not None and above.lines and block.lines:
-            above = block_beside(found, block.lines[0])  # the names of a column may follow all its paragraphs
-        if match is None or above is None or above.table is not None or above.indent > RIGHT_MARGIN_START:
+        beside = _paragraph_of(found, block) if match and found else None
+        if match is None or beside is None or not _is_text(beside):
             found.append(block)
-        else:
-            above.attach(RoleName.ACTION, Block(text=match["owner"], sources=block.sources))
-            above.sources += block.sources
-            interrupted = above if above is found[-1] else None
+            continue
+        first, *others = _entries(block, match["owner"])
+        _attach(beside, first, block)
+        further += [(line, text, block) for line, text in zip(block.lines[1:], others, strict=False)]
+        interrupted = beside if beside is found[-1] else None
+    for line, text, block in further:
+        if _is_text(beside := block_beside(found, line)):
+            _attach(beside, text, block)
     return found
+
+
+def _is_text(block: Block) -> bool:
+    return block.table is None and block.indent <= RIGHT_MARGIN_START
+
+
+def _attach(paragraph: Block, entry: str, margin: Block) -> None:
+    paragraph.attach(RoleName.ACTION, Block(text=entry, sources=margin.sources))
+    paragraph.sources += margin.sources
+
+
+def _entries(block: Block, names: str) -> list[str]:
+    """The entries of a block at the margin: one for each line, unless a name wraps."""
+    lines = [line.text.strip() for line in block.lines]
+    return lines if " ".join(lines) == names and all(map(is_whole_entry, lines[:-1])) else [names]
+
+
+def _paragraph_of(blocks: Sequence[Block], name: Block) -> Block:
+    """The block beside a name. It need not be the last, as the names of a column may follow all its paragraphs."""
+    return block_beside(blocks, name.lines[0]) if name.lines and blocks[-1].lines else blocks[-1]
+
+
+def block_naming(blocks: Sequence[Block], entry: str) -> Block:
+    """For an entry whose height says nothing, the last block that gives its owner a task, or else the last."""
+    checkpoint()
+    return next((block for block in reversed(blocks) if assigns_task(block.text, entry)), blocks[-1])
 
 
 def block_beside(blocks: Sequence[Block], owner: Line) -> Block:

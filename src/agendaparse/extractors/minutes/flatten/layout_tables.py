@@ -13,7 +13,7 @@ from agendaparse.document.rows import filled_rows
 from agendaparse.extractors.applications.lines import schedule_columns
 from agendaparse.extractors.common.outlines.styles import BlockStyle, style_of
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.actions import is_owner
+from agendaparse.grammar.debates.action_owners import is_remark, owners_in
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, step_between
 from agendaparse.grammar.numbers.labels import Label, parse_label
@@ -240,7 +240,7 @@ def owners_by_height(cell: Cell) -> list[tuple[Line, str]]:
     if all(_INITIALS.fullmatch(owner) for _, owner in initials):
         return initials
     names = [(entry[0], _text_of(entry)) for block in cell.blocks for entry in _entries(block)]  # a name may wrap
-    return names if all(is_owner(name.strip(" ,;/")) for _, name in names) else []
+    return names if all(is_remark(name) or owners_in(name) for _, name in names) else []
 
 
 def separate_lines(cell: Cell) -> str:

@@ -18,7 +18,7 @@ from agendaparse.extractors.common.repair import (
     with_number,
 )
 from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, unlabel_title, working_copy
-from agendaparse.extractors.minutes.body.action_owners import block_beside
+from agendaparse.extractors.minutes.body.action_owners import block_beside, block_naming
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
@@ -48,6 +48,7 @@ from agendaparse.extractors.minutes.headings.minute_numbers import (
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
+from agendaparse.grammar.debates.action_owners import is_owner
 from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import is_finished
@@ -210,6 +211,9 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     """Attach the contents of an action cell to the blocks beside it, each name to the block level with it."""
     owners = owners_by_height(cell) if len(blocks) > 1 else []
     if not owners:
-        blocks[-1].attach(RoleName.ACTION, Block(text=separate_lines(cell), sources=tuple(cell.blocks)))
+        text = separate_lines(cell)
+        lines = text.split("\n")
+        for entry in lines if all(map(is_owner, lines)) else [text]:
+            block_naming(blocks, entry).attach(RoleName.ACTION, Block(text=entry, sources=tuple(cell.blocks)))
     for line, owner in owners:
         block_beside(blocks, line).attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))

@@ -7,12 +7,13 @@ from agendaparse.extractors.applications.records import extract_applications
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import note_date, note_sources
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
+from agendaparse.extractors.minutes.records.actions import read_actions
 from agendaparse.extractors.minutes.records.attendance import extract_attendance, extract_declarations
 from agendaparse.extractors.minutes.records.citations import cite
 from agendaparse.extractors.minutes.records.closing import Closing, read_closing
 from agendaparse.extractors.minutes.records.decisions import resolution_records
 from agendaparse.extractors.minutes.records.motions import extract_motions
-from agendaparse.extractors.minutes.records.tables import read_actions, read_tables
+from agendaparse.extractors.minutes.records.tables import read_tables
 from agendaparse.models import MinuteItem, MinuteParagraph, Minutes
 from agendaparse.split.paper import Paper
 
@@ -97,7 +98,7 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         motions=extract_motions(heading.motions, decisions, ctx),
         resolutions=resolution_records(decisions, ctx),
         applications=extract_applications(heading.applications, ctx),
-        actions=read_actions(body, ctx),
+        actions=read_actions(body, [one.person for one in outline.attendance.entries], ctx),
         tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
         where=cite([*heading.sources, *body], ctx),
     )

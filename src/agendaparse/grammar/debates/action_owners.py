@@ -1,0 +1,116 @@
+"""Whether some words can name the owner of an action: a person, a post or a body, but no status, verdict or date."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTHS, WEEKDAYS
+from agendaparse.grammar.debates.outcome_words import OUTCOME
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, SERVICE_WORDS
+from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.words import (
+    CHAIR_WORDS,
+    JOB_WORDS,
+    MEMBER_TITLE_WORDS,
+    NON_NAME_WORDS,
+    ORGANISATIONS,
+    PARTICLES,
+    POST_KINDS,
+    STAFF_POSTS,
+)
+from agendaparse.grammar.reports.nil_values import NOTHING
+
+MAX_OWNER_WORDS = 8  # "Executive Director of Health, Housing and Adult Care"
+
+_REMARK = regex.compile(
+    rf"""
+      on[\s-]*going | complet(?:ed?|ion) | done | closed | open | pending | outstanding | in\s(?:progress|hand)
+    | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up | tb[ac] | asap
+    | (?:to\s(?:be\s)?)?noted? | (?:for\s)?info(?:rmation)?(?:\sonly)? | received | nfa | yes | {NOTHING}
+    | {OUTCOME} | resolved | deferred | granted | refused | withdrawn | support(?:ed)? | object(?:ed|ions?)?
+    | (?-i:[Nn]o) | no\s(?:further|action|object|comment).*     # "NO" may be initials
+    | actions? | status | who | when                            # a header that is repeated
+    """,
+    regex.IX,
+)
+_BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
+_INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
+_INITIAL_AND_SURNAME = regex.compile(r"\b\p{Lu}\.?\s\p{Lu}\p{Ll}++$")
+_WORD = regex.compile(r"\p{L}[\p{L}'’-]*+\.?")
+_NOTE = regex.compile(r"\s\([^()]*\)")
+_GROUPS = "all everyone everybody group party secretariat staff sub-committee sub-group subgroup team volunteer".split()
+_OWNER_NOUNS = frozenset(_GROUPS).union(
+    JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, SERVICE_WORDS
+)
+_LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS) - {"assistant"}
+_TASK_WORDS = frozenset(
+    """add advise agree arrange ask chase check circulate contact continue copy e-mail email forward inform invite
+    letter monitor need notice noticeboard refer remind reply report request respond send speak talk try update
+    website write he it she we""".split()
+)
+"""Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
+_DATE_WORDS = frozenset((*MONTHS, *WEEKDAYS)) - {"jan", "may", "june"}  # which are given names too
+_LINKS = frozenset(("the", "of", "for", "present", *PARTICLES))
+
+
+def is_remark(text: str) -> bool:
+    """Whether an entry of an action column gives only a status, a verdict or a month: "Noted", "No objection"."""
+    text = text.strip(" .")
+    return _REMARK.fullmatch(text) is not None or (text.istitle() and text.lower() in _DATE_WORDS)
+
+
+def is_owner(text: str) -> bool:
+    """Whether a text only names people, posts or bodies: "Clerk", "Ann Ash/BE", "Panel members"."""
+    parts = _parts(text)
+    if not parts or not _is_one_owner(parts[0]):
+        return False
+    has_remit = " of " in parts[0] or " for " in parts[0]  # "Head of Parks and Open Spaces"
+    return all(_is_one_owner(part) or (has_remit and part.istitle()) for part in parts[1:])
+
+
+def is_certain_owner(text: str) -> bool:
+    """Whether initials, a title or a post show that a text names owners. "Hazel Moor" may be a place."""
+    return is_owner(text) and all(map(_is_certain, _parts(text)))
+
+
+def is_whole_entry(line: str) -> bool:
+    """Whether a line of an action column is complete, unlike "Deputy", "Cllr Ann" or "AA/"."""
+    last = line.rpartition("/")[2].rpartition(" ")[2]
+    if is_remark(line) or last.lower() in _LAST_WORDS:
+        return True
+    return _INITIALS.fullmatch(last) is not None or _INITIAL_AND_SURNAME.search(line) is not None
+
+
+def owners_in(entry: str) -> str | None:
+    """Return the owners in an entry of an action column, without its remarks: "Clerk" for "Noted/Clerk"."""
+    parts = _parts(entry)
+    owners = [part for part in parts if not is_remark(part)]
+    names = entry if owners == parts else ", ".join(owners)
+    return names if is_owner(names) else None
+
+
+def _parts(text: str) -> list[str]:
+    parts = (part.strip() for part in _BETWEEN_OWNERS.split(_NOTE.sub("", text)))
+    return [part for part in parts if any(map(str.isalnum, part))]
+
+
+def _is_one_owner(text: str) -> bool:
+    words = [word.rstrip(".") for word in _WORD.findall(text)]
+    if not 0 < len(words) <= MAX_OWNER_WORDS or _WORD.sub("", text).strip():
+        return False
+    if is_remark(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
+        return False
+    in_lower_case = [word for word in words if word.islower() and word not in _LINKS]
+    if in_lower_case:  # "Harbour users group", but not "Clerk to tell members"
+        return _is_owner_noun(words[-1]) and len(in_lower_case) <= 2 and {"to", "the", "with"}.isdisjoint(words[1:])
+    return _is_certain(text) or (len(text) > 1 and NON_NAME_WORDS.isdisjoint(map(str.lower, words)))
+
+
+def _is_certain(text: str) -> bool:
+    if _INITIALS.fullmatch(text) is not None or any(map(_is_owner_noun, _WORD.findall(text))):
+        return True
+    return starts_with_person(text)
+
+
+def _is_owner_noun(word: str) -> bool:
+    word = word.lower().rstrip(".").removeprefix("vice-")
+    return word in _OWNER_NOUNS or word.removesuffix("s") in _OWNER_NOUNS
