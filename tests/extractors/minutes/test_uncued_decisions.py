@@ -20,7 +20,6 @@ from tests.extractors.minutes.decision_samples import MOVED, OPENING, decisions,
         "The item was deferred until July.",
         "The work programme was noted.",
         "Agreed to paint the railings.",
-        "A motion to sell the kiosk was put to the vote and carried.",
     ],
 )
 def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
@@ -184,3 +183,7 @@ def test_any_header_that_names_decisions_marks_their_column(header, count):
 )
 def test_a_possible_loss_is_reported(text, code, words):
     assert [words in one.message for one in parsed(text).diagnostics if one.code == code] == [True]
+
+
+def test_a_carried_motion_without_a_mover_is_one_decision():
+    assert decisions("A motion to sell the kiosk was put to the vote and carried.") == ["motion: to sell the kiosk"]

@@ -110,7 +110,9 @@ _OTHER_MEETING = regex.compile(
     regex.IX,
 )
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
-_FOR_BUSINESS = regex.compile(rf"\bin favour of (?!.*\b(?:motion|amendment|against|{DEFEATED})\b)", regex.IGNORECASE)
+_FOR_BUSINESS = regex.compile(
+    rf"(?:\bin favour of|^(?:\w+ly )?against) (?!.*\b(?:motion|amendment|against|{DEFEATED})\b)", regex.IGNORECASE
+)
 _INTENTION = regex.compile(  # after "it was agreed that", enough to show that more than a view is recorded
     r"""\b(?: (?<!(?:public|people|residents)\ )need\w*\ to | be\ required
             | agenda | (?:content|happy)\ to | will | wish\w*

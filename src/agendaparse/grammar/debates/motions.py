@@ -25,7 +25,7 @@ from agendaparse.grammar.debates.predicates import is_dated
 from agendaparse.grammar.debates.questions import Aim, QuestionKind, aim_of, group_in, question_named
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.meetings.nouns import OWN_BODY
-from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.sentences import last_sentence, sentence_end
 from agendaparse.grammar.vocabulary import cached
 
@@ -129,7 +129,7 @@ _OUTCOME_AS_PREDICATE = regex.compile(  # "to let the hall was lost"
     rf"\s*,?\s+(?:(?:was|were|is)\s+{_OUTCOME}|(?:(?:died|fell|failed)\sfor\s|\w+ed\s(?=no\s))?(?x:{NO_SECONDER})).*"
 )
 _OUTCOME_AS_CLAUSE = regex.compile(  # "that the hall be let and this was carried"
-    rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|the\s+motion)|(?<=,\s)which)\s+was\s+"
+    rf"\s*,?\s+(?:(?:(?:and|but)\s+)?(?:this|it|th(?:e|is)\s+(?:motion|proposal|resolution))|(?<=,\s)which)\s+was\s+"
     rf"(?:{_OUTCOME}|(?:\w+ly\s+)?(?i:resolved|seconded|confirmed\s+by\s+all)).*"
     r"|,?\s(?:which(?:\smotion|\samendment)?|and|but),?\s(?:(?:up)?on\sbeing|when)\sput\b.*"
     rf"|(?:,?\s+(?:but|and),?\s[^.]{{0,40}}|(?:[,;]|\s[-–])\s(?:\w+\s){{0,3}})(?x:{NO_SECONDER}|\ba\sseconder).*"
@@ -152,6 +152,9 @@ _CALLED_AMENDMENT = regex.compile(
 _RECALLED = regex.compile(  # "the motion, as proposed by", "having been moved by"
     r"(?:\b(?:motion|amendment|proposal|recommendations?),?\s+(?:as\s+)?|\b(?:having|had)\s+been\s+(?:\w+ly\s+)?)$",
     regex.IGNORECASE,
+)
+_UP_TO_MOVER = regex.compile(  # "nominated as Mayor| by"
+    r"(?:proposed|(?P<nominated>nominated))(?P<complement>\s(?:as|for|to)\s[^.;]{2,120}?)?(?=,?\sby\s)"
 )
 _WORDING_START = regex.compile(r"[“\":]|\bthat\b")
 _THAT_NEXT = regex.compile(r"[\s,]*that\s", regex.IGNORECASE)
@@ -176,6 +179,7 @@ class Move:
         group: The political group whose amendment it is, if the statement says so.
         subject: The words before a passive cue, which may name a nominee: "Cllr Ash was".
         is_appended: Whether it names nothing that is moved, and so may refer to the statement before it.
+        statement: A passive clause that says who or what is put forward: "Cllr Ash was nominated as Mayor".
     """
 
     start: int
@@ -193,6 +197,7 @@ class Move:
     approved: bool = False
     subject: str = ""
     is_appended: bool = False
+    statement: str | None = None
 
 
 def find_moves(text: str, names: Sequence[PersonText] = ()) -> list[Move]:
@@ -277,7 +282,17 @@ def _move(text: str, pair: Movers) -> Move | None:
     is_passive = mover.cue is not None and mover.cue.passive and not _NO_SUBJECT_BEFORE.search(before)
     move = Move(start, end, proposer, seconded_by, formal=formal, recalled=recalled, approved=approved,
                 subject=before if is_passive else "")  # fmt: skip
+    if is_passive and subject is None:
+        move = replace(move, statement=_passive_statement(before, text[start:]))
     return _with_question(move, text, mover, seconder, before, subject)
+
+
+def _passive_statement(before: str, rest: str) -> str | None:
+    """Return a clause up to its mover, if it has a nominee or says as what its subject is proposed."""
+    verb = _UP_TO_MOVER.match(rest)
+    if verb is None or not (verb["complement"] or verb["nominated"] or starts_with_person(before.strip())):
+        return None
+    return f"{before}{verb.group()}".strip()
 
 
 def _is_of_earlier_meeting(before: str) -> bool:

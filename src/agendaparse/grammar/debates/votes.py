@@ -117,7 +117,8 @@ _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
     rf"\d\s*(?:[-–:/]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
 )
 _THREE_COUNTS = regex.compile(  # "Voting: 5-1-1" is for, against and abstaining; a date has a longer last part
-    r"\b(?:vot(?:e|es|ed|ing)\s*[:–-]?\s*\(?|resolved\s*\((?=\d+:))(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b",
+    r"\b(?:(?:vot(?:e|es|ed|ing)|(?<!not\s)carried|passed)\s*[:–-]?\s*\(?|resolved\s*\((?=\d+:))"
+    r"(\d{1,2})\s?[-–:]\s?(\d{1,2})\s?[-–:]\s?(\d)\b",
     regex.IGNORECASE,
 )
 _INITIAL_COUNTS = regex.compile(r"\bF\s?:\s?(\d{1,3})[;,]?\s+A\s?:\s?(\d{1,3})\b")  # "Voting: F:40; A:2"

@@ -1,10 +1,12 @@
 # ruff: noqa: E501  (one example per line)
 """The wording of a motion that is printed apart from its movers."""
 
+import pytest
+
 from agendaparse.document import Block
 from agendaparse.extractors.common.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
-from tests.extractors.minutes.debate.build import MOTION, motions_of
+from tests.extractors.minutes.debate.build import MOTION, OPENING, motions_of, summary
 from tests.extractors.minutes.samples import FOUR_MEMBERS, INITIALS_KNOWN, PREAMBLE, TOWN_COUNCIL
 
 
@@ -90,3 +92,35 @@ def test_minutes_that_are_motions_headed_by_their_movers() -> None:
     assert [(m.proposer and m.proposer.name, m.seconder and m.seconder.name) for m in motions[:1]] == [
         ("B. Elm", "C. Fir")
     ]
+
+
+@pytest.mark.parametrize(
+    "clause",
+    ["Cllr Yew was nominated as Deputy Mayor", "Cllr Yew was proposed", "The accounts were proposed as a true record"],
+)
+def test_a_passive_clause_says_who_or_what_was_put_forward(clause):
+    text = f"{clause} by Cllr Elm, seconded by Cllr Oak and agreed."
+    (item,) = minutes_of(OPENING, text).items
+    assert [motion.text for motion in item.motions] == [clause]
+    assert [decision.text for decision in item.resolutions] == [text]
+
+
+@pytest.mark.parametrize(
+    ("first", "is_moved"),
+    [
+        ("Members chose between two prices and agreed to take the lower.", True),
+        ("Two prices had come.", False),
+        ("A price was agreed at the last meeting.", False),
+    ],
+)
+def test_an_instruction_before_the_movers_keeps_the_decision_that_it_carries_out(first, is_moved):
+    instruction = "Clerk to place the order."
+    (motion,) = motions_of(f"{first} {instruction}", "Proposed: Cllr Elm Seconded: Cllr Oak")
+    assert motion.text == (first if is_moved else instruction)
+
+
+def test_the_wording_ends_before_its_result():
+    (motion,) = motions_of(
+        "Cllr Ash moved, seconded by Cllr Elm, that it be let, and this resolution was passed 3-1-1."
+    )
+    assert (motion.text, summary(motion)) == ("that it be let", "original Ash carried 3-1-1")

@@ -80,6 +80,8 @@ def _is_same_vote(first: Ballot, second: Ballot) -> bool:
         return False
     if first.outcome and second.outcome and first.outcome != second.outcome:
         return False
+    if first.outcome and second.unmoved and second.unmoved.is_new:
+        return False
     if second.with_movers or (second.put and first.outcome) or not first.tally.is_completed_by(second.tally):
         return False
     return not _is_another_count(first, second) and _is_same_question(first, second)
@@ -127,6 +129,7 @@ def _merge_into(first: Ballot, second: Ballot) -> None:
     first.tally.update(second.tally)
     first.rejects_request = first.rejects_request or (second.rejects_request and first.outcome is None)
     first.outcome = first.outcome or second.outcome
+    first.unmoved = first.unmoved or second.unmoved
     first.decided = first.decided or second.decided
     first.sources += second.sources
 

@@ -8,6 +8,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide
 from agendaparse.grammar.debates.motions import MotionKind
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of
+from agendaparse.grammar.debates.unmoved import UnmovedMotion
 from agendaparse.grammar.debates.votes import Outcome
 from agendaparse.grammar.names.parse import PersonText
 
@@ -115,6 +116,7 @@ class Ballot:
         may_be_survey: Whether its counts could be the answers to a survey, and so do not show that there was a motion.
         resolution: The decision that it leads to: "Resolved (by 4 votes to 1) to ...".
         precedes_main_vote: Whether the next event is another vote, and not one on an amendment.
+        unmoved: The motion that its own words show, for use if nobody is reported to have moved it.
     """
 
     reference: QuestionReference = field(default_factory=QuestionReference)
@@ -130,6 +132,7 @@ class Ballot:
     may_be_survey: bool = False
     resolution: str = ""
     precedes_main_vote: bool = False
+    unmoved: UnmovedMotion | None = None
 
     @property
     def result(self) -> Outcome | None:

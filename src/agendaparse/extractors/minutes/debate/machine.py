@@ -26,7 +26,7 @@ from agendaparse.extractors.minutes.debate.events import (
 )
 from agendaparse.extractors.minutes.debate.tally import Tally
 from agendaparse.grammar.debates.motions import is_closure, is_deferral, is_procedural
-from agendaparse.grammar.debates.pairing import is_conduct_of_debate
+from agendaparse.grammar.debates.pairing import is_conduct_of_debate, is_related
 from agendaparse.grammar.debates.questions import Aim, QuestionReference, aim_of, declines
 from agendaparse.grammar.debates.results import outcome_in_decision
 from agendaparse.grammar.debates.votes import Outcome
@@ -311,12 +311,14 @@ class Debate:
         1. a part of a motion that is voted on separately, which becomes a question of its own;
         2. a question that the ballot names or that is pending, or the substantive motion if that was amended;
         3. the question just resolved or put, if the ballot only adds its counts or outcome;
-        4. a new question without a mover, if the votes are counted. A vote is stored on its motion, so "RESOLVED that
-           ... 10 for, 2 against" gives a motion although the minutes report no moving.
+        4. a new question without a mover, if a motion is declared carried or lost, or the votes are counted. A vote is
+           stored on its motion, so "RESOLVED that ... 10 for, 2 against" gives one although no moving is reported.
         """
         reference, last = ballot.reference, self._last_put
         if reference.part is not None and (ballot.tally or ballot.outcome):
             return self._push(Question("substantive", text=reference.part, label=ballot.label))
+        if self._introduces_question(ballot):
+            return self._question_without_mover(ballot)
         question = next((one for one in self._candidates(ballot) if _is_consistent(one, ballot)), None)
         under_debate = self._pending or (self._questions and (last is None or last.kind != "original"))
         if reference.kind == "substantive" and question is None and under_debate:
@@ -326,20 +328,37 @@ class Debate:
             return self._substantive(ballot) if amended else question
         return self._question_restated(ballot) or self._question_without_mover(ballot)
 
+    def _introduces_question(self, ballot: Ballot) -> bool:
+        """Return whether "A motion to defer was lost" is about none of the pending questions."""
+        if ballot.unmoved is None or not ballot.unmoved.is_new:
+            return False
+        fitting = (one for one in self._pending if _matches_reference(one, ballot.reference))
+        return not any(_may_be_worded(one, ballot.unmoved.wording) for one in fitting)
+
     def _question_restated(self, ballot: Ballot) -> Question | None:
         """Return the question just resolved or put, if a ballot only adds its counts or outcome."""
-        for decided in filter(None, (self._last_resolved if ballot.tally else None, self._last_put)):
+        for decided in filter(None, (self._last_resolved if ballot.tally or ballot.unmoved else None, self._last_put)):
             if _matches_reference(decided, ballot.reference) and _restates(decided, ballot):
                 return decided
         return None
 
     def _question_without_mover(self, ballot: Ballot) -> Question | None:
-        """Add a question for a counted vote on something that nobody is reported to have moved."""
+        """Add a question for a result on something that nobody is reported to have moved."""
         reference = ballot.reference
-        if (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not ballot.may_be_survey:
-            kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
-            return self._push(Question(kind, label=ballot.label, stated_aim=reference.aim))
-        return None
+        is_counted = (ballot.tally.is_counted or (ballot.put and ballot.tally.sides)) and not ballot.may_be_survey
+        if not (is_counted or self._shows_unlisted_motion(ballot)):
+            return None
+        wording = ballot.unmoved.wording if ballot.unmoved else None
+        kind = reference.kind if reference.kind in ("amendment", "substantive", "procedural") else "original"
+        if kind == "original" and is_procedural(wording or ""):
+            kind = "procedural"
+        return self._push(Question(kind, text=wording, label=ballot.label, stated_aim=reference.aim))
+
+    def _shows_unlisted_motion(self, ballot: Ballot) -> bool:
+        """Return whether a result is that of a further motion. "The motion was carried" may repeat an earlier one."""
+        if ballot.unmoved is None:
+            return False
+        return ballot.unmoved.is_new or not any(_matches_reference(one, ballot.reference) for one in self._questions)
 
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
         """Yield the questions that a ballot can be about, the most likely first."""
@@ -447,6 +466,13 @@ class Debate:
         same_pair = new.seconder is None or _is_same_person(old.seconder, new.seconder)
         in_summary = old is self._last_moved and old.outcome == "carried"  # "On the proposal of ..., it was agreed"
         return event.recalled and same_pair and (is_under_debate or in_summary)
+
+
+def _may_be_worded(question: Question, wording: str | None) -> bool:
+    """Return whether some words may sum up a question."""
+    if wording is None or (question.aim is not None and question.aim == aim_of(wording)):
+        return True
+    return aim_of(wording) != "defer" and (question.text is None or is_related(question.text, wording))
 
 
 def _is_moved_by(question: Question, name: str) -> bool:

@@ -43,6 +43,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.questions import QuestionReference, aim_of
 from agendaparse.grammar.debates.results import VoteResult, elected_after, find_results, outcome_after, rejects_request
 from agendaparse.grammar.debates.roll_calls import parse_division
+from agendaparse.grammar.debates.unmoved import UnmovedMotion, motion_in_result
 from agendaparse.grammar.debates.voters import is_name_list
 from agendaparse.grammar.debates.votes import Outcome, outcome_of, parse_vote
 from agendaparse.grammar.names.parse import PersonText
@@ -196,13 +197,13 @@ class EventReader:
             [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
         )
         before_moves = text[: moves[0].start] if moves else text
-        self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, block)
+        self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, index)
         free = 0  # the offset after the previous movers
         for move, following in zip_longest(moves, moves[1:]):
             before, free = text[free : move.start], move.end
             own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
             end = max(end, self._add_move(move, index, before, is_last=following is None, voted=bool(own)))
-            self._add_results(own, text, block, move)
+            self._add_results(own, text, index, move)
             if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index, before)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
             if following is not None and text == block.text:
@@ -255,6 +256,7 @@ class EventReader:
             subject=move.subject,
             group=move.group,
             formal=move.formal,
+            statement=move.statement,
         )
 
     def _add_wording_above(self, question: Question, index: int) -> None:
@@ -272,7 +274,7 @@ class EventReader:
             return
         above = self._body[index - 1] if index > 0 else self._heading
         if any(map(str.isalpha, before)):
-            question.statement = statement_before(before)
+            question.statement = statement_before(before) or question.statement
         elif listed := listed_above(self._body, index):
             question.statement = text_of_blocks(listed)
             question.sources[:0] = sources_of(listed)
@@ -317,7 +319,8 @@ class EventReader:
             return None
         return outcome_of(below) if len(find_moves(text, self._attending)) == 1 and not find_results(text) else None
 
-    def _add_results(self, results: Sequence[VoteResult], text: str, block: Block, move: Move | None = None) -> None:
+    def _add_results(self, results: Sequence[VoteResult], text: str, index: int, move: Move | None = None) -> None:
+        block = self._body[index]
         sources = list(block.sources)
         stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
         if (results or "vot" in stated.lower()) and (divisions := _divisions(stated, sources)):
@@ -342,8 +345,18 @@ class EventReader:
                     on_division=result.on_division,
                     label=self._labels.get(id(block)),
                     sources=list(sources),
+                    unmoved=None if with_movers else self._unmoved(result, text, index),
                 )
             )
+
+    def _unmoved(self, result: VoteResult, text: str, index: int) -> UnmovedMotion | None:
+        """Return the motion that a result shows by itself."""
+        if result.outcome not in ("carried", "lost"):
+            return None
+        before = text[: result.start].strip()
+        if not before and index - 1 > self._last_event:
+            before = self._body[index - 1].text
+        return motion_in_result(text[result.start : result.end], before)
 
 
 def _divisions(text: str, sources: list[Block]) -> list[Division]:

@@ -12,10 +12,10 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
-from agendaparse.grammar.debates.predicates import find_predicates
+from agendaparse.grammar.debates.predicates import find_predicates, is_dated
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
-from agendaparse.grammar.sentences import is_finished, last_sentence
+from agendaparse.grammar.sentences import is_finished, last_sentence, sentences
 
 _APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
 _LINK_TO_MOVERS = regex.compile(  # "The fee was approved|, and this was| proposed by"
@@ -42,8 +42,24 @@ def statement_before(text: str) -> str | None:
         return None
     if (proposed := _PROPOSED.search(sentence)) is not None:
         return sentence[proposed.end() :]
+    if _INSTRUCTION.match(sentence):
+        return _decision_before(text[: text.rindex(sentence)]) or sentence
     is_decision = approved_before(text) and _ONLY_OUTCOME.fullmatch(sentence) is None
-    return sentence if is_decision or is_operative(sentence) or _INSTRUCTION.match(sentence) else None
+    return sentence if is_decision or is_operative(sentence) else None
+
+
+def _decision_before(text: str) -> str | None:
+    """Return the decision that a text ends in, apart from instructions such as "Clerk to order it"."""
+    others = [sentence.strip() for _, sentence in sentences(text) if not _INSTRUCTION.match(sentence)]
+    return others[-1] if others and _states_business(others[-1]) else None
+
+
+def _states_business(sentence: str) -> bool:
+    """Return whether a sentence says what the meeting approved, and names no movers of its own."""
+    if has_move(sentence) or _ONLY_OUTCOME.fullmatch(sentence):
+        return False
+    verbs = (one for one in find_predicates(sentence, past_only=True) if one.verb in _APPROVING)
+    return any(one.agent != "other" and not is_dated(sentence, one) for one in verbs)
 
 
 def listed_above(body: Sequence[Block], index: int) -> Sequence[Block]:

@@ -33,6 +33,9 @@ from agendaparse.models import ResolutionBasis
 
 MIN_WORDING_WORDS = 6  # of a motion without a verb
 
+_PUT_FORWARD = regex.compile(  # "Cllr Ash was nominated" does not say that she was elected
+    r"(?!(?i:that|to)\s).{2,80}\s(?:was|were)\s(?:\w+\s)?(?:nominated|proposed)(?:$|\s(?:as|for|to)\s)"
+)
 _OUTCOME_AT_END = regex.compile(
     r"(?ir)(?:\s[-–]|,(?: and)?)\s"
     rf"(?:this (?:\w+ )?was |all )?(?:unanimously )?{CARRIED}(?: unanimously)?\.?$"
@@ -119,6 +122,8 @@ def _is_worded(motion: PrintedMotion) -> bool:
     """Whether a motion has a wording that can stand alone, and not only a nominee or "the approval of the policy"."""
     text = motion.text or ""
     if text.startswith(("to be ", "they ", "it ")):  # its subject is before the movers
+        return False
+    if _PUT_FORWARD.match(text):
         return False
     is_clause = is_operative(text) or is_narrative(text) or text.lower().startswith(("to ", "that "))
     return is_clause or text.count(" ") >= MIN_WORDING_WORDS

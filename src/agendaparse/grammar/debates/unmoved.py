@@ -1,0 +1,55 @@
+"""Motions that the minutes report by their result, and without a mover: "A motion to defer was lost"."""
+
+from __future__ import annotations
+
+from typing import NamedTuple
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.outcome_words import OUTCOME, PLAIN_OUTCOME
+from agendaparse.grammar.meetings.nouns import OWN_BODY
+from agendaparse.grammar.sentences import last_sentence
+
+_QUESTION = regex.compile(
+    rf"""
+    (?: ^\W* | ,\s | \b(?:vote|declared|against|for|favou?r\sof|{OUTCOME})\s )
+    (?: (?: (?P<new>an?|another) | the | this ) \s (?:\w+\s)? )?
+    (?: (?P<motion>motion) | amendment | proposal | proposition )\b
+    (?: \s (?P<wording> (?:that|(?:not\s)?to)\s(?!the\s(?:motion|vote)) .{{3,400}}? )
+        (?= ,?\s(?: was\s(?:\w+\s){{0,2}}(?:{OUTCOME}|put) | fell | failed )\b | \W*$ ) )?""",
+    regex.IX,
+)
+_TERM_OF_VOTING = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell|voted?)\b", regex.IGNORECASE)
+_ELSEWHERE = regex.compile(  # "was carried by the County Council"
+    rf"\b{OUTCOME}\s(?:\w+ly\s)?(?:at|by|in)\s(?:the\s)?(?!(?i:{OWN_BODY}|members|all)\b)\p{{Lu}}\p{{Ll}}"
+)
+_MOVED = regex.compile(
+    r"\bit\swas\s(?:then\s|\w+ly\s)?(?:moved|proposed)\s(?P<wording>(?:that|(?:not\s)?to)\s.+)", regex.IGNORECASE
+)
+
+
+class UnmovedMotion(NamedTuple):
+    """A motion's wording, if that is printed. It `is_new` if it is introduced here, as "a motion" is."""
+
+    wording: str | None
+    is_new: bool
+
+
+def motion_in_result(clause: str, before: str) -> UnmovedMotion | None:
+    """Return the motion that a clause declares to be carried or lost; None if it may be about something else.
+
+    Minutes have amendments and developers have proposals, so these need a term of voting, and not only "agreed".
+
+    Args:
+        clause: The words that give the outcome.
+        before: The text before them, which may end in the wording: "It was moved that the pier be let."
+    """
+    if _ELSEWHERE.search(clause):
+        return None
+    named = _QUESTION.search(clause)
+    if not (named and named["motion"]) and _TERM_OF_VOTING.search(clause) is None:
+        return None
+    if named is not None and (named["wording"] or named["new"]):
+        return UnmovedMotion(named["wording"], is_new=named["new"] is not None)
+    if (moved := _MOVED.search(last_sentence(before.rstrip()))) is not None:
+        return UnmovedMotion(moved["wording"], is_new=True)
+    return UnmovedMotion(None, is_new=False) if named else None
