@@ -203,3 +203,11 @@ def test_a_member_on_a_wrapped_line_cites_that_line():
     first, last = found[-1].where[0].lines
     assert found[-1].person.name == "G Bay"
     assert first <= 10 <= last
+
+
+@pytest.mark.parametrize(
+    "label", ["Officials", "Invited guests:", "Secretariat", "Also attending", "Officers present:"]
+)
+def test_members_end_where_officials_or_guests_begin(label):
+    found = members(f"Membership\n\n- Ann Ash (Chair)\n- Bo Elm\n- Cy Oak\n\n{label}\n\n- Di Fir\n- Ed Yew")
+    assert [(member.person.name, member.role) for member in found] == THREE

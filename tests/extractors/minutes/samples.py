@@ -22,3 +22,6 @@ ITEMS = {
     "Date of next meeting": "It will be held on Monday 9 April 2018.",
 }
 FULL_LINE = "The Cabinet Member introduced the report and then answered many questions"
+
+THREE_PRESENT = "Present: Councillors Ash, Elm and Oak"
+TWO_ITEMS = "1. Minutes\nResolved: That they be signed.\n2. Urgent Business\nThere was none."

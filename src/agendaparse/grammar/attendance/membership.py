@@ -29,7 +29,9 @@ _SECTION = regex.compile(
                   | (?:church|parent\s+governor|parent|diocesan|independent|lay)     # "Lay Members"
                     \s+ (?:representatives?|members?|persons?) )
     | (?P<advising> (?:(?:technical|professional|independent|legal|investment)\s+)* advis[eo]rs?
-                  | observers? | officers? | (?:also\s+)? in\s+attendance | also\s+invited
+                  | (?:(?:also|others|officers|officials)\s+)? in\s+attendance
+                  | (?:also|others|officers|officials) \s+ (?:invited|present|attending) | guest\s+speakers?
+                  | observers? | officers?
                   | (?:visiting|guest) \s+ (?:members?|{ANY_CLLR}) )
     | (?P<ex_officio> {EX_OFFICIO} (?:\s+(?:non[\s-]?)?voting)? (?:\s+members?)? )
     | (?P<member> (?: (?:non-?\s?)?voting\s+ | elected\s+ | committee\s+ )? members? | {CLLRS}\.? )
@@ -75,7 +77,8 @@ _LABEL_WORD = regex.compile(
     rf"""(?x)
       (?P<substitute> substitutes? | subs | reserves? | deputies | alternat(?:e|ive)s? | preferred | eilyddion )
     | (?P<co_opted> co-?opt(?:ed|ees?) | cyfetholedig | added | external | lay )
-    | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers | clerk )
+    | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers | clerk
+                  | officials | secretariat | guests | visitors | presenters | speakers | witnesses )
     | members? | membership | {ANY_CLLR} | representatives? | persons? | aelodau
     | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
     | {MEETING_NOUN} | district | borough | parish | by | the | and | of

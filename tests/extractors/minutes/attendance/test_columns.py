@@ -176,3 +176,15 @@ def test_posts_before_names_are_not_items() -> None:
         ("Zofia Oak", "officer", "Town Planner"),
         ("Olu Yew", "officer", "Clerk"),
     ]
+
+
+@pytest.mark.parametrize("words", ["Apologies for absence were given by", "Apologies were received from"])
+def test_a_sentence_that_repeats_its_label_ends_at_the_next_label(words: str) -> None:
+    people = attendance_of(
+        "PRESENT:|Councillors Ash and Elm.",
+        "",
+        f"APOLOGIES:|{words} Councillor Yew.",
+        "",
+        "IN ATTENDANCE:|Councillor Fir.",
+    )
+    assert [(one.person.name, one.status) for one in people[2:]] == [("Yew", "apologies"), ("Fir", "also_present")]

@@ -8,6 +8,7 @@ from agendaparse.extractors.minutes.line_breaks import margins_of, split_lines
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.lines import lines_of
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 from tests.layout.build import lines
 
 HEAD = "# Hazelmoor District Council\n# Parks Committee\nMinutes of the meeting held on 3 March 2031 at 7.00 pm\n"
@@ -605,3 +606,34 @@ def test_lists_under_a_title_that_does_not_announce_them() -> None:
         "**2. To receive apologies for absence Apologies were accepted from Cllr Yew**\n**3. Roads**\nNoted.\n"
     )
     assert [one.status for one in minutes_of(HEAD + text).attendance] == ["present", "present", "present", "apologies"]
+
+
+def test_a_representative_who_sends_apologies_does_not_end_their_list():
+    people = minutes_of(THREE_PRESENT, "Apologies: Jo Fir - Tenant Representative", "Al Box", TWO_ITEMS).attendance
+    assert [entry.person.name for entry in people if entry.status == "apologies"] == ["Jo Fir", "Al Box"]
+
+
+def test_the_representative_of_another_body_continues_the_list():
+    people = minutes_of(
+        THREE_PRESENT, "The representative of the Harbour Users' Association: Cllr Yew", TWO_ITEMS
+    ).attendance
+    assert [entry.person.name for entry in people if entry.status == "present"] == ["Ash", "Elm", "Oak", "Yew"]
+
+
+@pytest.mark.parametrize(
+    ("line", "statuses"),
+    [
+        ("Present: All members except Cllr Elm", {"Elm": "absent"}),
+        ("Present:\nAll councillors, apart from Cllrs Elm and Oak", {"Elm": "absent", "Oak": "absent"}),
+        ("All members were present with the exception of Cllr Elm.", {"Elm": "absent"}),
+        ("Present: All members (except Cllr Elm)", {"Elm": "absent"}),
+        ("Present: All Members of the Parks Committee except:\nCllr Elm", {"Elm": "absent"}),
+        ("Present: Everyone except Cllr Elm, who had sent apologies.", {"Elm": "apologies"}),
+        ("Present: All members except Cllr Elm. Clerk: Jo Fir", {"Elm": "absent", "Jo Fir": "officer"}),
+        ("Present: All members except Cllr Elm\nApologies: Cllr Elm", {"Elm": "apologies"}),
+        ("Present: All members except Cllr Elm, who arrived late.", {}),
+        ("All members voted for a break except Cllr Elm.", {}),
+    ],
+)
+def test_an_exception_to_those_present_was_not_there(line, statuses):
+    assert [(name, status) for name, status, _ in attendance(f"Chair: Cllr Ash\n{line}")[1:]] == list(statuses.items())

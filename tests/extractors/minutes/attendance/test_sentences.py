@@ -5,6 +5,7 @@ import pytest
 
 from tests.extractors.minutes.attendance.build import expected, summary
 from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 
 HEAD = "# Hazelmoor District Council\nMinutes of the meeting held on 3 March 2031\n"
 PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm and Cy Fir\n"
@@ -197,3 +198,11 @@ def test_tables_without_geometry(rows, people, ruled):
 def test_a_list_after_the_last_item():
     minutes = minutes_of(HEAD, "**1. Welcome**\nNothing.\n" + LAST + "\n" + PRESENT)
     assert summary(minutes) == expected("present: Ann Ash* / Bo Elm / Cy Fir")
+
+
+@pytest.mark.parametrize("words", ["present as an alternate", "acting as reserve", "standing in"])
+def test_a_substitute_in_the_sentence_of_apologies_sent_none(words):
+    sentence = f"Apologies for absence were received from Councillor Yew, with Councillor Oak {words}."
+    people = minutes_of(THREE_PRESENT, sentence, TWO_ITEMS).attendance
+    assert [entry.person.name for entry in people if entry.status == "apologies"] == ["Yew"]
+    assert people[2].substituting_for.name == "Yew"

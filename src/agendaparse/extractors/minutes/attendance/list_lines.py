@@ -81,6 +81,15 @@ _STATUS_IN_LIST = regex.compile(
       (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
     ) (?![^()]{0,200}+\))"""
 )
+_ALL_EXCEPT = regex.compile(
+    r"""(?ix) (?P<label>[\p{L}\ ]{4,30}?[:\s–-]{1,4})? (?:all|every(?:one|body)|full)\b (?P<who>[\p{L}\ ]{0,60}?) ,?\s
+    (?P<bracket>\()? (?: except(?:ing|\sfor)? | apart\sfrom | other\sthan | with\sthe\sexception\sof | save(?:\sfor)? )
+    [:-]{0,2} (?:\s|$)"""
+)
+_NAME_OF_BODY = regex.compile(r"\bof(?:\sthe)?(?:\s(?:\p{Lu}\p{Ll}+|and))+")
+_ABSENCE = regex.compile(r"absen|apolog", regex.IGNORECASE)
+_FOR_A_TIME = regex.compile(r"\b(?:late|arrived|joined|left)\b")
+_SENT_APOLOGIES = regex.compile(r"\bwho\s(?:(?!no)\w+\s){0,3}apolog")
 _TITLE_WITHOUT_SPACE = regex.compile(rf"(?={CLLR}|Mrs?\b)(?<=\p{{Ll}}{{3}})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
@@ -314,7 +323,7 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
     """
     parts: list[tuple[str, bool]] = []
     line = _REPRESENTATIVE_OF.sub("", line)  # it gives no status, so the name continues the open list
-    for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line)):
+    for text in _labelled_parts(_with_exceptions_labelled(_TITLE_WITHOUT_SPACE.sub(" ", line))):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
@@ -324,6 +333,24 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
         parts += [(part, False) for part in texts if part]
         parts += [(f"Public: {one['who']}", True) for one in public if one["who"]]
     return parts
+
+
+def _with_exceptions_labelled(line: str) -> str:
+    """Reword "Present: All members except Cllr Elm" as a list of those who were not there."""
+    match = _ALL_EXCEPT.match(line)
+    if match is None or not has_only_label_words(
+        f"{match['label'] or ''} members {_NAME_OF_BODY.sub('', match['who'])}"
+    ):
+        return line
+    if _ABSENCE.search(match.group()):  # "All were absent except ..."
+        return line
+    names, *others = split_at_labels(line[match.end() :])
+    if _FOR_A_TIME.search(names):
+        return " ".join(others)
+    if match["bracket"]:
+        names = names.rstrip(".").removesuffix(")")
+    label = "Apologies:" if _SENT_APOLOGIES.search(names) else "Absent:"
+    return " ".join([label, _WHO.sub(".", names), *others]).rstrip()
 
 
 def _labelled_parts(text: str) -> list[str]:

@@ -58,6 +58,8 @@ def sections_of(rows: Sequence[ListRow]) -> list[ListSection]:
         for at, span in enumerate(spans):
             if side_by_side or _is_label_at(spans, at, open_sections):
                 section = ListSection(span, _column_edge(spans, at, rows[index + 1 : index + 3]), last_row=index)
+                if at > 0 and not side_by_side and is_label(spans[at - 1].text) and _restates(spans[at - 1], span):
+                    section.left = sections[-1].left
                 left = _open_to_left(open_sections, spans, at, side_by_side=side_by_side)
                 right = [one for one in open_sections[1:] if one.left > span.right and one.last_row >= index - 1]
                 open_sections = [*left, section, *(() if row.spaced and len(spans) == 1 else right)]
@@ -71,6 +73,12 @@ def sections_of(rows: Sequence[ListRow]) -> list[ListSection]:
             shares[id(section)].spans.append(span)
             section.last_row = index
     return sections
+
+
+def _restates(label: ListSpan, beside: ListSpan) -> bool:
+    """Whether a label only repeats the one before it, and so has no column: "Apologies:", "Apologies came from"."""
+    first, second = attendance_label(label.text), attendance_label(beside.text)
+    return first is not None and second is not None and first[0] == second[0] and names_a_status(beside.text)
 
 
 def _continues_bracket(above: ListRow, row: ListRow) -> bool:
