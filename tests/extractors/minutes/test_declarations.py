@@ -6,6 +6,7 @@ import pytest
 from tests.extractors.minutes.attendance.build import minutes_from_diagram
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.declaration_samples import HEAD, LAST
+from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 
 
 def declarers(item):
@@ -181,3 +182,10 @@ def test_ordinary_business_has_declarers_who_are_listed_or_leave(text, people):
 def test_a_group_or_pronoun_within_an_interest_does_not_end_it(opening, interest):
     item = minutes_of(HEAD + "**1. Declarations of interest**", f"{opening} {interest}.", LAST).items[0]
     assert [declaration.interest for declaration in item.declarations] == [interest]
+
+
+def test_a_connection_under_disclosures_by_members_is_a_declaration():
+    lines = ["3. Disclosures by Members and Officers", "Councillor Elm said that she was a trustee of the pier."]
+    assert [
+        interest.person.name for interest in minutes_of(THREE_PRESENT, TWO_ITEMS, *lines).items[2].declarations
+    ] == ["Elm"]

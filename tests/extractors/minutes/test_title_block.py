@@ -7,7 +7,7 @@ import pytest
 
 from agendaparse.extractors.common.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes
-from tests.extractors.minutes.samples import TITLE_BLOCK
+from tests.extractors.minutes.samples import THREE_PRESENT, TITLE_BLOCK, TWO_ITEMS
 
 BUSINESS = "\nPresent: Cllrs Ash and Elm\n**1. Apologies**\nNone.\n**2. Minutes**\nThose of 5 June 2023 were signed."
 AMBRY = "Ambry Community Council"
@@ -171,3 +171,8 @@ def test_the_venue_is_not_the_committee():
         "**At the Meeting of the COUNCIL held at the Town Hall, Hazelmoor on 3 March 2031**\nPresent: Cllrs Ash and Elm\n**1. Apologies**\nNone."
     )
     assert minutes.venue == "Town Hall, Hazelmoor"
+
+
+def test_the_second_line_of_a_title_is_not_the_committees_name():
+    title = "**MINUTES**\n**OF THE MEETING OF THE HARBOUR COMMITTEE**\n**4 JUNE 2030**"
+    assert minutes_of(title, THREE_PRESENT, TWO_ITEMS).committee.title() == "Harbour Committee"

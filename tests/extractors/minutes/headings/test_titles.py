@@ -11,6 +11,7 @@ from agendaparse.extractors.minutes.headings.titles import title_end
 from agendaparse.layout.block_builder import make_block
 from agendaparse.layout.blocks import blocks_of
 from tests.extractors.minutes.build import minutes_of
+from tests.extractors.minutes.samples import THREE_PRESENT, TWO_ITEMS
 from tests.layout.build import lines, run
 
 PREAMBLE = (
@@ -143,3 +144,25 @@ def test_a_motion_in_bold_is_not_a_heading(heading: str) -> None:
     motion = "Cllr Ash moved, seconded by Cllr Elm:\n**This Council opposes the closure of the ford**\nCARRIED"
     lines = [f"{heading.format(n=n, title=title)}\nThe Clerk reported." for n, title in enumerate(PLAIN_TITLES, 1)]
     assert [item.title for item in minutes_of(PREAMBLE, *lines[:2], motion, *lines[2:]).items] == PLAIN_TITLES
+
+
+HEARING = (
+    "Application for a new premises licence under the Licensing Act 2003 for the former lifeboat station "
+    "and its yard at the north end of Quay Road, Elmbury"
+)
+
+
+@pytest.mark.parametrize(
+    ("heading", "title"),
+    [
+        ("Petition - Lamps on the pier", "Petition - Lamps on the pier"),
+        ("Petitions - see below", "Petitions"),
+        (HEARING, HEARING),
+        (f"{HEARING}.", None),
+        (f"{HEARING} was heard", None),
+        (" and ".join([HEARING] * 3), None),
+    ],
+)
+def test_a_plain_heading_above_its_text_is_all_title_unless_it_is_a_sentence(heading, title):
+    lines = [f"3. {heading}", "Resolved: That it be granted.", "4. Work Plan", "The plan was noted."]
+    assert minutes_of(THREE_PRESENT, TWO_ITEMS, *lines).items[2].title == title
