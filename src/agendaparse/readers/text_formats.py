@@ -8,7 +8,7 @@ from itertools import groupby
 from agendaparse import limits
 from agendaparse.document import Document, Notice
 from agendaparse.errors import NotAPdfError, TooLargeError, UsageError
-from agendaparse.readers.html.error_pages import error_title
+from agendaparse.readers.html.error_pages import error_title, without_error_pages
 from agendaparse.readers.lost_breaks import has_lost_line_breaks
 from agendaparse.readers.page_marks import with_form_feeds
 from agendaparse.readers.source import Source, decode, decode_page, without_margin
@@ -38,6 +38,8 @@ def read_conversion(source: Source, kind: str, pages: range | None = None) -> Do
     """
     data = source.text_content()
     text = decode_page(data, source.called) if kind == "text/html" else decode(data)
+    if text is not None and kind == "text/html":
+        text = without_error_pages(text)
     if text is not None and kind == "text/html" and (title := error_title(text)) is not None:
         raise NotAPdfError(
             f"{source.called} is a web server's error page: {title!r}.",

@@ -33,3 +33,11 @@ def test_an_error_page_raises_not_a_pdf_error() -> None:
     with pytest.raises(NotAPdfError, match="404 Not Found") as raised:
         agendaparse.parse(b"<!DOCTYPE html><html><h1>404 Not Found</h1><p>The requested URL was not found.</p></html>")
     assert raised.value.kind is None
+
+
+@pytest.mark.parametrize(
+    ("first", "kept"), [("502 Bad Gateway", ""), ("ERROR", ""), ("Pier Survey", ""), ("Please wait", "Please wait")]
+)
+def test_a_page_after_another_in_the_file_is_read(first: str, kept: str) -> None:
+    pages = "\n".join(f"<html><body><h1>{title}</h1></body></html>" for title in (first, "Pier Survey"))
+    assert agendaparse.parse(pages.encode()).sections[0].text.split() == f"{kept} Pier Survey".split()
