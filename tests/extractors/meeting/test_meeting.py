@@ -301,6 +301,14 @@ def test_values_from_the_properties_get_a_diagnostic() -> None:
     assert [note.code for note in ctx.diagnostics] == ["meeting-from-properties"] * 3
 
 
+@pytest.mark.parametrize(("more", "place"), [("", "Ambry"), (" They are in Ashby.", "Ashby")])
+def test_the_text_overrides_a_council_that_only_the_properties_name(more: str, place: str) -> None:
+    items = "1. To hear from Ambry Parish Council.\n2. To see the swings of Ambry Parish Council."
+    paper = paper_of(f"Ambry Annual Parish Meeting\nTuesday 4 June 2024\nAgenda\n{items}{more}")
+    meeting = read_meeting([paper], context({"Author": "Ashby Parish Council"}))
+    assert meeting.council == f"{place} Parish Council"
+
+
 def test_a_printed_date_overrides_the_properties() -> None:
     ctx = context({"Title": "(Public Pack)Agenda Document for Cabinet, 11/06/2024 10:00"})
     meeting = read_meeting([paper_of(f"Cabinet\nTuesday 4 June 2024 at 10 am\n{ITEMS}")], ctx)

@@ -101,6 +101,8 @@ def council_of(
 ) -> NamedBody | None:
     """The council: printed, in a picture's alternative text, in the properties, or else in the text.
 
+    The text comes before the properties if it never mentions their place.
+
     Args:
         front: The front matter.
         properties: Those of the file.
@@ -115,12 +117,16 @@ def council_of(
     if active().council is not None:  # only the heading above the members is better evidence than the profile
         heading = list(takewhile(lambda line: not front.lists_member(line), front.before_items))
         return printed if printed and all(line in heading for line in printed.lines[:1]) else None
-    return (
-        printed
-        or _pictured_council(front)
-        or _council_of_properties(properties)
-        or _council_of_text(front, texts, venue)
-    )
+    if shown := printed or _pictured_council(front):
+        return shown
+    stored = _council_of_properties(properties)
+    if stored is None:
+        return _council_of_text(front, texts, venue)
+    blocks = list(front.texts if texts is None else texts)
+    place = _place_of(fold(stored.name))
+    if any(place in fold(block.text) for block in blocks):
+        return stored
+    return _council_of_text(front, None, venue) or stored  # a template keeps the properties of its first user
 
 
 def _printed_council(front: FrontMatter) -> NamedBody | None:
