@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+import agendaparse
 from agendaparse.document import Run, Table
 from agendaparse.layout.columns import find_columns
 from agendaparse.layout.lines import lines_of
@@ -122,3 +123,10 @@ def test_no_line_is_lost_or_duplicated() -> None:
     found = find_columns(lines_of(runs, 1))
     found_ids = [id(r) for band in found for line in (*band.left, *band.right) for r in line.runs]
     assert sorted(found_ids) == sorted(id(r) for r in runs)
+
+
+def test_columns_of_plain_text_end_before_the_next_paper() -> None:
+    trees = ("ash", "elm", "oak", "yew", "fir", "box", "bay", "fig")
+    rows = [f"and the {tree} by the gate was felled{' ' * 12}but the {tree} by the pond was left" for tree in trees]
+    text = "\n".join([*rows, "", "", "Mooring Fees", "The fees are to rise."])
+    assert agendaparse.parse(text.encode()).sections[-1].text.endswith("The fees are to rise.")

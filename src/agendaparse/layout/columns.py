@@ -14,12 +14,14 @@ from agendaparse.document import Block, Line, Run
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.blocks import blocks_from_lines
 from agendaparse.layout.lines import segments_of
+from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tolerances import COLUMN_EDGE_PT, MAX_COLUMN_LEADING_EM, MIN_COLUMN_WIDTH_PT, MIN_GUTTER_PT
 
 MIN_LINES = 6  # in each column
 PAGE_LINES = 100  # more than most printed pages have
 MIN_WORDS = 3.5  # in an average line of prose
 MIN_MID_SENTENCE_SHARE = 0.3  # of the lines of prose start in lower case; lists and labels start with capitals
+PAGE_GAP_EM = 3.0  # between baselines: more than one empty line
 _WORD = regex.compile(r"\p{L}{2,}")
 
 
@@ -117,12 +119,22 @@ def _split_at_gutter(line: Line, edge: float) -> _SplitLine | None:
 
 def _trimmed(rows: Sequence[_SplitLine]) -> tuple[int, int]:
     """The range of rows without detached one-sided lines at either end, such as a date or a signature."""
-    low, high = 0, len(rows)
+    low, high = 0, _end_in_text(rows)
     while high - low > 1 and _is_detached(rows[low], rows[low + 1 : high]):
         low += 1
     while high - low > 1 and _is_detached(rows[high - 1], rows[low : high - 1][::-1]):
         high -= 1
     return low, high
+
+
+def _end_in_text(rows: Sequence[_SplitLine]) -> int:
+    """Plain text may have no page breaks, so its columns end at the first wide gap below the right one."""
+    last_right = max((at for at, row in enumerate(rows) if row.right), default=len(rows))
+    for at in range(last_right + 1, len(rows)):
+        is_wide_gap = rows[at].baseline - rows[at - 1].baseline > PAGE_GAP_EM * rows[at].size
+        if is_wide_gap and is_on_grid(rows[at].line.segments[0]):
+            return at
+    return len(rows)
 
 
 def _is_detached(row: _SplitLine, others: Sequence[_SplitLine]) -> bool:

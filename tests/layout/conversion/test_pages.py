@@ -131,3 +131,8 @@ def test_a_heading_number_before_a_year_follows_the_series() -> None:
 def test_a_group_heading_may_follow_the_rest_of_a_cut_row() -> None:
     found = table("Ref\tAction\tLead\tStatus\n\tand its steps\t\t\nBusy Town\t\t\t\nHB 2\tHold a fair\tClerk\tRed")
     assert [(cell.text, cell.colspan) for cell in found.rows[2]] == [("Busy Town", 4)]
+
+
+def test_of_two_item_stamps_in_a_row_the_second_is_of_the_next_page() -> None:
+    text = f"{SENTENCE}\n\nPage 1\n\nAgenda Item 4\n\nAgenda Item 5\n\n# Fees\n\n{SENTENCE}\n\nPage 2"
+    assert [page.stamped_item for page in layout_of(text).pages] == ["4", "5"]

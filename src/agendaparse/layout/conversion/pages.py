@@ -59,6 +59,8 @@ def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]
         elif _starts_page(open_pages[-1], rest, furniture, is_footer):
             open_pages.append(_OpenPage())
         page = open_pages[-1]
+        if not document.paged and len(open_pages) > 1:
+            _return_earlier_stamps(page, open_pages[-2], furniture)
         page.furniture.extend(furniture)
         page.closed = is_footer
         if rest is not None:
@@ -69,6 +71,15 @@ def lay_out_conversion(document: Document, wording: Wording) -> list[PageLayout]
     sizes = {item.style.size for page in pages for item in page.items if isinstance(item, Block) and item.style}
     mark_headings((page.items for page in pages), drawn=len(sizes) > 1)
     return pages
+
+
+def _return_earlier_stamps(page: _OpenPage, before: _OpenPage, furniture: Sequence[Remnant]) -> None:
+    """Of two items' stamps in a row, the first is of the page before. A wide page has it at the side, so it is last."""
+    items = {remnant.value for remnant in furniture if remnant.kind == "item_stamp" and remnant.value}
+    if items and not page.items:
+        earlier = [one for one in page.furniture if one.kind == "item_stamp" and one.value not in items]
+        before.furniture.extend(earlier)
+        page.furniture = [one for one in page.furniture if one not in earlier]
 
 
 def _is_empty(item: Item) -> bool:
