@@ -162,3 +162,11 @@ def test_two_meetings_of_one_day_keep_their_items_and_papers(tmp_path, step):
         ("Licence for the Swan", "2"), ("Licence for the Crown", None), ("Fees", None),
     ]  # fmt: skip
     assert any("2 meetings on one day (09:00, 14:00)" in one.message for one in pack.diagnostics)
+
+
+def test_an_appendix_with_only_a_label_has_the_title_that_its_report_lists(tmp_path) -> None:
+    head = "# Budget\n\nReport to: Cabinet\n\nDate: 7 March 2031\n\nReport of: Treasurer"
+    (tmp_path / "agenda.md").write_bytes(SHORT_AGENDA)
+    (tmp_path / "Budget.md").write_text(f"{head}\n\n## Appendices\n\nAppendix 1 - Letter on grants", "utf8")
+    (tmp_path / "Item 3 Appendix 1.md").write_text("# Appendix 1\n\nThe money will be paid in May.", "utf8")
+    assert agendaparse.parse(sorted(tmp_path.iterdir())).sections[-1].title == "Appendix 1 - Letter on grants"

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.split.paging import read_paging
-from tests.split.build import page
+from agendaparse.split.paging import read_paging, without_own_numbers
+from tests.split.build import document, page
 
 
 @pytest.mark.parametrize(
@@ -38,3 +38,9 @@ def test_roman_stamps_are_labels_only() -> None:
     built.printed_number = "iv"
     paging = read_paging([built])
     assert (paging.shift, paging.pdf_page(1)) == (None, None)
+
+
+@pytest.mark.parametrize(("report_pages", "shift"), [([2, 6], None), ([3, 6], 2), ([2, 4], 2)])
+def test_numbers_that_start_behind_a_report_and_reach_no_other_are_not_the_packs(report_pages, shift) -> None:
+    pages = [page(n, stamp=stamp) for n, stamp in enumerate([None, None, 1, 2, 3, None], 1)]
+    assert read_paging(without_own_numbers(document(*pages), report_pages).pages).shift == shift

@@ -10,15 +10,18 @@ from typing import Any
 
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
+from agendaparse.matching.appendix_titles import is_only_label
 from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, describe, find_copies
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order, change_in, notice_in
+from agendaparse.matching.papers import label_in, listed_appendix
+from agendaparse.matching.titles import spaced_stem
 from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
 from agendaparse.merge.items import assign_items
 from agendaparse.merge.provenance import file_names, from_file
 from agendaparse.merge.sittings import by_meeting, with_other_meeting
-from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Meeting, Minutes, Source
+from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, Meeting, Minutes, Section, Source
 from agendaparse.models.agenda import full_numbers
-from agendaparse.models.navigation import SectionIndex
+from agendaparse.models.navigation import SectionIndex, file_of
 from agendaparse.models.pack import minor_version
 
 
@@ -72,7 +75,21 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
         corrections=tuple(correction for pack in ordered for correction in pack.corrections),
         parts=lead.pack.parts,
     )
-    return merged.model_copy(update={"minutes": tuple(_resolved_minutes(merged, lead.pack.meeting))}), ordered
+    minutes = tuple(_resolved_minutes(merged, lead.pack.meeting))
+    return merged.model_copy(update={"minutes": minutes, "sections": _with_listed_titles(merged)}), ordered
+
+
+def _with_listed_titles(merged: AgendaPack) -> tuple[Section, ...]:
+    """The sections, with the title that its report lists for each appendix that has only a label."""
+    index = SectionIndex(merged)
+    titled = {}
+    for report in merged.reports:
+        for section in index.appendices_of(report):
+            label = label_in(spaced_stem(file_of(section) or "")) or label_in(section.title or "")
+            entries = [entry for entry in report.appendices if label and listed_appendix(entry).label == label]
+            if len(entries) == 1 and is_only_label(section.title):
+                titled[id(section)] = section.model_copy(update={"title": entries[0]})
+    return tuple(titled.get(id(section), section) for section in merged.sections)
 
 
 def _resolved_minutes(merged: AgendaPack, meeting: Meeting | None) -> Iterator[Minutes]:

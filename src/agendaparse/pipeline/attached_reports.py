@@ -1,70 +1,185 @@
-"""Find earlier reports that are attached to a report. They are appendices, and recommend nothing to this meeting."""
+"""Find the documents that a report attaches. They are its appendices, and recommend nothing to this meeting.
+
+A study, a form or an earlier report has a title block too, so only its position and addressee show what it is.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
-from dataclasses import replace
+from collections.abc import Sequence
+from dataclasses import dataclass, field, replace
+from itertools import dropwhile, islice, takewhile
 from typing import TYPE_CHECKING
 
+from agendaparse.document import Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
-from agendaparse.grammar.reports.appendices import APPENDIX
+from agendaparse.grammar.reports.appendices import cited_appendices, names_addendum
+from agendaparse.grammar.reports.paper_lists import refers_to_attachment
+from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.text import fold
+from agendaparse.matching.appendix_titles import AppendixTop, describes, is_only_label, listed_titles
+from agendaparse.matching.papers import label_in, listed_appendix, subject_of
+from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
-from agendaparse.split import Paper
+from agendaparse.split import Listing, Paper
+from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_standing_notice, looks_like_minutes
+from agendaparse.split.pages.last_pages import is_placeholder
+from agendaparse.split.pages.minutes_pages import are_minutes
+from agendaparse.split.pages.titles import MAX_TITLE_WORDS
+from agendaparse.utils.grouping import group_pairs
 
 if TYPE_CHECKING:
-    from agendaparse.extractors.reports.structure import TitleBlock
+    from agendaparse.extractors.reports.structure import ReportStructure, TitleBlock
 
-_ATTACHED = regex.compile(rf"\b(?:{APPENDIX}|attached|appended|enclosed)\b", regex.IGNORECASE)
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
 
 
-def attach_earlier_reports(
-    papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context
+class _Structures:
+    """The structure of each report, which is labelled only if it is asked for."""
+
+    def __init__(self, labelled: Sequence[LabelledReport], ctx: Context) -> None:
+        self.labelled = list(labelled)
+        self._ctx = ctx
+
+    def of(self, paper: Paper) -> ReportStructure | None:
+        """None if labelling fails, which is reported when the pack is labelled."""
+        own = [report for report in self.labelled if report.paper.items is paper.items]
+        if not own:
+            own = label_reports([paper], (), self._ctx.fresh())
+            self.labelled.extend(own)
+        return own[0].structure if own else None
+
+
+@dataclass
+class _Cover:
+    """A report, and the appendices that have been found behind it."""
+
+    paper: Paper
+    appendices: list[Paper] = field(default_factory=list)
+
+
+def attach_documents(
+    papers: Sequence[Paper], reports: Sequence[LabelledReport], agenda: Listing, ctx: Context
 ) -> tuple[list[Paper], list[LabelledReport]]:
-    """Make each such report, and its own appendices, an appendix of the report before it under the same item.
+    """Make each such document, and its own appendices, an appendix of the report before it, under that one's item.
 
     `reports` are labelled already. They are returned with those that had to be labelled for this.
     """
-    labelled = list(reports)
-
-    def title_block(paper: Paper) -> TitleBlock | None:
-        own = [report for report in labelled if report.paper.items is paper.items]
-        if not own:
-            own = label_reports([paper], (), ctx.fresh())  # a failure is reported when the pack is labelled
-            labelled.extend(own)
-        return own[0].structure.title_block if own else None
-
+    structures = _Structures(reports, ctx)
     found: list[Paper] = []
-    cover: Paper | None = None
-    attached: set[int] = set()
-    for paper in papers:
-        if cover and cover.in_later_pack != paper.in_later_pack:
-            cover = None
+    cover: _Cover | None = None
+    for at, paper in enumerate(papers):
+        if paper.kind == "blank":
+            found.append(paper)
+            continue
+        if cover and _may_follow(cover.paper, paper):
+            item = cover.paper.agenda_item
+            is_in_item = paper.agenda_item is not None or _leaves_no_gap(item, papers[at:], agenda)
+            if ctx.fresh().guarded(_is_attached, paper, cover, structures, is_in_item):
+                found.append(replace(paper, kind="appendix", agenda_item=item, parent=cover.paper))
+                cover.appendices.append(paper)
+                continue
         if paper.kind == "report":
-            is_same_item = cover is not None and cover.agenda_item == paper.agenda_item
-            if cover and is_same_item and ctx.fresh().guarded(_attaches, cover, paper, title_block):
-                attached.add(id(paper))
-            else:
-                cover = paper
-        is_appendix = id(paper) in attached or id(paper.parent) in attached
-        found.append(replace(paper, kind="appendix", parent=cover) if is_appendix else paper)
-    return found, labelled
+            cover = _Cover(paper)
+        elif cover and paper.agenda_item != cover.paper.agenda_item:
+            cover = None
+        found.append(paper)
+    return found, structures.labelled
 
 
-def _attaches(cover: Paper, paper: Paper, title_block: Callable[[Paper], TitleBlock | None]) -> bool:
+def _may_follow(cover: Paper, paper: Paper) -> bool:
+    if paper.in_later_pack != cover.in_later_pack or paper.agenda_item not in (None, cover.agenda_item):
+        return False
+    if paper.kind == "minutes":  # a note or an extract reads like them
+        return not (paper.resumes_minutes or are_minutes(paper.pages) or looks_like_minutes(paper.pages[0]))
+    if paper.kind == "work_plan":  # a timetable reads like one
+        return not any(map(names_plan, [paper.title or "", *_top_lines(paper), *_top_lines(cover)]))
+    return paper.kind in ("report", "appendix", "other")
+
+
+def _leaves_no_gap(item: str | None, later: Sequence[Paper], agenda: Listing) -> bool:
+    """Whether no item that may have a paper is between an item and that of the next paper which has one."""
+    if item not in agenda.titles:
+        return False
+    following = next((paper.agenda_item for paper in later if paper.agenda_item), None)
+    from_item = dropwhile(lambda number: number != item, agenda.titles)
+    between = set(takewhile(lambda number: number != following, from_item)) - {item}
+    return between.isdisjoint([*agenda.ranges, *agenda.promised] if agenda.ranges else agenda.titles)
+
+
+def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_item: bool) -> bool:
+    """Whether a paper is an appendix of the report before it. `is_in_item` says that it can be of no other item."""
+    if paper.kind == "appendix":
+        return True
+    texts = [block.text for block in cover.paper.blocks]
+    report = structures.of(cover.paper) if refers_to_attachment(texts) else None
+    if report is None:
+        return False
+    expected = len(report.appendices or cited_appendices(texts))
+    is_awaited = sum(map(_has_content, cover.appendices)) < expected
+    was_cut_off = any(start.source == "attachment" for start in paper.starts)
+    if paper.kind != "report":
+        if is_placeholder(paper.pages[0]) or is_standing_notice(paper.pages, paper.title):
+            return False
+        if paper.kind != "other":  # its records would be lost
+            return is_in_item and is_awaited
+        return was_cut_off or is_awaited or (is_in_item and bool(expected or cover.appendices))
+
+    own = structures.of(paper)
+    if own is None:
+        return False
+    has_same_item = paper.agenda_item == cover.paper.agenda_item
+    if (has_same_item or is_in_item) and _is_named_as_earlier(own.title_block, report.title_block, cover.paper):
+        return True
+    if _is_for_same_meeting(own, report) or any(map(names_addendum, _top_lines(paper))):
+        return False
+    if _is_listed(paper, own.title_block, report):
+        return True
+    if own.recommendations and (own.title_block.author or own.title_block.committee):
+        return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
+    return was_cut_off or (is_in_item and expected > 0)
+
+
+def _has_content(paper: Paper) -> bool:
+    """Whether a paper is more than the title page of the next."""
+    is_titled_only = not any(isinstance(item, Table) or item.text.endswith(".") for item in paper.items)
+    return not is_titled_only or any(map(has_prose, paper.pages))
+
+
+def _is_for_same_meeting(paper: ReportStructure, cover: ReportStructure) -> bool:
+    """Whether a paper names the meeting of the report before it or, naming none, is a report of the same kind."""
+    own, other = paper.title_block, cover.title_block
+    if own.date and other.date:
+        return own.date == other.date
+    if own.committee and other.committee:
+        return _is_same_addressee(own.committee, other.committee) and bool(own.author or _has_same_form(own, other))
+    return _has_same_form(own, other) or bool(paper.applications and paper.recommendations and cover.applications)
+
+
+def _is_same_addressee(one: str, other: str) -> bool:
+    """Whether two names are of one body. "Cabinet Member for Sport" is not "Cabinet"."""
+    return same_body(one, other) and ("member" in fold(one).split()) == ("member" in fold(other).split())
+
+
+def _has_same_form(one: TitleBlock, other: TitleBlock) -> bool:
+    """Whether two title blocks have the same author, or mostly the same labels."""
+    labels, others = set(map(fold, one.header)), set(map(fold, other.header))
+    return 2 * len(labels & others) > len(labels) or (one.author is not None and one.author == other.author)
+
+
+def _is_listed(paper: Paper, block: TitleBlock, cover: ReportStructure) -> bool:
+    """Whether a paper has the title of a listed appendix, and that says more than the title of the report."""
+    terms = subject_of(f"{block.title or ''} {paper.title or ''}")
+    subject = subject_of(cover.title_block.title or "")
+    return any(describes(entry, terms) and entry.terms - subject for entry in map(listed_appendix, cover.appendices))
+
+
+def _is_named_as_earlier(old: TitleBlock, new: TitleBlock, cover: Paper) -> bool:
     """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee."""
-    mentions = [fold(item.text) for item in cover.items if _ATTACHED.search(item.text)]
-    if not mentions:
+    if old.date is None or new.date is None or old.date >= new.date:
         return False
-    old = title_block(paper)
-    if old is None or old.date is None:
-        return False
-    new = title_block(cover)
-    if new is None or new.date is None or old.date >= new.date:
-        return False
+    mentions = [fold(item.text) for item in cover.items if refers_to_attachment([item.text])]
     other_body = fold(old.committee) if old.committee and old.committee != new.committee else None
     return any(
         any(found.date == old.date for found in find_dates(text))
@@ -73,3 +188,26 @@ def _attaches(cover: Paper, paper: Paper, title_block: Callable[[Paper], TitleBl
         or _EARLIER_REPORT.search(text)
         for text in mentions
     )
+
+
+def with_listed_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport]) -> list[Paper]:
+    """Give each appendix the title that its report lists, unless its bookmark or heading has a full title."""
+    children = group_pairs((paper.parent.place, paper) for paper in papers if paper.parent)
+    titles = {}
+    for report in reports:
+        appendices = children.get(report.paper.place, []) if report.part is report.paper else []
+        tops = [AppendixTop(paper.title or "", _top_lines(paper)) for paper in appendices]
+        for paper, title in zip(appendices, listed_titles(report.structure.appendices, tops), strict=True):
+            if title and not _has_full_title(paper):
+                titles[paper.place] = title
+    return [replace(paper, title=titles[paper.place]) if paper.place in titles else paper for paper in papers]
+
+
+def _has_full_title(paper: Paper) -> bool:
+    if paper.title is None or is_only_label(paper.title):
+        return False
+    return paper.bookmarked or (label_in(paper.title) is not None and paper.title in _top_lines(paper))
+
+
+def _top_lines(paper: Paper) -> list[str]:
+    return [block.text for block in islice(paper.blocks, TITLE_BLOCKS) if block.word_count <= MAX_TITLE_WORDS]

@@ -43,6 +43,7 @@ def extract_pack(
     reports = tuple(_reports(labelled.reports, agenda, status_test(rag_tables or ()), ctx)) if labelled.reports else ()
     planned = (ctx.guarded(label_work_plans, [paper], papers) for paper in papers if "work_plans" in parts)
     work_plans = [plan for plans in planned for plan in plans or ()]
+    titled = _with_appendix_titles(papers, labelled.reports, ctx)
     joins = joins_among(labelled.text_blocks())
     return models.AgendaPack(
         source=_source(document),
@@ -53,7 +54,7 @@ def extract_pack(
         rag_tables=resolve_tables(extract_rag_tables(rag_tables or (), ctx), reports),
         reports=reports if "reports" in parts else (),
         work_plans=extract_work_plans(work_plans, ctx),
-        sections=tuple(_section(paper, joins, ctx) for paper in papers if "sections" in parts),
+        sections=tuple(_section(paper, joins, ctx) for paper in titled if "sections" in parts),
     )
 
 
@@ -117,6 +118,14 @@ def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledRepor
     return revise_papers(
         papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper
     )
+
+
+def _with_appendix_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport], ctx: Context) -> Sequence[Paper]:
+    if not any(paper.kind == "appendix" for paper in papers):
+        return papers
+    from agendaparse.pipeline.attached_reports import with_listed_titles  # slow to import
+
+    return ctx.guarded(with_listed_titles, papers, reports) or papers
 
 
 def _is_cover(report: LabelledReport) -> bool:

@@ -15,6 +15,7 @@ from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.paper_lines import Feature, line_features
+from agendaparse.grammar.reports.appendices import names_addendum
 from agendaparse.grammar.reports.field_lines import starts_field
 from agendaparse.grammar.reports.labels import split_labels
 from agendaparse.grammar.reports.title_lines import line_kind, read_meeting_line
@@ -35,7 +36,6 @@ MIN_SIMILARITY = 0.8  # to the title of an item that expects no paper. A title t
 
 _BY_WORDS = frozenset({"title", "description", "text"})
 _PROMISED = regex.compile(r"(?i)\b(?:to follow(?! up)|attached|enclosed|to be (?:tabled|circulated))\b")
-_ADDENDUM = regex.compile(r"(?i)\b(?:addendum|supplementary (?:report|paper|information))\b")
 
 
 def match_papers(
@@ -93,7 +93,7 @@ def _assign(
     for paper, match in matches.items():
         if match.item in of_kind and _shares_only_routine_word(paper, match):
             continue  # a fragment titled "Plan", when the work plan itself was found
-        is_main_report = paper.reports and not any(map(_ADDENDUM.search, paper.titles))
+        is_main_report = paper.reports and not any(map(names_addendum, paper.titles))
         expects_none = match.item in spoken or (match.item in taken and is_main_report)
         if not expects_none or _names_item(paper, match):
             found[paper] = match.item

@@ -18,7 +18,6 @@ from agendaparse.extractors.meeting import FrontSheet
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
-from agendaparse.pipeline.attached_reports import attach_earlier_reports
 from agendaparse.pipeline.check import check_readings, checked
 from agendaparse.pipeline.extract import extract_pack
 from agendaparse.pipeline.front import PackFront, front_sources, label_front
@@ -134,7 +133,11 @@ def split_at(pack: SplitPack, starts: Mapping[Place, SectionKind] | None) -> Spl
     papers, minutes = resolve_kinds(
         linked.papers, ctx, has_agenda=bool(index.agenda.listed), front=index.front, reports=matches.reports
     )
-    papers, reports = attach_earlier_reports(papers, matches.reports, ctx)
+    reports = matches.reports
+    if any(paper.kind == "report" for paper in papers[:-1]):
+        from agendaparse.pipeline.attached_reports import attach_documents  # slow to import
+
+        papers, reports = attach_documents(papers, reports, listing, ctx)
     if starts is not None:
         papers = _with_decisions(papers, starts, pack.papers)
     papers = list(with_profile_kind(papers, ctx))

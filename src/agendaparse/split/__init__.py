@@ -9,7 +9,7 @@
    report, and `text_stamps` adds the stamps in converted text.
 4. The agenda is now read, and `contents` says which item a line names. `listed_starts` adds the papers that start with
    such a line, `agenda_starts` the pages without a title block, and `ranges` checks the page ranges.
-   `repeated_forms` finds the tops of planning reports.
+   `repeated_forms` finds the tops of planning reports, and `report_ends` the appendices that have no heading.
 5. `sources` combines these starts, and `papers` cuts there (`page_runs`) and gives each paper its kind.
    `bound_minutes` and `cases` find the papers inside papers.
 6. `assignment` ties the papers to agenda items, and `reconcile` checks the result against the agenda.

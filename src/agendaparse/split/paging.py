@@ -44,14 +44,16 @@ def infer_printed_pages(layout: DocumentLayout) -> DocumentLayout:
 
 
 def without_own_numbers(layout: DocumentLayout, report_pages: Sequence[int]) -> DocumentLayout:
-    """Drop printed pages that are one report's own: other reports are before its "Page 1", and none has a later number.
+    """Drop printed pages that are one paper's own: a report is before its "Page 1", and none has a later number.
 
     Args:
         layout: The document after layout.
         report_pages: The PDF pages on which reports start, in order.
     """
     first = read_paging(layout.pages).pdf_page(1) if layout.paged else None
-    if first not in report_pages[1:] or any(page.stamped_item for page in layout.pages):
+    if first is None or not report_pages or first <= report_pages[0]:
+        return layout
+    if any(page.stamped_item for page in layout.pages):
         return layout
     numbered = {page.number for page in layout.pages if page.printed_number not in (None, "1")}
     if not numbered.isdisjoint(report_pages):

@@ -32,6 +32,7 @@ from agendaparse.split.pages.first_pages import (
     starts_with_appendix_heading,
 )
 from agendaparse.split.paper_ends import below_end_matter
+from agendaparse.split.report_ends import attachment_starts
 from agendaparse.split.second_pass.revise import accepted_starts, revised
 from agendaparse.split.signals import Signal
 from agendaparse.split.starts import Place, Start, outline_starts, stamp_starts
@@ -99,7 +100,8 @@ def find_starts(
         return [*marked, *minutes, *_appendices_without_bookmark(layout.pages, bookmarks)]
     first_marked = min((start.page for start in marked if start.page > 1), default=0)
     found = with_agenda(in_text, layout.pages, titles)
-    return [*marked, *(start for start in found if not _is_page_of_agenda(start, first_marked, agenda_end))]
+    starts = [*marked, *(start for start in found if not _is_page_of_agenda(start, first_marked, agenda_end))]
+    return [*starts, *attachment_starts([page for page in layout.pages if page.number > agenda_end], starts)]
 
 
 def _is_page_of_agenda(start: Start, first_marked_page: int, agenda_end: int) -> bool:
@@ -129,7 +131,7 @@ def second_paper(layout: DocumentLayout, initial: Sequence[Start], agenda_end: i
     stamps = list(stamp_starts(pages)) if layout.paged else []
     later_pages = _marked_pages(bookmarks, stamps, front_end)
     if not _has_bookmark_for_each_file(bookmarks, pages):
-        later_pages = later_pages or _stamped_or_blank_pages(layout, agenda_end)
+        later_pages = later_pages or _stamped_or_blank_pages(layout, max(agenda_end, first_printed - 1))
         # A page headed "Agenda Item 3" may come before all of these.
         titled_pages = [start.page for start in in_text if start.page > front_end]
         search_end = min([*later_pages, *titled_pages], default=len(pages))

@@ -18,7 +18,9 @@ from agendaparse.split.signals import THRESHOLD, Signal, score
 
 Place = tuple[int, int]
 """A PDF page, and the index of a block or table on it."""
-StartSource = Literal["agenda", "stamp", "outline", "markup", "title", "marks", "notice", "context", "form", "model"]
+StartSource = Literal[
+    "agenda", "stamp", "outline", "markup", "title", "marks", "notice", "context", "form", "attachment", "model"
+]
 
 _ITEM_TITLE = regex.compile(
     r"""
@@ -40,6 +42,7 @@ _REASONS = {
     "notice": "the notice of another meeting, above its agenda",
     "context": "it is headed with an agenda item, or follows the end of a paper",
     "form": "the form that other reports on applications in the pack have",
+    "attachment": "it is from another file than the report before it, which refers to an attachment",
     "model": "the language model",
 }
 

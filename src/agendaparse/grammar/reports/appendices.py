@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -22,6 +23,10 @@ _HEADED = regex.compile(
 )
 _FILE = regex.compile(rf"(?:^\d+\s+|\s)[-–]\s?{APPENDIX}\b", regex.IGNORECASE)
 _LIST = regex.compile(rf"(?:\d{{1,2}}(?:\.\d{{0,2}})?[.)]?\s+)?(?:list\s+of\s+)?{APPENDICES}\W*", regex.IGNORECASE)
+_CITED = regex.compile(  # "at Appendix B", but not "Appendix B of the Constitution"
+    rf"\b(?i:{APPENDIX})\s(\d{{1,2}}|[A-Z])\b(?!\s(?:of|to)\sthe\s(?!report\b))"
+)
+_ADDENDUM = regex.compile(r"(?i)\b(?:addendum|supplementary (?:report|paper|information))\b")
 
 
 class Appendix(NamedTuple):
@@ -50,3 +55,13 @@ def names_appendix(title: str) -> bool:
 def lists_appendices(text: str) -> bool:
     """Whether a text is the heading of a list of appendices, and nothing more."""
     return _LIST.fullmatch(text) is not None
+
+
+def cited_appendices(texts: Iterable[str]) -> set[str]:
+    """The numbers and letters of the appendices that some texts refer to."""
+    return {match[1] for text in texts for match in _CITED.finditer(text)}
+
+
+def names_addendum(title: str) -> bool:
+    """Whether a title is that of a later addition to a report."""
+    return _ADDENDUM.search(title) is not None

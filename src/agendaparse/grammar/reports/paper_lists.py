@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import pairwise
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.posts import split_name_and_post
@@ -59,12 +60,23 @@ AFTER_LIST = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ENTRY = regex.compile(rf"(?i:{APPENDIX})\s\w{{1,3}}\b[\s–—:.-]++[\p{{Lu}}\d][^.]{{2,150}}\.?")
+_ATTACHMENT = regex.compile(rf"\b(?:{APPENDIX}|{APPENDICES}|attached|appended|enclosed)\b")
 _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
 
 
 def split_appendix_entries(texts: Sequence[str]) -> list[str]:
     """Split texts where the name of another appendix starts."""
     return [part.strip(" ;,") for text in texts for part in _STARTS.split(text) if any(map(str.isalpha, part))]
+
+
+def refers_to_attachment(texts: Sequence[str]) -> bool:
+    """Whether consecutive blocks say that something is attached. "Appendices" before "None" does not."""
+    for text, below in pairwise([*texts, ""]):
+        if match := _ATTACHMENT.search(lower := text.lower()):
+            value = lower[match.end() :].strip(" :-–") or below
+            if not (NONE_LISTED.fullmatch(text) or NONE_LISTED.fullmatch(value)):
+                return True
+    return False
 
 
 def attached_name(text: str) -> str | None:

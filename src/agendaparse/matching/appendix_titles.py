@@ -1,0 +1,53 @@
+"""Match the appendices behind a report to the entries of its list of appendices."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.matching.papers import Listed, label_in, listed_appendix, subject_of
+from agendaparse.matching.titles import Terms
+
+MIN_SHARED_TERMS = 0.7  # the share of an entry's terms that the top of its appendix has
+
+
+class AppendixTop(NamedTuple):
+    """An appendix's own title, and the short lines at its top."""
+
+    title: str
+    lines: Sequence[str] = ()
+
+
+def listed_titles(entries: Sequence[str], appendices: Sequence[AppendixTop]) -> list[str | None]:
+    """The entry of each appendix, found by its label, its words or its position; None where that is unclear."""
+    listed = [listed_appendix(entry) for entry in entries]
+    free = {at: one for at, one in enumerate(listed) if one.terms}
+    found = [_named_entry(top, free) for top in appendices]
+    is_in_order = all(entry in (None, at) for at, entry in enumerate(found))
+    if is_in_order and len(entries) in (1, len(appendices)):  # a single appendix may be in several parts
+        for at, top in enumerate(appendices):
+            if at in free and label_in(top.title) in (None, free[at].label):
+                found[at] = at
+    return [None if entry is None or entry in found[:at] else entries[entry] for at, entry in enumerate(found)]
+
+
+def is_only_label(title: str | None) -> bool:
+    """Whether a title is missing, or has no subject: "Appendix 1"."""
+    return not subject_of(title or "")
+
+
+def describes(entry: Listed, terms: Terms) -> bool:
+    """Whether some terms include most of those of an entry."""
+    return len(entry.terms & terms) > MIN_SHARED_TERMS * len(entry.terms)
+
+
+def _named_entry(top: AppendixTop, listed: dict[int, Listed]) -> int | None:
+    """The only entry that fits. A label with another subject is that of an appendix to an appendix."""
+    label = label_in(top.title)
+    terms = subject_of(" ".join([top.title, *top.lines]))
+    if label is None:
+        found = [at for at, entry in listed.items() if describes(entry, terms)]
+    else:
+        same = (at for at, entry in listed.items() if entry.label == label)
+        found = [at for at in same if is_only_label(top.title) or listed[at].terms & terms]
+    return found[0] if len(found) == 1 else None

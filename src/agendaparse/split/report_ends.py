@@ -1,0 +1,176 @@
+"""Find where a report ends and a document that it attaches starts, if that has no heading such as "Appendix A".
+
+The report must refer to an attachment, and the page must not continue it. After the report's end matter, any sign of
+another file is then enough. Before it, only a cover in another typeface is, because a report may hold a pasted chart.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+
+from agendaparse.document import Block, PageLayout
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.names.parse import is_person_name
+from agendaparse.grammar.paper_lines import END_HEADING
+from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
+from agendaparse.grammar.reports.label_features import opening_label
+from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
+from agendaparse.grammar.reports.paper_lists import AFTER_LIST, refers_to_attachment
+from agendaparse.grammar.text import fold
+from agendaparse.split.page_runs import cut_pages
+from agendaparse.split.pages import continuity
+from agendaparse.split.pages.first_pages import (
+    HEAD_BLOCKS,
+    MIN_PROSE_WORDS,
+    SHORT_WORDS,
+    has_report_title_block,
+    is_appendix,
+)
+from agendaparse.split.pages.last_pages import is_signature
+from agendaparse.split.starts import Start
+
+TOP_BLOCKS = 3  # among which a document has its title
+DISPLAY_SIZE_RATIO = 1.25  # of a document's title to the text of the report
+FULL_PAGE_SHARE = 0.8  # of its height, down to which a page is filled if its text runs on
+
+_END_SECTIONS = ("appendices", "background_papers", "contacts")
+
+
+def attachment_starts(pages: Sequence[PageLayout], starts: Sequence[Start]) -> Iterator[Start]:
+    """The start of the first attached document in each report that `starts` would leave joined to one."""
+    reports = {start.place for start in starts if start.kind == "report"}
+    for place, run in cut_pages(pages, (start.place for start in starts)).items():
+        if len(run) == 1 or not (place in reports or has_report_title_block(run[0])) or is_appendix(run, None):
+            continue
+        if page := _first_attached_page(run):
+            yield Start(page.number, "attachment", child=True)
+
+
+def _first_attached_page(pages: Sequence[PageLayout]) -> PageLayout | None:
+    printed = [page for page in pages if page.items]
+    has_attachment = False
+    in_end_matter = False
+    for at, last in enumerate(printed):
+        blocks = list(blocks_in(last.items))
+        has_attachment = has_attachment or refers_to_attachment([block.text for block in blocks])
+        in_end_matter = _ends_in_end_matter(blocks, in_end_matter)
+        if not has_attachment:
+            continue
+        following = printed[at + 1] if at + 1 < len(printed) else None
+        if not in_end_matter:
+            if following and _is_cover(following, last, printed[0]) and not _resumes(printed[0], printed[at + 1 :]):
+                return following
+        elif following is None or not _continues(following, last, printed[0]):
+            if picture := _picture_after(last, pages):
+                return picture
+            if following and _is_from_other_file(following, last):
+                return following
+    return None
+
+
+def _ends_in_end_matter(blocks: Sequence[Block], starts_in_it: bool) -> bool:
+    """Whether the last section on a page is one such as "Background Papers"."""
+    has_prose = False
+    for block in reversed(blocks):
+        if _heads_end_matter(block):
+            return not has_prose or END_HEADING.fullmatch(block.text) is not None  # "Contact:" may be above the text
+        if block.kind == "heading" and _heads_section(block.text):
+            return False
+        has_prose = has_prose or block.word_count >= MIN_PROSE_WORDS
+    return starts_in_it and not has_prose
+
+
+def _heads_end_matter(block: Block) -> bool:
+    if read_appendix(block.text):
+        return block.word_count <= SHORT_WORDS and not block.text.endswith(".")
+    if opening_label(block.text) in (*CLOSING_FIELDS, "report_author"):
+        return True
+    return block.emphasised and (heading_kind(block.text) in _END_SECTIONS or bool(END_HEADING.fullmatch(block.text)))
+
+
+def _heads_section(text: str) -> bool:
+    return heading_kind(text) not in (None, "contents") or is_opening_heading(text)
+
+
+def _continues(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
+    """Whether a page has more end matter, or the text of a report whose `first` page is a summary sheet."""
+    if _is_numbered_on(page, before, first) or continuity.part_number_continues(before, page):
+        return True
+    if is_signature(page):
+        return True
+    if _typeface(page) != _typeface(first):
+        return False
+    if continuity.running_text(page) & continuity.running_text(before):
+        return True
+    if continuity.starts_inside_text(page) and not _has_display_title(page, before):
+        return True
+    top = list(islice(blocks_in(page.items), TOP_BLOCKS))
+    if any(_heads_end_matter(block) or _heads_section(block.text) or AFTER_LIST.match(block.text) for block in top[:1]):
+        return True
+    title_block = {fold(text.rpartition(": ")[2]) for text in opening_texts(first)[:HEAD_BLOCKS]}
+    repeats_title = any(fold(block.text.rpartition(": ")[2]) in title_block for block in top)
+    return repeats_title and any(map(_heads_section, opening_texts(page)[:HEAD_BLOCKS]))
+
+
+def _is_numbered_on(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
+    """Whether a report's own page numbers go on. If they do not start on its `first` page, they are the pack's."""
+    return continuity.own_number(first) in (None, 1) and continuity.page_number_continues(before, page)
+
+
+def _picture_after(last: PageLayout, pages: Sequence[PageLayout]) -> PageLayout | None:
+    """The page after `last`, if it is a scan or a map without text."""
+    at = last.number - pages[0].number + 1
+    page = pages[at] if at < len(pages) else None
+    if page is None or page.items or not (page.images or page.marks):
+        return None
+    has_overflow = any(page.number in item.pages for item in last.items)
+    return None if has_overflow or _is_numbered_on(page, last, pages[0]) else page
+
+
+def _is_from_other_file(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a page has another size, typeface or numbering, or a title that was put on a new page."""
+    if any(page.number in item.pages for item in before.items[-1:]):
+        return False
+    if page.landscape != before.landscape or continuity.paper_size_changes(before, page):
+        return True
+    if _has_display_title(page, before) or continuity.own_number(page) == 1:
+        return True
+    if continuity.own_number(before) is not None and continuity.own_number(page) is None:
+        return True
+    top = list(islice(blocks_in(page.items), TOP_BLOCKS))
+    if top and is_person_name(top[0].text) and not any(item.text.endswith(".") for item in page.items):
+        return False  # the officer who signs the report
+    if _typeface(page) != _typeface(before):
+        return True
+    has_title = any(block.emphasised for block in top) and top[0].label is None
+    return (has_title or len(page.images) > len(before.images)) and _ends_early(before)
+
+
+def _is_cover(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
+    if _typeface(page) == _typeface(before) or _is_numbered_on(page, before, first):
+        return False
+    return _has_display_title(page, before)
+
+
+def _resumes(first: PageLayout, later: Sequence[PageLayout]) -> bool:
+    return any(_typeface(page) == _typeface(first) for page in later)
+
+
+def _typeface(page: PageLayout) -> str | None:
+    font = continuity.body_font(page)
+    return font[0] if font else None
+
+
+def _has_display_title(page: PageLayout, before: PageLayout) -> bool:
+    """Whether a page starts with larger type than the text and the last heading of the page before."""
+    font = continuity.body_font(before)
+    sizes = (block.size for block in islice(blocks_in(page.items), TOP_BLOCKS))
+    headings = [block.size for block in blocks_in(before.items) if block.kind == "heading"][-1:]
+    return font is not None and max(sizes, default=0) > max([DISPLAY_SIZE_RATIO * font[1], *headings])
+
+
+def _ends_early(page: PageLayout) -> bool:
+    bottoms = [box.bottom for item in page.items for _, box in item.where if box]
+    return max(bottoms, default=page.height) < FULL_PAGE_SHARE * page.height

@@ -1,0 +1,99 @@
+"""The documents behind a report that lists them are its appendices, and have the listed titles."""
+
+import pytest
+
+from agendaparse.matching.appendix_titles import AppendixTop, listed_titles
+from tests.split.committee import END, MINUTES, SENTENCE, agenda, papers, read, report
+
+BLANK = "This page is intentionally left blank"
+ENTRY = "Appendix A - Timber Survey"
+LIST = f"**Appendices**\n{ENTRY}\n{END}"
+STUDY = f"""From: Director of Leisure
+To: Cabinet Member for Sport
+Subject: Future of the Lido
+Classification: Unrestricted
+**Introduction**
+{SENTENCE}
+**Recommendation**
+That the lido be closed."""
+SECOND = report("Lamp Posts")
+HEADED = f"# Appendix A\n{SENTENCE}"
+
+
+def pack(*behind, end=LIST, items=("3. Pier Repairs", "4. Mooring Fees")):
+    parts = [f"{report('Pier Repairs')}\n{end}", *behind, report("Mooring Fees")]
+    return agenda(*items, pages=False), MINUTES, f"\n{BLANK}\n".join(parts)
+
+
+def kinds(*behind, **options):
+    return papers(*pack(*behind, **options)).split(", ")[2:-1]
+
+
+@pytest.mark.parametrize("end", [LIST, "The study is at Appendix A."])
+def test_a_study_behind_its_report_recommends_nothing(end):
+    found = read(*pack(STUDY, end=end))
+    assert [one.title for one in found.reports] == ["Pier Repairs", "Mooring Fees"]
+    assert [one.agenda_item for one in found.appendices_of(found.reports[0])] == ["3"]
+
+
+@pytest.mark.parametrize("end", [END, "**Appendices**\nNone", "The rule is in Appendix 2 of the Constitution."])
+def test_a_report_that_lists_nothing_has_no_appendix(end):
+    assert kinds(STUDY, end=end) == ["report None"]
+
+
+@pytest.mark.parametrize(
+    "second",
+    [
+        SECOND,
+        SECOND.replace(" - 9 July 2030", ""),
+        SECOND.replace("**Harbour Committee - 9 July 2030**\n", ""),
+        SECOND.replace("Harbour Committee - 9 July", "Cabinet - 2 July"),
+        STUDY.replace("Future of the Lido", "Addendum"),
+    ],
+    ids=["same meeting", "same body", "same form", "same form for another body", "addendum"],
+)
+def test_a_second_report_stays_one(second):
+    assert len(read(*pack(second)).reports) == 3
+
+
+def test_a_report_behind_all_the_listed_appendices_stays_one():
+    assert kinds(HEADED, STUDY) == ["appendix 3", "report None"]
+    assert kinds("# Appendix A\nJune 2030", STUDY) == ["appendix 3", "appendix 3"]
+
+
+def test_a_paper_that_may_be_for_another_item_needs_the_listed_title():
+    items = ("3. Pier Repairs", "4. Swimming", "5. Mooring Fees")
+    assert kinds(STUDY, items=items) == ["report None"]
+    assert kinds(STUDY.replace("Future of the Lido", "Timber Survey"), items=items) == ["appendix 3"]
+
+
+def test_whole_minutes_and_a_work_plan_keep_their_records():
+    assert len(read(*pack(MINUTES.replace("4 June", "7 May"))).minutes) == 2
+    plan = "# Work Plan\n|Date|Item|\r|-|-|\r|3 September 2030|Buoys|\r|8 October 2030|Ferry|"
+    assert len(read(*pack(plan)).work_plans) == 1
+
+
+@pytest.mark.parametrize(
+    ("appendix", "title"),
+    [(STUDY, ENTRY), (HEADED, ENTRY), (f"# Appendix A: Survey of 2029\n{SENTENCE}", "Appendix A: Survey of 2029")],
+)
+def test_an_appendix_without_a_full_heading_has_the_listed_title(appendix, title):
+    assert [one.title for one in read(*pack(appendix)).sections if one.kind == "appendix"] == [title]
+
+
+@pytest.mark.parametrize(
+    ("titles", "expected"),
+    [
+        (["Appendix B"], [1]),
+        (["Map of the Harbour"], [1]),
+        (["Our Shore", ""], [0, 1]),
+        (["Our Shore"], [None]),
+        (["Harbour Map", "Our Shore"], [1, None]),
+        (["Appendix A", "Appendix C"], [0, None]),
+        (["Appendix A", "Appendix A", "Appendix B: Glossary"], [0, None, None]),
+    ],
+)
+def test_an_entry_is_found_by_label_words_or_position(titles, expected):
+    entries = [ENTRY, "Appendix B - Harbour Map"]
+    found = listed_titles(entries, [AppendixTop(title) for title in titles])
+    assert [title and entries.index(title) for title in found] == expected

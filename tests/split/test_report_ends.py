@@ -1,0 +1,90 @@
+"""Where a report ends, if the document behind it is not headed as an appendix."""
+
+from dataclasses import replace
+
+import pytest
+
+from agendaparse.document import Image, Style
+from agendaparse.split.report_ends import attachment_starts
+from tests.split.build import BOX, REPORT, block, page
+from tests.split.inner_papers import parse
+
+PROSE = " ".join(["The wall was seen at low water, and it is sound."] * 4)
+CITES = "The survey is at Appendix A."
+ENDED = (CITES, "# Background Papers", "None")
+SURVEY = ("# A Sound Wall", PROSE)
+
+
+def sheet(*texts, font="Arial", title_size=12, own=None, head=None, **changes):
+    def styled(text):
+        is_heading = text.startswith("# ")
+        style = Style(font, title_size if is_heading else 12, is_heading, False, 0)
+        return replace(block(text.removeprefix("# "), heading=is_heading), style=style)
+
+    return replace(page(0, own=own, running_head=head), items=list(map(styled, texts)), blank=not texts, **changes)
+
+
+def starts(*sheets):
+    return [start.page for start in attachment_starts([replace(one, number=n) for n, one in enumerate(sheets, 1)], [])]
+
+
+SCAN = sheet(images=[Image(BOX)])
+COVER = sheet("# A Sound Wall", font="Georgia", title_size=30)
+
+
+@pytest.mark.parametrize(
+    "following",
+    [
+        sheet(*SURVEY, font="Georgia"),
+        sheet(*SURVEY, title_size=20),
+        sheet(*SURVEY, width=842, height=595),
+        sheet(*SURVEY, width=612, height=792),
+        sheet(*SURVEY, own=1),
+        SCAN,
+    ],
+)
+def test_a_page_from_another_file_ends_a_report_that_attaches_something(following):
+    assert starts(sheet(*REPORT, *ENDED), following) == [2]
+    assert starts(sheet(*REPORT, *ENDED), sheet("Ann Ash", "01632 960001"), following) == [3]
+    assert starts(sheet(*REPORT, "# Appendices", "None"), following) == []
+    assert starts(sheet(*REPORT, *ENDED, "# Introduction", "It is old."), following) == []
+    assert starts(sheet(*REPORT, CITES, "Contact Officer: Ann Ash", PROSE), following) == []
+    assert starts(sheet(*REPORT, *ENDED), sheet(PROSE), following) == []
+    assert starts(sheet(*ENDED), following) == []
+
+
+@pytest.mark.parametrize(
+    "following",
+    [
+        [sheet(*SURVEY)],
+        [sheet()],
+        [sheet("# Contact details", "Ann Ash", title_size=20)],
+        [sheet("# Introduction", PROSE, title_size=20)],
+        [sheet("# Flood Relief", "# Introduction", PROSE, title_size=20)],
+        [SCAN, sheet("# Introduction", PROSE)],
+        [SCAN, sheet(PROSE.lower())],
+        [sheet("Signed ........", font="Georgia")],
+        [sheet("Ann Ash", "Chief Executive", font="Georgia")],
+    ],
+)
+def test_a_report_goes_on_after_end_matter(following):
+    assert starts(sheet(*REPORT, *ENDED), *following) == []
+
+
+def test_only_the_reports_own_page_numbers_and_head_continue_it():
+    assert starts(sheet(*REPORT, *ENDED, own=1), sheet(*SURVEY, font="Georgia", own=2)) == []
+    assert starts(sheet(*REPORT, *ENDED, own=7), sheet(*SURVEY, font="Georgia", own=8)) == [2]
+    assert starts(sheet(*REPORT, *ENDED, own=1), sheet(*SURVEY)) == [2]
+    assert starts(sheet(*REPORT, *ENDED, head="Cabinet"), sheet(*SURVEY, title_size=20, head="Cabinet")) == []
+
+
+def test_without_end_matter_a_cover_ends_a_report_unless_it_resumes():
+    assert starts(sheet(*REPORT, CITES, PROSE), COVER) == [2]
+    assert starts(sheet(*REPORT, CITES, PROSE), COVER, sheet(PROSE)) == []
+
+
+@pytest.mark.parametrize(("lines", "kinds"), [(0, ["report", "appendix"]), (10, ["report"])])
+def test_a_title_in_the_same_type_counts_after_a_page_that_ends_early(lines, kinds):
+    body = [f"Pile {number} is sound." for number in range(lines)]
+    pack = parse("\n".join([*REPORT, *body, *ENDED]), "# A Sound Wall\nIt was seen at low water.")
+    assert [section.kind for section in pack.sections] == kinds
