@@ -11,6 +11,7 @@ from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers.markdown.reader import read_markdown
 from agendaparse.split import Paper
 from tests.extractors.front_sheets import context, paper_of
+from tests.split.committee import MINUTES, agenda, read
 
 
 @pytest.mark.parametrize(
@@ -208,3 +209,47 @@ def test_rated_actions_are_a_work_plan_only_under_its_title(title, header, value
     items = lay_out_pack(read_markdown(text)).pages[0].items
     paper = Paper("work_plan", title, None, [PageLayout(5, 595, 842, items)], items)
     assert resolve_kinds([paper_of("# Agenda"), paper], context())[0][1].kind == kind
+
+
+def kinds_in(text: str) -> list[str]:
+    return [section.kind for section in read(text).sections]
+
+
+LETTER = """To: Licensing Unit\nFrom: Ann Ash\nDate: 4 May 2030\nSubject: The Anchor\nDear Mr Elm,
+## Background\n1. Later hours would add to the noise.\nYours sincerely"""
+
+
+@pytest.mark.parametrize(
+    ("text", "kind"),
+    [
+        (LETTER, "other"),
+        (LETTER.replace("Licensing Unit", "Licensing Committee"), "report"),
+        (LETTER.replace("The Anchor", "Report on the Anchor"), "report"),
+        ("# Ground Floor\nBar\nTitle: Layout\nDate: 4 May 2030\nScale: 1:100\nStatus: Planning\nRef: 102", "other"),
+        ("Bar\n|Title|Layout|\r|-|-|\r|Date|4 May 2030|\r|Scale|1:100|\r|Author|AA|\r|Status|Draft|", "other"),
+        ("# Stall Licence\nPlease complete this form.\nTitle: Mr\nWard: Quay\nDate: 4 May 2030\nReference: 1", "other"),
+    ],
+)
+def test_a_letter_a_drawing_and_a_form_are_not_reports(text: str, kind: str) -> None:
+    assert kinds_in(text) == [kind]
+
+
+@pytest.mark.parametrize(
+    ("line", "is_minutes"),
+    [
+        ("Approved by the Council at the meeting held on", False),
+        ("This policy was adopted at a meeting of the Council held on", False),
+        ("Minutes as approved by the Parish Council of the meeting held on", True),
+    ],
+)
+def test_a_policy_that_cites_a_meeting_is_not_its_minutes(line: str, is_minutes: bool) -> None:
+    body = "## 1. Plots\nEach household may rent one.\n## 2. Sheds\nA shed needs consent."
+    paper = paper_of(f"# Allotments\n{line} 7 May 2030.\n{body}", "minutes")
+    (resolved,), _ = resolve_kinds([paper], context(), has_agenda=False)
+    assert (resolved.kind == "minutes") == is_minutes
+
+
+def test_a_text_may_start_with_a_blank_page() -> None:
+    notice = "This page is intentionally left blank"
+    assert kinds_in(f"{notice}\n{MINUTES}") == ["blank", "minutes"]
+    assert len(read(notice, agenda("3. Fees", pages=False)).agenda) == 3

@@ -19,6 +19,7 @@ from agendaparse.extractors.rag_tables import has_rag_table
 from agendaparse.extractors.work_plans.find import find_plans
 from agendaparse.extractors.work_plans.header import lists_actions
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.paper_words import has_cue
 from agendaparse.grammar.paper_lines import Labelled, line_features
 from agendaparse.grammar.paper_marks import Mark
@@ -47,8 +48,16 @@ from agendaparse.split.pages.first_pages import (
     is_slide_deck,
     is_standing_notice,
 )
-from agendaparse.split.pages.minutes_pages import claims_to_be_minutes
-from agendaparse.split.pages.other_papers import has_opening_heading, has_other_title, is_email, opens_with_objection
+from agendaparse.split.pages.minutes_pages import claims_to_be_minutes, states_adoption
+from agendaparse.split.pages.other_papers import (
+    has_opening_heading,
+    has_other_title,
+    is_application_form,
+    is_drawing,
+    is_email,
+    is_letter,
+    opens_with_objection,
+)
 from agendaparse.utils.readings import Choice, Reading, choose
 
 if TYPE_CHECKING:
@@ -156,7 +165,7 @@ class KindEvidence:
 
     @property
     def only_resembles_report(self) -> bool:
-        """Whether the paper is an e-mail, an objection, a job description, questions or a bare RAG table."""
+        """Whether the paper is correspondence, a drawing, a form, a job description, questions or a bare RAG table."""
         first = self.paper.pages[0]
         if self._is_bare_rag_table:
             return True
@@ -164,7 +173,13 @@ class KindEvidence:
             return not (has_opening_heading(first) and is_officer_report(self._report))  # a memo may have "Sent:" too
         if opens_with_objection(first):
             return not is_officer_report(self._report)
+        if is_letter(first) or is_drawing(first) or is_application_form(first):
+            return not (is_officer_report(self._report) or self._is_addressed_to_committee)
         return has_other_title(first) and not has_report_structure(self._report)
+
+    @property
+    def _is_addressed_to_committee(self) -> bool:
+        return self._report is not None and is_committee(self._report.title_block.committee or "")
 
     @property
     def needs_minutes_structure(self) -> bool:
@@ -267,7 +282,7 @@ class KindEvidence:
         outline = self.minutes
         if outline is None:
             return 0.0
-        dated = any(find_dates(block.text) for block in outline.preamble)
+        dated = any(find_dates(block.text) for block in outline.preamble if not states_adoption(block.text))
         present = sum(entry.status in ("present", "virtual") for entry in outline.attendance.entries)
         decided = any(decision.basis == "cue" for item in outline.items for decision in item.decisions)
         return _share_found(present >= MIN_LIST_LENGTH, (dated, decided, len(outline.items) >= MIN_LIST_LENGTH))
@@ -390,6 +405,8 @@ def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: b
         if evidence.is_report or (not evidence.has_plan and evidence.is_data_tables):
             return "report"
         return "work_plan" if evidence.has_plan else "other"
+    if kind == "other" and is_drawing(evidence.paper.pages[0]):
+        return kind  # its title panel is not a table of data
     if kind in ("appendix", "other") and evidence.is_data_tables:
         return "report"
     if kind == "other" and evidence.is_completed_form:

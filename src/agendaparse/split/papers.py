@@ -305,7 +305,7 @@ def _kind_of_web_part(pages: Sequence[PageLayout]) -> SectionKind | None:
 
 def _pages_to_classify(pages: list[PageLayout], paged: bool) -> list[PageLayout]:
     """The pages as the classifier expects them. Text without pages of its own is cut into pages of the usual length."""
-    if paged:
+    if paged or not pages:
         return pages
     groups: list[list[Item]] = [[]]
     blocks = 0

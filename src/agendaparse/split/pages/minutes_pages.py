@@ -25,6 +25,10 @@ _OTHER_TITLES = frozenset(
 )
 _MINUTES_TITLES = frozenset({"minutes title", "decisions title", "held"})
 _RECORD_CUES = frozenset({"decided", "moved", "closed"})
+_ADOPTED = regex.compile(  # "This policy was adopted at the meeting held on ..."
+    r"(?:(?!minutes|notes)\S+ ){0,8}\(?(?:(?:re-?)?adopted|agreed|approved|reviewed|revised|amended) (?:by|at|on)\b",
+    regex.IGNORECASE,
+)
 _TITLE = regex.compile(
     r"""
     (?!.*\b(?:agenda|previous|last|approv(?:al|e)|confirm(?:ation)?|adopt(?:ion)?|receive|arising|item|subject)\b)
@@ -63,8 +67,14 @@ def is_narrative(text: str) -> bool:
 def claims_to_be_minutes(pages: Sequence[PageLayout], title: str | None) -> bool:
     """Whether a paper's title or first page says that it records a meeting, or lists those present."""
     texts = next((opening_texts(page) for page in pages if page.items), [])
-    is_titled = any(not _MINUTES_TITLES.isdisjoint(cues_in(text)) for text in (title or "", *texts[:HEAD_BLOCKS]))
+    head = (text for text in (title or "", *texts[:HEAD_BLOCKS]) if not states_adoption(text))
+    is_titled = any(not _MINUTES_TITLES.isdisjoint(cues_in(text)) for text in head)
     return is_titled or any(map(starts_present_list, texts))
+
+
+def states_adoption(text: str) -> bool:
+    """Whether a line says when a document other than minutes was adopted. The meeting in it is only cited."""
+    return _ADOPTED.match(text) is not None
 
 
 def last_minutes_page(pages: Sequence[PageLayout]) -> int:

@@ -7,10 +7,19 @@ from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
-from agendaparse.split.pages.first_pages import HEAD_BLOCKS, SHORT_WORDS, TITLE_BLOCKS, is_report_title
+from agendaparse.split.pages.first_pages import (
+    HEAD_BLOCKS,
+    SHORT_WORDS,
+    TITLE_BLOCKS,
+    has_prose,
+    is_enclosed_letter,
+    is_report_title,
+)
 
 _ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
 _OBJECTS = regex.compile(r"(?:I|We) (?:(?!not |no |recommend )\w+ ){0,4}object\b")  # "We wish to object"
+_SCALE = regex.compile(r"(?i)\bscale\W{1,4}1 ?: ?\d{2}")  # "Scale: 1:100"
+_FORM_INSTRUCTION = regex.compile(r"(?i)\b(?:complet(?:e|ing)|fill(?:ing)? in) this form\b|\bin block capitals\b")
 _OTHER_TITLE = regex.compile(
     r"""
       (?:job|role)\ (?:description|profile) | person\ specification    # Park Ranger: Job Description
@@ -26,6 +35,22 @@ def is_email(page: PageLayout) -> bool:
     """Whether a page starts as an e-mail, and does not call itself a report."""
     texts = opening_texts(page)[:HEAD_BLOCKS]
     return _is_email_header(texts) and not _has_report_title(texts)
+
+
+def is_letter(page: PageLayout) -> bool:
+    """Whether a page has a salutation, and does not call itself a report."""
+    return is_enclosed_letter(page) and not _has_report_title(opening_texts(page)[:HEAD_BLOCKS])
+
+
+def is_drawing(page: PageLayout) -> bool:
+    """Whether a page has a scale and no prose. The title panel of a plan has a title, a date and an author."""
+    return not has_prose(page) and _SCALE.search(" ".join(item.text for item in page.items)) is not None
+
+
+def is_application_form(page: PageLayout) -> bool:
+    """Whether the top of a page tells its reader how to fill it in, and does not call itself a report."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    return any(map(_FORM_INSTRUCTION.search, texts)) and not _has_report_title(texts)
 
 
 def has_opening_heading(page: PageLayout) -> bool:
