@@ -89,7 +89,7 @@ def in_column(cell, text="The gate is broken."):
     "cell",
     [
         *("Noted", "No", "No objections to this plan", "Approved", "C/F", "Follow Up", "For information", "Status"),
-        *("Feb", "?", "X", "£40", "Notice Boards", "Website", "Next meeting", "TBC"),
+        *("Feb", "?", "X", "£40", "B2", "Notice Boards", "Website", "Next meeting", "TBC"),
     ],
 )
 def test_an_entry_without_an_owner_or_a_task_gives_no_action(cell):
@@ -98,7 +98,20 @@ def test_an_entry_without_an_owner_or_a_task_gives_no_action(cell):
 
 @pytest.mark.parametrize(
     "cell",
-    ["NO", "BMcE", "Jan", "All councillors", "Highways", "Cllr. A. Ash", "Head of Parks and Open Spaces", "clerk"],
+    [
+        "NO",
+        "BMcE",
+        "A Ash",
+        "Licensing",
+        "S151 Officer",
+        "Chair of the parish council",
+        "Jan",
+        "All councillors",
+        "Highways",
+        "Cllr. A. Ash",
+        "Head of Parks and Open Spaces",
+        "clerk",
+    ],
 )
 def test_a_person_post_or_body_owns_the_paragraph_beside_it(cell):
     assert in_column(cell) == [(cell, "The gate is broken.", None)]
@@ -150,6 +163,10 @@ def test_an_action_has_both_halves_of_a_sentence_that_was_cut():
         ("Volunteers to be found.", None),
         ("Thank the volunteers.", None),
         ("Update members.", None),
+        ("Notify police", None),
+        ("Mend Gate", None),
+        ("Ask officers to report.", None),
+        ("Urge the police to attend.", None),
         ("Mend the gate (Hazel Moor).", None),
     ],
 )

@@ -18,8 +18,10 @@ from agendaparse.grammar.names.words import (
     STAFF_POSTS,
 )
 from agendaparse.grammar.reports.nil_values import NOTHING
+from agendaparse.grammar.values import has_digits
 
 MAX_OWNER_WORDS = 8  # "Executive Director of Health, Housing and Adult Care"
+MAX_GROUP_WORDS = 4
 
 _REMARK = regex.compile(
     rf"""
@@ -35,11 +37,12 @@ _REMARK = regex.compile(
 _BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
 _INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
 _INITIAL_AND_SURNAME = regex.compile(r"\b\p{Lu}\.?\s\p{Lu}\p{Ll}++$")
-_WORD = regex.compile(r"\p{L}[\p{L}'’-]*+\.?")
+_WORD = regex.compile(r"\p{L}[\p{L}\d'’-]*+\.?")
 _NOTE = regex.compile(r"\s\([^()]*\)")
 _GROUPS = "all everyone everybody group party secretariat staff sub-committee sub-group subgroup team volunteer".split()
+_DEPARTMENTS = SERVICE_WORDS | {"audit", "estates", "licensing", "procurement", "scrutiny"}
 _OWNER_NOUNS = frozenset(_GROUPS).union(
-    JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, SERVICE_WORDS
+    JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, _DEPARTMENTS
 )
 _LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS) - {"assistant"}
 _TASK_WORDS = frozenset(
@@ -49,6 +52,7 @@ _TASK_WORDS = frozenset(
 )
 """Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
 _DATE_WORDS = frozenset((*MONTHS, *WEEKDAYS)) - {"jan", "may", "june"}  # which are given names too
+_QUALIFIERS = frozenset("the parish town community district borough county ward working vice".split())
 _LINKS = frozenset(("the", "of", "for", "present", *PARTICLES))
 
 
@@ -65,6 +69,13 @@ def is_owner(text: str) -> bool:
         return False
     has_remit = " of " in parts[0] or " for " in parts[0]  # "Head of Parks and Open Spaces"
     return all(_is_one_owner(part) or (has_remit and part.istitle()) for part in parts[1:])
+
+
+def can_be_subject(text: str) -> bool:
+    """Whether the words before "to write" name its owners. Here a group may have any name: "Harbour users group"."""
+    words = text.split()
+    is_group = 1 < len(words) <= MAX_GROUP_WORDS and _is_owner_noun(words[-1]) and "the" not in words[1:]
+    return is_owner(text) or (is_group and is_owner(text.title()))
 
 
 def is_certain_owner(text: str) -> bool:
@@ -99,10 +110,11 @@ def _is_one_owner(text: str) -> bool:
         return False
     if is_remark(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
         return False
-    in_lower_case = [word for word in words if word.islower() and word not in _LINKS]
-    if in_lower_case:  # "Harbour users group", but not "Clerk to tell members"
-        return _is_owner_noun(words[-1]) and len(in_lower_case) <= 2 and {"to", "the", "with"}.isdisjoint(words[1:])
-    return _is_certain(text) or (len(text) > 1 and NON_NAME_WORDS.isdisjoint(map(str.lower, words)))
+    if any(word.islower() and word not in _LINKS for word in words):  # "Parish clerk", but not "Notify police"
+        is_known = (word.lower() in _QUALIFIERS or word in _LINKS or _is_certain(word) for word in words)
+        return all(is_known) and _is_certain(text)
+    names = [word.lower() for word in words if len(word) > 1]
+    return _is_certain(text) or (bool(names) and not has_digits(text) and NON_NAME_WORDS.isdisjoint(names))
 
 
 def _is_certain(text: str) -> bool:

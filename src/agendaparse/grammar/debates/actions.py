@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS
-from agendaparse.grammar.debates.action_owners import is_certain_owner, is_owner, is_remark, owners_in
+from agendaparse.grammar.debates.action_owners import can_be_subject, is_certain_owner, is_owner, is_remark, owners_in
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.names.parse import PersonText
@@ -196,7 +196,7 @@ def _assigned_in(paragraph: str) -> str | None:
 def _subject(task: str) -> str | None:
     """Return the owner that a task starts with: "Head of Parks to ...", "Ann will ...", "Cllr Ash - ..."."""
     match = _SUBJECT.match(task)
-    return match["owner"].strip() if match and not match["other"] and is_owner(match["owner"]) else None
+    return match["owner"].strip() if match and not match["other"] and can_be_subject(match["owner"]) else None
 
 
 def _action(text: str, owner: str | None, preceding: str, attending: Sequence[PersonText]) -> ActionText:
@@ -206,7 +206,7 @@ def _action(text: str, owner: str | None, preceding: str, attending: Sequence[Pe
         text, fields = text[: field.start()].rstrip(), text[field.start() :]
     owner = owner or _subject(text)
     due = _DUE.search(text)
-    if owner is None and is_owner(text):
+    if owner is None and (is_owner(text) if preceding else is_certain_owner(text)):
         owner, text = text.strip(" ."), preceding or text
     elif owner is None and (last := _OWNER_LAST.search(text)) and _are_people(last["owner"], attending):
         owner, text = last["owner"], text[: last.start()]
