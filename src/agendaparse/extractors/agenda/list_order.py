@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
+from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import GRID_FONT
 
@@ -66,12 +67,20 @@ def with_misnumbered(
         if is_twin and below.index in items and _is_same_list(entries, above, below):
             items.add(above.index)
     for above, below in pairs:
-        if above.index in items and below.index not in items and _is_same_list(entries, above, below):
+        is_passed_over = above.index in items and below.index not in items
+        if is_passed_over and _is_same_list(entries, above, below) and not _heads_paper(entries, below, series):
             items.add(below.index)
     found = [one for one in candidates if one.index in items]
     if all(one.value == "1" for one in found):  # Markdown counts such a list itself
         return [replace(one, number=one.number and replace(one.number, count=n)) for n, one in enumerate(found, 1)]
     return found
+
+
+def _heads_paper(entries: Sequence[Block], one: HeadingCandidate, series: Sequence[HeadingCandidate]) -> bool:
+    """Whether an entry repeats the number and the application of an item, as the report for that item does."""
+    reference = find_reference(entries[one.index].text)
+    same_number = (entries[item.index] for item in series if item.value == one.value)
+    return reference is not None and any(reference in entry.text for entry in same_number)
 
 
 def _is_same_list(entries: Sequence[Block], above: HeadingCandidate, below: HeadingCandidate) -> bool:
