@@ -152,7 +152,10 @@ def test_an_addendum_does_not_replace_its_report(top, more, kept):
     assert len(merged(first, later).reports) == kept
 
 
-def test_an_update_that_repeats_the_proposal_and_the_advice_does_not_replace_a_planning_report():
+@pytest.mark.parametrize(
+    ("old", "new", "flats", "kept"), [("", "", 12, 2), ("", " - Update", 6, 2), (" - Update", " - Update", 6, 1)]
+)
+def test_an_update_that_repeats_the_proposal_and_the_advice_does_not_replace_its_report(old, new, flats, kept):
     def paper(title, day, text):
         return (
             f"Published {day} May 2030\n\nReport to: Planning Committee\n\nDate: 4 June 2030\n\nSubject: {title}\n\n"
@@ -161,6 +164,6 @@ def test_an_update_that_repeats_the_proposal_and_the_advice_does_not_replace_a_p
             f"## Assessment\n\n{text}\n"
         )
 
-    assessment = " ".join(f"Flat {number} has {number + 40} square metres." for number in range(1, 17))
-    pack = merged(paper("2 Weir Road", 20, assessment), paper("2 Weir Road - Update", 28, "Nobody objects."))
-    assert [len(one.applications) for one in pack.reports] == [1, 1]
+    assessment = " ".join(f"Flat {number} has {number + 40} square metres." for number in range(1, flats + 1))
+    pack = merged(paper(f"2 Weir Road{old}", 20, assessment), paper(f"2 Weir Road{new}", 28, "Nobody objects."))
+    assert [len(one.applications) for one in pack.reports] == [1] * kept

@@ -337,16 +337,21 @@ def _overlap(a: _Content, b: _Content) -> float:
 
 
 def _adds_to(later: _Content, report: _Content) -> bool:
-    """Whether a later paper lacks most of a report, and does not claim to be a new edition of it."""
+    """Whether a later paper lacks much of a report, and does not claim to be a new edition of it."""
     new, old = later.edition, report.edition
     if new.kind != "reports":
         return False
+    share_of_edition = MIN_SAME_TEXT if _is_titled_update(new) and not _is_titled_update(old) else MIN_OVERLAP
     # Each pair of words counts once, because several fields repeat a report's title, proposal and recommendation.
-    if len(report.pairs.keys() & later.pairs.keys()) >= MIN_OVERLAP * len(report.pairs):
+    if len(report.pairs.keys() & later.pairs.keys()) >= share_of_edition * len(report.pairs):
         return False
     marks = (new.marks, old.marks), (new.name_marks, old.name_marks)
     is_revised = any(own.version > other.version or own.status > other.status for own, other in marks)
     return not is_revised and why_preferred(new, old) is not None
+
+
+def _is_titled_update(edition: Edition) -> bool:
+    return "update" in _words(getattr(edition.record, "title", None) or "")
 
 
 def _is_identified(record: Record) -> bool:
