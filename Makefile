@@ -1,4 +1,4 @@
-# `make demo` parses a pack and `make test` checks the code. Both need only Python 3.11 or later.
+# `make demo` parses a pack and `make test` runs the main tests. Both need only Python 3.11 or later.
 PYTHON ?= python3
 VENV ?= .venv
 BIN = $(VENV)/bin
@@ -18,22 +18,29 @@ WINDOWS_TESTS = tests/tour.py tests/test_*.py tests/utils tests/cli tests/export
 PIP_INSTALL = PIP_CONSTRAINT=constraints.txt PIP_BUILD_CONSTRAINT=constraints.txt $(BIN)/pip install --quiet --no-compile
 UV_INSTALL = $(BIN)/uv pip install --quiet --python $(BIN)/python -c constraints.txt -b constraints.txt
 
-.PHONY: demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
+.PHONY: check demo docs test test-more test-model test-timing test-windows quick lint types tests constraints wheel lowest
 .PHONY: accuracy archives compare floors train schema bench tables
 
 demo: $(VENV)/installed
 	$(BIN)/agendaparse parse fixtures/packs/brackenshire-scrutiny/pack.pdf --format summary
 
-# ARGS goes to pytest.
-test: lint types tests
+# The tests of a bare `pytest`, on several cores. ARGS goes to pytest.
+# They have no property tests, so this leaves out the plugin of Hypothesis, which would read the whole source.
+test: $(VENV)/installed-test
+	@echo "Collecting and running the tests. Lint and types are in 'make check'."
+	$(PYTEST) -p no:hypothesispytest --quick $(ARGS)
+
+tests: test
+
+check: lint types
 
 # The tests that `make test` leaves out. tests/markers.py explains which they are.
 # `ARGS=--explore` gives the property tests new random examples.
 test-more: $(VENV)/installed-dev
-	$(PYTEST) -m "extended or $(NEEDS_MORE)" $(ARGS)
+	$(PYTEST) -m "(extended or $(NEEDS_MORE)) and not timing" $(ARGS)
 
 # The tests that measure time, which other work on the machine can distort.
-test-timing: $(VENV)/installed-test
+test-timing: $(VENV)/installed-check
 	$(BIN)/pytest -m timing tests/robustness
 
 # A new user's steps and the core tests, with Windows' Python under Wine. The script lists what it needs.
@@ -41,21 +48,15 @@ test-windows:
 	sh tools/windows/setup.sh $(WINDOWS)
 	$(WINDOWS)/python -m pytest -m "not ($(NEEDS_MORE))" $(WINDOWS_TESTS) $(ARGS)
 
-# The fast part of `make test`.
-quick: lint types
-	$(PYTEST) --quick $(ARGS)
+# What to run before a commit.
+quick: check test
 
-lint: $(VENV)/installed-test
+lint: $(VENV)/installed-check
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 
-types: $(VENV)/installed-test
+types: $(VENV)/installed-check
 	$(BIN)/mypy
-
-# One process, because workers would repeat a fifth of this short run. With idle cores, `ARGS=-n2` ends sooner.
-# It has no property tests, so it leaves out the plugin of Hypothesis, which would read the whole source.
-tests: $(VENV)/installed-test
-	$(BIN)/pytest --quiet -p no:hypothesispytest -m "not (timing or extended or $(NEEDS_MORE))" $(ARGS)
 
 # Pin the newest versions of the development tools, the build backend and their dependencies, for Python 3.11 and later.
 constraints:
@@ -65,7 +66,7 @@ constraints:
 		--universal --python-version 3.11 --no-annotate --custom-compile-command 'make constraints' -o constraints.txt
 
 # The model reader against llama.cpp with a tiny model, which tests the protocol and that every value is printed.
-test-model: $(VENV)/installed-test
+test-model: $(VENV)/installed-check
 	$(if $(shell command -v llama-server),,$(error This needs llama-server on the PATH. Install llama.cpp))
 	$(MAKE) build/model/tiny.gguf
 	$(BIN)/python -m tests.model_reader.real_server llama-server build/model/tiny.gguf
@@ -90,12 +91,12 @@ wheel:
 
 # Precision and recall for each kind of fact, and the facts gained and lost since the last run. Plain packs come first.
 # `ARGS="WORD --show"` lists only the errors of some papers.
-accuracy: $(VENV)/installed-test
+accuracy: $(VENV)/installed-check
 	$(if $(ARGS),,$(BIN)/python -m tools.scoring.plain fixtures/plain)
 	$(BIN)/python -m tests.gate.accuracy $(ARGS)
 
 # What the working tree changes in any papers, against BASE or the last release. `ARGS=--help` lists the options.
-compare: $(VENV)/installed-test
+compare: $(VENV)/installed-check
 	$(if $(PAPERS)$(ARGS),,$(error Name a folder of papers: make compare PAPERS=folder))
 	$(BIN)/python -m tools.compare $(if $(PAPERS),"$(PAPERS)") $(if $(BASE),--base "$(BASE)") $(ARGS)
 
@@ -109,26 +110,26 @@ lowest:
 		tests/readers/test_read.py tests/test_api.py tests/test_errors.py tests/cli
 
 # Whole runs of real minutes, checked against themselves and their printed text. PAPERS names your own.
-archives: $(VENV)/installed-test
+archives: $(VENV)/installed-check
 	$(BIN)/python -m tools.scoring.archives "$(or $(PAPERS),$(AGENDAPARSE_PAPERS)/archives)" --cache build/archives $(ARGS)
 
 # Raise the floors of the accuracy gate to the current scores. They are never lowered.
-floors: $(VENV)/installed-test
+floors: $(VENV)/installed-check
 	$(BIN)/python -m tests.gate.floors
 
 # Fit the weights for kinds of papers and headings of minutes, and score them. `make train ARGS=--help` lists the options.
 train: $(VENV)/installed-dev
 	$(BIN)/python -m tools.training $(ARGS)
 
-schema: $(VENV)/installed-test
+schema: $(VENV)/installed-check
 	$(BIN)/python -m agendaparse.schema
 
 # Speed and memory. `make bench ARGS=--help` lists the options. Without any, `test-timing` runs too.
-bench: $(VENV)/installed-test $(if $(ARGS),,test-timing)
+bench: $(VENV)/installed-check $(if $(ARGS),,test-timing)
 	$(BIN)/python -m tools.benchmark.bench $(ARGS)
 
 # Compare our tables with pdfplumber's and camelot's on every page, and update the record that a test checks.
-tables: $(VENV)/installed-test
+tables: $(VENV)/installed-check
 	$(BIN)/python -m tools.benchmark.tables --record
 
 $(VENV)/bin/python:
@@ -136,11 +137,12 @@ $(VENV)/bin/python:
 
 $(VENV)/installed: $(BUILT_FROM) | $(VENV)/bin/python
 	$(BIN)/pip install --quiet --prefer-binary --editable .
-	touch $@
+	@touch $@
 
-# An extra of pyproject.toml, with pinned versions: installed-test, installed-dev or installed-docs.
+# An extra of pyproject.toml, with pinned versions: installed-test, installed-check, installed-dev or installed-docs.
 # uv is several times faster than pip but ignores its settings, so pip is used if it has its own index or uv fails.
 $(VENV)/installed-%: $(BUILT_FROM) constraints.txt | $(VENV)/bin/python
-	{ ! $(BIN)/pip config list | grep -Eq '\.(index-url|no-index)=' && $(PIP_INSTALL) --only-binary uv uv \
+	@echo "Installing agendaparse[$*] in $(VENV), and compiling its patterns and C reader. This is done once."
+	@{ ! $(BIN)/pip config list | grep -Eq '\.(index-url|no-index)=' && $(PIP_INSTALL) --only-binary uv uv \
 		&& $(UV_INSTALL) --reinstall-package agendaparse --editable '.[$*]'; } || $(PIP_INSTALL) --editable '.[$*]'
-	touch $@ $(VENV)/installed
+	@touch $@ $(VENV)/installed

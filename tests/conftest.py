@@ -1,4 +1,4 @@
-"""What all tests share: the folders of papers, markers, seeds, the `--quick` option and the budget of OCR pages."""
+"""What all tests share: the folders of papers, the choice of tests, seeds and the budget of OCR pages."""
 
 from __future__ import annotations
 
@@ -7,48 +7,61 @@ import tempfile
 from pathlib import Path
 
 import pytest
-from hypothesis import HealthCheck, settings
 
-from tests import run_cache
+from tests import extras, run_cache
 from tests.folders import REAL_PAPERS
-from tests.markers import NO_REAL_PAPERS, add_markers, sample_sweeps
+from tests.markers import NO_REAL_PAPERS, NOT_IN_SHORT_RUN, add_markers, is_short_run, is_slow_file, sample_sweeps
 
 ROOT = Path(__file__).resolve().parents[1]
 FIXTURES = ROOT / "fixtures"
 SHARED = REAL_PAPERS / "packs"
-# What `--quick` leaves out: tests that need OCR, LibreOffice, whole packs or many processes.
-NOT_QUICK = (
-    "archive", "batch", "display", "docs", "fixtures", "gate", "invariance", "robustness", "tools",
-    "cli/test_output.py", "layout/tables/test_against_others.py", "layout/test_properties.py", "readers/scan",
-    "readers/pdf/test_compiled.py", "readers/pdf/test_engines.py", "readers/pdf/test_text_pictures.py",
-    "readers/test_libreoffice.py", "readers/word/test_against_libreoffice.py", "test_evidence.py",
-)  # fmt: skip
 MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 GC_THRESHOLD = 100_000  # allocations between collections; the default is 700
 
-# The time an example takes depends on the machine's load, so it is not checked.
-settings.register_profile("explore", derandomize=False, deadline=None, suppress_health_check=[HealthCheck.too_slow])
-settings.register_profile("seeded", settings.get_profile("explore"), derandomize=True)
-
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--quick", action="store_true", help="only tests that need no other program and no real papers")
+    parser.addoption("--quick", action="store_true", help="leave out the slow tests, as a bare `pytest` does")
     parser.addoption("--explore", action="store_true", help="give the property tests new random examples")
 
 
+def pytest_report_header(config: pytest.Config) -> str | None:
+    if is_short_run(config):
+        return "This is the short run. `make test-more` has the slow tests, and a path or -m chooses from all."
+    return None
+
+
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    return True if config.option.quick and collection_path in {ROOT / "tests" / name for name in NOT_QUICK} else None
+    return True if is_slow_file(collection_path) and is_short_run(config) else None
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
     add_markers(item)
+    extras.skip_if_marked(item)
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     sample_sweeps(items)
-    if config.option.quick:
-        items[:] = [item for item in items if not any(map(item.get_closest_marker, ("extended", "real_papers")))]
+    if is_short_run(config):
+        left_out = {item for item in items if any(mark.name in NOT_IN_SHORT_RUN for mark in item.iter_markers())}
+        config.hook.pytest_deselected(items=list(left_out))
+        items[:] = [item for item in items if item not in left_out]
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report():
+    report = yield
+    if report.failed:
+        extras.skip_if_not_installed(report, report.call.excinfo.value)
+    return report
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(call: pytest.CallInfo):
+    report = yield
+    if report.failed and call.excinfo:
+        extras.skip_if_not_installed(report, call.excinfo.value)
+    return report
 
 
 def pytest_collection_finish() -> None:
@@ -57,7 +70,7 @@ def pytest_collection_finish() -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    settings.load_profile("explore" if config.option.explore else "seeded")
+    _configure_hypothesis(seeded=not config.option.explore)
     gc.set_threshold(GC_THRESHOLD)
     if run_cache.folder() is None:  # the first process of the run; workers and subprocesses inherit its environment
         folder = tempfile.TemporaryDirectory(prefix="agendaparse-tests-")
@@ -69,6 +82,16 @@ def pytest_configure(config: pytest.Config) -> None:
         patch.delenv("PYTHONDONTWRITEBYTECODE", raising=False)
         patch.setenv("OPENBLAS_NUM_THREADS", "1")  # NumPy's idle threads spin in every process
     _count_ocr_pages()
+
+
+def _configure_hypothesis(*, seeded: bool) -> None:
+    try:
+        from hypothesis import HealthCheck, settings
+    except ImportError:  # the files with property tests are skipped
+        return
+    # The time an example takes depends on the machine's load, so it is not checked.
+    settings.register_profile("ours", derandomize=seeded, deadline=None, suppress_health_check=[HealthCheck.too_slow])
+    settings.load_profile("ours")
 
 
 def _count_ocr_pages() -> None:

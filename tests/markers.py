@@ -1,12 +1,15 @@
-"""Which tests `make test` leaves to `make test-more`.
+"""Which tests are in the short run, and which are left to `make test-more`.
 
-`make test` covers every part of the product in a few minutes. Two markers keep it short:
+`make test` and a bare `pytest` start the short run. It has the rules of the parser, and the main tests of what is built
+on them. It leaves out:
 
-    @pytest.mark.extended        a slow or exhaustive test, or a test of another tool, runs in `make test-more`
-    @pytest.mark.sweep(every=5)  `make test` runs the first case and every fifth after it, and the rest are `extended`
+    @pytest.mark.extended        a slow or exhaustive test, or a test of another tool
+    @pytest.mark.sweep(every=5)  all cases but the first and every fifth after it; these are `extended` too
+    SLOW_PATHS                   folders and files that are `extended` as a whole, and that it does not even import
 
 Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
-Plain `pytest tests/extractors` runs all of a folder's tests and cases, and CI runs both targets.
+A path, `-k` or `-m` chooses from all tests. So `pytest tests/extractors` runs all of that folder, and with `--quick`
+its share of the short run.
 
 The other markers come from a test's fixtures and parameters. A test that finds real papers in another way needs
 `@pytest.mark.real_papers`, which also skips it where they are absent.
@@ -15,22 +18,54 @@ The other markers come from a test's fixtures and parameters. A test that finds 
 from __future__ import annotations
 
 from collections import Counter
+from functools import cache
 from pathlib import Path
 
 import pytest
-from hypothesis import is_hypothesis_test
 
 from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
+TESTS = Path(__file__).resolve().parent
+NOT_IN_SHORT_RUN = ("extended", "timing", "real_papers", "cluster", "s3", "browser")
+# Most tests here build an archive, start a process, draw, or parse a paper many times.
+SLOW_PATHS = (
+    "archive", "batch", "combinations", "display", "fixtures", "gate", "invariance", "robustness", "runtime", "tools",
+    "triage", "versions", "cli/test_model.py", "extractors/meeting/test_typeset_sheets.py",
+    "layout/tables/test_against_others.py", "layout/tables/test_marks.py", "model_reader/test_server.py",
+    "profiles/test_constraints.py", "readers/pdf/test_compiled.py", "readers/scan", "readers/test_libreoffice.py",
+    "test_build.py", "test_evidence.py", "test_users_files.py",
+)  # fmt: skip
+# The files of those folders that stay in the short run.
+MAIN_FILES = (
+    "archive/query/test_queries.py", "archive/query/test_search_words.py", "batch/test_run.py", "gate/test_floors.py",
+    "versions/test_interface.py", "versions/test_parser_identity.py", "versions/test_versions.py",
+)  # fmt: skip
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
 NEEDS_DEV = "tests of tools that `make test-more` installs"
 NO_REAL_PAPERS = f"no real papers in {REAL_PAPERS} (set AGENDAPARSE_PAPERS)"
 
 
+def is_short_run(config: pytest.Config) -> bool:
+    """Whether `--quick` was given, or no tests were chosen. `pytest tests` chooses none."""
+    if config.option.quick:
+        return True
+    if config.option.markexpr or config.option.keyword:
+        return False
+    return all(Path(argument).resolve() in (TESTS, TESTS.parent) for argument in config.args)
+
+
+@cache
+def is_slow_file(path: Path) -> bool:
+    if not (path.is_file() and path.is_relative_to(TESTS)):
+        return False
+    name = path.relative_to(TESTS)
+    return name.as_posix() not in MAIN_FILES and any(name.is_relative_to(slow) for slow in SLOW_PATHS)
+
+
 def add_markers(item: pytest.Item) -> None:
     for fixture in MARKER_OF_FIXTURE.keys() & set(getattr(item, "fixturenames", ())):
         item.add_marker(MARKER_OF_FIXTURE[fixture])
-    if is_hypothesis_test(item.function):
+    if _is_property_test(item) or is_slow_file(item.path):
         item.add_marker("extended")
     parameters = list(item.callspec.params.values()) if hasattr(item, "callspec") else []
     if is_real_paper(parameters) or _has_no_cases(item):
@@ -57,6 +92,10 @@ def is_real_paper(value: object) -> bool:
         return True
     path = getattr(value, "path", value)
     return isinstance(path, Path) and (path.is_relative_to(REAL_PAPERS) or path.is_relative_to(UNPACKED_ROUNDS))
+
+
+def _is_property_test(item: pytest.Item) -> bool:
+    return hasattr(item.function, "hypothesis")  # set by `@given`
 
 
 def _has_no_cases(item: pytest.Item) -> bool:

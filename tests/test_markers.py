@@ -3,9 +3,11 @@
 import os
 import subprocess
 import sys
+from types import SimpleNamespace
 
 import pytest
 
+from tests import extras, markers
 from tests.conftest import ROOT
 
 TESTS = """
@@ -48,3 +50,38 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     assert "5 passed, 5 skipped, 3 deselected" in output
     assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
     assert "\nOnly invented papers were used" in output
+
+
+@pytest.mark.parametrize(
+    ("path", "options", "is_short"),
+    [
+        ("tests", {}, True),
+        (".", {}, True),
+        ("tests/archive", {}, False),
+        ("tests/archive", {"quick": True}, True),
+        ("tests", {"markexpr": "browser"}, False),
+        ("tests", {"keyword": "votes"}, False),
+    ],
+)
+def test_the_run_is_short_unless_tests_are_chosen(path, options, is_short):
+    option = SimpleNamespace(**{"quick": False, "markexpr": "", "keyword": ""} | options)
+    assert markers.is_short_run(SimpleNamespace(option=option, args=[str(ROOT / path)])) == is_short
+
+
+def test_the_listed_paths_exist():
+    assert [name for name in (*markers.SLOW_PATHS, *markers.MAIN_FILES) if not (markers.TESTS / name).exists()] == []
+
+
+def test_a_slow_folder_keeps_its_main_files_in_the_short_run():
+    names = ("batch", "batch/test_run.py", "batch/test_kill.py", "test_api.py")
+    assert [name for name in names if markers.is_slow_file(markers.TESTS / name)] == ["batch/test_kill.py"]
+
+
+@pytest.mark.parametrize(("module", "outcome"), [("openpyxl", "skipped"), ("misspelt", "failed")])
+def test_only_a_missing_extra_turns_a_failed_import_into_a_skip(module, outcome, monkeypatch):
+    monkeypatch.setattr(extras, "EXTRA_OF_MISSING_MODULE", {"openpyxl": "excel"})
+    error = RuntimeError("Excel files need openpyxl.")
+    error.__cause__ = ModuleNotFoundError(name=module)
+    report = SimpleNamespace(outcome="failed", fspath="test_some.py")
+    extras.skip_if_not_installed(report, error)
+    assert report.outcome == outcome

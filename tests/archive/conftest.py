@@ -2,23 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-
 import pytest
 
 import agendaparse
-from agendaparse.archive.reader import Archive
-from tests.archive import small
 
 
 @pytest.fixture(scope="session")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> str:
+    from tests.archive import small  # needs the extra `archive`, and this file must load without it
+
     path = tmp_path_factory.mktemp("small") / "archive"
     small.write(path)
     return str(path)
 
 
 @pytest.fixture(scope="session")
-def archive(folder: str) -> Iterator[Archive]:
+def archive(folder: str):
     with agendaparse.open_archive(folder) as opened:
         yield opened

@@ -1,6 +1,6 @@
 """Programs that were written for a release still run and pass a type checker. Never edit one to make it pass.
 
-`make test` checks them with mypy, but without pydantic's plugin, which accepts any argument of a constructor.
+`make test-more` checks them with mypy, but without pydantic's plugin, which accepts any argument of a constructor.
 """
 
 import runpy
