@@ -39,6 +39,15 @@ with contextlib.closing(make_engine("ray", workers=1)) as engine:
 """
 
 
+@pytest.fixture(autouse=True)
+def _ray_stays_on_this_machine(tmp_path_factory, monkeypatch):
+    """Without a cluster's configuration, Ray asks the metadata addresses of cloud providers where it runs."""
+    home = tmp_path_factory.mktemp("home")
+    (home / "ray_bootstrap_config.yaml").write_text("provider: {type: local}\n", "utf8")
+    monkeypatch.setenv("HOME", str(home))
+    monkeypatch.setenv("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER", "0")  # makes it use the loopback address, on Linux too
+
+
 class SilentEngine:
     """Like Ray, this engine never reports a cancelled call as done."""
 
