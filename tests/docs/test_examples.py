@@ -17,6 +17,7 @@ from tests.docs.archive_pages import NEED_AN_ARCHIVE
 from tests.docs.examples import EXAMPLES, PAGES, run_examples
 from tests.systems import symlink
 
+FIRST_PAGES = ("README.md", "getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
 BINARY_FILES = """
 import gzip, tempfile, typing, zipfile
 import agendaparse
@@ -38,11 +39,10 @@ def _folder_with_a_pack(tmp_path, monkeypatch):
 
 
 def page_case(page):
-    needs_dev_extra = "langchain_core" in PAGES[page] or "fastapi" in PAGES[page]
-    return pytest.param(page, marks=[pytest.mark.extended] if needs_dev_extra else [])
+    """The short run has the pages that a new user starts with, which need no extra."""
+    return pytest.param(page, marks=[] if page in FIRST_PAGES else [pytest.mark.extended])
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.usefixtures("_folder_with_a_pack")
 @pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
 def test_the_examples_of_a_page_run_in_order(page):

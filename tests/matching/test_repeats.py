@@ -58,6 +58,7 @@ def test_the_tables_of_two_packs_do_not_repeat_each_other():
     assert not find_repeats([table("Pier", RISKS), table("Pier", RISKS)])
 
 
+@pytest.mark.needs("pandas")
 @pytest.mark.parametrize("to_frame", [PACK.rag_frame, PACK.rag_tables.to_frame])
 def test_a_frame_marks_repeats_and_warns_until_the_caller_chooses(to_frame):
     with pytest.warns(AgendaParseWarning, match="1 indicator printed twice.*repeats=False") as warned:
