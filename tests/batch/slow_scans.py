@@ -1,8 +1,9 @@
-"""A scaled-down long scan: the real parser, with an OCR engine that sleeps. So a busy machine changes little."""
+"""A long scan: the real parser, with an OCR engine that moves a fake clock. So a busy machine changes nothing."""
 
 import io
 import time
 from importlib import import_module
+from pathlib import Path
 from unittest.mock import patch
 
 import pikepdf
@@ -10,8 +11,8 @@ from PIL import Image
 
 import agendaparse
 from agendaparse.batch import run_batch
-from agendaparse.batch.jobs import FileLimits
-from agendaparse.batch.progress import Progress
+from agendaparse.batch.jobs import DEFAULT_LIMITS
+from agendaparse.batch.progress import Lines
 from agendaparse.document import Page
 from agendaparse.runtime.deadline import checkpoint
 from tests.batch.archives import content
@@ -19,7 +20,8 @@ from tests.readers.pdf.build import pdf_of
 from tests.runtime.papers import PDF
 
 SCANS = 12
-LIMIT = 3.0  # seconds
+LIMIT = DEFAULT_LIMITS.seconds
+LOG = "progress.log"
 
 
 def write_pack(path):
@@ -31,38 +33,53 @@ def write_pack(path):
     return path
 
 
-def _parser(seconds_for):
-    def read_page(number, *_):
-        end = time.monotonic() + seconds_for(number)
-        while time.monotonic() < end:
-            checkpoint()
-            time.sleep(0.01)
-        return Page(number, 60, 80, confidence=100), []
+class Clock:
+    """Stands in for the module `time`, and can skip ahead."""
 
+    skipped = 0.0
+
+    def monotonic(self):
+        return time.monotonic() + self.skipped
+
+
+def _parser(seconds_per_scan=0, stuck_at=None):
     def parse(source, **options):
-        runner = import_module("agendaparse.readers.scan.runner")
-        with patch.object(runner, "read_page", read_page), patch.dict("os.environ", AGENDAPARSE_OCR_JOBS="1"):
+        clock = Clock()
+
+        def read_page(number, *_):
+            while number == stuck_at:
+                if f"OCR: {number - 2} of" in Path(source).with_name(LOG).read_text():  # the user has seen it wait
+                    clock.skipped += LIMIT
+                checkpoint()
+                time.sleep(0.01)
+            clock.skipped += seconds_per_scan
+            return Page(number, 60, 80, confidence=100), []
+
+        with (
+            patch.object(import_module("agendaparse.readers.scan.runner"), "read_page", read_page),
+            patch("agendaparse.batch.ocr_budget.time", clock),
+            patch.dict("os.environ", AGENDAPARSE_OCR_JOBS="1"),
+        ):
             return agendaparse.parse(source, **options)
 
     return parse
 
 
-fast = _parser(lambda _: 0)
-slow = _parser(lambda _: 1.2 * LIMIT / SCANS)
-stuck_at_3 = _parser(lambda number: 600 if number == 3 else 0)
-stuck_at_5 = _parser(lambda number: 600 if number == 5 else 0)
+fast = _parser()
+slow = _parser(seconds_per_scan=2 * LIMIT / SCANS)
+stuck_at_3 = _parser(stuck_at=3)
+stuck_at_5 = _parser(stuck_at=5)
 
 
-def run(engine, folder, parser, out="archive", **options):
-    """Run a batch on the pack, and return its summary and the row of `files`. The engine must have one worker."""
-    pack = folder / "pack.pdf"
+def run(engine, folder, parser, **options):
+    """Run a batch on the pack, and return its summary and the row of `files`. Its progress is written to `LOG`."""
+    pack, out = folder / "pack.pdf", folder / "archive"
     if not pack.exists():
         write_pack(pack)
-        run(engine, folder, "fast", out="warm-up", timeout=300)  # imports would take much of a short limit
-    options = {"progress": Progress(), **options}
-    with patch("agendaparse.batch.jobs.DEFAULT_LIMITS", FileLimits(LIMIT, ocr_seconds=60)):
-        summary = run_batch(pack, folder / out, engine=engine, parser=f"{__name__}:{parser}", **options)
-    (row,) = content(folder / out)["files"]
+    with (folder / LOG).open("w") as log:
+        progress = Lines(log, every=0)
+        summary = run_batch(pack, out, engine=engine, parser=f"{__name__}:{parser}", progress=progress, **options)
+    (row,) = content(out)["files"]
     return summary, row
 
 

@@ -1,6 +1,5 @@
 """OCR extends the default time limit, and stops in time for what it has read to be stored."""
 
-import io
 from contextlib import closing
 from types import SimpleNamespace
 
@@ -9,10 +8,9 @@ import pytest
 from agendaparse.batch.engines import Local
 from agendaparse.batch.jobs import DEFAULT_LIMITS, FileLimits
 from agendaparse.batch.ocr_budget import OcrBudget
-from agendaparse.batch.progress import Lines
 from agendaparse.readers.scan.pool import _jobs
 from agendaparse.runtime.ocr_monitor import OcrProgress
-from tests.batch.slow_scans import LIMIT, check_partial_result_and_retry, run
+from tests.batch.slow_scans import LOG, check_partial_result_and_retry, run
 from tests.runtime.papers import needs_ocr
 
 
@@ -22,11 +20,11 @@ def budget_after(monkeypatch):
     clock = SimpleNamespace(now=0, monotonic=lambda: clock.now)
     monkeypatch.setattr("agendaparse.batch.ocr_budget.time", clock)
 
-    def build(limits=DEFAULT_LIMITS, reading=0, scans=(), waiting=0, may_stop=True, is_retry=False):
+    def build(limits=DEFAULT_LIMITS, reading=0, scans=(), waiting=0, may_stop=True, is_retry=False, total=5000):
         budget = OcrBudget("id", limits, clock.now, may_stop=may_stop, is_retry=is_retry)
         for done, seconds in enumerate([reading, *scans]):
             clock.now += seconds
-            budget.on_ocr(OcrProgress("scanned page", done, 5000))
+            budget.on_ocr(OcrProgress("scanned page", done, total))
         clock.now += waiting
         return budget
 
@@ -57,6 +55,27 @@ def test_ocr_leaves_time_for_the_later_stages(budget_after, case, waiting):
     assert not budget_after(**case, waiting=waiting + 1, may_stop=False).is_out_of_time()
 
 
+@pytest.mark.parametrize(
+    ("case", "stops"),
+    [
+        pytest.param({"total": 58}, False, id="fits"),
+        pytest.param({"total": 62}, False, id="fits if the pages in progress are nearly done"),
+        pytest.param({"total": 70}, True, id="does not fit"),
+        pytest.param({"total": 58, "is_retry": True}, True, id="was killed before"),
+        pytest.param({"total": 1, "scans": [], "waiting": 290}, False, id="speed unknown"),
+    ],
+)
+def test_a_file_that_may_fit_a_fixed_limit_gets_all_of_it(budget_after, case, stops):
+    assert budget_after(FileLimits(300), **{"scans": [5] * 50, **case}).is_out_of_time() is stops
+
+
+def test_the_supervisor_is_told_the_new_limit(budget_after, monkeypatch):
+    sent = []
+    monkeypatch.setattr("agendaparse.batch.ocr_budget.SEND_HEARTBEAT", SimpleNamespace(get=lambda: sent.append))
+    budget_after(scans=[5, 7])
+    assert [heartbeat.seconds for heartbeat in sent] == [300, 305, 312]
+
+
 def test_many_processors_do_not_exceed_the_memory_limit(budget_after, monkeypatch):
     monkeypatch.delenv("AGENDAPARSE_OCR_JOBS", raising=False)
     monkeypatch.setattr("os.sched_getaffinity", lambda _: range(64), raising=False)
@@ -77,15 +96,15 @@ class TestRuns:
 
     def test_the_result_with_the_most_pages_is_kept(self, worker, tmp_path):
         run(worker, tmp_path, "fast", ocr=False)
-        log = io.StringIO()
-        _, row = run(worker, tmp_path, "stuck_at_5", progress=Lines(log, every=0))
+        _, row = run(worker, tmp_path, "stuck_at_5")
+        log = (tmp_path / LOG).read_text()
         assert row["message"] == "Time ran out before OCR had read 9 scanned pages (PDF pages 5-13)."
-        assert row["message"] in log.getvalue()
-        assert "OCR: 3 of 12 scanned pages" in log.getvalue()
-        assert log.getvalue().count("--no-ocr") == 1
+        assert row["message"] in log
+        assert "OCR: 3 of 12 scanned pages" in log
+        assert log.count("--no-ocr") == 1
         assert run(worker, tmp_path, "stuck_at_3", retry=True)[1]["message"] == row["message"]
 
     def test_the_whole_result_of_an_older_version_is_not_replaced(self, worker, tmp_path):
         _, before = run(worker, tmp_path, "fast", version="0.1")
-        summary, after = run(worker, tmp_path, "stuck_at_3", timeout=LIMIT / 2)
+        summary, after = run(worker, tmp_path, "stuck_at_3", timeout=1.5)
         assert (summary.failed, summary.partly_read, after) == ({"timeout": 1}, 0, before)

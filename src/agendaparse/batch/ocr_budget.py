@@ -36,10 +36,12 @@ class OcrBudget(OcrMonitor):
         self._started = started
         self._may_stop = may_stop
         self._min_reserve = MAX_RESERVE if is_retry else MIN_RESERVE
+        self._may_use_reserve = not is_retry and not limits.ocr_seconds
         self._last_report = time.monotonic()
         self._reading_seconds = 0.0
         self._ocr_seconds = 0.0
         self._images = 0
+        self._images_left = 0
 
     @property
     def seconds(self) -> float:
@@ -56,11 +58,26 @@ class OcrBudget(OcrMonitor):
         else:
             self._reading_seconds += now - self._last_report
         self._last_report = now
+        self._images_left = progress.total - progress.done
         if send := SEND_HEARTBEAT.get():
             send(Heartbeat(self._file, progress, self.seconds))
 
     def is_out_of_time(self) -> bool:
-        """Whether only the reserve for the later stages is left."""
+        """Whether only the reserve for the later stages is left.
+
+        A file that may still fit a fixed limit gets all of it. If it is then killed, the retry keeps the reserve.
+        """
+        if not self._may_stop:
+            return False
+        left = self._started + self.seconds - time.monotonic()
+        if self._may_use_reserve and self._seconds_needed() <= left:
+            return False
         limit = self._limits.seconds
-        reserve = min(self._min_reserve * limit + LATER_STAGES * self._reading_seconds, MAX_RESERVE * limit)
-        return self._may_stop and time.monotonic() - self._started > self.seconds - reserve
+        return left < min(self._min_reserve * limit + LATER_STAGES * self._reading_seconds, MAX_RESERVE * limit)
+
+    def _seconds_needed(self) -> float:
+        """A low estimate of the rest of OCR, at its speed so far. The images in progress may be nearly done."""
+        if not self._images:
+            return 0.0
+        unstarted = max(0, self._images_left - (self.max_jobs or 1))
+        return unstarted * self._ocr_seconds / self._images
