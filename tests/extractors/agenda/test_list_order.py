@@ -51,3 +51,26 @@ def test_a_third_level_does_not_continue_the_second():
 
 def test_an_indented_agenda_is_no_list_under_an_address():
     assert read("4. Quay Suite / >1. Apologies / >2. Harbour / >3. Ferry").endswith(" / 2. Harbour / 3. Ferry")
+
+
+@pytest.mark.parametrize("heading", ["Item 2: Harbour Fees", "Item 2: Harbour", "Item 2: Harbour Fees 2030"])
+def test_the_heading_of_an_items_paper_is_no_second_item(heading):
+    typed = f"Item 1: Apologies / Item 2: Harbour Fees / Item 3: Ferry /  / {heading} / The fees are low."
+    assert read(typed) == "1. Apologies / 2. Harbour Fees / 3. Ferry"
+
+
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "1 High Street / 1 Apologies / 2 Minutes / 3 Planning / 4 Ferry",
+        "1 Apologies / 2 Minutes / 3 Planning / 3 Mill Lane - porch / 4 Ferry",
+        "1 Apologies / 2 Minutes / 3 Planning / 4 Ferry /  / Ann Ash, Clerk / 3 Church Street",
+    ],
+)
+def test_a_house_number_is_no_mistyped_number(typed):
+    assert read(typed) == "1. Apologies / 2. Minutes / 3. Planning / 4. Ferry"
+
+
+def test_a_misnumbered_item_may_be_about_a_street():
+    typed = "1. Apologies / 2. Minutes / 2. Mill Lane / 3. Ferry"
+    assert read(typed) == typed

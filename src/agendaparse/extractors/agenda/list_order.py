@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
+from agendaparse.grammar.applications.subjects import is_address
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.sentences import ends_clause
 from agendaparse.grammar.text_widths import GRID_FONT
@@ -61,26 +62,35 @@ def with_misnumbered(
 ) -> list[HeadingCandidate]:
     """Add the items that a series passes over because their numbers repeat or go back: "3, 3, 4", "1, 1, 1"."""
     items = {one.index for one in series}
-    pairs = list(pairwise(candidates))
+    possible = (one for one in candidates if one.index in items or not _has_house_number(entries[one.index], one))
+    pairs = list(pairwise(possible))
     for above, below in reversed(pairs):
         is_twin = above.value == below.value and above.index < series[0].index
         if is_twin and below.index in items and _is_same_list(entries, above, below):
             items.add(above.index)
+    item_of_number = {one.value: entries[one.index] for one in series}
     for above, below in pairs:
         is_passed_over = above.index in items and below.index not in items
-        if is_passed_over and _is_same_list(entries, above, below) and not _heads_paper(entries, below, series):
-            items.add(below.index)
+        if is_passed_over and _is_same_list(entries, above, below):
+            item = item_of_number.get(below.value)
+            if item is None or not _repeats_item(entries[below.index], item):
+                items.add(below.index)
     found = [one for one in candidates if one.index in items]
     if all(one.value == "1" for one in found):  # Markdown counts such a list itself
         return [replace(one, number=one.number and replace(one.number, count=n)) for n, one in enumerate(found, 1)]
     return found
 
 
-def _heads_paper(entries: Sequence[Block], one: HeadingCandidate, series: Sequence[HeadingCandidate]) -> bool:
-    """Whether an entry repeats the number and the application of an item, as the report for that item does."""
-    reference = find_reference(entries[one.index].text)
-    same_number = (entries[item.index] for item in series if item.value == one.value)
-    return reference is not None and any(reference in entry.text for entry in same_number)
+def _repeats_item(entry: Block, item: Block) -> bool:
+    """Whether an entry has the title or the application of an item, as the heading of that item's paper does."""
+    text, title = entry.text.casefold(), item.text.casefold()
+    reference = find_reference(entry.text)
+    return text.startswith(title) or title.startswith(text) or (reference is not None and reference in item.text)
+
+
+def _has_house_number(entry: Block, candidate: HeadingCandidate) -> bool:
+    """Whether a number without punctuation starts an address: "3 Mill Lane"."""
+    return entry.label in (None, candidate.value) and is_address(f"{candidate.value} {entry.text}")
 
 
 def _is_same_list(entries: Sequence[Block], above: HeadingCandidate, below: HeadingCandidate) -> bool:
