@@ -29,6 +29,7 @@ _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
 _SUBJECT = regex.compile(
     r"\b(?:risk|project|scheme|workstream|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
 )
+_AIM = regex.compile(r"\b(?:task|objective|goal|priority|recommendation|service)s?$", regex.I)
 _RESPONSE = regex.compile(
     r"""\b(?: escalat | monitor | interven | immediate | urgent | tolera | accept | attention | continue | none\b
             | actions?\b | risks?\b | (?:report|refer)\ to\b | under\ review | (?:week|month|quarter|annual)ly )""",
@@ -328,16 +329,23 @@ def _is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     marks = {symbol_in(cell) for cell in status.cells if status.read(cell)}
     if not marks <= {*TICKS, *CROSSES, *_WINGDINGS_TICKS} or not marks.isdisjoint(status.key.symbols):
         return False
-    if status.role == "status" or any(c.role in ("target", "lead", "due") for c in others):
+    if status.role == "status" or status.period or read_status(status.header.rstrip("?")):  # "Q1", "Achieved?"
         return False
-    return not any(names_assessment(c.header) or _SUBJECT.search(c.header) for c in (status, *others))
+    if any(c.role in ("target", "lead", "due") for c in others):
+        return False
+    return not any(map(_names_rated_thing, (status, *others)))
+
+
+def _names_rated_thing(column: RagColumn) -> bool:
+    """Whether a header names something that reports rate: "Progress", "Milestone", "Objective"."""
+    return names_assessment(column.header) or bool(_SUBJECT.search(column.header) or _AIM.search(column.header))
 
 
 def _is_headed_as_names(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether colours are named under a header such as "Bin colour" or "Zone", and none is amber."""
     if status.role == "status" or not holds_names(status) or not status.mostly(lambda text: fold(text) in COLOUR_WORDS):
         return False
-    if fold(status.header) == "colour" and any(names_assessment(c.header) for c in others):  # "Project | Colour"
+    if fold(status.header) == "colour" and any(map(_names_rated_thing, others)):  # "Project | Colour"
         return False
     is_scorecard = any(c.role == "target" for c in others)
     return not (is_scorecard or names_assessment(status.header) or "amber" in map(fold, status.texts))
