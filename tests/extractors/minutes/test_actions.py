@@ -88,7 +88,7 @@ def in_column(cell, text="The gate is broken."):
 @pytest.mark.parametrize(
     "cell",
     [
-        *("Noted", "No", "No objections to this plan", "Approved", "C/F", "Follow Up", "For information", "Status"),
+        *("Noted", "No", "No objections to this plan", "Approved", "Done", "For information", "Status"),
         *("Feb", "?", "X", "£40", "B2", "Notice Boards", "Website", "Next meeting", "TBC"),
     ],
 )
@@ -158,6 +158,9 @@ def test_an_action_has_both_halves_of_a_sentence_that_was_cut():
         ("Harbour users group to report.", "Harbour users group"),
         ("Clerk to write to the county council (HCC).", "Clerk"),
         ("Will Oak to ask for a price.", "Will Oak"),
+        ("Cllr Ash to be the contact.", "Cllr Ash"),
+        ("Follow up.", None),
+        ("No objection to be sent.", None),
         ("Write to residents.", None),
         ("Letter to go out.", None),
         ("Volunteers to be found.", None),
@@ -198,3 +201,27 @@ def test_the_text_owner_and_deadline_of_a_labelled_action(text, expected):
 @pytest.mark.parametrize("text", ["Action: Noted", "It works. Action: No further action.", "It works.\nAction by: N/A"])
 def test_a_label_with_only_a_remark_gives_no_action(text):
     assert typed(text) == []
+
+
+@pytest.mark.parametrize("status", ["C/F", "Follow Up", "On Agenda", "Outstanding"])
+def test_a_task_with_an_open_status_is_an_action(status):
+    assert in_column(status, "Mend the gate.") == [(None, "Mend the gate.", None)]
+
+
+@pytest.mark.parametrize("cell", ["Clerk/Agenda", "Website / Clerk", "Clerk to action", "(Clerk)", "Clerk?"])
+def test_marks_and_notes_around_an_owner_do_not_hide_the_action(cell):
+    assert in_column(cell) == [("Clerk", "The gate is broken.", None)]
+
+
+@pytest.mark.parametrize("cell", ["Tree warden", "Section 151 Officer", "Cllr Ash & others"])
+def test_an_owner_may_have_a_number_or_a_word_in_lower_case(cell):
+    assert in_column(cell) == [(cell, "The gate is broken.", None)]
+
+
+def test_a_verdict_does_not_hide_the_task_after_it():
+    assert len(typed("Action: No objection. Clerk to reply.")) == 1
+    assert typed("Action: No objection, subject to a survey.") == []
+
+
+def test_initials_after_a_task_outrank_an_unknown_subject():
+    assert typed("Action: Quotes to follow (AA)") == [("AA", "Quotes to follow", None)]

@@ -11,7 +11,7 @@ ACTIONS = {"Pond": "Clerk", "Trees": "On-going", "Roads": "None", "Finance": "AA
 def test_a_status_in_the_action_column_is_not_an_owner() -> None:
     rows = [[f"{n}.", f"**{title}**\nThis was reported.", owner] for n, (title, owner) in enumerate(ACTIONS.items(), 1)]
     minutes = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", "", "Action"], *rows))
-    assert [[action.owner for action in item.actions] for item in minutes.items] == [["Clerk"], [], [], ["AA"]]
+    assert [[action.owner for action in item.actions] for item in minutes.items] == [["Clerk"], [None], [], ["AA"]]
 
 
 def test_actions_are_cited_in_their_column():

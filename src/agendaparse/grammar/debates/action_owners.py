@@ -23,23 +23,32 @@ from agendaparse.grammar.values import has_digits
 MAX_OWNER_WORDS = 8  # "Executive Director of Health, Housing and Adult Care"
 MAX_GROUP_WORDS = 4
 
+_OPEN_STATUS = regex.compile(
+    r"""
+      on[\s-]*going | open | pending | outstanding | in\s(?:progress|hand)
+    | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up""",
+    regex.IX,
+)
 _REMARK = regex.compile(
     rf"""
-      on[\s-]*going | complet(?:ed?|ion) | done | closed | open | pending | outstanding | in\s(?:progress|hand)
-    | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up | tb[ac] | asap
+      {_OPEN_STATUS.pattern} | complet(?:ed?|ion) | done | closed | tb[ac] | asap
     | (?:to\s(?:be\s)?)?noted? | (?:for\s)?info(?:rmation)?(?:\sonly)? | received | nfa | yes | {NOTHING}
     | {OUTCOME} | resolved | deferred | granted | refused | withdrawn | support(?:ed)? | object(?:ed|ions?)?
-    | (?-i:[Nn]o) | no\s(?:further|action|object|comment).*     # "NO" may be initials
+    | (?-i:[Nn]o)                                               # "NO" may be initials
+    | no\s(?:further|action|object|comment) (?!.*\sbe\s(?:sent|submitted)) [^.,;–-]*+
+      (?!.*(?<!subject)\s(?:to|will)\s) .*                      # not "No objection. Clerk to reply"
     | actions? | status | who | when                            # a header that is repeated
     """,
     regex.IX,
 )
+_DESTINATION = regex.compile(r"(?:next\s)?agenda|website|notice\s?boards?", regex.IGNORECASE)  # "Clerk/Agenda"
 _BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
 _INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
 _INITIAL_AND_SURNAME = regex.compile(r"\b\p{Lu}\.?\s\p{Lu}\p{Ll}++$")
-_WORD = regex.compile(r"\p{L}[\p{L}\d'’-]*+\.?")
+_WORD = regex.compile(r"Section\s151|\p{L}[\p{L}\d'’-]*+\.?")
 _NOTE = regex.compile(r"\s\([^()]*\)")
-_GROUPS = "all everyone everybody group party secretariat staff sub-committee sub-group subgroup team volunteer".split()
+_GROUPS = """all everyone everybody others group party secretariat staff sub-committee sub-group subgroup team
+    volunteer""".split()
 _DEPARTMENTS = SERVICE_WORDS | {"audit", "estates", "licensing", "procurement", "scrutiny"}
 _OWNER_NOUNS = frozenset(_GROUPS).union(
     JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, _DEPARTMENTS
@@ -52,7 +61,9 @@ _TASK_WORDS = frozenset(
 )
 """Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
 _DATE_WORDS = frozenset((*MONTHS, *WEEKDAYS)) - {"jan", "may", "june"}  # which are given names too
-_QUALIFIERS = frozenset("the parish town community district borough county ward working vice".split())
+_QUALIFIERS = frozenset(
+    "the parish town community district borough county ward village hall flood footpath tree working vice".split()
+)
 _LINKS = frozenset(("the", "of", "for", "present", *PARTICLES))
 
 
@@ -60,6 +71,11 @@ def is_remark(text: str) -> bool:
     """Whether an entry of an action column gives only a status, a verdict or a month: "Noted", "No objection"."""
     text = text.strip(" .")
     return _REMARK.fullmatch(text) is not None or (text.istitle() and text.lower() in _DATE_WORDS)
+
+
+def is_open_status(text: str) -> bool:
+    """Whether a remark says that a task is still to be done: "Ongoing", "C/F"."""
+    return _OPEN_STATUS.fullmatch(text.strip(" .")) is not None
 
 
 def is_owner(text: str) -> bool:
@@ -93,8 +109,9 @@ def is_whole_entry(line: str) -> bool:
 
 def owners_in(entry: str) -> str | None:
     """Return the owners in an entry of an action column, without its remarks: "Clerk" for "Noted/Clerk"."""
+    entry = entry[1:-1] if entry.startswith("(") and entry.endswith(")") else entry.rstrip("?*:")
     parts = _parts(entry)
-    owners = [part for part in parts if not is_remark(part)]
+    owners = [part for part in parts if not (is_remark(part) or _DESTINATION.fullmatch(part))]
     names = entry if owners == parts else ", ".join(owners)
     return names if is_owner(names) else None
 

@@ -7,7 +7,14 @@ from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS, WEEKDAYS
-from agendaparse.grammar.debates.action_owners import can_be_subject, is_certain_owner, is_owner, is_remark, owners_in
+from agendaparse.grammar.debates.action_owners import (
+    can_be_subject,
+    is_certain_owner,
+    is_open_status,
+    is_owner,
+    is_remark,
+    owners_in,
+)
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.names.parse import PersonText
@@ -48,6 +55,7 @@ _INLINE_ACTION = regex.compile(
     regex.VERBOSE,
 )
 _LABEL_IN_CELL = regex.compile(rf"(?im)^action\s?{LABEL_END}\s*")
+_EMPTY_TASK = regex.compile(r"(?im) to (?:action|note)\.?$")  # "Clerk to action" only names the owner
 _COLUMN_ENTRY = regex.compile(
     r"""
     (?P<text>\p{Lu}[^:\n]{4,300}?):\s*                                                          # Write to the club:
@@ -81,7 +89,7 @@ _UNDERTAKES = regex.compile(
 )
 _SUBJECT = regex.compile(
     rf"""(?P<owner>.{{2,100}}?)
-    (?: {_UNDERTAKES.pattern} (?P<other>\s(?:be|the|an?|all)\s)?     # not "Volunteers to be found"
+    (?: {_UNDERTAKES.pattern} (?P<other>\s(?:be(?!\sthe\s)|the|an?|all)\s)?     # not "Volunteers to be found"
       | \s[-–—] | [-–—:]\s )""",
     regex.IX,
 )
@@ -140,9 +148,10 @@ def column_actions(cell: str, beside: str) -> list[ActionText]:
     """Read a cell of the action column, which has an entry on each line, and the paragraph beside it.
 
     An entry may state its task: "Write to the club: Clerk". If it only names owners, the paragraph is their task.
-    Any other entry, such as "Ongoing", gives an action only if the paragraph itself assigns one.
+    So it is beside an open status such as "Ongoing", though it may have no owner.
+    Any other entry, such as "Noted", gives an action only if the paragraph itself assigns one.
     """
-    cell = _LABEL_IN_CELL.sub("", cell)
+    cell = _EMPTY_TASK.sub("", _LABEL_IN_CELL.sub("", cell))
     if entries := list(_COLUMN_ENTRY.finditer(cell)):
         return [
             ActionText(
@@ -167,7 +176,8 @@ def column_actions(cell: str, beside: str) -> list[ActionText]:
     if tasks:
         return [task._replace(owner=task.owner or named, due=task.due or due) for task in tasks]
     named = named or _assigned_in(beside)
-    return [ActionText(beside, named, due)] if named else []
+    is_open = any(map(is_open_status, cell.split("\n")))
+    return [ActionText(beside, named, due)] if named or is_open else []
 
 
 def assigns_task(paragraph: str, owner: str) -> bool:
@@ -177,7 +187,7 @@ def assigns_task(paragraph: str, owner: str) -> bool:
 
 def _says_something(text: str) -> bool:
     """Whether the words after a label are more than "None" or "Noted"."""
-    return any(map(str.isalpha, text)) and not is_remark(text)
+    return any(map(str.isalpha, text)) and (text.lower().startswith("follow") or not is_remark(text))
 
 
 def _is_task(entry: str) -> bool:
@@ -204,16 +214,20 @@ def _action(text: str, owner: str | None, preceding: str, attending: Sequence[Pe
     text, fields = _PROGRESS_NOTE.split(text, maxsplit=1)[0], ""
     if (field := _FIELD.search(text, 1)) is not None:
         text, fields = text[: field.start()].rstrip(), text[field.start() :]
-    owner = owner or _subject(text)
     due = _DUE.search(text)
+    subject, last = _subject(text), _OWNER_LAST.search(text)
+    is_subject_somebody = subject is not None and _are_people(subject, attending)  # unlike "Quotes to follow (AA)"
+    is_named_last = last is not None and _are_people(last["owner"], attending)
+    if owner is None and (is_subject_somebody or not is_named_last):
+        owner = subject
     if owner is None and (is_owner(text) if preceding else is_certain_owner(text)):
         owner, text = text.strip(" ."), preceding or text
-    elif owner is None and (last := _OWNER_LAST.search(text)) and _are_people(last["owner"], attending):
+    elif owner is None and last is not None and is_named_last:
         owner, text = last["owner"], text[: last.start()]
     action = ActionText(text, owner, due["due"] if due else None, text)
     return with_fields(action, fields) or action
 
 
 def _are_people(text: str, attending: Sequence[PersonText]) -> bool:
-    """Whether words in brackets name owners, and not a place or a firm."""
+    """Whether words name owners, and not a place or a firm."""
     return is_certain_owner(text) or (is_owner(text) and is_known(text.partition(",")[0], attending))
