@@ -632,8 +632,18 @@ def test_the_representative_of_another_body_continues_the_list():
         ("Present: All members except Cllr Elm. Clerk: Jo Fir", {"Elm": "absent", "Jo Fir": "officer"}),
         ("Present: All members except Cllr Elm\nApologies: Cllr Elm", {"Elm": "apologies"}),
         ("Present: All members except Cllr Elm, who arrived late.", {}),
+        ("Present: All members except Cllr Elm\nJo Fir (Clerk)", {"Elm": "absent", "Jo Fir": "officer"}),
+        ("Present: All members except Cllr Elm, plus Jo Fir (Clerk)", {"Elm": "absent", "Jo Fir": "officer"}),
+        ("Present: All members except Cllr Elm and\nCllr Oak", {"Elm": "absent", "Oak": "absent"}),
+        ("All members attended remotely except Cllr Elm.", {}),
+        ("Present: All members except for item 4: Cllr Elm", {"Elm": "present"}),
         ("All members voted for a break except Cllr Elm.", {}),
     ],
 )
 def test_an_exception_to_those_present_was_not_there(line, statuses):
     assert [(name, status) for name, status, _ in attendance(f"Chair: Cllr Ash\n{line}")[1:]] == list(statuses.items())
+
+
+def test_the_substitute_for_an_exception_is_present():
+    found = attendance(f"{THREE_PRESENT}\nAll members were present except Cllr Yew, who was substituted by Cllr Fir.")
+    assert [name for name, status, _ in found if status == "present"] == ["Ash", "Elm", "Oak", "Fir"]

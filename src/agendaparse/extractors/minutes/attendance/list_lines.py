@@ -88,7 +88,9 @@ _ALL_EXCEPT = regex.compile(
 )
 _NAME_OF_BODY = regex.compile(r"\bof(?:\sthe)?(?:\s(?:\p{Lu}\p{Ll}+|and))+")
 _ABSENCE = regex.compile(r"absen|apolog", regex.IGNORECASE)
-_FOR_A_TIME = regex.compile(r"\b(?:late|arrived|joined|left)\b")
+_TIME_OR_MANNER = regex.compile(r"\b(?:late|arrived|joined|left|in\sperson|remotely|online|virtually)\b")
+_PLUS = regex.compile(r",?\s(?:plus|together\swith)\s")
+_COMPLETE_NAME = regex.compile(rf"\b(?!{ANY_CLLR})\p{{Lu}}\p{{Ll}}+[.)]*$")  # so the names do not wrap
 _SENT_APOLOGIES = regex.compile(r"\bwho\s(?:(?!no)\w+\s){0,3}apolog")
 _TITLE_WITHOUT_SPACE = regex.compile(rf"(?={CLLR}|Mrs?\b)(?<=\p{{Ll}}{{3}})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
@@ -345,11 +347,16 @@ def _with_exceptions_labelled(line: str) -> str:
     if _ABSENCE.search(match.group()):  # "All were absent except ..."
         return line
     names, *others = split_at_labels(line[match.end() :])
-    if _FOR_A_TIME.search(names):
+    if _TIME_OR_MANNER.search(match.group() + names):
         return " ".join(others)
+    if MENTIONS_SUBSTITUTE.search(names) or names.lower().startswith("item"):  # it also names people who came
+        return line
+    label = "Apologies:" if _SENT_APOLOGIES.search(names) else "Absent:"
+    names, *also_present = _PLUS.split(names, maxsplit=1)
+    if also_present or (not others and _COMPLETE_NAME.search(names)):
+        others = ["Present:", *also_present, *others]  # the list that the exception interrupted
     if match["bracket"]:
         names = names.rstrip(".").removesuffix(")")
-    label = "Apologies:" if _SENT_APOLOGIES.search(names) else "Absent:"
     return " ".join([label, _WHO.sub(".", names), *others]).rstrip()
 
 
