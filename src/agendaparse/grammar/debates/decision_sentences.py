@@ -109,6 +109,16 @@ _OTHER_MEETING = regex.compile(
     r"\b(?:report|minutes)\ o[fn]\ .{0,80}\bcommittee\ (?:meeting\ )?held\b | \breports?\ from\ outside\ bodies",
     regex.IX,
 )
+_NEWS_TITLE = regex.compile(  # of an item in which members bring news of other bodies
+    r"(?=.*\b(?:report|update)).*\b(?:(?:county|district|borough)\ (?:councillor|cllr)|outside\ bodies)", regex.IX
+)
+_AT_COUNCIL = regex.compile(
+    r"""\b(?:at|attended|motion\ to)\ (?P<name>(?:\w+\ ){1,3}council)\b(?!['’])
+      | \b(?P<name>\w+\ council)\ (?:meeting|met)\b""",
+    regex.IX,
+)
+_AGAINST = regex.compile(r" (?:\w+ly )?against ")
+_SOME_MEMBERS = regex.compile(r"(?i)\b(?!(?:the|all|committee|council|panel|board) )\w+(?<!discussion|debate) members$")
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
 _FOR_BUSINESS = regex.compile(
     rf"(?:\bin favour of|^(?:\w+ly )?against) (?!.*\b(?:motion|amendment|against|{DEFEATED})\b)", regex.IGNORECASE
@@ -251,6 +261,11 @@ class ItemContext(NamedTuple):
         tier, own = (_TIERS.intersection(folded_words(one)) for one in (name, self.council or ""))
         return name.lower().endswith("council") and bool(tier - _SMALL_COUNCILS and own) and tier.isdisjoint(own)
 
+    def may_be_news(self, text: str) -> bool:
+        """Whether the title, or a paragraph up to the end of a vote, suggests that another council took that vote."""
+        places = (match["name"] for match in _AT_COUNCIL.finditer(text[-ACCOUNT_CHARS:]))
+        return _NEWS_TITLE.match(self.title) is not None or any(map(self.is_other_council, places))
+
     def is_called(self, name: str) -> bool:
         """Whether a name can be this body's. "Cabinet" in the minutes of a scrutiny panel is not."""
         if self.opening.removeprefix("The ").startswith((f"{name} considered ", f"{name} received ")):
@@ -287,10 +302,19 @@ def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Ite
         verdict = _evidence(one, sentence, context)
         before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
         if isinstance(verdict, Evidence) and (
-            _is_elsewhere(one, sentence, before) or context.is_subordinate(one.body or "")
+            _is_elsewhere(one, sentence, before)
+            or _is_opposition_of_others(one, before, context)
+            or context.is_subordinate(one.body or "")
         ):
             verdict = Evidence.DOUBTFUL
         yield sentence[one.start : one.end], verdict
+
+
+def _is_opposition_of_others(verb: Predicate, before: str, context: ItemContext) -> bool:
+    """Whether those who "voted against" may be another council, or only some of this one: "Labour members"."""
+    if verb.verb != "vote" or _AGAINST.match(verb.rest) is None:
+        return False
+    return _SOME_MEMBERS.search(verb.subject) is not None or context.may_be_news(before)
 
 
 def _is_elsewhere(verb: Predicate, sentence: str, before: str) -> bool:

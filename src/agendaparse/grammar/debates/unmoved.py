@@ -22,6 +22,9 @@ _TERM_OF_VOTING = regex.compile(rf"\b(?:{PLAIN_OUTCOME}|fell|voted?)\b", regex.I
 _ELSEWHERE = regex.compile(  # "was carried by the County Council"
     rf"\b{OUTCOME}\s(?:\w+ly\s)?(?:at|by|in)\s(?:the\s)?(?!(?i:{OWN_BODY}|members|all)\b)\p{{Lu}}\p{{Ll}}"
 )
+_RECALLED = regex.compile(  # "The motion passed by Council asked for a plan"
+    rf"\b[Tt]he\smotion\s{OUTCOME}\sby\s(?:the\s)?{OWN_BODY}\s\p{{Ll}}"
+)
 _MOVED = regex.compile(
     r"\bit\swas\s(?:then\s|\w+ly\s)?(?:moved|proposed)\s(?P<wording>(?:that|(?:not\s)?to)\s.+)", regex.IGNORECASE
 )
@@ -43,7 +46,7 @@ def motion_in_result(clause: str, before: str) -> UnmovedMotion | None:
         clause: The words that give the outcome.
         before: The text before them, which may end in the wording: "It was moved that the pier be let."
     """
-    if _ELSEWHERE.search(clause):
+    if _ELSEWHERE.search(clause) or _RECALLED.search(clause):
         return None
     named = _QUESTION.search(clause)
     if not (named and named["motion"]) and _TERM_OF_VOTING.search(clause) is None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+import agendaparse
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.debate.build import AMENDMENT, MOTION, OPENING, motions_of, summary
 
@@ -33,6 +34,7 @@ def test_a_stated_result_is_a_motion(text, expected, wording):
         "A motion to sell the pier was carried by the County Council.",
         "A similar motion was passed at Elmbury Town Council.",
         "Councillor Ash said that a motion to sell the pier was lost.",
+        "The motion passed by Council asked for a plan.",
         "If the motion was carried, the pier would be sold.",
         "A proposal to fell the oak was received.",
     ],
@@ -62,8 +64,36 @@ def test_a_result_adds_a_motion_only_if_it_is_about_another(text, expected):
         ("The Committee voted against letting the pier.", True),
         ("Members voted unanimously against the lease.", True),
         ("Councillor Ash voted against letting the pier.", False),
+        ("Labour members voted against the budget.", False),
+        ("After discussion members voted against the lease.", True),
         ("Two members voted against letting the pier.", False),
     ],
 )
 def test_the_meetings_vote_against_some_business_is_a_decision(text, is_decision):
     assert [one.text for one in minutes_of(OPENING, text).decisions()] == [text] * is_decision
+
+
+def parish_item(title, text):
+    head = "# Hazelmoor Parish Council\n\nMinutes of the meeting held on 3 March 2031\n\nPresent: Cllrs Ash and Elm"
+    pack = agendaparse.parse_text(f"{head}\n\n## 1. Apologies\n\nNone.\n\n## 2. {title}\n\n{text}")
+    return pack.minutes[0].items[1]
+
+
+@pytest.mark.parametrize("vote", ["A motion to cut buses was lost.", "The Council voted against the merger."])
+@pytest.mark.parametrize(
+    ("title", "before", "is_own"),
+    [
+        ("County Councillor's report", "", False),
+        ("Buses", "Cllr Elm reported on the County Council meeting. ", False),
+        ("Buses", "Cllr Elm spoke at the District Council. ", False),
+        ("Buses", "Members looked at the County Council's plan. ", True),
+    ],
+)
+def test_a_vote_in_news_of_another_council_gives_no_record(title, before, is_own, vote):
+    item = parish_item(title, before + vote)
+    assert bool(item.motions or item.resolutions) == is_own
+
+
+def test_a_motion_to_defer_may_be_the_site_visit_that_was_moved():
+    found = motions_of("Cllr Ash proposed a site visit, seconded by Cllr Elm. A motion to defer was carried.")
+    assert [summary(one) for one in found] == ["original Ash carried"]

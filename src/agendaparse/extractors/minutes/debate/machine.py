@@ -472,7 +472,9 @@ def _may_be_worded(question: Question, wording: str | None) -> bool:
     """Return whether some words may sum up a question."""
     if wording is None or (question.aim is not None and question.aim == aim_of(wording)):
         return True
-    return aim_of(wording) != "defer" and (question.text is None or is_related(question.text, wording))
+    if aim_of(wording) == "defer":
+        return "site visit" in (question.text or "").lower()
+    return question.text is None or is_related(question.text, wording)
 
 
 def _is_moved_by(question: Question, name: str) -> bool:

@@ -351,7 +351,7 @@ class EventReader:
 
     def _unmoved(self, result: VoteResult, text: str, index: int) -> UnmovedMotion | None:
         """Return the motion that a result shows by itself."""
-        if result.outcome not in ("carried", "lost"):
+        if result.outcome not in ("carried", "lost") or self._context.may_be_news(text[: result.end]):
             return None
         before = text[: result.start].strip()
         if not before and index - 1 > self._last_event:
