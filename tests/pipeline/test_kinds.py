@@ -5,13 +5,14 @@ from __future__ import annotations
 import pytest
 
 import agendaparse
+from agendaparse import parse_text
 from agendaparse.document import Box, Furniture, PageLayout
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers.markdown.reader import read_markdown
 from agendaparse.split import Paper
 from tests.extractors.front_sheets import context, paper_of
-from tests.split.committee import MINUTES, agenda, read
+from tests.split.committee import MINUTES, SENTENCE, agenda, read
 
 
 @pytest.mark.parametrize(
@@ -225,6 +226,10 @@ LETTER = """To: Licensing Unit\nFrom: Ann Ash\nDate: 4 May 2030\nSubject: The An
         (LETTER, "other"),
         (LETTER.replace("Licensing Unit", "Licensing Committee"), "report"),
         (LETTER.replace("The Anchor", "Report on the Anchor"), "report"),
+        (LETTER.replace("Mr Elm", "Councillors"), "report"),
+        (LETTER.replace("Licensing Unit", "All Members"), "report"),
+        (f"{LETTER}\n## Recommendation\nThat the hours be kept.", "report"),
+        ("Title: Boundary\nAuthor: Ann Ash\nDate: 4 May 2030\n## Purpose\nTo show the map at scale 1:500.", "report"),
         ("# Ground Floor\nBar\nTitle: Layout\nDate: 4 May 2030\nScale: 1:100\nStatus: Planning\nRef: 102", "other"),
         ("Bar\n|Title|Layout|\r|-|-|\r|Date|4 May 2030|\r|Scale|1:100|\r|Author|AA|\r|Status|Draft|", "other"),
         ("# Stall Licence\nPlease complete this form.\nTitle: Mr\nWard: Quay\nDate: 4 May 2030\nReference: 1", "other"),
@@ -232,6 +237,11 @@ LETTER = """To: Licensing Unit\nFrom: Ann Ash\nDate: 4 May 2030\nSubject: The An
 )
 def test_a_letter_a_drawing_and_a_form_are_not_reports(text: str, kind: str) -> None:
     assert kinds_in(text) == [kind]
+
+
+def test_a_report_may_have_a_location_plan_on_its_first_page() -> None:
+    first = "Application No: 30/00123/FUL\nSite: 1 Quay Street\nProposal: Porch\nWard: Quay\n\nScale 1:1250\n"
+    assert len(parse_text(f"{first}\f1. Site description\n\n{SENTENCE}").reports) == 1
 
 
 @pytest.mark.parametrize(

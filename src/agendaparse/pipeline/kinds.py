@@ -173,9 +173,14 @@ class KindEvidence:
             return not (has_opening_heading(first) and is_officer_report(self._report))  # a memo may have "Sent:" too
         if opens_with_objection(first):
             return not is_officer_report(self._report)
-        if is_letter(first) or is_drawing(first) or is_application_form(first):
-            return not (is_officer_report(self._report) or self._is_addressed_to_committee)
+        if is_letter(first) or is_drawing(self.paper.pages) or is_application_form(first):
+            return not (self._has_title_and_recommendations or self._is_addressed_to_committee)
         return has_other_title(first) and not has_report_structure(self._report)
+
+    @property
+    def _has_title_and_recommendations(self) -> bool:
+        report = self._report
+        return is_officer_report(report) or bool(report and report.recommendations and report.title_block.title)
 
     @property
     def _is_addressed_to_committee(self) -> bool:
@@ -405,7 +410,7 @@ def _standalone_kind(kind: SectionKind, evidence: KindEvidence, *, has_agenda: b
         if evidence.is_report or (not evidence.has_plan and evidence.is_data_tables):
             return "report"
         return "work_plan" if evidence.has_plan else "other"
-    if kind == "other" and is_drawing(evidence.paper.pages[0]):
+    if kind == "other" and is_drawing(evidence.paper.pages):
         return kind  # its title panel is not a table of data
     if kind in ("appendix", "other") and evidence.is_data_tables:
         return "report"

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
@@ -18,6 +20,7 @@ from agendaparse.split.pages.first_pages import (
 
 _ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
 _OBJECTS = regex.compile(r"(?:I|We) (?:(?!not |no |recommend )\w+ ){0,4}object\b")  # "We wish to object"
+_TO_MEMBERS = regex.compile(r"(?i)(?:dear|to:) (?:all )?(?:councillors|cllrs|members)\b")
 _SCALE = regex.compile(r"(?i)\bscale\W{1,4}1 ?: ?\d{2}")  # "Scale: 1:100"
 _FORM_INSTRUCTION = regex.compile(r"(?i)\b(?:complet(?:e|ing)|fill(?:ing)? in) this form\b|\bin block capitals\b")
 _OTHER_TITLE = regex.compile(
@@ -38,13 +41,20 @@ def is_email(page: PageLayout) -> bool:
 
 
 def is_letter(page: PageLayout) -> bool:
-    """Whether a page has a salutation, and does not call itself a report."""
-    return is_enclosed_letter(page) and not _has_report_title(opening_texts(page)[:HEAD_BLOCKS])
+    """Whether a page has a salutation, and does not call itself a report. A clerk's report may greet the members."""
+    texts = opening_texts(page)[:HEAD_BLOCKS]
+    return is_enclosed_letter(page) and not _has_report_title(texts) and not any(map(_TO_MEMBERS.match, texts))
 
 
-def is_drawing(page: PageLayout) -> bool:
-    """Whether a page has a scale and no prose. The title panel of a plan has a title, a date and an author."""
-    return not has_prose(page) and _SCALE.search(" ".join(item.text for item in page.items)) is not None
+def is_drawing(pages: Sequence[PageLayout]) -> bool:
+    """Whether each page has a scale and no prose. The title panel of a plan has a title, a date and an author."""
+    printed = [page for page in pages if page.items]
+    return bool(printed) and all(not has_prose(page) and _has_scale(page) for page in printed)
+
+
+def _has_scale(page: PageLayout) -> bool:
+    labels = " ".join(item.text for item in page.items if not item.text.endswith("."))
+    return _SCALE.search(labels) is not None
 
 
 def is_application_form(page: PageLayout) -> bool:
