@@ -69,6 +69,8 @@ def outline(found):
         pytest.param("b:1. Background / b:Fees / b:2. Plans / b:Notes", "1211", id="between chapters"),
         pytest.param("b:1. BACKGROUND / b:2. Fees / b:2.1 Boats / b:4. PLANS", "1121", id="odd chapter"),
         pytest.param("b:1. Background / b:40. Fees / b:2. Plans", "121", id="odd number"),
+        pytest.param("b:1. Fees / b:1.1 Boats / b:2. Works / b:2.1 Pier", "1212", id="no usual chapter"),
+        pytest.param("b:1. Background / b:1. Fees / b:2. Plans", "121", id="list that starts with the same number"),
         pytest.param("b:1. Background / b>:1. Fees / b>:2. Works / b:2. Plans", "1221", id="indented list"),
         pytest.param("b:1. Background / u:1. Fees / u:2. Works / b:2. Plans", "1221", id="list in another style"),
         pytest.param("b:KEY ISSUES / b:1. Context / b:2. Fees / b:PLANS", "1221", id="numbers inside a section"),
@@ -106,6 +108,7 @@ def test_the_text_under_a_heading_helps_to_place_it(lines, expected):
         ("b:The fees are as follows: / ~", False),
         ("b:Reasons why fees are rising: / ~", True),
         ("b:Fees are rising / ~", True),
+        ("b:Which of the owners of boats will be affected by the new fees? / ~", True),
         ("h:See the plan. / ~", False),
         ("h:(a) The north pier / ~", False),
         ("h:The north pier / ~", True),
@@ -163,6 +166,8 @@ def test_an_officers_advice_has_its_subheadings_in_the_same_style():
         ("b:Summary / In short. / u:Fees / They rise. / b:Background / ~", "In short. Fees They rise."),
         ("b:1. Summary / In short. / u:Fees / They rise.", "In short. Fees They rise."),
         ("b:Summary / In short. / u:Fees / They rise.", "In short."),
+        ("b:Summary / In short. / u:Background / ~ / u:Fees / ~ / b:Plans / ~", "In short."),
+        ("b:Summary / u:Background / They rise. / b:Plans / ~", "Background They rise."),
         ("b:1. Summary / 1.1 In short. / u:Notes / They rise.", "In short."),
         ("b:1. Summary / 1.1 In short. / u:Fees / They rise. / b:2. Plans / ~", "In short. Fees They rise."),
         ("b:Summary / 1. We need: / • a boat / • a buoy", "We need: • a boat • a buoy"),
@@ -196,3 +201,39 @@ def test_financial_consequences_are_an_implication(title):
 )
 def test_an_entry_of_a_list_may_be_worded_like_a_heading(lines, is_heading):
     assert bool(printed(f"b:Background / ~ / b:5. Fees / {lines} / That fees rise.").recommendations) is is_heading
+
+
+@pytest.mark.parametrize(
+    ("lines", "kinds"),
+    [
+        ("b:Legal implications / None. / b:Appendix A / u:Fees / ~", ["Legal implications"]),
+        ("b:Legal implications / None. / b:Jo Fir / Director of Place / u:Notes / ~", ["Legal implications"]),
+        ("b:IMPLICATIONS / b:Legal / None. / b:APPENDIX 1 / b:Fees / ~", ["Legal"]),
+        ("b:IMPLICATIONS / b:Legal / None. / b:Appendix 1 / b:Visitors / None.", ["Legal", "Visitors"]),
+        ("b:2. Implications / u:Legal / None. / b:Appendix 1 / u:Boats / None. / b:3. Plans / ~", ["Legal", "Boats"]),
+        ("b:2. Legal implications / None. / b:2. Timetable / ~ / b:3. Plans / ~", ["Legal implications"]),
+        ("b:2. Legal implications / None. / b:Finance / None. / b:3. Plans / ~", ["Legal implications", "Finance"]),
+    ],
+)
+def test_an_implication_does_not_take_in_the_next_part(lines, kinds):
+    found = printed(f"b:1. Background / ~ / {lines}")
+    assert [(one.kind, one.text) for one in found.implications] == [(kind, "None.") for kind in kinds]
+
+
+def test_a_long_title_below_numbered_papers_is_a_paper():
+    title = "Report to Cabinet on 4 May 2031 on the future of the moorings at the north end."
+    found = printed(f"b:Background / ~ / b:Background papers / 1. Survey / {title}")
+    assert [paper.title for paper in found.background_papers] == ["Survey", title]
+
+
+@pytest.mark.parametrize(
+    ("lines", "kinds"),
+    [
+        ("2. Implications\n# 3. Financial\nNone.", ["Financial"]),
+        ("# 2. Legal implications\nNone.\n# Finance\nNone.\n# 3. Plans\nLate.", ["Legal implications", "Finance"]),
+        ("## 2. Legal implications\nNone.\n# Plans\nLate.", ["Legal implications"]),
+    ],
+)
+def test_numbered_implications_in_converted_text(lines, kinds):
+    found = report(f"{TOP}# 1. Background\n{PROSE}\n{lines}")
+    assert [(one.kind, one.text) for one in found.implications] == [(kind, "None.") for kind in kinds]

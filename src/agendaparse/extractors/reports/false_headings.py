@@ -34,6 +34,7 @@ def without_false_headings(sections: Sequence[ReportSection]) -> list[ReportSect
             kept.append(section)
         elif index > last or _is_end_matter(line, section):
             kept.append(_as_text(line, section, "is a signature, a closing line or the label of an appendix"))
+            kept[-1].is_end_matter = True
         elif is_sentence(line.text) or is_numbered_caption(line.text) or _labels_figure(line, section, size, margin):
             text = _as_text(line, section, "is a sentence, or a caption or label of a figure")
             if kept and kept[-1].kind not in _COMPLETE_SECTIONS:

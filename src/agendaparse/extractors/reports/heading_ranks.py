@@ -169,10 +169,13 @@ def _is_like_chapter(heading: RankedHeading) -> bool:
 
 
 def _follows(chapter: RankedHeading, heading: RankedHeading, *, has_style: bool, in_list: bool) -> bool:
-    """Whether a heading has the next chapter's number. In the style of chapters, it may skip a few."""
+    """Whether a heading has the next chapter's number. In the style of chapters, it may repeat or skip a few."""
     if in_list and (not has_style or heading.is_indented_from(chapter)):
         return False
-    return 0 < _number(heading) - _number(chapter) <= (_MAX_CHAPTER_STEP if has_style else 1)
+    step = _number(heading) - _number(chapter)
+    if step == 0:
+        return has_style and not in_list
+    return 0 < step <= (_MAX_CHAPTER_STEP if has_style else 1)
 
 
 def _are_inside_section(numbered: Sequence[RankedHeading], headings: Sequence[RankedHeading]) -> bool:

@@ -239,7 +239,7 @@ def _is_closing_note(block: Block) -> bool:
     """Whether a paragraph is a sentence that gives no paper's address."""
     if block.links or _URL.search(block.text):
         return False
-    return is_sentence(block.text) or _is_remark_and_not_entry(block, block.text, listed=False)
+    return is_sentence(block.text) or _is_remark_and_not_entry(block, block.text, listed=True)
 
 
 def _split_papers(block: Block) -> list[tuple[Block, str]]:

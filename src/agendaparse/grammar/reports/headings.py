@@ -409,6 +409,8 @@ def is_sentence(text: str) -> bool:
     """Whether an emphasised line is a statement that is long or has closing punctuation, unlike "Demand is rising"."""
     if not text.endswith((".", ":")) and len(text.split()) < _MIN_SENTENCE_WORDS:
         return False
+    if text.endswith("?"):
+        return False
     statement = _STATEMENT.match(text)
     return statement is not None and _CLAUSE_WORDS.isdisjoint(statement.group().casefold().split())
 
