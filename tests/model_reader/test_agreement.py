@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from agendaparse import Application, Clause, Motion, Person, Recommendation, Vote, VoteSide
+from agendaparse import Application, Clause, Declaration, Motion, Person, Recommendation, Vote, VoteSide
 from agendaparse.model_reader.merge.fields import merged_record
 from agendaparse.model_reader.merge.records import completed_applications
 from tests.model_reader.samples import MINUTES, MINUTES_ANSWER, parse, records
@@ -194,6 +194,11 @@ BARE_ASH, ELM = Person(name="Ash", raw="Ash"), Person(name="Elm", raw="Elm")
         (Motion(proposer=BARE_ASH), Motion(proposer=ASH, seconder=ELM, label="A"), Motion(proposer=ASH, label="A")),
         (Application(site="Quay"), Application(outcome_raw="Support"), Application(site="Quay", outcome_raw="Support")),
         (Motion(seconder=ELM), Motion(seconder=ASH), Motion(seconder=ELM)),
+        (
+            Declaration(person=BARE_ASH, kind="pecuniary", items=["2"], withdrew=True),
+            Declaration(person=ASH, withdrew=False),
+            Declaration(person=ASH, kind="pecuniary", items=["2"], withdrew=False),
+        ),
         (
             Vote(ayes=VoteSide(people=[ELM, BARE_ASH])),
             Vote(ayes=VoteSide(people=[ASH])),

@@ -105,6 +105,11 @@ def test_a_bare_name_is_not_restored_among_contacts_with_details():
     assert with_omitted_contacts(rules[:1], rules) == tuple(rules)
 
 
+def test_a_bare_name_before_the_answered_contacts_is_restored():
+    author, ash = m.Contact(name="Bo Elm"), m.Contact(name="Ann Ash", email="ash@harnwell.example")
+    assert with_omitted_contacts([ash], [author, ash]) == (author, ash)
+
+
 def test_a_voter_is_not_restored_to_a_second_side(tmp_path):
     text = short_minutes(
         "Cllr Elm moved that it be let.\nFor: Cllrs A Ash and B Elm\nAgainst: Cllrs C Oak and D Yew\nCarried."

@@ -20,10 +20,12 @@ class _Asked(NamedTuple):
     Attributes:
         decided: Those that the model decides even by leaving them empty: a motion may have no seconder.
         optional: Those that the rules fill if the model does not.
+        derived: Those that are read from the sentences that the model points at, and fill only what the rules lack.
     """
 
     decided: tuple[str, ...]
     optional: tuple[str, ...] = ()
+    derived: tuple[str, ...] = ()
 
 
 _ASKED: Final[dict[type[models.Record], _Asked]] = {
@@ -32,7 +34,7 @@ _ASKED: Final[dict[type[models.Record], _Asked]] = {
     models.Application: _Asked(("outcome",), ("reference", "site", "proposal")),
     models.Attendance: _Asked(("person", "status", "role"), ("position", "substituting_for")),
     models.Contact: _Asked(("name",), ("role", "telephone", "email")),
-    models.Declaration: _Asked(("person",), ("interest",)),
+    models.Declaration: _Asked(("person",), ("interest",), derived=("kind", "items", "withdrew")),
     models.Member: _Asked(("person", "role")),
     models.MinuteItem: _Asked(("number", "title", "level")),
     models.Motion: _Asked(("kind", "text", "proposer", "seconder", "outcome", "vote")),
@@ -56,6 +58,7 @@ def merged_record(answered: R, rules: R) -> R:
     """Return the rules' record, with the values on which the model differs."""
     asked = _ASKED[type(answered)]
     given = [*asked.decided, *(name for name in asked.optional if getattr(answered, name))]
+    given += [name for name in asked.derived if getattr(rules, name) in (None, ())]
     values = {name: _merged_value(getattr(answered, name), getattr(rules, name)) for name in given}
     changed = {name for name in given if values[name] != getattr(rules, name)}
     if not changed:
