@@ -54,3 +54,10 @@ def test_a_large_number_between_consecutive_headings_labels_nothing(lone, last, 
     above, below = (Block(label=label, text="Grants", bold=bold) for label in ("2", last))
     blocks = join_numbers([above, Block(label=lone), Block(text="Rowing Club"), below], lambda block: not block.text)
     assert bool(blocks[1].text) == is_joined
+
+
+def test_large_numbers_that_count_on_across_headings_label_items():
+    first, second, third = (Block(label=label, text="Finance", bold=True) for label in "123")
+    blocks = [first, Block(label="620"), Block(text="Rents"), second, Block(label="621"), Block(text="Fees"), third]
+    items = join_numbers(blocks, lambda block: not block.text)[1::2]
+    assert [item.full_text for item in items] == ["620 Rents", "621 Fees"]

@@ -89,12 +89,19 @@ def join_numbers(
 
 
 def _figures_inside_items(blocks: Sequence[Block]) -> Iterator[int]:
-    """The lone numbers without geometry that are far beyond two consecutive headings around them: 2, 350, 351, 3."""
+    """The lone numbers without geometry that are far beyond two consecutive headings around them: 2, 350, 351, 3.
+
+    If their series continues elsewhere, as with 352, they number items, and the headings are those of groups.
+    """
     values = {at: value for at, block in enumerate(blocks) if not block.lines and (value := _plain_number(block))}
     headings = [at for at in values if blocks[at].text and blocks[at].emphasised]
+    printed = set(values.values())
     for above, below in pairwise(headings):
-        if values[below] == values[above] + 1:
-            yield from (at for at in range(above, below) if values.get(at, 0) > values[below] + MAX_SMALL_STEP)
+        if values[below] != values[above] + 1:
+            continue
+        figures = {at: values[at] for at in range(above, below) if values.get(at, 0) > values[below] + MAX_SMALL_STEP}
+        if figures and printed.isdisjoint((min(figures.values()) - 1, max(figures.values()) + 1)):
+            yield from figures
 
 
 def _plain_number(block: Block) -> int | None:
