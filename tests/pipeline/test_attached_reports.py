@@ -56,6 +56,13 @@ def test_a_second_report_stays_one(second):
     assert len(read(*pack(second)).reports) == 3
 
 
+def test_a_second_report_in_the_same_form_needs_no_recommendation():
+    block = "Report to: Cabinet\nDate: {} July 2030\nTitle: {}\nReport of: Director of Place\n**Purpose**"
+    first = f"{block.format(9, 'Pier Repairs')}\n{SENTENCE}\n{LIST}"
+    second = f"{block.format(1, 'Lamp Posts')}\n{SENTENCE}"
+    assert len(read(agenda("3. Pier Repairs", pages=False), MINUTES, f"{first}\n{BLANK}\n{second}").reports) == 2
+
+
 def test_a_report_behind_all_the_listed_appendices_stays_one():
     assert kinds(HEADED, STUDY) == ["appendix 3", "report None"]
     assert kinds("# Appendix A\nJune 2030", STUDY) == ["appendix 3", "appendix 3"]

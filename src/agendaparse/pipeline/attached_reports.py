@@ -136,6 +136,9 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
         return False
     if _is_listed(paper, own.title_block, report):
         return True
+    is_addressed = own.title_block.author and own.title_block.committee
+    if is_addressed and _has_same_form(own.title_block, report.title_block):
+        return False
     if own.recommendations and (own.title_block.author or own.title_block.committee):
         return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
     return was_cut_off or (is_in_item and expected > 0)
