@@ -258,3 +258,11 @@ def test_a_short_header_names_the_whole_of_a_group_of_columns_that_repeats(top, 
     body = [[name, "10.0", "20.0", "30.0", "40.0"] for name in ("Pay", "Fuel", "Rent")]
     (table,) = tables_in([top.split(","), ["Item", *names.split(",")], *body], [60, 200, 280, 360, 440])
     assert texts_of(table)[0][1:] == expected.split(",")
+
+
+def test_a_group_of_columns_includes_those_whose_headers_touch():
+    top = ["", "", "East", "", "", "West", ""]
+    names = ["Item", *["Permanent Temporary", "", "All"] * 2]
+    body = [[name, *["1,000.0"] * 6] for name in ("Pay", "Fuel", "Rent")]
+    (table,) = tables_in([top, names, *body], [40, 120, 178, 260, 340, 398, 480])
+    assert texts_of(table)[0][1:4] == ["East Permanent", "East Temporary", "East All"]

@@ -146,7 +146,8 @@ def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterat
     for row, below in zip_longest(header, header[1:]):
         if below is not None and (groups := repeated_groups(row, below)):
             for chunk, group in zip(row.chunks, groups, strict=True):
-                yield from ((narrowed.below_header(other), chunk) for other in group)
+                names = (part for other in group for part in narrowed.split_header(other))
+                yield from ((narrowed.below_header(name), chunk) for name in names)
             continue
         if row.is_plain_text and len(row.chunks) == columns.count:
             yield from enumerate(row.chunks)
