@@ -68,7 +68,7 @@ def test_a_page_of_text_is_no_picture(draw):
 
 def lines(count, words, step=90, **options):
     return [
-        word("stall", step * n, y=50 * line + 50, line=line, **options) for line in range(count) for n in range(words)
+        word("stall", step * n, y=150 * line + 50, line=line, **options) for line in range(count) for n in range(words)
     ]
 
 
@@ -84,6 +84,29 @@ def lines(count, words, step=90, **options):
     ],
 )
 def test_body_text_beside_a_picture(words, expected):
+    assert has_body_text(words, DPI) is expected
+
+
+def short_agenda(x_of=lambda _: 0, step=60, count=4, **options):
+    """`x_of` gives the left edge of a line from its width."""
+    titles = ["Apologies", "Grants", "Correspondence", "AOB"][:count]
+    return [word(title, x_of(word(title).x1), y=step * n, line=n, **options) for n, title in enumerate(titles)]
+
+
+@pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        pytest.param(short_agenda(), True, id="a list"),
+        pytest.param(short_agenda(lambda width: 400 - width / 2), True, id="centred"),
+        pytest.param(short_agenda(lambda width: 800 - width, confidence=20), True, id="upside down"),
+        pytest.param(short_agenda(count=3), False, id="a long caption"),
+        pytest.param(short_agenda(step=400), False, id="the captions of four photographs"),
+        pytest.param(short_agenda(lambda width: 3 * width), False, id="scattered"),
+        pytest.param(short_agenda() + lines(9, 1)[4:], False, id="the key of a map"),
+        pytest.param([word("i", y=30 * n, line=n) for n in range(6)], False, id="a dotted line"),
+    ],
+)
+def test_short_lines_under_one_another_are_body_text(words, expected):
     assert has_body_text(words, DPI) is expected
 
 

@@ -15,6 +15,7 @@ import numpy as np
 from agendaparse.readers.scan.components import Components
 from agendaparse.readers.scan.engine import Pixels
 from agendaparse.readers.scan.words import Word, by_line, mean_confidence
+from agendaparse.utils.grouping import group_consecutive
 
 DPI = 100  # at which the ink is measured; the sizes in pixels are for this resolution
 BLUR_PX = 0.7  # which evens out the dots that a copier makes of a tint
@@ -32,6 +33,8 @@ MIN_WORD_LETTERS = 3
 MIN_TEXT_PT = 7.0  # a map's copyright notice is smaller
 MIN_PROSE_WORDS, MIN_PROSE_LINES = 6, 3  # the words in a line of prose, and the lines in a paragraph
 MIN_PROSE_DENSITY = 0.6  # the share of such a line that its words cover; the labels of a map are far apart
+MIN_BLOCK_LINES = 4  # of a list or a short note; a caption has fewer
+MAX_LINE_STEP, MAX_MISALIGNMENT = 4.0, 0.5  # between two such lines, in font sizes
 MAX_CAPTION_WORDS = 30
 CLEAR_CONFIDENCE = 85.0
 MIN_CLEAR_LETTERS = 4  # in a line; the windows of a building give fewer
@@ -81,10 +84,28 @@ def _without_strokes(ink: Pixels, length: int) -> Pixels:
 
 def has_body_text(words: Sequence[Word], dpi: int) -> bool:
     """Whether a page has more than captions. Illegible lines count, because the page may be upside down."""
-    text = [word for word in words if word.letters >= MIN_WORD_LETTERS and word.size >= MIN_TEXT_PT * dpi / 72]
+    readable = [word for word in words if word.size >= MIN_TEXT_PT * dpi / 72]
+    if _is_block(by_line(readable)):
+        return True
+    text = [word for word in readable if word.letters >= MIN_WORD_LETTERS]
     if sum(map(_is_prose, by_line(text))) >= MIN_PROSE_LINES:
         return True
     return sum(map(_is_clear, text)) > MAX_CAPTION_WORDS and mean_confidence(words) >= TEXT_CONFIDENCE  # as in a table
+
+
+def _is_block(lines: Sequence[Sequence[Word]]) -> bool:
+    """Whether most lines are set one under another, as in a short agenda. Labels and junk are scattered."""
+    worded = [line for line in lines if any(word.letters >= MIN_WORD_LETTERS for word in line)]
+    blocks = group_consecutive(worded, lambda block, line: _is_set_under(block[-1], line))
+    return sum(len(block) for block in blocks if len(block) >= MIN_BLOCK_LINES) > len(worded) / 2
+
+
+def _is_set_under(above: Sequence[Word], below: Sequence[Word]) -> bool:
+    """Whether two lines are close, and share their left edge, right edge or centre."""
+    size = min(above[0].size, below[0].size)
+    left, right = below[0].x0 - above[0].x0, below[-1].x1 - above[-1].x1
+    is_aligned = min(abs(left), abs(right), abs(left + right) / 2) <= MAX_MISALIGNMENT * size
+    return is_aligned and abs(below[0].baseline - above[0].baseline) <= MAX_LINE_STEP * size
 
 
 def _is_prose(line: Sequence[Word]) -> bool:
