@@ -14,6 +14,7 @@ from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WO
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUNS, COMMITTEE_NOUNS
+from agendaparse.grammar.meetings.venues import is_place
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.person import find_people, post_kind
 from agendaparse.grammar.names.words import (
@@ -264,3 +265,8 @@ def test_any_street_ends_a_site(word):
 def test_the_split_and_the_extractor_know_the_same_planning_labels(label):
     assert field_of(label)
     assert sum(bool(detail.match(f"{label}: x")) for detail in CASE_DETAILS) == 1
+
+
+@pytest.mark.parametrize("text", ["Ann Grove", "Remembrance Parade"])
+def test_a_street_word_with_another_meaning_is_no_venue(text):
+    assert not is_place(text)

@@ -45,6 +45,11 @@ def item(committee, day, title, **columns):
             item("Licensing", 9, LICENCE, other_titles=[f"The Anchor - {LICENCE}"]),
             "title, deferred",
         ),
+        (
+            item("Cabinet", 0, "Bin Charges", other_titles=["Garden Waste Subscriptions"]),
+            item("Council", 9, "Bin Charges", other_titles=["Garden Waste Collections"]),
+            "title",
+        ),
         # These are different cases under one heading.
         (item("Licensing", 0, LICENCE), item("Licensing", 9, LICENCE), None),
         (item("Licensing", 0, LICENCE, deferred=True), item("Licensing", 9, f"{LICENCE}: Anchor"), None),
