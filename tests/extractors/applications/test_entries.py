@@ -111,6 +111,32 @@ CUTS = {
         "It was resolved that these comments be sent:\nE/31412\nErection of a porch\n4 Mill Lane\nNo objection",
         ["E/31412|4 Mill Lane|Erection of a porch|No objection"],
     ),
+    "a site as each heading": (
+        "a) Hill Farm\n31/0412/F - Porch\nSupport\nb) Manor House\n31/0500/F - Porch",
+        ["31/0412/F|Hill Farm|Porch|Support", "31/0500/F|Manor House|Porch|"],
+    ),
+    "a site before the next reference": (
+        "31/0412/F - withdrawn\n9 Ash Road (31/0500/F) - Porch",
+        ["31/0412/F|||withdrawn", "31/0500/F|9 Ash Road|Porch|"],
+    ),
+    "references after verdicts": (
+        "4 Mill Lane - Porch - Approved (31/0412/F)\nFernlea - Porch - Refused (31/0500/F)",
+        [READ_PORCH + "Approved", "31/0500/F|Fernlea|Porch|Refused"],
+    ),
+    "a comment in bullets": (
+        f"- {PORCH}\n- Out of keeping\n- Proposed Cllr Roe, seconded Cllr Ash\n- Strongly object",
+        [READ_PORCH + "Strongly object"],
+    ),
+    "other business in a bullet": (f"- {PORCH}\n- Bus shelter - grant approved", [READ_PORCH]),
+    "a reason with an address": (f"{PORCH}\nLoss of parking at 6 Mill Lane\nObjection", [READ_PORCH + "Objection"]),
+    "terms with an address": (
+        f"{PORCH}\nGranted subject to a fence at 6 Mill Lane",
+        [READ_PORCH + "Granted subject to a fence at 6 Mill Lane"],
+    ),
+    "two kinds of works at a named site": (
+        "- Fernlea - internal and external alterations. Members raised no objection",
+        ["|Fernlea|internal and external alterations|Members raised no objection"],
+    ),
     "a list in a paragraph": (
         f"{PORCH}. Support. ii. 31/0500/F - 9 Ash Road - Porch. Decisions to note: 31/0600/F - 7 Elm Road - Porch",
         [READ_PORCH + "Support", "31/0500/F|9 Ash Road|Porch|", "31/0600/F|7 Elm Road|Porch|"],
@@ -145,6 +171,8 @@ def test_where_an_entry_ends(body, expected):
         ("31/0412/F - 4 Mill Lane. After some debate, it was noted", "4 Mill Lane||"),
         ("31/0412/F T1 Ash - lift by half. 4 Mill Lane - Support", "4 Mill Lane|T1 Ash - lift by half|Support"),
         ("Application 31/0412/F for a manege", "|a manege|"),
+        ("31/0412/F - 4 Mill Lane - Refuse store - Support", "4 Mill Lane|Refuse store|Support"),
+        ("31/0412/F\nGarage and Office\nFernlea\nHW1 2AB\nSupport", "Fernlea HW1 2AB||Support"),
         (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
         (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
         (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),
@@ -175,3 +203,11 @@ def test_a_sentence_may_describe_the_application_in_the_title():
 )
 def test_cheques_and_other_business_are_no_applications(body):
     assert fields(body, title="Finance") == []
+
+
+@pytest.mark.parametrize(
+    "body",
+    ["- Installation of a bin at 4 Mill Lane", "Church Lane - speed limit\nRESOLVED: that the Clerk write again."],
+)
+def test_highway_matters_under_planning_are_no_applications(body):
+    assert fields(body, title="Planning and Highways") == []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import pytest
 
+from agendaparse.document import Block
 from agendaparse.extractors.common.context import Context
 from tests.extractors.minutes.build import minutes_of, paper_of, read_minutes, table
 
@@ -270,3 +271,11 @@ def test_the_site_is_only_the_premises(title):
 def test_the_words_that_introduce_a_proposal_are_not_part_of_it():
     (found,) = applications("31/0412/F - 4 Mill Lane", "The proposal sought permission for a rear porch.", GRANTED)
     assert found.proposal == "a rear porch"
+
+
+def test_a_reference_or_half_a_postcode_may_look_like_the_number_of_a_paragraph():
+    paper = paper_of(PARISH, "**1. Apologies**", "**2. Planning**", "It was resolved that these comments be sent:")
+    rows = [("Erection of a porch", "E/31412"), ("Fernlea", None), ("2AB", "HW12")]
+    paper.items.extend(Block("paragraph", text, label) for text, label in rows)
+    (found,) = read_minutes(paper, Context()).items[-1].applications
+    assert (found.reference, found.site) == ("E/31412", "Fernlea HW12 2AB")

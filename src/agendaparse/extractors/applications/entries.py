@@ -35,6 +35,7 @@ from agendaparse.grammar.applications.references import ApplicationNumber
 from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
 from agendaparse.grammar.sentences import first_sentence
 
+_DASH = regex.compile(r" [-–—] ")
 _SERIAL = regex.compile(r"\d+|\p{L}+")
 
 
@@ -137,10 +138,18 @@ def _introduced(
         return []
     is_described = "proposal" in seen.details or ("site" in seen.details and seen.remarks > 0)
     awaits_description = seen.is_led_by_number and not is_described and _marker(line) is None
-    if awaits_description and not leads_line(references[0], line):
+    if awaits_description and not (leads_line(references[0], line) or _follows_site(references[0], line)):
         return []  # its description cites an earlier one: "Later start. Relates to condition 8 re 29/0412/FUL"
-    is_condition = line.decision is not None and not references[0].certain and line.text != references[0].text
+    label = line.source.label if isinstance(line.source, Block) else None
+    is_set_apart = references[0].text in (line.text, label)
+    is_condition = line.decision is not None and not references[0].certain and not is_set_apart
     return [] if is_condition else references
+
+
+def _follows_site(reference: ApplicationNumber, line: FieldLine) -> bool:
+    """Whether only a site comes before a reference: "9 Ash Road (31/0500/F)"."""
+    site, proposal = read_subject(line.text[: reference.start].rstrip(" ("), named=True)
+    return site is not None and proposal is None
 
 
 def _repeats(part: Part, seen: _Seen) -> bool:
@@ -171,9 +180,12 @@ def _numbers_entry_above(part: Part, below: FieldLine | None, seen: _Seen, order
         return False
     if part.line.source is seen.first.source:
         return True
-    if _marker(part.line) or not seen.details >= SUBJECT:
+    if _marker(part.line):
         return False
-    return order.ends_with_reference or below is None or not classify(below, []).details
+    details_below = classify(below, []).details if below else frozenset()
+    if seen.details == {"site"} and not seen.remarks:  # a site as the heading of its entry
+        return "site" not in details_below
+    return seen.details >= SUBJECT and (order.ends_with_reference or not details_below)
 
 
 def _is_next_in_list(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
@@ -190,10 +202,19 @@ def _is_next_in_list(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
         return False
     if marker != _marker(first) and not line.emphasised:  # a list inside the entry, such as its reasons
         return False
+    is_numbered = _SERIAL.search(marker) is not None  # a bullet may hold one detail of an entry, or its comment
+    if not (is_numbered or _has_own_subject(part)):
+        return False
     if part.details:
-        is_numbered = _SERIAL.search(marker) is not None  # a bullet may hold one detail of an entry
         return is_numbered or bool(part.details & seen.details) or seen.remarks > 0
     return not _is_on_same_application(line.text)
+
+
+def _has_own_subject(part: Part) -> bool:
+    """Whether a bullet has a site, works or a heading, unlike "Out of keeping" or "Strongly object"."""
+    text = part.line.text
+    is_works = starts_proposal(text) and "seconded" not in text.lower()  # not "Proposed by Cllr Roe, seconded by"
+    return "site" in part.details or is_works or _DASH.search(text) is not None
 
 
 def _is_on_same_application(text: str) -> bool:
@@ -211,7 +232,11 @@ def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool
     if part.has_remark:  # "9 Ash Road - garage - Support"
         return "site" in part.details and (seen.remarks > 0 or part.details >= SUBJECT)
     if part.details >= SUBJECT:
-        return address_score(read_subject(part.line.text, named=False).site or "") > 1
+        text = part.line.text
+        site = read_subject(text, named=False).site or ""
+        # Below a reference, "Loss of parking at 6 Mill Lane" is a reason for the comment.
+        may_be_reason = bool(seen.numbers) and not (starts_proposal(text) or text.startswith(site))
+        return address_score(site) > 1 and not may_be_reason
     if below is None or "proposal" not in seen.details or classify(below, []).details != SUBJECT - part.details:
         return False
     site = part.line if "site" in part.details else below

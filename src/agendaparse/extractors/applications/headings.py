@@ -75,8 +75,10 @@ def heading_references(line: FieldLine, *, is_title: bool = False) -> list[Appli
             return []
         return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
     heading = line.text if is_title else split_remark(line.text)[0]
+    if found[0].end > len(heading):  # the number follows the verdict: "4 Mill Lane - Approved (31/0412/F)"
+        heading = line.text
     found = [one for one in found if one.end <= len(heading)]
-    if not found or not (is_title or _is_heading(heading)):
+    if not (is_title or _is_heading(heading)):
         return []
     chosen = _own_references(line._replace(text=heading), found, is_title=is_title)
     return [one for one in linked_references(heading, chosen) if one.certain or is_title]
@@ -163,7 +165,7 @@ def split_remark(text: str) -> tuple[str, str]:
     for start, stop in pairwise([*sorted(starts - {0}), end]):
         clause = text[start:stop]
         runs_into_remark = stop == end and text.startswith(", it was", end)
-        if is_prose(clause) or runs_into_remark or _is_comment(clause):
+        if is_prose(clause) or runs_into_remark or (_is_comment(clause) and not _DASH.match(text, end)):
             is_set_apart = _DASH.match(text, end) is not None  # "The roof is low - NO OBJECTION"
             return text[:start].rstrip(" :-–—"), f"{text[start:end]}. {text[resume:]}" if is_set_apart else text[start:]
     return text[:end], text[resume:]

@@ -21,6 +21,7 @@ from agendaparse.utils.grouping import join_consecutive
 
 _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|number|ref\w*)\.?|:)$", regex.IGNORECASE)
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
+_LONG_SERIAL = regex.compile(r"\d{5}")  # "E/31412"; no minute has so high a number
 _NEXT_ENTRY = regex.compile(
     r"""(?<=\p{L}{4}\.|\b(?i:received|note|only):)[ ] # the end of a sentence or a run-in heading, but not "No."
         (?:[\d.]{2,8}\ |•\ |(?:\(?\w{1,3}\)|[ivx]{1,4}\.)\ (?:\p{L}+\ \p{L}+\ [-–]\ )?)?  # "2.2", "(b) For comment -"
@@ -60,14 +61,21 @@ def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
         yield from table_lines(block.table)
         return
     if text is None:
-        is_reference = "/" in (block.label or "") and any(
-            one.certain or one.leading_digits > SERIAL_DIGITS for one in find_references(block.label or "")
-        )
-        text = block.full_text if has_house_number(block) or is_reference else block.text
+        text = block.full_text if _label_is_detail(block) else block.text
     text = _ITEM_LETTER.sub("", text) if block.emphasised else text
     entries = (entry for lines in _entries(block, text) for entry in _numbered_entries(lines))
     for field, value in (pair for entry in entries for pair in split_labelled(entry)):
         yield FieldLine(value, field, block, block.emphasised)
+
+
+def _label_is_detail(block: Block) -> bool:
+    """Whether what layout took for a paragraph's number is a reference, a house number or half of a postcode."""
+    if not block.label:
+        return False
+    references = find_references(block.label) if "/" in block.label else []
+    if any(one.certain or one.leading_digits > SERIAL_DIGITS or _LONG_SERIAL.search(one.text) for one in references):
+        return True
+    return has_house_number(block) or POSTCODE.fullmatch(block.full_text) is not None
 
 
 def has_house_number(block: Block) -> bool:
@@ -199,6 +207,12 @@ def with_whole_addresses(lines: Sequence[FieldLine]) -> list[FieldLine]:
     for line in lines:
         if POSTCODE.search(line.text) and not address_score(POSTCODE.sub("", line.text)) and is_address_line(line.text):
             while joined and line.field is None and not starts_site(line.text) and _is_above_postcode(joined[-1]):
+                if (
+                    len(joined) > 1
+                    and " and " in joined[-1].text
+                    and find_references(joined[-2].text.partition(" ")[0])
+                ):
+                    break  # the works, in capitals: "Garage and Office"
                 above = joined.pop()
                 line = above._replace(text=f"{above.text} {line.text}", continued=(line.source, *line.continued))
         joined.append(line)

@@ -21,7 +21,7 @@ _LEADING_VERDICT = regex.compile(
     r"""(?P<reference>(?:ref\w*\W{1,3}(?:no\W{1,3})?)?\S{1,12}/[\w/]{3,20}\W{1,3})?
         (?P<verdict>(?:(?:\w+\ ){0,2}(?:permission|consent)\ (?:is\ |was\ |has\ been\ )?)?
                     (?:approved|granted|refused|withdrawn)(?:\ [\d/.]{6,10})?)   # "Approved 9/7/31"
-        \W{1,3}(?:for\ |to\ )?(?P<details>\w.+)""",
+        \W{1,3}(?P<link>for\ |to\ )?(?P<details>\w.+)""",
     regex.IX,
 )
 
@@ -46,6 +46,8 @@ def with_verdicts_last(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
 def _describes_application(verdict: regex.Match[str]) -> bool:
     """Whether the words after a verdict say what was applied for, and are not its reasons or terms."""
     details = verdict["details"]
+    if details[0].islower() and not (verdict["reference"] or verdict["link"] or starts_proposal(details)):
+        return False  # "Granted subject to a fence at 6 Mill Lane"
     return _is_entry(details) or bool(verdict["reference"] and starts_proposal(details))
 
 

@@ -35,7 +35,7 @@ from agendaparse.grammar.applications.outcomes import (
     recommended_outcome,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
-from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
+from agendaparse.grammar.applications.subjects import address_score, is_address, split_subject, starts_proposal
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -44,6 +44,7 @@ HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
 PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
+_ONLY_APPLICATIONS = regex.compile(r"planning(?: matters)?\W*$|.{0,40}\bplanning (?:applica|decision)|applica", regex.I)
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
 
@@ -122,7 +123,11 @@ def label_applications(
         if not draft.references and (is_planning_item or not powers.consultee or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
         if powers.consultee and not draft.references:
-            is_application = on_topic and _is_listed_without_number(draft, stated, is_planning_item=is_planning_item)
+            is_application = on_topic and (
+                _is_listed_without_number(draft, stated, is_planning_item=is_planning_item)
+                if stated
+                else _is_bulleted_application(draft, title or text)
+            )
         else:
             is_application = bool(entry.unclear) or _is_application(draft, stated, powers, on_topic=on_topic)
         if is_application:
@@ -309,20 +314,27 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
     return is_about_one or (powers.regulatory and address > 1)
 
 
-def _is_listed_without_number(draft: Draft, comment: StatedOutcome | None, *, is_planning_item: bool) -> bool:
+def _is_bulleted_application(draft: Draft, heading: str) -> bool:
+    """Whether a bullet with no number or comment gives works at an address, in a list that has no other business."""
+    site, proposal = draft.subject
+    is_in_list = any(isinstance(line.source, Block) and line.source.label for line in draft.lines[-1:])
+    is_described = is_address(site or "") and starts_proposal(proposal or "")
+    return is_in_list and is_described and _ONLY_APPLICATIONS.match(heading) is not None
+
+
+def _is_listed_without_number(draft: Draft, comment: StatedOutcome, *, is_planning_item: bool) -> bool:
     """Whether a consultee lists works at a site. Other business needs a verdict or the word "application"."""
     site, proposal = draft.subject
     if site is None:
         return False
-    if comment is None:
-        is_in_list = any(isinstance(line.source, Block) and line.source.label for line in draft.lines[-1:])
-        return is_planning_item and is_in_list and is_address(site) and starts_proposal(proposal or "")
     is_verdict = not split_remark(comment.raw)[0]
     if proposal is None:
         return is_planning_item and is_verdict and is_address(site)
+    is_called_application = draft.site is None and draft.proposal is None
+    if not (is_called_application or read_comment(comment.raw) or split_subject(proposal).proposal):
+        return False  # "Church Lane - speed limit", and a resolution to write to the county
     if is_planning_item:
         return address_score(site) > 0 or starts_proposal(proposal) or is_verdict
-    is_called_application = draft.site is None and draft.proposal is None
     return address_score(site) > 0 and (is_verdict or is_called_application)
 
 

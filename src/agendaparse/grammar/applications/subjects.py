@@ -55,12 +55,13 @@ _PROPOSAL_WORD = r"""(?:
     | prior\ (?:approval|notification) | lawful\ development | compliance\ with\ conditions?
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
-_KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)[\ /]){0,2}"
+_KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)(?:\ and\ |[\ /])){0,2}"
 _STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_KIND_OF_WORKS}{_PROPOSAL_WORD}|{_NUMBER_OF_HOMES}", regex.IX)
 _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
-    r"|fenc(?:e|ing)|shed|carport|outbuildings?|(?-i:fell))\b",
+    r"|fencing|carport|outbuildings?|(?-i:fell)"
+    r"|(?<!(?-i:The) (?:\w+ )?)shed|fence)\b",  # not "The Old Shed"
     regex.IGNORECASE,
 )
 _PROPOSAL_AFTER_SITE = regex.compile(
@@ -68,11 +69,12 @@ _PROPOSAL_AFTER_SITE = regex.compile(
 )
 _SENTENCE_AFTER_SITE = regex.compile(  # "4 Quay Drive Dropped kerb"
     rf"(?:\b(?=\p{{Lu}})(?i:{_STREET_WORD}|farm)|{POSTCODE.pattern})\K"
-    r",? (?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
+    rf",? (?!(?i:{_STREET_WORD}|farm|house|cottage)\b)"  # not inside "4 Park Road rear extension"
+    r"(?=\p{Lu}[\p{Ll}-]+ (?!(?:and|of|on|in)\b)\p{Ll})"
 )
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
-       | ,?\ (?:(?:at|for\ premises\ known\ as|in\ respect\ of)\ (?-i:the\ )?|(?-i:at))
+       | ,?\ (?:(?:at|for\ premises\ known\ as|in\ respect\ of)\ (?-i:the\ (?!Rear|Front|Side))?|(?-i:at))
          (?=(?-i:[\p{{Lu}}\d]))                                                             # a porch at 4 Mill Lane""",
     regex.IX,
 )
@@ -95,6 +97,7 @@ _SEPARATOR = regex.compile(
         | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
+        | (?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                     # but not one between two kinds of works
         | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                              # the end of a sentence""",
     regex.VERBOSE,
 )
@@ -112,12 +115,13 @@ _NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", 
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
     r"|\b(?:appeal|awaiting|conditions?|consultation|decisions?|notification|received|required|status|validated)\b"
-    r"|\d/|\b20\d\d$|\b(?:of|for|re|to|an?)$"  # another number, a date, or part of a phrase
+    r"|\d/|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
     rf"|^(?:{COMMON_HONORIFIC}\.?|\w\.) ",  # an applicant or a correspondent
     regex.I,
 )
 _NUMBERED_TREE = regex.compile(r" T\.?1\b")
 _BEFORE_SITE = regex.compile(r" (?:at|on|for) (?:the )?$", regex.IGNORECASE)
+_VAGUE_PROPOSALS = ("proposed", "fell", "consent")  # alone, they do not say what the works are
 _TRIM = " ,;:.–—-"
 MAX_SITE_CHARS = 120  # of an address that follows a proposal with no word between them
 MAX_NAME_WORDS = 8  # of a site that is only a name, with no word that marks an address
@@ -209,7 +213,7 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     described = [one for one in proposals if not one.lower().endswith("application")] or proposals  # not its type
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
         site = described.pop(0)  # "3 Council Houses - Rear extension"
-    if others and site and (named or address_score(site)) and all(" " not in one for one in described):
+    if others and site and (named or address_score(site)) and all(one.lower() in _VAGUE_PROPOSALS for one in described):
         described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(described, key=_rank_as_proposal, default=None))
 
@@ -280,6 +284,8 @@ def _split_before_site(text: str) -> Subject:
             return Subject(clean(site), clean(text[: split.start()]))
     for split in _BEFORE_CAPITALS.finditer(text, max(len(text) - MAX_SITE_CHARS, 0)):
         works, site = text[: split.start()], text[split.end() :]
+        if works.rpartition(" ")[2].istitle() and not address_score(site):
+            continue  # its capitals show no name: "Erection of a Garage, Store, Workshop"
         if (starts_proposal(works) or (split[0] == ", " and _MENTIONS_WORKS.search(works))) and _ends_description(site):
             return Subject(clean(site), clean(works))
     return Subject()
