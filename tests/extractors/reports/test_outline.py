@@ -57,6 +57,7 @@ def outline(found):
         pytest.param("b:BACKGROUND / b:Fees / u:Boats / i:Yachts / b:Works / b:PLANS", "123421", id="styles"),
         pytest.param("b:Background / bi:Fees / b:Plans", "121", id="italics"),
         pytest.param("b:Background / b>:Fees / b:Plans / bc>:Works", "1211", id="indent"),
+        pytest.param("b:Background / b:Fees / b>:Fees", "111", id="repeated at another margin"),
         pytest.param("b:Background / b:(a) Fees / b:(b) Works / b:Plans", "1221", id="letters"),
         pytest.param("bh:Background / bhh:Fees / bh:Plans", "121", id="all tagged"),
         pytest.param("bh:Background / bhh:Fees / b:Plans", "111", id="some tagged"),
