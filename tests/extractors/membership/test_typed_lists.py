@@ -211,3 +211,17 @@ def test_a_member_on_a_wrapped_line_cites_that_line():
 def test_members_end_where_officials_or_guests_begin(label):
     found = members(f"Membership\n\n- Ann Ash (Chair)\n- Bo Elm\n- Cy Oak\n\n{label}\n\n- Di Fir\n- Ed Yew")
     assert [(member.person.name, member.role) for member in found] == THREE
+
+
+@pytest.mark.parametrize("label", ["Clerk", "Secretariat"])
+@pytest.mark.parametrize(
+    "lines",
+    [
+        "{}: Di Fir\nCllr Bo Elm\nCllr Cy Oak",
+        "Cllr Bo Elm\nCllr Cy Oak\n{}: Di Fir\nEd Yew",
+        "Cllr Bo Elm\nCllr Cy Oak\n{}:\nCllr Di Fir",
+    ],
+)
+def test_a_clerk_interrupts_the_list_only_if_councillors_follow_the_name(label, lines):
+    found = members(f"Membership\nChair: Cllr Ann Ash\n{lines.format(label)}")
+    assert [(member.person.name, member.role) for member in found] == THREE

@@ -18,6 +18,7 @@ from agendaparse.extractors.common.front_lines import is_before_items
 from agendaparse.extractors.membership.columns import MemberCell, apply_headings, heads_councillors, is_header_row
 from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, has_bullet, rows_of_lines
 from agendaparse.grammar.attendance.membership import (
+    COUNCILLOR,
     MembershipLabel,
     SectionRole,
     office_in,
@@ -195,6 +196,9 @@ def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bo
 def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[_MembershipList]:
     lists = [first]
     for index, row in enumerate(rows):
+        below = rows[index + 1] if index + 1 < len(rows) else []
+        if lists[-1].active and _is_clerk_among_members(row, below):
+            continue
         labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row, lists[-1])
         if not lists[-1].active and heads_councillors(row) and not _can_start(lists[-1], row, labels):
             labels = {0: MembershipLabel("member", "", is_heading=True)}
@@ -203,8 +207,15 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
                 continue
             if not _resumes(lists[-1], row, labels):
                 lists.append(_MembershipList())
-        _read_row(lists[-1], row, labels, rows[index + 1] if index + 1 < len(rows) else [])
+        _read_row(lists[-1], row, labels, below)
     return lists
+
+
+def _is_clerk_among_members(row: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
+    """Whether a line such as "Clerk: Di Fir" only interrupts a list, because councillors follow it."""
+    label, _, name = row[0].text.partition(":")
+    names_clerk = len(row) == 1 and bool(name) and fold(label) in ("clerk", "secretariat")
+    return names_clerk and any(COUNCILLOR.match(cell.text) for cell in below[:1])
 
 
 def _is_surname_like_party(found: _MembershipList, cell: TextCell) -> bool:
