@@ -3,10 +3,13 @@
 A failed import is recognised by itself. If the product handles it, as a command does, the test names its extra:
 
     @pytest.mark.needs("archive")
+
+`python -m tests.extras` fails if any extra is missing, so that CI cannot skip tests unnoticed.
 """
 
 from __future__ import annotations
 
+import sys
 from importlib.util import find_spec
 
 import pytest
@@ -49,3 +52,7 @@ def skip_if_not_installed(report: pytest.CollectReport | pytest.TestReport, erro
 
 def _reason(extra: str) -> str:
     return f'needs pip install ".[{extra}]"'
+
+
+if __name__ == "__main__" and EXTRA_OF_MISSING_MODULE:
+    sys.exit(f'Not installed: {", ".join(EXTRA_OF_MISSING_MODULE)}. Run: pip install -e ".[dev]"')
