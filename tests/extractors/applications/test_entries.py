@@ -173,6 +173,7 @@ def test_where_an_entry_ends(body, expected):
         ("Application 31/0412/F for a manege", "|a manege|"),
         ("31/0412/F - 4 Mill Lane - Refuse store - Support", "4 Mill Lane|Refuse store|Support"),
         ("31/0412/F\nGarage and Office\nFernlea\nHW1 2AB\nSupport", "Fernlea HW1 2AB||Support"),
+        ("31/0412/F Hill Farm\nSpeakers\nMr Elm, 6 Ash Road", "Hill Farm||"),
         (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
         (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
         (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),
@@ -197,6 +198,7 @@ def test_a_sentence_may_describe_the_application_in_the_title():
     [
         "| Cheque | Payee | Purpose | Sum |\n|---|---|---|---|\n| 100231 | Village Hall | Premises licence | 70 |",
         "| No. | To | For | Sum |\n|---|---|---|---|\n| 100231 | Village Hall | Premises licence | £70.00 |",
+        "Village Hall - weekly lunch club - Approved\nNo planning permission is needed.",
         "100231 Village Hall - Premises licence £70.00",
         "Village Hall - new windows\nThe Clerk has asked for support. No planning permission is needed.",
     ],
@@ -211,3 +213,7 @@ def test_cheques_and_other_business_are_no_applications(body):
 )
 def test_highway_matters_under_planning_are_no_applications(body):
     assert fields(body, title="Planning and Highways") == []
+
+
+def test_a_request_for_a_grant_is_no_application():
+    assert fields("Village Hall - weekly lunch club - Approved", title="Grant Applications") == []

@@ -144,13 +144,21 @@ class Draft:
             subject = Subject(None, clean(heading))
         elif is_own_line and subject.proposal and heading.rstrip(".").endswith(f" at {subject.site}"):
             subject = Subject(subject.site, clean(heading.rpartition(f" at {subject.site}")[0]))
-        if subject.site and (self.site is None or _rank_as_site(subject.site) > _rank_as_site(self.site)):
+        if subject.site and self._is_better_site(subject.site):
             self.site = subject.site
         if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
             self.proposal = subject.proposal  # it replaces a type, such as "Full application"
         if remark:
             self.remarks.append(line._replace(text=remark))
         return bool(remark) or subject != Subject()
+
+    def _is_better_site(self, site: str) -> bool:
+        """Whether a site replaces the one above. An address after a person's name may be a speaker's."""
+        if self.site is None:
+            return True
+        if address_score(self.site) and names_party(site.partition(",")[0]):
+            return False
+        return _rank_as_site(site) > _rank_as_site(self.site)
 
     def _is_all_proposal(self, heading: str, subject: Subject) -> bool:
         """Whether a line below the site describes the works, with all its clauses and in whatever words."""

@@ -45,6 +45,7 @@ PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _ONLY_APPLICATIONS = regex.compile(r"planning(?: matters)?\W*$|.{0,40}\bplanning (?:applica|decision)|applica", regex.I)
+_FUNDING = regex.compile(r"\b(?:grants?|funding)\b", regex.IGNORECASE)  # "Grant Applications"
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 
 
@@ -123,8 +124,9 @@ def label_applications(
         if not draft.references and (is_planning_item or not powers.consultee or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
         if powers.consultee and not draft.references:
+            is_on_planning = is_planning_item and not _FUNDING.search(title)
             is_application = on_topic and (
-                _is_listed_without_number(draft, stated, is_planning_item=is_planning_item)
+                _is_listed_without_number(draft, stated, is_planning_item=is_on_planning)
                 if stated
                 else _is_bulleted_application(draft, title or text)
             )
@@ -331,7 +333,8 @@ def _is_listed_without_number(draft: Draft, comment: StatedOutcome, *, is_planni
     if proposal is None:
         return is_planning_item and is_verdict and is_address(site)
     is_called_application = draft.site is None and draft.proposal is None
-    if not (is_called_application or read_comment(comment.raw) or split_subject(proposal).proposal):
+    names_works = is_called_application or split_subject(proposal).proposal is not None
+    if not (names_works or (is_planning_item and read_comment(comment.raw))):
         return False  # "Church Lane - speed limit", and a resolution to write to the county
     if is_planning_item:
         return address_score(site) > 0 or starts_proposal(proposal) or is_verdict
