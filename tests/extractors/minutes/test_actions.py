@@ -218,6 +218,11 @@ def test_an_owner_may_have_a_number_or_a_word_in_lower_case(cell):
     assert in_column(cell) == [(cell, "The gate is broken.", None)]
 
 
+def test_a_website_owns_no_action_but_its_group_does():
+    assert in_column("Website Group") == [("Website Group", "The gate is broken.", None)]
+    assert typed("Action: Website to show the dates") == [(None, "Website to show the dates", None)]
+
+
 def test_a_verdict_does_not_hide_the_task_after_it():
     assert len(typed("Action: No objection. Clerk to reply.")) == 1
     assert typed("Action: No objection, subject to a survey.") == []

@@ -57,7 +57,7 @@ _LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS) - {"assistant"}
 _TASK_WORDS = frozenset(
     """add advise agree arrange ask chase check circulate contact continue copy e-mail email forward inform invite
     letter monitor need notice noticeboard refer remind reply report request respond send speak talk try update
-    website write he it she we""".split()
+    write he it she we""".split()
 )
 """Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
 _DATE_WORDS = frozenset((*MONTHS, *WEEKDAYS)) - {"jan", "may", "june"}  # which are given names too
@@ -125,7 +125,7 @@ def _is_one_owner(text: str) -> bool:
     words = [word.rstrip(".") for word in _WORD.findall(text)]
     if not 0 < len(words) <= MAX_OWNER_WORDS or _WORD.sub("", text).strip():
         return False
-    if is_remark(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
+    if is_remark(text) or _DESTINATION.fullmatch(text) or words[0].lower() in _TASK_WORDS or "TO" in words[1:]:
         return False
     if any(word.islower() and word not in _LINKS for word in words):  # "Parish clerk", but not "Notify police"
         is_known = (word.lower() in _QUALIFIERS or word in _LINKS or _is_certain(word) for word in words)
