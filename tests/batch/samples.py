@@ -1,5 +1,6 @@
 """The sample packs and the workers that parse them, shared because making either takes longer than most tests."""
 
+import atexit
 import shutil
 import tempfile
 from functools import cache
@@ -17,7 +18,9 @@ LIMITS = {"timeout": 300.0, "memory": 300}
 @cache
 def shared_engine():
     """Two workers for all tests of this process. Their children exit with it."""
-    return engines.Local(2)
+    engine = engines.Local(2)
+    atexit.register(engine.close)
+    return engine
 
 
 def use_shared_engine(monkeypatch):

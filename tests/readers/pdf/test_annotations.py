@@ -12,6 +12,8 @@ from agendaparse import limits
 from agendaparse.layout import lay_out
 from agendaparse.readers import read
 
+pytestmark = pytest.mark.filterwarnings("ignore:This document has . form widget")  # the samples have fields but no form
+
 WORDS = b"BT /F1 12 Tf 72 700 Td (Committee:) Tj ET BT /F1 12 Tf 72 600 Td (Item withdrawn) Tj ET"
 
 
