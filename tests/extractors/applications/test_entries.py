@@ -174,6 +174,13 @@ def test_where_an_entry_ends(body, expected):
         ("31/0412/F - 4 Mill Lane - Refuse store - Support", "4 Mill Lane|Refuse store|Support"),
         ("31/0412/F\nGarage and Office\nFernlea\nHW1 2AB\nSupport", "Fernlea HW1 2AB||Support"),
         ("31/0412/F Hill Farm\nSpeakers\nMr Elm, 6 Ash Road", "Hill Farm||"),
+        ("31/0412/F\n4 Mill Lane\nPorch - deadline 4 May", "4 Mill Lane|Porch|"),
+        ("31/0412/F\n4 Mill Lane\nPorch - comments by 4 May", "4 Mill Lane|Porch|"),
+        ("31/0412/F Hill Farm\nWe were also sent 29/0100/F Fernlea - Application for a hay barn.", "Hill Farm||"),
+        (
+            f"{PORCH}\nCllr Roe spoke.\nMill Lane residents - Objection\nRESOLVED: to object.",
+            "4 Mill Lane|Porch|to object",
+        ),
         (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
         (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
         (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),

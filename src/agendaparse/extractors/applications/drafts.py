@@ -29,7 +29,7 @@ from agendaparse.grammar.applications.outcomes import (
     passes_motion,
     read_decision,
 )
-from agendaparse.grammar.applications.references import ApplicationNumber
+from agendaparse.grammar.applications.references import ApplicationNumber, find_references
 from agendaparse.grammar.applications.subjects import (
     Subject,
     address_score,
@@ -187,9 +187,12 @@ class Draft:
                 site = address  # what is beside the number is only a note: "(Amended Plans)"
         return Subject(site, proposal)
 
-    @staticmethod
-    def _applied_for(line: FieldLine) -> str | None:
+    def _applied_for(self, line: FieldLine) -> str | None:
         match = _APPLIED_FOR.search(line.text) if line.decision is None else None
+        if match and self.references and match[0][0].isupper():  # a heading: "29/0100/F Hill Farm - Application for"
+            cited = {one.text for one in find_references(line.text[: match.start()]) if one.certain}
+            if cited and cited.isdisjoint(one.text for one in self.references):
+                return None
         return match["proposal"] if match else None
 
     def applications(self, stated: StatedOutcome | None, decisions: str) -> list[ApplicationText]:

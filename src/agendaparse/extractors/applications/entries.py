@@ -36,6 +36,7 @@ from agendaparse.grammar.applications.subjects import address_score, is_address,
 from agendaparse.grammar.sentences import first_sentence
 
 _DASH = regex.compile(r" [-–—] ")
+_NEIGHBOURS = regex.compile(r"\b(?:residents?|neighbours?)\b", regex.IGNORECASE)
 _SERIAL = regex.compile(r"\d+|\p{L}+")
 
 
@@ -230,6 +231,8 @@ def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool
     if "proposal" not in seen.details and not seen.remarks:
         return False
     if part.has_remark:  # "9 Ash Road - garage - Support"
+        if "proposal" not in part.details and _NEIGHBOURS.search(split_remark(part.line.text)[0]):
+            return False  # "Ash Road residents - Objection"
         return "site" in part.details and (seen.remarks > 0 or part.details >= SUBJECT)
     if part.details >= SUBJECT:
         text = part.line.text

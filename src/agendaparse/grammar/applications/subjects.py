@@ -60,8 +60,9 @@ _STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_KIND_OF_WORKS}{_PROPO
 _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
-    r"|fencing|carport|outbuildings?|(?-i:fell)"
-    r"|(?<!(?-i:The) (?:\w+ )?)shed|fence)\b",  # not "The Old Shed"
+    r"|fencing|carport|outbuildings?|(?-i:fell)|rooflights?|(?:commercial|industrial) building"
+    rf"|(?:balcony|fence)(?! (?:{_STREET_WORD}|end|farm|house|cottage)\b)"  # not "Fence End"
+    r"|(?<!(?-i:The) (?:\w+ )?)shed)\b",  # not "The Old Shed"
     regex.IGNORECASE,
 )
 _PROPOSAL_AFTER_SITE = regex.compile(
@@ -82,7 +83,7 @@ _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word be
     r"""(?: (?<=\b\p{Ll}{3,20}\)?) ,
           # Without a comma, only after a noun: "a wall along Mill Lane, Overton" is all a proposal.
           | (?<=\b(?i:access|porch|property|conservatory|site
-                     |(?:building|dwelling(?:\ ?house)?|elevation|extension|garage)s?)) ,?
+                     |(?:building|dwelling(?:\ ?house)?|elevation|extension|garage|shed)s?)) ,?
         )\ (?=[\p{Lu}\d])""",
     regex.VERBOSE,
 )
@@ -104,6 +105,7 @@ _SEPARATOR = regex.compile(
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
+      | \ [-–]\ (?:deadline|(?:comments?|responses?)\ (?:due|by))\b[\w /.:]{{0,40}}$
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
