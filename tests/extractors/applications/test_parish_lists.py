@@ -122,3 +122,57 @@ def test_a_comment_with_a_colon_heads_a_list_only_after_another_such_heading(abo
 def test_a_comment_that_introduces_a_list_stays_with_an_entrys_own_remark():
     comment = comments("No objections were raised to:", PORCH, "Members support the use of local stone.", GARAGE)[0]
     assert comment.startswith("No objections")
+
+
+@pytest.mark.parametrize("heading", ["Applications refused", "Planning applications granted by the District Council"])
+def test_a_heading_gives_the_outcome_of_its_whole_list(heading):
+    shed = ("31/00600/FUL", "Erection of shed at 2 Elm Road")
+    assert comments(PORCH, f"**{heading}**", *shed, GARAGE) == [None, heading, heading]
+
+
+@pytest.mark.parametrize(
+    "between", ["**Mill Lane**", "Pending", "New applications in Ash Road:", "One more extension was received."]
+)
+def test_the_outcome_in_a_heading_ends_with_its_list(between):
+    assert comments("**Applications refused**", PORCH, between, GARAGE)[-1] is None
+
+
+@pytest.mark.parametrize("heading", ["Applications refused", "**Applications granted or refused**"])
+def test_a_plain_or_undecided_heading_is_not_carried_down_its_list(heading):
+    assert comments(heading, PORCH, GARAGE)[-1] is None
+
+
+def test_an_entrys_own_verdict_outranks_the_heading():
+    assert comments("**Applications refused**", PORCH, f"{GARAGE} - Withdrawn")[-1] == "Withdrawn"
+    assert comments(*FORM, GARAGE, "**Applications refused**", PORCH) == ["No objection", None]
+
+
+def test_the_comment_on_an_appeal_outranks_its_background():
+    remarks = "The appeal is against a refusal by the district. Members had no objection."
+    assert comments(PORCH, remarks) == ["Members had no objection"]
+
+
+def test_an_entry_without_a_site_keeps_its_works_and_verdict_from_the_next():
+    last = applications("Erection of two barns - Refused.", "Erection of porch - 4 Mill Lane - Approved.")[-1]
+    assert (last.site, last.proposal, last.outcome_raw) == ("4 Mill Lane", "Erection of porch", "Approved")
+
+
+def test_a_title_that_names_no_works_leaves_the_proposal_to_the_narrative():
+    title = "Planning application 31/00412/FUL for work at Hill Farm, Overton"
+    (found,) = applications("Members considered an application for a rear porch.", title=title)
+    assert found.proposal == "a rear porch"
+
+
+@pytest.mark.parametrize(
+    ("entry", "proposal"),
+    [
+        ("Appeal against refusal, Hill Farm, Overton - Rear extension", "Rear extension"),
+        ("Appeal for Hill Farm, Overton - Rear extension", "Rear extension"),
+        ("Hill Farm, Overton-proposed barn", "proposed barn"),
+        ("Agricultural Notification Store at Hill Farm, Overton", "Agricultural Notification Store"),
+        ("Interest in an application for a porch at Hill Farm, Overton", "application for a porch"),
+    ],
+)
+def test_the_words_around_a_site_and_its_works_are_part_of_neither(entry, proposal):
+    (found,) = applications(f"31/00412/FUL {entry}")
+    assert (found.site, found.proposal) == ("Hill Farm, Overton", proposal)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.grammar.applications.outcomes import read_decision, read_narrative
+from agendaparse.grammar.applications.outcomes import is_about_application, read_decision, read_narrative
 
 DECISIONS = {
     "refused": [
@@ -135,3 +135,10 @@ def test_recommendations(text, expected):
 )
 def test_narrative(text, expected):
     assert outcome(read_narrative(text)) == expected
+
+
+@pytest.mark.parametrize(
+    ("thing", "expected"), [("consent", True), ("Consent Calendar", False), ("consent agenda", False)]
+)
+def test_routine_business_taken_by_consent_is_no_application(thing, expected):
+    assert is_about_application(f"to approve the {thing}") is expected

@@ -56,6 +56,7 @@ _APPLIED_FOR = regex.compile(
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
 _NEXT_VERDICT = regex.compile(r"(?<=ed),? and (?=\S+ )")  # "permission be granted and consent be refused"
 _LETTERED = regex.compile(r"(?P<letter>\[[A-Z]\]) (?P<number>\S+)")
+_PLACEHOLDERS = ("work", "works", "items")  # "Application for work at Fernlea" does not say what is proposed
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
 OPENING_REMARKS = 3  # lines of narrative in which the proposal may be described
 
@@ -172,6 +173,8 @@ class Draft:
     def subject(self) -> Subject:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
         site, proposal = self.labelled.get("site") or self.site, self.labelled.get("proposal") or self.proposal
+        if proposal and proposal.lower() in _PLACEHOLDERS:
+            proposal = None
         match = (
             None
             if site and proposal

@@ -226,6 +226,8 @@ def _is_on_same_application(text: str) -> bool:
 
 def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
     """Whether a line, alone or with the next, is as complete as an entry, although the entry has its own site."""
+    if part.details >= SUBJECT and part.has_remark and "proposal" in seen.details and seen.remarks:
+        return True  # each has its own works and verdict, even if the site of the first was not recognised
     if not (part.details & SUBJECT and "site" in seen.details):
         return False
     if "proposal" not in seen.details and not seen.remarks:

@@ -45,6 +45,7 @@ class FieldLine(NamedTuple):
         emphasised: Whether it is styled as a heading, or starts a row of a table.
         decision: The index of the resolution that it belongs to, or None.
         continued: The sources of any later lines that were joined to it.
+        list_outcome: The heading of its list, if that gives the outcome: "Applications refused".
     """
 
     text: str
@@ -53,6 +54,7 @@ class FieldLine(NamedTuple):
     emphasised: bool = False
     decision: int | None = None
     continued: tuple[Block | Cell, ...] = ()
+    list_outcome: str | None = None
 
 
 def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from agendaparse.extractors.applications.headings import heading_references, split_remark
+from agendaparse.extractors.applications.headings import HEADS_LIST, heading_references, is_prose, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import read_comment, read_outcome
@@ -15,6 +15,11 @@ _LIST_HEADING = regex.compile(
     r"""  (?:planning\ )? application(?P<certain>s)? [^.\d]{0,80}  # "Applications refused by the District Council"
         | [^.\d]{1,80} (?P<certain>:)                              # "Refused:"
     """,
+    regex.IX,
+)
+_DECIDED_LIST = regex.compile(
+    r"""(?:\w+\ )? applications\ (?:approved|granted|permitted|refused|withdrawn)
+        (?:\ by(?:\ (?!and\b|or\b)\p{L}+){1,6})? :?""",
     regex.IX,
 )
 _LEADING_VERDICT = regex.compile(
@@ -53,6 +58,30 @@ def _describes_application(verdict: regex.Match[str]) -> bool:
 
 def _is_entry(text: str) -> bool:
     return all(split_subject(split_remark(text)[0]))
+
+
+def with_list_outcomes(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
+    """Mark the references under a heading such as "Applications refused", up to the first line that may end the list.
+
+    The heading must be emphasised, since otherwise the next one could not be told from the details of an entry.
+    """
+    heading = None
+    for line in lines:
+        if heading and heading_references(line):
+            yield line._replace(list_outcome=heading.text.rstrip(":"), continued=(*line.continued, heading.source))
+            continue
+        if line.emphasised and _DECIDED_LIST.fullmatch(line.text):
+            heading = line
+        elif heading and _may_end_list(line):
+            heading = None
+        yield line
+
+
+def _may_end_list(line: FieldLine) -> bool:
+    """Whether a line is anything but the site or the proposal of an entry."""
+    if line.emphasised or HEADS_LIST.search(line.text) or is_prose(line.text):
+        return True
+    return not any(split_subject(line.text))
 
 
 def without_list_headings(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:

@@ -11,7 +11,11 @@ from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.entries import Entry, split_entries
 from agendaparse.extractors.applications.headings import split_remark
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values, with_whole_addresses
-from agendaparse.extractors.applications.list_headings import with_verdicts_last, without_list_headings
+from agendaparse.extractors.applications.list_headings import (
+    with_list_outcomes,
+    with_verdicts_last,
+    without_list_headings,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import (
     CONSULTEE,
@@ -107,7 +111,9 @@ def label_applications(
         return []
     lines = with_whole_addresses(with_values(_lines(blocks, resolutions)))
     if powers.consultee:
-        lines = list(without_list_headings(list(with_verdicts_last(lines))))
+        lines = list(with_verdicts_last(lines))
+        lines = list(with_list_outcomes(lines))
+        lines = list(without_list_headings(lines))
     title_lines = with_values(block_lines(heading, title)) if heading and title else []
     entries = split_entries(title_lines, lines, is_consultee=powers.consultee)
     found: list[ApplicationText] = []
@@ -138,7 +144,14 @@ def label_applications(
             ]
             only_comments = powers.consultee and not (stated and stated.outcome)
             found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
-    return _merge_duplicates(found)
+    return _with_listed_outcomes(_merge_duplicates(found), entries)
+
+
+def _with_listed_outcomes(applications: Sequence[ApplicationText], entries: Sequence[Entry]) -> list[ApplicationText]:
+    """Give an application with no comment of its own the outcome in the heading of its list."""
+    parts = (part for entry in entries for part in entry.parts if part.line.list_outcome)
+    listed = {number.text: part.line.list_outcome for part in parts for number in part.references}
+    return [one._replace(outcome_raw=one.outcome_raw or listed.get(one.reference or "")) for one in applications]
 
 
 def _numbers_application(title: str) -> bool:

@@ -140,6 +140,7 @@ _OTHERS_VIEW = regex.compile(
     )""",
     regex.IX,
 )
+_DESCRIBES_APPEAL = regex.compile(r"(?:The|This) appeal (?:is|was) against\b")
 _FOLLOWS_OFFICERS = regex.compile(
     rf"""\b(?:accept|agree|approv|adopt|endors)\w*\ (?:with\ )?{_RECOMMENDATION}
        | \brecommendations?\b.{{0,60}}\b{CARRIED}\b
@@ -173,7 +174,9 @@ _VOTE_RESULT = regex.compile(
 _DETAIL = regex.compile(
     r"(?i)(?:to approve )?(?:(?!applic|permis|subject|with|for)\w+ ){0,3}(?:reasons?|wording|enforcement)\b"
 )
-_ABOUT_APPLICATION = regex.compile(r"\b(?:applications?|permission|consent|licen[cs]e|notices?|variation)\b", regex.I)
+_ABOUT_APPLICATION = regex.compile(
+    r"\b(?:applications?|permission|consent(?! calendar| agenda)|licen[cs]e|notices?|variation)\b", regex.I
+)
 
 
 class StatedOutcome(NamedTuple):
@@ -369,6 +372,7 @@ def read_comment(text: str) -> str | None:
     A conclusion in capitals, such as "NO OBJECTION", outranks the discussion before it.
     """
     own = [sentence for sentence in decision_sentences(text) if not _OTHERS_VIEW.search(sentence)]
+    own.sort(key=lambda sentence: _DESCRIBES_APPEAL.match(sentence) is not None)  # the earlier refusal comes last
     start = next((index for index, sentence in enumerate(own) if _comments_in_capitals(sentence)), 0)
     for one, following in pairwise([*own[start:], ""]):
         if _ADVISORY.search(one) or _names_outcome(one):

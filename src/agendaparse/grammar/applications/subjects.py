@@ -52,7 +52,7 @@ _PROPOSAL_WORD = r"""(?:
     | (?:new|detached)\ (?:\w+\ ){0,2}(?:dwelling|house|garage|access|premises|building)\w*
     | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
     | non[\ -]?material\ amendments? | works\ to | renovation | rebuild(?:ing)? | relocation\ of | continued\ use
-    | prior\ (?:approval|notification) | lawful\ development | compliance\ with\ conditions?
+    | prior\ approval | (?:prior|agricultural)\ notification | lawful\ development | compliance\ with\ conditions?
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
 _KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)(?:\ and\ |[\ /])){0,2}"
@@ -92,11 +92,17 @@ _COMPANY = regex.compile(r"\b(?:ltd|limited|plc|llp)$", regex.IGNORECASE)
 _AFTER_LICENCE = regex.compile(
     r"(?<=\b(?:licen[cs]e|consent|certificate|notice|act \d{4}))(?:,| for) (?=[\p{L}\d])", regex.I
 )
-_AFTER_LEAD_IN = regex.compile(r"(?<=\b(?:on|consider) an )application for\b", regex.I)  # "Report on an application"
+_AFTER_LEAD_IN = regex.compile(
+    r"""  (?<=\b(?:on|in|consider)\ an\ )application\ for\b                # "Report on an| application for"
+        | ^appeal\ (?:against\ refusal,|(?:application\ )?for)\ \K       # "Appeal for| Land at Fernlea"
+    """,
+    regex.IX,
+)
 _SEPARATOR = regex.compile(
     r"""  \([^()]{1,200}+\)(*SKIP)(*FAIL)                                # nothing inside brackets
         | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
+        | (?<=\b\p{Lu}\p{Ll}{3,20})-(?=[Pp]roposed\ )                    # "Hill Farm-proposed barn"
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
         | (?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                     # but not one between two kinds of works
         | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                              # the end of a sentence""",
