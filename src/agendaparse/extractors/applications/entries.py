@@ -244,8 +244,8 @@ def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool
         return address_score(site) > 1 and not may_be_reason
     if below is None or "proposal" not in seen.details or classify(below, []).details != SUBJECT - part.details:
         return False
-    site = part.line if "site" in part.details else below
-    return site.field == "site" or is_address(site.text)
+    address = part.line if "site" in part.details else below
+    return address.field == "site" or is_address(address.text)
 
 
 def _marker(line: FieldLine) -> str | None:
