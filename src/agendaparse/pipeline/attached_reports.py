@@ -23,9 +23,9 @@ from agendaparse.matching.papers import label_in, listed_appendix, subject_of
 from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
 from agendaparse.split import Listing, Paper
-from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_standing_notice, looks_like_minutes
+from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_standing_notice
 from agendaparse.split.pages.last_pages import is_placeholder
-from agendaparse.split.pages.minutes_pages import are_minutes
+from agendaparse.split.pages.minutes_pages import are_minutes, claims_to_be_minutes
 from agendaparse.split.pages.titles import MAX_TITLE_WORDS
 from agendaparse.utils.grouping import group_pairs
 
@@ -92,7 +92,7 @@ def _may_follow(cover: Paper, paper: Paper) -> bool:
     if paper.in_later_pack != cover.in_later_pack or paper.agenda_item not in (None, cover.agenda_item):
         return False
     if paper.kind == "minutes":  # a note or an extract reads like them
-        return not (paper.resumes_minutes or are_minutes(paper.pages) or looks_like_minutes(paper.pages[0]))
+        return not (paper.resumes_minutes or are_minutes(paper.pages) or claims_to_be_minutes(paper.pages, paper.title))
     if paper.kind == "work_plan":  # a timetable reads like one
         return not any(map(names_plan, [paper.title or "", *_top_lines(paper), *_top_lines(cover)]))
     return paper.kind in ("report", "appendix", "other")
