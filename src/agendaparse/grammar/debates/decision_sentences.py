@@ -15,9 +15,9 @@ from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
-from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS
+from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
-from agendaparse.grammar.names.titles import PRESIDER
+from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
 from agendaparse.grammar.names.words import HONORARY
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import has_open_bracket, last_sentence, sentences
@@ -110,7 +110,7 @@ _OTHER_MEETING = regex.compile(
     regex.IX,
 )
 _NEWS_TITLE = regex.compile(  # of an item in which members bring news of other bodies
-    r"(?=.*\b(?:report|update)).*\b(?:(?:county|district|borough)\ (?:councillor|cllr)|outside\ bodies)", regex.IX
+    rf"(?=.*\b(?:report|update)).*\b(?:(?:county|district|borough)\ {ANY_CLLR}|outside\ bodies)", regex.IX
 )
 _AT_COUNCIL = regex.compile(
     r"""\b(?:at|attended|motion\ to)\ (?P<name>(?:\w+\ ){1,3}council)\b(?!['’])
@@ -118,7 +118,7 @@ _AT_COUNCIL = regex.compile(
     regex.IX,
 )
 _AGAINST = regex.compile(r" (?:\w+ly )?against ")
-_SOME_MEMBERS = regex.compile(r"(?i)\b(?!(?:the|all|committee|council|panel|board) )\w+(?<!discussion|debate) members$")
+_SOME_MEMBERS = regex.compile(rf"(?i)\b(?!(?:the|all|{MEETING_NOUN}) )\w+(?<!discussion|debate) members$")
 _COMMITTEE_WAS = regex.compile(r"The (?:(?:\p{Lu}\w+|and) ){0,6}Committee (?:was|were|had been)\b")
 _FOR_BUSINESS = regex.compile(
     rf"(?:\bin favour of|^(?:\w+ly )?against) (?!.*\b(?:motion|amendment|against|{DEFEATED})\b)", regex.IGNORECASE

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from agendaparse.document import PageLayout
 from agendaparse.document.texts import opening_texts
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.paper_marks import Mark, marks_in
 from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
 from agendaparse.split.pages.first_pages import (
@@ -20,7 +21,7 @@ from agendaparse.split.pages.first_pages import (
 
 _ADDRESS_FIELD = regex.compile(r"(?:From|To): .{0,80}\w@\w")
 _OBJECTS = regex.compile(r"(?:I|We) (?:(?!not |no |recommend )\w+ ){0,4}object\b")  # "We wish to object"
-_TO_MEMBERS = regex.compile(r"(?i)(?:dear|to:) (?:all )?(?:councillors|cllrs|members)\b")
+_TO_MEMBERS = regex.compile(rf"(?i)(?:dear|to:) (?:all )?(?:{CLLRS}|members)\b")
 _SCALE = regex.compile(r"(?i)\bscale\W{1,4}1 ?: ?\d{2}")  # "Scale: 1:100"
 _FORM_INSTRUCTION = regex.compile(r"(?i)\b(?:complet(?:e|ing)|fill(?:ing)? in) this form\b|\bin block capitals\b")
 _OTHER_TITLE = regex.compile(
