@@ -92,10 +92,17 @@ def _may_follow(cover: Paper, paper: Paper) -> bool:
     if paper.in_later_pack != cover.in_later_pack or paper.agenda_item not in (None, cover.agenda_item):
         return False
     if paper.kind == "minutes":  # a note or an extract reads like them
-        return not (paper.resumes_minutes or are_minutes(paper.pages) or claims_to_be_minutes(paper.pages, paper.title))
+        return not _are_whole_minutes(paper)
     if paper.kind == "work_plan":  # a timetable reads like one
         return not any(map(names_plan, [paper.title or "", *_top_lines(paper), *_top_lines(cover)]))
     return paper.kind in ("report", "appendix", "other")
+
+
+def _are_whole_minutes(paper: Paper) -> bool:
+    """Whether a paper is titled as minutes or lists those present, who may be overleaf if it starts in mid-page."""
+    if paper.resumes_minutes or are_minutes(paper.pages):
+        return True
+    return any(claims_to_be_minutes([page], paper.title) for page in paper.pages[:2])
 
 
 def _leaves_no_gap(item: str | None, later: Sequence[Paper], agenda: Listing) -> bool:
