@@ -31,6 +31,7 @@ CHEAP_PATTERNS = {"MAY_CONCLUDE", "_MAY_BE_CHANGED", "_THREE_DIGITS"}
 RULES = {
     "checks.completeness.motions._voter_lists",  # only a label or a verb of voting makes names a list of voters
     "extractors.minutes.attendance.list_lines._parts_of",  # only a line with an e-mail address loses its contacts
+    "grammar.applications.subjects.split_description",  # a site without an address needs a place after its comma
     "grammar.debates.motion_lines.parse_motion_line",  # a name alone is not a line of a motion
     "grammar.debates.votes._score",  # a lower first number is a score only if the motion may be lost
     "grammar.meetings.bodies.may_name_body",  # also a feature of a line in its own right
