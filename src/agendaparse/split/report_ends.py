@@ -155,7 +155,7 @@ def _is_cover(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
 
 
 def _resumes(first: PageLayout, later: Sequence[PageLayout]) -> bool:
-    return any(_typeface(page) == _typeface(first) for page in later)
+    return _typeface(first) in map(_typeface, later)
 
 
 def _typeface(page: PageLayout) -> str | None:

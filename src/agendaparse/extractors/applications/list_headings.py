@@ -63,7 +63,7 @@ def _is_entry(text: str) -> bool:
 def with_list_outcomes(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
     """Mark the references under a heading such as "Applications refused", up to the first line that may end the list.
 
-    The heading must be emphasised, since otherwise the next one could not be told from the details of an entry.
+    The heading must be emphasised, since otherwise the next one would look like the details of an entry.
     """
     heading = None
     for line in lines:

@@ -213,7 +213,8 @@ def _split_heading(text: str, *, named: bool) -> Subject:
         site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
         sites += [site] if site else []
         proposals += [proposal] if proposal else []
-        others += [segment] if not (site or proposal) and _may_be_works(segment) else []
+        if not (site or proposal) and _may_be_works(segment):
+            others.append(segment)
     site = max(sites, key=lambda one: (address_score(one), is_address(one)), default=None)
     if site is not None and not address_score(site):
         names = [one for one in sites if len(one.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(one)]

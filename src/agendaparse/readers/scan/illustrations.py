@@ -1,4 +1,4 @@
-"""Tell a map or photograph from a page of text, and its captions from the junk that OCR sees in it.
+"""Distinguish a map or photograph from a page of text, and its captions from the junk that OCR sees in it.
 
 Colour is no guide: a plan may be black and white, and a letter may be tinted or photographed on a desk. But the ink of
 text, even of handwriting, is in small pieces on an even background. That of a map joins into large, irregular shapes,

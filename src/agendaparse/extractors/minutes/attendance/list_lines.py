@@ -340,9 +340,10 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
 def _with_exceptions_labelled(line: str) -> str:
     """Reword "Present: All members except Cllr Elm" as a list of those who were not there."""
     match = _ALL_EXCEPT.match(line)
-    if match is None or not has_only_label_words(
-        f"{match['label'] or ''} members {_NAME_OF_BODY.sub('', match['who'])}"
-    ):
+    if match is None:
+        return line
+    who = _NAME_OF_BODY.sub("", match["who"])
+    if not has_only_label_words(f"{match['label'] or ''} members {who}"):
         return line
     if _ABSENCE.search(match.group()):  # "All were absent except ..."
         return line
