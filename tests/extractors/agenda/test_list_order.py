@@ -25,7 +25,25 @@ def test_an_indented_list_gives_sub_items(typed, heading, indent):
     assert read(typed, heading, indent) == typed
 
 
-@pytest.mark.parametrize("numbers", ["12334", "12344", "12223", "11111", "12435", "12323"])
+@pytest.mark.parametrize(
+    "typed",
+    [
+        "1. Elections / >1. Chair / >2. Vice-Chair / 2. Apologies / 3. Ferry",
+        "1. Harbour / >1. Fees / >2. Buoys / >3. Lamps / 2. Ferry / >1. Fares / >2. Times / 3. Pier",
+        "1. Apologies / 2. Harbour / >1. Fees / >2. Buoys / >3. Lamps / 3. Ferry",
+    ],
+)
+def test_a_list_needs_no_indent_if_the_next_item_follows_it(typed):
+    assert read(typed, indent="") == typed
+
+
+@pytest.mark.parametrize("line", ["2. Harbour", "2) Fees"])
+def test_a_later_number_does_not_put_the_agenda_under_its_first_item(line):
+    typed = "1. Welcome / 1. Apologies / 2. Harbour / 3. Ferry"
+    assert read(f"{typed} /  / {line}") == typed
+
+
+@pytest.mark.parametrize("numbers", ["11234", "11233", "12334", "12344", "12223", "11111", "12435", "12323"])
 def test_a_mistyped_number_keeps_its_item(numbers):
     typed = " / ".join(map("{}. {}".format, numbers, ["Buoys", "Minutes", "Harbour", "Ferry", "Lamps"]))
     assert read(typed) == typed

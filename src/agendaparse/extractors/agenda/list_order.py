@@ -25,23 +25,25 @@ def is_indented(entry: Block, above: Block) -> bool:
 
 
 def without_inner_lists(entries: Sequence[Block], candidates: Sequence[HeadingCandidate]) -> list[HeadingCandidate]:
-    """Leave out each list that is indented under an item and counts from 1."""
+    """Leave out each list that counts from 1 under an item, and whose numbers could pass for those of items."""
     outer: list[HeadingCandidate] = []
     position = 0
     while position < len(candidates):
         item = candidates[position]
         position += 1
-        end = _end_of_inner_list(entries, candidates, position)
+        end = _end_of_indented_list(entries, candidates, position)
         if end > position:
             is_resumed = end < len(candidates) and _is_next(item, candidates[end])
             is_directly_below = candidates[position].index == item.index + 1
             if is_resumed or (is_directly_below and outer and _is_next(outer[-1], item)):
                 position = end
+        else:
+            position = _end_of_unindented_list(entries, candidates, position)
         outer.append(item)
     return outer
 
 
-def _end_of_inner_list(entries: Sequence[Block], candidates: Sequence[HeadingCandidate], start: int) -> int:
+def _end_of_indented_list(entries: Sequence[Block], candidates: Sequence[HeadingCandidate], start: int) -> int:
     """Where the list ends that is indented under the candidate before `start`."""
     item = candidates[start - 1]
     expected = {1.0}  # any other number is an item, on a page with another margin
@@ -51,6 +53,24 @@ def _end_of_inner_list(entries: Sequence[Block], candidates: Sequence[HeadingCan
             return position
         expected.add(one.ordinal + 1)
     return len(candidates)
+
+
+def _end_of_unindented_list(entries: Sequence[Block], candidates: Sequence[HeadingCandidate], start: int) -> int:
+    """Where a list ends that counts past the item above it, if the next item then follows: "1, (1, 2, 3), 2".
+
+    Without such a list, the result is `start`.
+    """
+    item = candidates[start - 1]
+    end = start
+    while end < len(candidates) and candidates[end].ordinal == end - start + 1:
+        end += 1
+    if end - start <= item.ordinal or end == len(candidates):
+        return start
+    following = candidates[end]
+    if following.ordinal != item.ordinal + 1 or not _is_same_list(entries, item, following):
+        return start
+    twin = candidates[start + int(item.ordinal)]  # the entry of the list that has the same number
+    return start if _repeats_item(entries[following.index], entries[twin.index]) else end
 
 
 def _is_next(above: HeadingCandidate, below: HeadingCandidate) -> bool:
