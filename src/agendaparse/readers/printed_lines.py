@@ -16,6 +16,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.reports.field_lines import starts_field
+from agendaparse.grammar.reports.headings import starts_merged_section
 from agendaparse.grammar.sentences import ends_clause, ends_in_abbreviation
 from agendaparse.grammar.text_widths import printed_length
 
@@ -81,13 +82,19 @@ def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
             is_in_list = above.endswith(":") and not above.endswith("**:")
         if above.count("**") % 2:
             is_in_bold = not (is_in_bold or above.rstrip().endswith("**"))
-        is_field = not is_in_list and (_BOLD_LEAD.match(below) or starts_field(_MARKUP.sub("", below).rstrip()))
+        is_field = not is_in_list and _starts_with_label(below)
         is_after_list = width == inf and _BULLET_SENTENCE.fullmatch(above) and not below.startswith(above[:2])
         may_end = (is_long or is_field or is_after_list) and not is_in_bold
         is_clear_field = is_field and (":" in below or ends_clause(above))  # prose may wrap before "Report of"
         if may_end and _ends_paragraph(above, below, inf if is_clear_field else width):
             yield ""
         yield below
+
+
+def _starts_with_label(line: str) -> bool:
+    """Whether a line starts with a bold label, or that of a report's field or part: "Author:", "Recommendation:"."""
+    text = _MARKUP.sub("", line).rstrip()
+    return _BOLD_LEAD.match(line) is not None or starts_field(text) or starts_merged_section(text)
 
 
 def _wrap_width(lines: Sequence[str]) -> float:

@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
-
 import pytest
 
 import agendaparse
 from agendaparse.document import Block
 from agendaparse.models import Recommendation
 from tests.extractors.reports import build
-from tests.extractors.reports.build import items, para, report, report_of
+from tests.extractors.reports.build import report
 
 HEAD = "# Gritting\nReport of: Head of Streets\n"
 NUMBERED_HEAD = "Report to: Cabinet\nDate: 4 May 2031\nSubject: Pier\nReport of: Head of Ports\n# 1. Recommendations\n"
@@ -306,7 +304,8 @@ def test_a_heading_ends_the_clauses_although_a_list_under_it_repeats_its_number(
     assert [recommendation.text for recommendation in found.recommendations] == ["1. To sell it 2. To move out"]
 
 
-def test_markdown_may_join_a_recommendation_to_the_field_above():
-    lines = ("Author: Jo Fir", "Recommendation: That salt be bought.")
-    found = report_of([*items("# Gritting"), replace(para(" ".join(lines)), wrapped_lines=lines)])
+@pytest.mark.parametrize("field", ["Author: Jo Fir", "**Author:** Jo Fir", "Author - Jo Fir"])
+def test_a_recommendation_in_markdown_needs_no_empty_line_below_a_field(field):
+    text = f"# Cabinet\n## Gritting\n{field}\nRecommendation: That salt be bought."
+    (found,) = agendaparse.extract_reports(text=text)
     assert (found.author, [one.text for one in found.recommendations]) == ("Jo Fir", ["That salt be bought."])

@@ -11,7 +11,6 @@ from agendaparse.document.position import GridKind
 from agendaparse.document.rows import entry_beside, filled_cells, start_level
 from agendaparse.document.texts import blocks_in
 from agendaparse.extractors.common.repair import join_numbers, with_number
-from agendaparse.extractors.common.wrapped_lines import wrapped_lines_of
 from agendaparse.extractors.reports.flow_blocks import Flow, is_heading, is_numbered, known_heading, working_copy
 from agendaparse.extractors.reports.grids import grid_kind, grid_kind_at_top, split_table
 from agendaparse.extractors.reports.headings import join_trailing_numbers, mark_plain_headings
@@ -19,11 +18,10 @@ from agendaparse.extractors.reports.label_grid import mark_labels
 from agendaparse.extractors.reports.label_lines import mark_label_rows
 from agendaparse.extractors.reports.title_block.wrapped_names import with_committee_joined
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.reports.headings import split_merged_sections, starts_merged_section
-from agendaparse.grammar.reports.labels import is_protective_marking, label_field, read_label
+from agendaparse.grammar.reports.headings import split_merged_sections
+from agendaparse.grammar.reports.labels import is_protective_marking, label_field
 from agendaparse.grammar.reports.title_lines import split_merged_lines
 from agendaparse.grammar.text import join_lines
-from agendaparse.utils.grouping import group_consecutive
 
 _LONE_NUMBER = regex.compile(
     r"""
@@ -161,23 +159,13 @@ def _merged_sections(block: Block, *, boxed: bool = False) -> list[Block]:
     """Split a paragraph in which a converter ran the sections of a box together; any other block stays as it is."""
     if block.lines:
         return [block]
-    texts = [text for part in _split_below_field(block) for text in split_merged_sections(part, boxed=boxed)]
+    texts = split_merged_sections(block.text, boxed=boxed)
     if len(texts) < 2:
         return [block]
     first, *rest = texts
     leads = (next((span for span in block.bold_spans if text.startswith(span)), "") for text in rest)
     later = (replace(block, text=text, lead=lead, label=None) for text, lead in zip(rest, leads, strict=True))
     return [replace(block, text=first), *later]
-
-
-def _split_below_field(block: Block) -> list[str]:
-    """Undo Markdown's join of a field, such as "Author: Jo Fir", with "Recommendation: ..." on the next line."""
-    lines = wrapped_lines_of(block)
-    label = read_label(lines[0]) if len(lines) > 1 else None
-    if label is None or not label.marked:
-        return [block.text]
-    groups = group_consecutive(lines, lambda _, line: not (line[:1].isupper() and starts_merged_section(line)))
-    return [join_lines(group) for group in groups]
 
 
 def _label_grid_row(cells: Sequence[Cell], row: int) -> list[list[Block]]:
