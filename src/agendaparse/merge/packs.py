@@ -10,10 +10,10 @@ from typing import Any
 
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
-from agendaparse.matching.appendix_titles import is_only_label
+from agendaparse.matching.appendix_titles import AppendixTop, is_only_label, listed_titles
 from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, describe, find_copies
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order, change_in, notice_in
-from agendaparse.matching.papers import label_in, listed_appendix
+from agendaparse.matching.papers import label_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
 from agendaparse.merge.items import assign_items
@@ -80,15 +80,18 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
 
 
 def _with_listed_titles(merged: AgendaPack) -> tuple[Section, ...]:
-    """The sections, with the title that its report lists for each appendix that has only a label."""
+    """The sections, with the title that its report lists for each appendix that has only a label.
+
+    Each is matched alone, because the order of files says nothing about the order of the list.
+    """
     index = SectionIndex(merged)
     titled = {}
     for report in merged.reports:
         for section in index.appendices_of(report):
             label = label_in(spaced_stem(file_of(section) or "")) or label_in(section.title or "")
-            entries = [entry for entry in report.appendices if label and listed_appendix(entry).label == label]
-            if len(entries) == 1 and is_only_label(section.title):
-                titled[id(section)] = section.model_copy(update={"title": entries[0]})
+            if label and is_only_label(section.title):
+                [title] = listed_titles(report.appendices, [AppendixTop(f"Appendix {label.upper()}")])
+                titled[id(section)] = section.model_copy(update={"title": title or section.title})
     return tuple(titled.get(id(section), section) for section in merged.sections)
 
 

@@ -22,6 +22,7 @@ from agendaparse.matching.appendix_titles import AppendixTop, describes, is_only
 from agendaparse.matching.papers import label_in, listed_appendix, subject_of
 from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
+from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Listing, Paper
 from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_standing_notice
 from agendaparse.split.pages.last_pages import is_placeholder
@@ -57,6 +58,21 @@ class _Cover:
 
     paper: Paper
     appendices: list[Paper] = field(default_factory=list)
+
+    @cached_property
+    def has_attachment(self) -> bool:
+        """Whether its text says that something is attached."""
+        return refers_to_attachment([block.text for block in self.paper.blocks])
+
+    @cached_property
+    def cited(self) -> set[str]:
+        """The labels of the appendices that its text refers to."""
+        return cited_appendices(block.text for block in self.paper.blocks)
+
+    @cached_property
+    def mentions(self) -> list[str]:
+        """Its paragraphs and tables that refer to an attachment, folded."""
+        return [fold(item.text) for item in self.paper.items if refers_to_attachment([item.text])]
 
 
 def attach_documents(
@@ -119,11 +135,10 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
     """Whether a paper is an appendix of the report before it. `is_in_item` says that it can be of no other item."""
     if paper.kind == "appendix":
         return True
-    texts = [block.text for block in cover.paper.blocks]
-    report = structures.of(cover.paper) if refers_to_attachment(texts) else None
+    report = structures.of(cover.paper) if cover.has_attachment else None
     if report is None:
         return False
-    expected = len(report.appendices or cited_appendices(texts))
+    expected = len(report.appendices or cover.cited)
     is_awaited = sum(map(_has_content, cover.appendices)) < expected
     was_cut_off = any(start.source == "attachment" for start in paper.starts)
     if paper.kind != "report":
@@ -137,7 +152,7 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
     if own is None:
         return False
     has_same_item = paper.agenda_item == cover.paper.agenda_item
-    if (has_same_item or is_in_item) and _is_named_as_earlier(own.title_block, report.title_block, cover.paper):
+    if (has_same_item or is_in_item) and _is_named_as_earlier(own.title_block, report.title_block, cover):
         return True
     if _is_for_same_meeting(own, report) or any(map(names_addendum, _top_lines(paper))):
         return False
@@ -185,18 +200,17 @@ def _is_listed(paper: Paper, block: TitleBlock, cover: ReportStructure) -> bool:
     return any(describes(entry, terms) and entry.terms - subject for entry in map(listed_appendix, cover.appendices))
 
 
-def _is_named_as_earlier(old: TitleBlock, new: TitleBlock, cover: Paper) -> bool:
+def _is_named_as_earlier(old: TitleBlock, new: TitleBlock, cover: _Cover) -> bool:
     """Whether a report is older than its cover, which names it as an attachment: by its date, title or committee."""
     if old.date is None or new.date is None or old.date >= new.date:
         return False
-    mentions = [fold(item.text) for item in cover.items if refers_to_attachment([item.text])]
     other_body = fold(old.committee) if old.committee and old.committee != new.committee else None
     return any(
         any(found.date == old.date for found in find_dates(text))
         or (old.title and fold(old.title) in text)
         or (other_body and other_body in text and "report" in text)
         or _EARLIER_REPORT.search(text)
-        for text in mentions
+        for text in cover.mentions
     )
 
 

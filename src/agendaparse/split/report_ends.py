@@ -14,7 +14,7 @@ from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.paper_lines import END_HEADING
 from agendaparse.grammar.reports.appendices import read_appendix
-from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
+from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, heading_kind, is_opening_heading
 from agendaparse.grammar.reports.label_features import opening_label
 from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
 from agendaparse.grammar.reports.paper_lists import AFTER_LIST, refers_to_attachment
@@ -34,8 +34,6 @@ from agendaparse.split.starts import Start
 TOP_BLOCKS = 3  # among which a document has its title
 DISPLAY_SIZE_RATIO = 1.25  # of a document's title to the text of the report
 FULL_PAGE_SHARE = 0.8  # of its height, down to which a page is filled if its text runs on
-
-_END_SECTIONS = ("appendices", "background_papers", "contacts")
 
 
 def attachment_starts(pages: Sequence[PageLayout], starts: Sequence[Start]) -> Iterator[Start]:
@@ -87,7 +85,9 @@ def _heads_end_matter(block: Block) -> bool:
         return block.word_count <= SHORT_WORDS and not block.text.endswith(".")
     if opening_label(block.text) in (*CLOSING_FIELDS, "report_author"):
         return True
-    return block.emphasised and (heading_kind(block.text) in _END_SECTIONS or bool(END_HEADING.fullmatch(block.text)))
+    return block.emphasised and (
+        heading_kind(block.text) in CLOSING_SECTIONS or bool(END_HEADING.fullmatch(block.text))
+    )
 
 
 def _heads_section(text: str) -> bool:

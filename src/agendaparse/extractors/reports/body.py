@@ -6,8 +6,9 @@ from collections.abc import Sequence
 
 from agendaparse.document import Block
 from agendaparse.extractors.reports.paragraphs import paragraphs_of
-from agendaparse.extractors.reports.sections import CLOSING_SECTIONS, ReportSection, Segmentation
+from agendaparse.extractors.reports.sections import ReportSection, Segmentation
 from agendaparse.extractors.reports.structure import BodyPart
+from agendaparse.grammar.reports.headings import CLOSING_SECTIONS
 
 
 def body_parts(

@@ -8,10 +8,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from agendaparse.document import Block, Role, RoleName
-from agendaparse.extractors.reports.sections import CLOSING_SECTIONS, ReportSection
+from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.signatures import starts_signature
 from agendaparse.grammar.reports.appendices import read_appendix
-from agendaparse.grammar.reports.headings import is_sentence
+from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, is_sentence
 from agendaparse.grammar.tables.captions import is_numbered_caption
 from agendaparse.utils.grouping import commonest
 

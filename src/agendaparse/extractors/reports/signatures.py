@@ -15,7 +15,7 @@ from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_an
 from agendaparse.grammar.reports.contact_names import name_with_role
 from agendaparse.grammar.reports.contacts import find_details
 from agendaparse.grammar.reports.field_lines import has_typical_value
-from agendaparse.grammar.reports.headings import heading_kind
+from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, heading_kind
 from agendaparse.grammar.reports.labels import is_meeting_date_label, label_field, read_label
 from agendaparse.grammar.reports.meeting_lines import is_date_line
 from agendaparse.grammar.reports.title_lines import line_kind
@@ -164,7 +164,7 @@ def _starts_end_matter(first: Block) -> bool:
     if label is not None and label.marked and (label.field == "wards" or is_meeting_date_label(label.label)):
         return True
     kind = section_kind_of(first) or heading_kind(first.lead or first.text.partition(":")[0])
-    return kind in ("appendices", "background_papers", "contacts")
+    return kind in CLOSING_SECTIONS
 
 
 def _is_signatory_name(block: Block) -> bool:

@@ -31,6 +31,8 @@ PartKind = Literal[
 `implications` is a group of them ("Key Implications"), `implication` one by its own words ("Legal Implications"),
 `topic` one only among other implications ("Risk management").
 """
+CLOSING_SECTIONS = ("appendices", "background_papers", "contacts")
+"""The lists at the end of a report."""
 
 TOPICS = (
     "finance financial resource legal democracy democratic hr personnel staff staffing workforce ict property"
