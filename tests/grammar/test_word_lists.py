@@ -9,6 +9,7 @@ import pytest
 import agendaparse
 from agendaparse.grammar.applications.labels import CASE_DETAILS, field_of
 from agendaparse.grammar.applications.subjects import split_subject
+from agendaparse.grammar.attendance.membership import read_section
 from agendaparse.grammar.dates import MONTHS
 from agendaparse.grammar.debates.outcome_words import CARRIED_WORDS, DEFEATED_WORDS, LOST_WORDS, REJECTED_WORDS
 from agendaparse.grammar.debates.results import find_results
@@ -171,6 +172,20 @@ class TestEndOfLabel:
     def test_attendance(self, end):
         assert len(parse(MINUTES.replace(": ", end)).minutes[0].attendance) == 3
 
+    @pytest.mark.parametrize("chair", ["Ann Ash (Labour)", "Cllr Ash"])
+    def test_front_sheet(self, end, chair):
+        fields = f"Venue: The Ark\nChair: {chair}\nMembers: Bo Elm, Cy Fir\n".replace(": ", end)
+        pack = parse(re.sub("Harbour {noun} Members.*", fields, AGENDA))
+        assert pack.meeting.venue == "The Ark"
+        assert [member.role for member in pack.membership] == ["chair", "member", "member"]
+
+    def test_committee(self, end):
+        assert parse(re.sub("A meeting.*", f"Committee{end}Pier Board", AGENDA)).meeting.committee == "Pier Board"
+
+    def test_closing_time(self, end):
+        (minutes,) = parse(MINUTES.replace("The {noun} rose at ", f"Time of closure{end}")).minutes
+        assert str(minutes.concluded) == "20:15:00"
+
     def test_action(self, end):
         (minutes,) = parse(MINUTES.replace("## 3.", f"Action{end}Clerk to write to the tenant.\n## 3.")).minutes
         assert [action.owner for action in minutes.items[1].actions] == ["Clerk"]
@@ -183,6 +198,11 @@ class TestEndOfLabel:
         assert found == [("Pier", "Ann Ash", "June 2033", "red"), ("Lamps", "Ann Ash", "June 2033", "green")]
 
 
+def test_a_dash_within_a_post_does_not_end_a_label():
+    assert read_section("Chair - Planning Committee") is None
+    assert read_section("Vice - Chair: Bo Elm") == ("vice_chair", "Vice - Chair", "Bo Elm")
+
+
 def test_a_minus_sign_does_not_end_a_label():
     card = "## {}\nTarget: 2%\nActual:-5%\nStatus: Red\n"
     assert parse(card.format("Visits") + card.format("Lettings")).rag_tables[0].rows[0].actual == "-5%"
@@ -190,7 +210,9 @@ def test_a_minus_sign_does_not_end_a_label():
 
 def spelt_out(source):
     """Yield the line of each module-level pattern, string or collection that has four words of one list in a row."""
-    lists = ("|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS, MONTHS))
+    lists = (
+        "|".join(words) for words in (BODY_NOUNS, COMMON_HONORIFICS, STAFF_POSTS, CHAIR_WORDS, MONTHS, STREET_WORDS)
+    )
     copy = re.compile("|".join(rf"\b(?:(?:{one})s?\??[\s|,/]+){{3}}(?:{one})s?\b" for one in lists))
     constants = (one for one in ast.parse(source).body if not isinstance(one, ast.FunctionDef | ast.ClassDef))
     for node in (node for one in constants for node in ast.walk(one)):
@@ -210,7 +232,7 @@ def test_a_copy_is_found(source):
 def test_no_module_has_its_own_copy_of_a_list():
     sources = Path(agendaparse.__file__).parent.rglob("*.py")
     found = {path.name for path in sources if any(spelt_out(path.read_text("utf8")))}
-    assert found == {"nouns.py", "words.py", "paper_words.py"}  # the weights for kinds of paper are fitted to the last
+    assert found == {"nouns.py", "words.py", "streets.py", "paper_words.py"}  # weights are fitted to the last
 
 
 OWN_SYNONYM = re.compile(

@@ -34,6 +34,9 @@ FULL_MONTHS = tuple(map(str.title, MONTHS))[:12]
 MONTH = rf"(?:{regex.any_of(MONTHS)})(?!\p{{L}})"
 """A pattern for any of `MONTHS`, in lower case."""
 
+CAPITALISED_MONTH = rf"{regex.any_title_case(MONTHS)}(?!\p{{L}})"
+"""The same with a capital, for running text, in which "may" and "march" are verbs."""
+
 WEEKDAYS: dict[str, int] = {
     "monday": 0, "tuesday": 1, "wednesday": 2, "thursday": 3, "friday": 4, "saturday": 5, "sunday": 6,
     "mon": 0, "tue": 1, "tues": 1, "wed": 2, "weds": 2, "thu": 3, "thur": 3, "thurs": 3, "fri": 4,

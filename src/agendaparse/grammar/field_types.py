@@ -11,6 +11,7 @@ from typing import Literal, TypeVar
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates, find_times
+from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.listed import is_listed_value
 from agendaparse.grammar.meetings.bodies import is_council_name
 from agendaparse.grammar.meetings.names import body_in_heading, names_function
@@ -60,12 +61,12 @@ _STRAY_WORD = regex.compile(  # of a label, a party or a post. "Head" and "Board
 
 def _has_label(text: str) -> bool:
     """Whether a text is a label, or runs on into another field."""
-    return text.endswith((":", ":-")) or _INNER_LABEL.search(text) is not None
+    return ends_with_colon(text) or _INNER_LABEL.search(text) is not None
 
 
 def is_plausible_title(text: str) -> bool:
     """Whether a text can be a paper's subject: it is not a label, several fields, a date or "Paper B"."""
-    is_label = (text.endswith((":", ":-")) or "date" in text.casefold().split()) and label_field(text) is not None
+    is_label = (ends_with_colon(text) or "date" in text.casefold().split()) and label_field(text) is not None
     is_other = is_label or _INNER_LABEL.search(text) or _PAPER_LETTER.fullmatch(text) or is_date_line(text)
     return any(map(str.isalpha, text)) and not is_other
 
@@ -95,7 +96,7 @@ def is_plausible_venue(text: str, *, is_labelled: bool = False) -> bool:
 
 def is_plausible_author(text: str) -> bool:
     """Whether a text can be a person, a post or a body: it has a word, and is not a label or a date."""
-    return _WORD.search(text) is not None and not (text.endswith((":", ":-")) or is_date_line(text))
+    return _WORD.search(text) is not None and not (ends_with_colon(text) or is_date_line(text))
 
 
 def names_member(text: str) -> bool:

@@ -1,4 +1,4 @@
-"""The punctuation between a label and its value, as parts of patterns."""
+"""The punctuation between a label and its value. The constants are parts of patterns."""
 
 COLON = r"\s?:[-–—]*"
 """The end of "Owner:", "Owner :" or "Owner:-"."""
@@ -8,3 +8,11 @@ DASH = r"\s[-–—](?!\S)"
 
 LABEL_END = rf"(?:{COLON}|{DASH})"
 """Either of them."""
+
+LABEL_MARK = r"[:–—-]"
+"""One character of either, for a label that is clear even without spaces: "Venue-Town Hall"."""
+
+
+def ends_with_colon(text: str) -> bool:
+    """Whether a text ends as a label or a lead-in does: "Present:", "as follows:-"."""
+    return text.rstrip("-–—").endswith(":")

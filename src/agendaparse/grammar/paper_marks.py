@@ -9,6 +9,7 @@ from enum import StrEnum, auto
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import starts_present_list
+from agendaparse.grammar.label_ends import LABEL_END
 from agendaparse.grammar.meetings.closing_words import closes_meeting
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.titles import CLLRS
@@ -50,7 +51,7 @@ def _bylines(field: Field) -> str:
     return regex.any_of(label for label in LABELS[field] if label.endswith(" by"))
 
 
-_LABEL_END = r"(?:\ ?:|\ [-–—]\ |\W*$)"
+_AFTER_LABEL = rf"(?:{LABEL_END}|\W*$)"
 _PREFIX = regex.compile(
     rf"""[-=*\#_~\[(\ ]*
     (?: (?P<item>(?:agenda\ )?item(?:\ no\.?|\ number)?:?\ \d{{1,3}}[a-z]?\b)\W*    # Item 3 -
@@ -69,17 +70,17 @@ _MARK = regex.compile(
         | (?!{REPORT_OF})(?:(?:report|paper)\ )?(?:{_bylines("author")})\b                     # Presented by the Clerk
         | by\ (?!an?\ \w+\ )(?:the\ )?(?-i:\p{{Lu}})[^.]{{3,60}}$ )                            # By Ann Ash, Clerk
     | (?P<recommendation>
-          (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_LABEL_END}
+          (?:[\w'’]+\ )?recommend(?:ations?|ation\(s\)|ed(?:\ \w+)?)(?:\ \d|\ (?:to|for)\ [^:.]{{3,60}})?{_AFTER_LABEL}
         | recommend(?:ations?|ed)\ (?:that|to|(?-i:\p{{Lu}}\p{{Ll}}))                          # RECOMMENDED that
         | (?:\w+\ ){{1,4}}(?:is|are)\ (?:\w+\ )?(?:asked|recommended|invited|requested)      # Members are asked to
           (?:\ to(?!\ attend)|\ that|:)
         | (?:we|I|officers)\ recommend\b )
     | (?P<decision>
-          (?:it\ was\ |the\ \w+\ |members\ )?(?:resolved|agreed|decided)(?:\ that|\ to|\ \(|{_LABEL_END})
+          (?:it\ was\ |the\ \w+\ |members\ )?(?:resolved|agreed|decided)(?:\ that|\ to|\ \(|{_AFTER_LABEL})
         | (?:decision|resolution)\ ?:(?!\ (?:pending|required)) )                              # Decision: Approved
     | (?P<present>
-          (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_LABEL_END}
-        | (?:members|{CLLRS})\ in\ attendance{_LABEL_END}
+          (?:\w+\ ){{0,2}}(?:present|attended(?:\ by)?|attending|attendees)(?:\ \(\d+\))?{_AFTER_LABEL}
+        | (?:members|{CLLRS})\ in\ attendance{_AFTER_LABEL}
         | {CLLRS}\b.+\ were\ present\.?$ )
     | (?P<sent> sent\ ?: )                                                                     # Sent: Monday
     | (?P<minutes_heading>
@@ -93,7 +94,7 @@ _MARK = regex.compile(
         | reports\W*$ | (?:[\p{{L}}'’]+\ )?report\ on\b(?!:) )                                 # Report on Fees
     | (?P<report_heading>
           (?:[\p{{L}}'’]+\ ){{0,3}} (?:reports?|(?<!background\ )paper|briefing(?:\ note)?)    # Officer Report 2:
-          (?:\ (?:no\.?\ |\#)?(?:[\w/]*\d|[a-z]))? {_LABEL_END}
+          (?:\ (?:no\.?\ |\#)?(?:[\w/]*\d|[a-z]))? {_AFTER_LABEL}
         | (?:[\p{{L}}'’]+\ )?report\ (?:to|on|for)\b )                                         # Report to Cabinet
     | (?P<actions_heading> actions?\ (?:sheet|log|list|tracker|points|from|arising)\b )        # Action sheet
     """,

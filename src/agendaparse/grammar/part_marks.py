@@ -12,7 +12,7 @@ from itertools import takewhile
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.label_ends import DASH
+from agendaparse.grammar.label_ends import DASH, LABEL_END, LABEL_MARK
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
 from agendaparse.grammar.names.person import name_shaped
 from agendaparse.grammar.names.titles import ANY_TITLE, CHAIR, CLLR, CLLRS, VICE
@@ -37,7 +37,7 @@ MAX_OPENING_CHARS = 60  # of a line, in which its label or verb is
 MAX_ROW_LINES = 3  # from one status to the next
 MAX_ROW_CHARS = 300  # for each status
 
-_LABEL_END = r"(?:\ ?[:|\t]|\ [-–—]\ |\W*$)"
+_AFTER_LABEL = rf"(?:{LABEL_END}|\ ?[|\t]|\W*$)"
 _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "## ", "Section 2: ", "2.1 "
 
 _LINE_START = regex.compile(_START)
@@ -47,17 +47,19 @@ _RUN_IN_RECOMMENDATION = regex.compile(
 )
 _LABELS = frozenset({Mark.AUTHOR, Mark.RECOMMENDATION, Mark.PRESENT})
 _PRESENT_HINTS = ("present", "attend", "sederunt", "resennol")  # a cheap test before `_LIST_LABEL`
-_CLERK = regex.compile(r"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: to the \w+| (?:and|&) \w+)? ?[:–—-]")
+_CLERK = regex.compile(
+    rf"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: to the \w+| (?:and|&) \w+)? ?{LABEL_MARK}"
+)
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
         (?:to:?\ )?(?:(?:{MEETING_NOUN}|parish|town|voting)\ )?
-            (?:members(?:hip)?|{CLLRS})(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_LABEL_END}
-      | {CHAIR}{_LABEL_END}                         # Chair: Ann Ash
+            (?:members(?:hip)?|{CLLRS})(?:\ o[fn]\ [\w ]{{3,50}})?(?:\ \(.{{1,20}}\))?{_AFTER_LABEL}
+      | {CHAIR}{_AFTER_LABEL}                         # Chair: Ann Ash
       | (?=.{{3,60}}(?:\(|[-–|]\ |\t){CHAIR}\b(?!\ of))  # Ann Ash (Chair)
     )""",
     regex.VERBOSE,
 )
-_LIST_LABEL = regex.compile(rf"{_START}.{{1,40}}?(?:{_LABEL_END}|\ (?=(?i:{ANY_TITLE})\b))")
+_LIST_LABEL = regex.compile(rf"{_START}.{{1,40}}?(?:{_AFTER_LABEL}|\ (?=(?i:{ANY_TITLE})\b))")
 _WORD = r"\p{Lu}[\p{L}'’.-]{0,30}+"
 _NAME = regex.compile(rf"\b(?:{_WORD} ){{1,3}}{_WORD}(?= ?[,;(\[|\t&–-]| and | {ANY_TITLE}|$)|(?<=, | and ){_WORD}")
 _TITLED = regex.compile(rf"(?i){ANY_TITLE}\b")
@@ -71,7 +73,9 @@ _AGENDA = regex.compile(
 _ITEM = regex.compile(r"\W{0,3}(?i:(?:agenda )?item )?\p{Lu}{0,3}\d[\d/.]{0,8}[:)]?\s\W{0,3}(?P<title>\p{Lu}\D{3}.*)")
 _USUAL_ITEM = regex.compile(r"(?i)(?:to \w+ |welcome and )?(?:apologies|declarations? of|minutes|any other business)\b")
 _MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minutes?\b(?:.{{0,100}}\d{{4}})?\W*$)")
-_DECISION = regex.compile(r"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?[:–-]|(?:Resolved|was resolved) t)")
+_DECISION = regex.compile(
+    rf"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?{LABEL_MARK}|(?:Resolved|was resolved) t)"
+)
 _TITLED_REPORT = regex.compile(r"(?i)(?:officer |clerk['’]s )?report(?: \w| title)?(?::| [-–—]) \w")
 _REQUEST = regex.compile(
     rf"{_START}(?i:(?:\w+ ){{1,4}}(?:(?:is|are) (?:\w+ )?(?:asked|recommended|requested|invited)|recommend)\b)"
@@ -92,7 +96,7 @@ _STATUS_CELLS = (*RAG_NAMES, "R", "A", "G", "Complete", "Completed")
 
 # Marks that are enough by themselves in a fragment, because other writing seldom has them.
 _FORMAL_DECISION = regex.compile(
-    r"""\b(?: RESOLVED | AGREED | (?:Resolved|Agreed|^Decision)(?:\ ?[:–-]|\ t)
+    rf"""\b(?: RESOLVED | AGREED | (?:Resolved|Agreed|^Decision)(?:\ ?{LABEL_MARK}|\ t)
       | (?i:it\ was|committee|council|members)\ (?:resolved|agreed)\ t | [Ss]econded(?:\ by|:|\ that)
       | ^resolved:?\ [Tt]hat\b )""",
     regex.VERBOSE,

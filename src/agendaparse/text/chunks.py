@@ -11,6 +11,7 @@ from itertools import takewhile
 from typing import NamedTuple
 
 from agendaparse.errors import UsageError
+from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.sentences import sentences
 from agendaparse.models import AgendaPack, SectionBlock, TextChunk, Where
 from agendaparse.models.chunk import MAX_CHARS
@@ -34,7 +35,7 @@ class _Span(NamedTuple):
     @property
     def introduces(self) -> bool:
         """Whether it belongs with the text after it: a heading, or "RESOLVED that:"."""
-        return self.is_heading or self.text.endswith((":", ":-"))
+        return self.is_heading or ends_with_colon(self.text)
 
 
 def chunks_of(

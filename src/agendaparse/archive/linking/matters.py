@@ -21,7 +21,7 @@ from agendaparse.archive.definitions.link_tables import RECURRING
 from agendaparse.archive.names import ID_HASH_CHARS
 from agendaparse.archive.writing.collect import Row
 from agendaparse.grammar.dates import MONTHS
-from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
+from agendaparse.grammar.streets import LIKELY_STREET_WORDS
 from agendaparse.matching.titles import (
     ROUTINE_WORDS,
     STAGE_WORDS,
@@ -48,10 +48,7 @@ _CASE_WORDS = _CASE_KINDS | ROUTINE_WORDS | terms_of(
     "variation vary vehicle"
 )  # fmt: skip
 """A title with a kind of case and only these words is a general heading. It does not say which case an item is."""
-_PLACE_WORDS = terms_of(" ".join(CERTAIN_STREET_WORDS)) | terms_of(
-    "arms close drive farm hill hotel house inn land park site square way"
-)
-"""Not every street word, because titles such as "School Places" and "Garden Waste" name no site."""
+_PLACE_WORDS = terms_of(" ".join(LIKELY_STREET_WORDS)) | terms_of("arms close farm hotel house inn land site")
 _PERIODIC_WORDS = terms_of("monitoring performance monthly quarterly q scorecard dashboard")
 _STANDING_SUBJECTS = [terms_of(one) for one in ("work programme", "work plan", "workplan", "forward plan", "minutes")]
 _MONTH_WORDS = terms_of(" ".join(MONTHS))

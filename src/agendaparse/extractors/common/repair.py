@@ -20,6 +20,7 @@ from agendaparse.extractors.common.outlines.listed import listed_title_end
 from agendaparse.extractors.common.outlines.series import MAX_SMALL_STEP
 from agendaparse.extractors.common.outlines.styles import body_style, style_of
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.listed import HEADINGS
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading
@@ -347,7 +348,7 @@ def _continues(title: Block, block: Block, margin: float) -> bool:
         return False
     if " " in block.text and block.text in HEADINGS and not ends_mid_phrase(title.text):
         return False
-    return not title.text.endswith((":", ":-")) and _wraps_into(title, block, margin)
+    return not ends_with_colon(title.text) and _wraps_into(title, block, margin)
 
 
 def _wraps_into(title: Block, block: Block, margin: float) -> bool:

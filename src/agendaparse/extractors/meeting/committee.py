@@ -251,6 +251,8 @@ def _in_headings(front: FrontMatter, council: NamedBody | None) -> Iterator[_Com
         if _is_in_numbered_sentence(line):
             continue
         if (body := _heading_at(lines[position : position + MAX_HEADING_LINES], english=english)) is not None:
+            if labelled is not None and BODY_LABEL.match(body.name):  # "Committee - Harbour Committee"
+                continue
             weight = HEADING + PER_LINE * len(body.lines) + PER_POSITION * position
             weight += _prominence(line, largest)
             if line.first_page != lines[0].first_page:

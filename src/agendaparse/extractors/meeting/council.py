@@ -15,6 +15,7 @@ from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.extractors.meeting.venue import lines_under_label
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.bodies import (
     NOT_A_PLACE,
     council_before_paper_name,
@@ -46,8 +47,8 @@ LETTERHEAD_LINES = 6
 # "Ashby Parish Council meeting held in"
 _TITLE = regex.compile(r".{5,90}?\bmeeting\b(?=.{0,40}\bheld\b)", regex.IGNORECASE)
 _PICTURE_WORDS = regex.compile(
-    r"""
-      ^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*[:\-–]\s*       # Title:
+    rf"""
+      ^\s*(?:title|description|alt(?:ernative)?\s+text|image|picture)\s*{LABEL_MARK}\s*       # Title:
     | \b(?:the\s+)?(?:official\s+)?(?:logo|crest|coat\s+of\s+arms|arms|emblem|badge|letterhead|header|banner)\b
     | \b(?:image|picture|graphic|photo)\s+of\b                                         # Image of
     | \bof\s+(?=the\b) | ^\s*(?:the|a|an|of)\s+

@@ -14,6 +14,7 @@ from agendaparse.extractors.meeting.statements import FrontStatement, statements
 from agendaparse.extractors.meeting.years import dates_in_paper, with_likeliest_year
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.minutes_words import NAME_ENDING
 from agendaparse.grammar.meetings.times import find_meeting_times, is_preliminary
@@ -32,11 +33,11 @@ MEETING_WORDS = regex.compile(
 """Words of a sentence that announces a meeting."""
 
 PUBLISHED = regex.compile(
-    r"""
+    rf"""
       \b(?: des?patch(?:ed)? | dis?patch(?:ed)? | publish(?:ed)? | publication | issued? | dated | posted
           | agenda\s+date
           | date\s+of\s+(?:publication|des?patch|dispatch|issue|(?:this\s+)?(?:agenda|notice|summons))   # Date of issue
-      )\b (?:\s+(?:date|on|this|the|agenda))* \s*[:\-–]?\s* (?:on|this|the)? \s*$                          # Dated this
+      )\b (?:\s+(?:date|on|this|the|agenda))* \s*{LABEL_MARK}?\s* (?:on|this|the)? \s*$                    # Dated this
     | \bdyddiad\s+(?:cyhoeddi|anfon)\s*:?\s*$
     """,
     regex.IGNORECASE | regex.VERBOSE,
@@ -80,9 +81,9 @@ _END_TIME = regex.compile(
     regex.IGNORECASE,
 )
 _TIME_LABEL = regex.compile(
-    r"""
+    rf"""
     (?:meeting\s+time|time\s+of\s+(?:the\s+)?meeting|start(?:ing)?\s+time|start|time|commencing|commences|amser)
-    \s*[:\-–]*\s*
+    \s*{LABEL_MARK}*\s*
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

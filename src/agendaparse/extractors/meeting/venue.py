@@ -16,6 +16,7 @@ from agendaparse.extractors.meeting.statements import statements_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, find_dates
 from agendaparse.grammar.field_types import FieldChooser, is_plausible_venue
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.listed import VENUES
 from agendaparse.grammar.meetings.bodies import is_committee, is_council_name
 from agendaparse.grammar.meetings.times import find_meeting_times
@@ -31,7 +32,7 @@ _LABEL_WORDS = r"""
 """
 _LABEL = regex.compile(
     rf"""
-      {_LABEL_WORDS} (?:\s*/\s*{_LABEL_WORDS})? \s* (?:[:\-–]+\s*|$)     # Lleoliad / Venue:
+      {_LABEL_WORDS} (?:\s*/\s*{_LABEL_WORDS})? \s* (?:{LABEL_MARK}+\s*|$)     # Lleoliad / Venue:
     | (?:venue|location) \s+ (?-i:(?=\p{{Lu}}|\d))                      # Venue Village Hall
     """,
     regex.IGNORECASE | regex.VERBOSE,

@@ -233,7 +233,7 @@ def _labels_in(row: Sequence[TextCell], found: _MembershipList) -> dict[int, Mem
             continue
         follows_name = _has_names(row[:index])
         is_plain_role = label.role in CHAIR_ROLES and len(row) == 1 and not segment.block.emphasised
-        under_name = is_plain_role and not found.roles_lead
+        under_name = is_plain_role and not label.rest and not found.roles_lead
         if ":" in segment.text or not (under_name or (follows_name and is_role_or_party(segment.text))):
             labels[index] = label
     return labels

@@ -22,6 +22,7 @@ from agendaparse.extractors.meeting.venue import venue_of
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.field_types import FieldChooser, is_plausible_body
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.listed import COMMITTEES
 from agendaparse.grammar.meetings.bodies import PackTitle, find_council_name, is_committee, is_title_case
@@ -62,12 +63,12 @@ _STARTED = regex.compile(
       \b(?:meeting|chair\w*|it)\b[^.]{{0,60}}?\b(?:opened|commenced|started|began|convened)\b  # The meeting opened at
     | \bactual\s+start\b
     | \b(?:{MEETING_NOUN}|members)\s+met\s+(?:on|at|in)\b                                # The Council met at
-    | ^\s*start(?:ed)?\s*[:\-–]\s*$                                                         # Start:
+    | ^\s*start(?:ed)?\s*{LABEL_MARK}\s*$                                                   # Start:
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ENDED = regex.compile(
-    r"\b(?:conclud|finish|clos|end|terminat)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*[:\-–]?\s*$",
+    rf"\b(?:conclud|finish|clos|end|terminat)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*{LABEL_MARK}?\s*$",
     regex.IGNORECASE,
 )
 _REPORT_OF_BODY = regex.compile(r"report of the (?!.*meeting)(?P<body>\D+)", regex.IGNORECASE)

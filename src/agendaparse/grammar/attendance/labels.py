@@ -122,7 +122,7 @@ _IRREGULAR_LABELS: tuple[tuple[AttendanceKind, str], ...] = (
     (
         "also_present",  # "Members attending in accordance with Standing Order 25:"
         rf"(?i:(?:members|{CLLRS})\s+(?:present|attending|in\s+attendance)\s+"
-        r"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of))\s[^:]{5,60}:[-–—]*",
+        rf"(?:under|pursuant\s+to|in\s+accordance\s+with|by\s+virtue\s+of))\s[^:]{{5,60}}{COLON}",
     ),
 )
 """Labels that contain words outside the vocabulary."""

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from functools import lru_cache
+from itertools import islice
 from typing import Literal, NamedTuple, TypeAlias
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.kinds import MemberRole
+from agendaparse.grammar.label_ends import LABEL_END, LABEL_MARK
 from agendaparse.grammar.meetings.nouns import COMMITTEE, DECIDING_NOUN, MEETING_NOUN
-from agendaparse.grammar.names.person import CHAIR_ROLES, EX_OFFICIO, parse_role, singular_office
+from agendaparse.grammar.names.person import CHAIR_ROLES, EX_OFFICIO, name_shaped, parse_role, singular_office
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, VICE
 from agendaparse.grammar.names.words import PARTIES, PLURAL_TITLE_WORDS
 from agendaparse.grammar.sentences import without_brackets
@@ -38,7 +40,8 @@ _SECTION = regex.compile(
     """
 )
 _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_officio", "member")
-_SECTION_END = regex.compile(r"\s*(?:\([^)]{1,40}\))?\s*(?:[:\-–]+\s*|$)")
+_LABEL_END = regex.compile(LABEL_END)
+_SECTION_END = regex.compile(rf"\s*(?:\([^)]{{1,40}}\))?\s*(?:{LABEL_MARK}+\s*|$)")
 _PARTY_HEADING = regex.compile(
     rf"(?P<party>\p{{Lu}}[\p{{L}}&'’ \-/]{{1,40}}?)(?:\s+(?i:group|party|members|{CLLRS}))?"
     r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
@@ -69,7 +72,8 @@ _HEADING = regex.compile(
               (?: members \b [^:(]{{0,90}} | {CLLRS} (?= \P{{L}}*$ | \s+ (?: of | on ) \b ) [^:(]{{0,90}} ) )? )
     )
     (?: \s+ \d{{4}} [\d/-]* )?                                       # "Membership 2030/31"
-    (?: \s* \( [^()]{{1,40}} \) ){{0,2}} \s* (?P<colon> [:\-–]* ) \s* (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
+    (?: \s* \( [^()]{{1,40}} \) ){{0,2}} \s* (?P<colon> {LABEL_MARK}* ) \s*
+    (?: \(? (?: \d+\W+ )? quorum \W+ \d+ \)? \s* )?
     """,
     regex.IGNORECASE,
 )
@@ -231,9 +235,11 @@ def is_party(text: str) -> bool:
 
 def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     """Read the section label at the start of a line: its role, its words, and the text after it."""
-    label, colon, rest = text.partition(":")
-    if colon and (chair := parse_role(_OWN_BODY.sub("", label))) in CHAIR_ROLES:
-        return chair, label, rest.strip()
+    for mark in islice(_LABEL_END.finditer(text), 2):  # the first may be in "Vice - Chair:"
+        label, rest = text[: mark.start()], text[mark.end() :].strip()
+        chair = parse_role(_OWN_BODY.sub("", label))
+        if chair in CHAIR_ROLES and (":" in mark[0] or _starts_with_name(rest)):
+            return chair, label, rest
     for version in (text, second_language(text)):
         section = _SECTION.match(version)
         end = _SECTION_END.match(version, section.end()) if section is not None else None
@@ -241,6 +247,10 @@ def read_section(text: str) -> tuple[SectionRole, str, str] | None:
             role = next(role for role in _ROLES if section[role])
             return role, section.group(), version[end.end() :].strip()
     return None
+
+
+def _starts_with_name(text: str) -> bool:
+    return COUNCILLOR.match(text) is not None or name_shaped(without_brackets(text).strip())
 
 
 def second_language(text: str) -> str:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from itertools import zip_longest
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.nouns import COMMITTEE
 from agendaparse.grammar.names.attendees import people_listed
 from agendaparse.grammar.names.parse import PersonText, parse_people, starts_with_person
@@ -34,7 +35,7 @@ _FOR = regex.compile(
 _FOR_ALONE = regex.compile(r"[\s(,–-]*(?:for|vice)\s*")
 _BY = regex.compile(
     rf"""(?ix) (?: (?:substituted|replaced|represented|deputi[sz]ed) \s+ (?:for\s+)? (?:at\s+the\s+meeting\s+)? by
-               | {_SUBSTITUTE} \s* (?:[:–-]|was|were|being)  # "Cllr Ash, whose substitute was Cllr Elm"
+               | {_SUBSTITUTE} \s* (?:{LABEL_MARK}|was|were|being)  # "Cllr Ash, whose substitute was Cllr Elm"
                | [(,] \s* {_SUBSTITUTE}
     ) \s* $"""
 )

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS, WEEKDAYS
+from agendaparse.grammar.dates import CAPITALISED_MONTH, WEEKDAYS
 from agendaparse.grammar.debates.action_owners import (
     can_be_subject,
     is_certain_owner,
@@ -67,11 +67,10 @@ _COLUMN_ENTRY = regex.compile(
 )
 _INFINITIVE = regex.compile(r"\bto\s+\p{Ll}")  # "ACTION BY: Clerk to write to the club"
 _DAY = r"\d{1,2}(?:st|nd|rd|th)?"
-_MONTH = rf"{regex.any_title_case(MONTHS)}\b"
 _WEEKDAY = rf"{regex.any_title_case(WEEKDAYS)}\b"
 _DEADLINE = rf"""
     (?:the\s)? (?:end\s(?:of\s)?)?
-    (?: (?:{_WEEKDAY},?\s)? (?:{_DAY}\s(?:of\s)?)? {_MONTH} (?:\s{_DAY}\b)?
+    (?: (?:{_WEEKDAY},?\s)? (?:{_DAY}\s(?:of\s)?)? {CAPITALISED_MONTH} (?:\s{_DAY}\b)?
       | \d{{1,2}}[/.]\d{{1,2}}[/.]\d{{2,4}} | {_WEEKDAY} | Christmas | Easter | Spring | Summer | Autumn | Winter
       | [Nn]ext\s[Mm]eeting )
     (?:,?\s\d{{4}}|\smeeting)?+ (?!\w|\s\p{{Lu}}\p{{Ll}})     # not "by June Ash"

@@ -11,7 +11,7 @@ from functools import lru_cache
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, CLLRS
@@ -143,20 +143,20 @@ _REPORTED_CONCESSION = regex.compile(  # the main clause is still to come: "said
     [^,;]*+ (?:,(?:\ \w+){{1,3}}\ )? (?<!\b(?:and|so)\ (?:the\ )?\w+\ )$""",
     regex.IX,
 )
-_MONTH = regex.any_title_case(MONTHS)
 _OTHER_TIME = rf"""
     (?: previously | originally | recently | already | initially | historically | earlier | on\ appeal
-      | last\ (?:year|month|week|time|{_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
+      | last\ (?:year|month|week|time|{CAPITALISED_MONTH}) | \w+\ \w+\ ago | at\ th(?:e|at)\ time
       | (?:at|during)\ (?:its|their|that|an?|the(?!\ (?:meeting(?!\ (?:of|on|in|held|with))|start|end|beginning|next)))
         \ (?:[\w'’&]+\ |(?-i:\p{{Lu}}\w+,\ (?=\p{{Lu}}\w+\ (?:&|and)))){{0,4}}
         (?:meeting|AGM|committee)
-      | \d\d?\ {_MONTH}\ \d{{4}}(?<=(?-i:ed|ED)\ \d\d?\ \w+\ \d+)       # "Approved 4 May 2031"
+      | \d\d?\ {CAPITALISED_MONTH}\ \d{{4}}(?<=(?-i:ed|ED)\ \d\d?\ \w+\ \d+)       # "Approved 4 May 2031"
       | at\ (?:full\ )?(?:council|cabinet) | online(?=\W*$|,|\ via) | (?:by|via)\ e-?mail | between\ meetings
       | under\ (?:item|minute)
-      | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{_MONTH}|(?:19|20)\d\d) )\b"""
+      | (?:in|on)\ (?:the\ )?(?:\d\w*\ |early\ |late\ )?(?:{CAPITALISED_MONTH}|(?:19|20)\d\d) )\b"""
 _TIME_FIRST = regex.compile(  # without the phrases that may mean this meeting
     rf"""\W*(?! initially | originally | earlier | already | under
-          | (?:at|during)\ (?!its|their|(?:\w+\ ){{1,6}}(?:last|previous|(?-i:{_MONTH}))\b) ) {_OTHER_TIME}""",
+          | (?:at|during)\ (?!its|their|(?:\w+\ ){{1,6}}(?:last|previous|(?-i:{CAPITALISED_MONTH}))\b) )
+        {_OTHER_TIME}""",
     regex.IX,
 )
 _TIME_BEFORE = regex.compile(rf"(?:^\W*|,\ |\bthat\ |[:–—-]\ (?=at\ )){_OTHER_TIME}", regex.IX)

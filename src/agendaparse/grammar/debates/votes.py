@@ -8,7 +8,7 @@ from functools import lru_cache
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.debates.outcome_words import (
     CARRIED,
     DEFEATED,
@@ -62,14 +62,13 @@ _NUMBER_WORD = "|".join(
 NUMBER: str = rf"(?:(?<![\d£$\#/]|\d[.,:])\d{{1,3}}(?![.,/:]\d)|\b(?:{_NUMBER_WORD}))\b"
 """A number of votes in digits or words, as a pattern."""
 
-_MONTH = regex.any_of(MONTHS)
 _FILLER = rf"""
     (?: \s*\(? (?: members? | {ANY_CLLR} | {SHORT_CLLR}\. | votes? | voting | voted | were | was
                  | people | persons | in | of | the | them | who | had | having | being | cast
                  | aelodau? | pleidlais | recorded | with ) \b\)? )*"""
 _NO_NOUN_NEXT = rf"""  # a number that another word follows counts something else: "5 January", "3 years"
     (?!\s+(?!(?:votes?|members?|{ANY_CLLR}|and|with|to|but|so|the|there|it|as|not|being|whil\w+|none|nil|no
-              |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|(?:{_MONTH})\b))"""
+              |{"|".join(SIDES.values())})\b)(?:(?-i:\p{{Ll}})|{MONTH}\b))"""
 _NO_PURPOSE_NEXT = r"(?!(?<=for)\s+(?:consideration|information|decision|discussion|noting|further|an?)\b)"
 _AGREED = r"(?:agreed|in\s+agreement)(?:(?=\W{1,3}(?:and\s)?\w+\s(?:abst|against))|(?<=against\b.{1,30}))"
 _SIDES_AFTER_COUNT: dict[Side, str] = SIDES | {"ayes": rf"(?:{SIDES['ayes']}|{_AGREED})"}  # "7 agreed, 1 abstained"
@@ -111,7 +110,7 @@ _SCORE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_MEASURE = regex.compile(rf"\s+(?:{_MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
+_MEASURE = regex.compile(rf"\s+(?:{MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
 _DIGIT, _WORD = regex.compile(r"\d"), regex.compile(r"[a-z]+")
 _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
     rf"\d\s*(?:[-–:/]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDICES, APPENDIX
 from agendaparse.grammar.sentences import sentences
@@ -77,10 +78,10 @@ _MARK = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _DENIED = regex.compile(
-    r"""
+    rf"""
       \b(?:no|not|none|non-?|un-?)\s*(?:an?\s+)?(?:exempt|confidential)\b                   # not an exempt report
     | \bno\s+exempt | n't\s+exempt | \bany\s+exempt
-    | \bexempt\s+(?:information|items?|appendi\p{L}+)\s*[:\-–]?\s*(?:none|no|n/a)\b         # Exempt items: none
+    | \bexempt\s+(?:information|items?|appendi\p{{L}}+)\s*{LABEL_MARK}?\s*(?:none|no|n/a)\b         # Exempt items: none
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

@@ -6,8 +6,10 @@ import re
 from functools import lru_cache
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, DECIDING_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.titles import CHAIR, CLLR, VICE
+from agendaparse.grammar.numbers.pages import RANGE_WORDS
 from agendaparse.grammar.text import contains_any
 
 NAME_ENDING = rf"(?:{ANY_BODY_NOUN}|Court|Cabinet\sMember)"
@@ -72,7 +74,7 @@ CONCLUDED: regex.Pattern[str] = regex.compile(
           | adjourned | declared\s+closed )\b                                           # The meeting ended
     | ^\s*(?:time\s+)?(?:closed|ended|concluded|finished|finish|end)(?:\s+at)?\b        # Closed at
     | (?:time\s+of\s+)?(?:closure|close|finish|end|conclusion)
-      (?:\s+of\s+(?:the\s+)?meeting)?\s*[:\-–]                                          # Time of closure:
+      (?:\s+of\s+(?:the\s+)?meeting)?\s*{LABEL_MARK}                                    # Time of closure:
     | \b(?:clos(?:ed|ing)|conclud(?:ed|ing)|adjourned|end(?:ed|ing))\s+the\s+meeting\b  # She closed the meeting
     | meeting\s+to\s+a\s+close                                                          # brought the meeting to a close
     | (?:daeth|ch?aeodd|ch?aewyd)\b.{{0,30}}?\by\s+cyfarfod\b                           # Daeth y cyfarfod i ben
@@ -137,9 +139,9 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
 """A minute's reference to its agenda item."""
 
 PAGE_REFERENCE: regex.Pattern[str] = regex.compile(
-    r"""
-    \(\s*(?:agenda\s+)?(?:pages?|pp?\.|tudalen(?:nau)?)\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10)
-    | \(\s*\d{1,2}:\d\d(?::\d\d)?(?:\s?[ap]m)?\s*\)$                                                  # (17:31)
+    rf"""
+    \(\s*{RANGE_WORDS}\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10)
+    | \(\s*\d{{1,2}}:\d\d(?::\d\d)?(?:\s?[ap]m)?\s*\)$               # (17:31)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )

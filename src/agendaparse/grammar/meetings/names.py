@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import is_party
 from agendaparse.grammar.dates import DAY_WORDS, LEAP_YEAR, MONTHS, WEEKDAYS, find_dates, find_times
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.bodies import (
     OFFICER,
     council_in_position,
@@ -37,7 +38,7 @@ _LABEL_WORDS = (
     r"|agenda\s+pack(?=:\s*\S)|name\s+of\s+(?:committee|meeting)|pwyllgor|cyfarfod)"
 )
 BODY_LABEL = regex.compile(
-    rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:[:\-–]+\s*|$)|notice\s+of\s+meeting:?\s+", regex.IGNORECASE
+    rf"{_LABEL_WORDS}(?:\s*/\s*{_LABEL_WORDS})?\s*(?:{LABEL_MARK}+\s*|$)|notice\s+of\s+meeting:?\s+", regex.IGNORECASE
 )
 """A label before the name of the body: "Meeting:", "Pwyllgor / Committee"."""
 

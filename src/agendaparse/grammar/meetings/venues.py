@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.sentences import last_sentence
-from agendaparse.grammar.streets import CERTAIN_STREET_WORDS
+from agendaparse.grammar.streets import LIKELY_STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
 
 PLACE_WORDS: tuple[str, ...] = (
@@ -16,8 +16,7 @@ PLACE_WORDS: tuple[str, ...] = (
     "swyddfa", "swyddfeydd", "village hall", "town hall", "city hall", "county hall", "shire hall", "civic", "hub",
     "complex", "auditorium", "yard", "mill", "lodge", "village green", "corn exchange",
     "memorial", "campus", "vestry", "scout", "legion", "manor", "castle", "abbey", "rectory", "tower", "ysgol", "capel",
-    # Not every street word: "Ann Grove" is a person, and "Remembrance Parade" is the title of an item.
-    *CERTAIN_STREET_WORDS, "square", "court", "drive", "way", "hill", "quay", "place", "park", "gardens",
+    "court", "place", "gardens", *LIKELY_STREET_WORDS,
 )  # fmt: skip
 """Words of a place where a council meets."""
 

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from typing import Literal, cast
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.job_titles import ATTENDING
 from agendaparse.grammar.names.person import TITLED_NAME, PersonText, is_job_title
 from agendaparse.grammar.names.titles import CLLR
@@ -31,7 +32,7 @@ _HEADING = regex.compile(
     | (?P<name> {CLLR} | member | officer | attendee )"""
 )
 _WARD = regex.compile(
-    rf"""(?x) (?i:ward|division) \s*[:–-]\s* (?P<ward> \p{{Lu}}.+ )                # "Ward: Mill"
+    rf"""(?x) (?i:ward|division) \s*{LABEL_MARK}\s* (?P<ward> \p{{Lu}}.+ )         # "Ward: Mill"
     | (?P<ward> (?i:ward) \s \d{{1,2}} \b .* )                     # "Ward 3 - Mill"
     | (?i: (?:member|{CLLR}) \s for \s (?:the\s)? )?+
       (?P<ward> \p{{Lu}} [^():\t]{{1,60}} \s (?i:ward|division) )  # "Member for Mill Ward"

@@ -9,6 +9,7 @@ from itertools import takewhile
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.listed import SURNAMES
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.titles import CHAIR, CIVIC_HEAD, CLLR, PRESIDER, VICE
@@ -140,7 +141,7 @@ PARTICLE = rf"(?:(?:{'|'.join(PARTICLES)})\s+)"
 _NICKNAME = r"(?:\s+[\"“‘]\p{Lu}[\p{L}]+[\"”’])?"
 _NAME = rf"{PARTICLE}{{0,2}}{_TOKEN}(?:{_SPACE}{PARTICLE}{{0,2}}{_TOKEN}{_NICKNAME}){{0,9}}"
 _FULL_NAME = rf"(?P<name>(?P<honorific>(?:{HONORIFIC}{_SPACE}){{0,3}}){_NAME})"
-ANY_NAME = regex.compile(rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*[:\-–]?\s*)?{_FULL_NAME}")
+ANY_NAME = regex.compile(rf"(?:(?:[Yy]\s+)?(?P<office>{OFFICE})\s*{LABEL_MARK}?\s*)?{_FULL_NAME}")
 """Capitalised words that may be a name, with any office and honorifics before them."""
 TITLED_NAME = regex.compile(
     rf"""(?x) (?<![\p{{L}}\-'’])
@@ -149,7 +150,7 @@ TITLED_NAME = regex.compile(
     )"""
 )
 """A name that an office or an honorific shows to be one."""
-OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*[:\-–]*", regex.IGNORECASE)
+OFFICE_ALONE = regex.compile(rf"(?:the\s+|y\s+)?(?P<office>{OFFICE})\s*{LABEL_MARK}*", regex.IGNORECASE)
 _ROLE_LENGTHS = range(2, 50)  # characters
 MAX_NAME_WORDS = 5  # without particles
 _MAX_TITLE_WORDS = 16  # in a job title

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.job_titles import clean_title
 from agendaparse.grammar.names.person import HONORIFIC, TITLED_NAME, is_job_title, name_shaped
 from agendaparse.grammar.names.titles import CHAIR, CLLRS, VICE
@@ -23,7 +24,7 @@ _TITLED = rf"{HONORIFIC}\s[^(),;]{{3,40}}?"
 _TWO_HOLDERS = regex.compile(
     rf"""(?xm) (?P<post>\p{{Lu}}[^()\n;,]{{3,60}}) s \s*
       \( (?P<first>{_TITLED}) \s+(?:and|&)\s+ (?P<second>{_TITLED}) \)
-    | ^ (?P<post>(?:{VICE}|(?:Joint|Co)[ -]){CHAIR}) (?:s|men) \s*[:–-]?\s+
+    | ^ (?P<post>(?:{VICE}|(?:Joint|Co)[ -]){CHAIR}) (?:s|men) \s*{LABEL_MARK}?\s+
       (?P<first>[^,;()\n]{{3,50}}?) (?:,|\s(?:and|&))\s (?P<second>[^,;()\n]{{3,50}}) $"""
 )
 """A post in the plural: "Planning Officers (Mr A Ash and Mrs B Elm)", "Vice Chairs Ann Ash and Bo Elm"."""

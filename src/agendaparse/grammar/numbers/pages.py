@@ -68,21 +68,29 @@ _BLANK_NOTICE = regex.compile(
 )
 _PAGE = r"p\s*a\s*g\s*e"  # spaced by a word processor, or by a substituted font
 _OF_WHAT = r"(?:(?:agenda|pack|reports?|public|document)\s+){0,2}"  # "Agenda page 12", "Pack pages 3 - 8"
-STAMP_WORDS = rf"(?:{_OF_WHAT}(?:page|tudalen)|agenda\s+item|eitem)"
-"""A pattern for the words before the number of a page stamp or an item stamp."""
+PAGE_STAMP_WORDS = rf"{_OF_WHAT}(?:page|tudalen)"
+"""A pattern for the words before the number of a page stamp."""
+
+ITEM_STAMP_WORDS = r"(?:agenda\s+item|eitem\s+agenda)"
+"""The same for an item stamp."""
+
+STAMP_WORDS = rf"(?:{PAGE_STAMP_WORDS}|{ITEM_STAMP_WORDS}|eitem)"
+"""The same for either."""
 
 _WORDS = "|".join(PAGE_WORDS)
-_WORD = rf"{_OF_WHAT}(?:(?:{_WORDS})\.?(?:\s*/\s*(?:{_WORDS})\.?)?|p\.?(?=\s?\d))"  # "Tudalennau / Pages"
+RANGE_WORDS = rf"{_OF_WHAT}(?:(?:{_WORDS})\.?(?:\s*/\s*(?:{_WORDS})\.?)?|p\.?(?=\s?\d))"
+"""A pattern for the words before a range of pages: "Pages", "pp.", "Tudalennau / Pages"."""
+
 _NUMBER = r"\d{1,4}"
 _SPAN = rf"{_NUMBER}(?:\s*(?:-|–|—|to|i)\s*{_NUMBER})?"
 _ONWARDS = rf"(?P<onwards>\s*(?:{'|'.join(ONWARDS_WORDS)}))?"
 _SPANS = rf"(?P<spans>{_SPAN}(?:\s*(?:,|;|&|and|a)\s*{_SPAN})*){_ONWARDS}"
 _FOLLOW = "|".join(word.replace(" ", r"\s+") for word in sorted(TO_FOLLOW_WORDS, key=len, reverse=True))
-_BRACKETED = regex.compile(rf"[(\[]\s*{_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
-_UNBRACKETED = regex.compile(rf"(?:^\s*|\n\s*|\s\s){_WORD}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
+_BRACKETED = regex.compile(rf"[(\[]\s*{RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*[)\]]", regex.IGNORECASE)
+_UNBRACKETED = regex.compile(rf"(?:^\s*|\n\s*|\s\s){RANGE_WORDS}\s*(?:no\.?\s*|:\s*)?{_SPANS}\s*\.?$", regex.IGNORECASE)
 _ENDS_TITLE = regex.compile(  # "Minutes - pages 3 to 14", "Appeals, pp. 21-24", "Budget Pages 5 - 8"
     rf"(?:\s[-–—]\s*|,\s+|(?<!\b(?:at|from|in|of|on|see|to))\s(?=(?-i:P)ages\s*\d+\s*[-–—]))"
-    rf"{_WORD}\s*{_SPANS}\s*\.?$",
+    rf"{RANGE_WORDS}\s*{_SPANS}\s*\.?$",
     regex.IGNORECASE,
 )
 _COLUMN = regex.compile(rf"[\s(\[]*(?:{_SPANS}|{'|'.join(ENCLOSED_WORDS)})[\s)\]]*", regex.IGNORECASE)

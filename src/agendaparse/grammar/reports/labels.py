@@ -13,6 +13,7 @@ from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CLLR, RANK
+from agendaparse.grammar.numbers.pages import PAGE_STAMP_WORDS
 from agendaparse.grammar.phrases import Phrases, words_of
 from agendaparse.grammar.reports.appendices import APPENDIX
 from agendaparse.grammar.reports.label_words import (
@@ -65,7 +66,7 @@ GENERIC_TITLES = rf"""
     | reports?\s+for\s+(?:decision|information|noting|discussion|resolution|approval|action).{{0,20}}
     | for\s+(?:decision|information|noting|discussion) | decision\s+details
     | applications\s+for\s+(?:determination|decision) | this\s+(?:report|paper)\s+relates\s+to\s+item\b.{{0,30}}
-    | agenda\s+(?:item|no)\b.{{0,12}} | page\s+\d+.{{0,10}}
+    | agenda\s+(?:item|no)\b.{{0,12}} | {PAGE_STAMP_WORDS}\s+\d+.{{0,10}}
     | (?:item|{APPENDIX}|paper|section)\s+(?:no\.?\s*)?\w{{1,4}}                          # Paper No. 4
     | (?:record|notice|statement)\s+of\s+(?:an?\s+|the\s+)?(?:[\p{{L}}’'-]+\s+){{0,4}}?  # Record of Officer Decision
       (?:executive|officer|delegated|individual|portfolio|cabinet|key)\s+

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS, parse_date
+from agendaparse.grammar.dates import MONTH, parse_date
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.names.words import MEMBER_TITLE_WORDS
@@ -16,7 +16,7 @@ from agendaparse.grammar.text import contains_any
 _TIER = r"(?:county|district|borough|ward|city|unitary|town|parish|local)"
 _MEMBER = ANY_CLLR
 _REPORT = r"(?:(?:monthly|annual|quarterly|written|short|brief)\s+)?(?:reports?|updates?|newsletter)"
-_PERIOD = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?(?:{regex.any_of(MONTHS)}|spring|summer|autumn|winter)\.?"
+_PERIOD = rf"(?:\d{{1,2}}(?:st|nd|rd|th)?\s+)?(?:{MONTH}|spring|summer|autumn|winter)\.?"
 _HEADING = regex.compile(
     rf"""
     (?: {_REPORT}\s+(?:from|of|by)\s+(?:the\s+)?

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.label_ends import LABEL_END, LABEL_MARK
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, MEETING_NOUN
 from agendaparse.grammar.names.titles import CLLRS
@@ -23,7 +24,7 @@ _TO = r"(?:\s*,?\s*(?:\(?(?:either|subject\s+to[^:]{3,60})\)?\s*,?\s*)?to)"
 _DECIDE = r"(?:resolve|agree|approve|note|consider|recommend|endorse)"
 _FOLLOWING = r"(?:as\s+follows|the\s+following(?:\s+(?:recommendation|resolution|action|proposal)(?:s|\(s\))?)?)"
 _POST_WORDS = r"(?:(?:\p{Lu}\p{Ll}[\p{L}’',-]*+|for|of|the|and|&)\s?)++"  # "Cabinet Member for Roads"
-_END = r"\s*(?::\s?)?[:\-–—]*"
+_END = rf"\s*(?::\s?)?{LABEL_MARK}*"
 
 _LEAD_INS = (
     regex.compile(
@@ -39,7 +40,7 @@ _LEAD_INS = (
         rf"""
         (?:it\s+is\s+(?:therefore\s+|further\s+)?|i\s+|we\s+|officers\s+)?recommend(?:ed)?\s+(?:to\s+)?(?:that\s+)?
         {_BODY}(?:\s+(?:should\s+)?{_DECIDE}s?)?          # It is recommended that the Committee resolve
-        (?:\s+(?:to|that|{_FOLLOWING}))?\s*[:\-–—]+       # ... to:
+        (?:\s+(?:to|that|{_FOLLOWING}))?\s*{LABEL_MARK}+  # ... to:
         """,
         regex.IX,
     ),
@@ -61,7 +62,7 @@ _LEAD_INS = (
         rf"""
         (?i:that)\s+(?P<body>(?:the\s+)?                  # That the Committee for Transport:
           (?:(?i:{BODY_NOUN}|leader|full|audit|planning|policy|overview|members|mayor)|\p{{Lu}})[^:;.]{{0,100}}?)
-        (?:\s+(?:resolves?|agrees?))?(?:\s+(?:to|that))?\s*[:\-–—]*
+        (?:\s+(?:resolves?|agrees?))?(?:\s+(?:to|that))?\s*{LABEL_MARK}*
         """,
         regex.VERBOSE,
     ),
@@ -98,16 +99,16 @@ _PREAMBLE = regex.compile(
     regex.IX,
 )
 _RUN_IN_LEADS = (
-    regex.compile(rf"{_BODY}\s+{_IS_ASKED}{_TO}\s*[:\-–]?\s+(?=\S)", regex.IX),  # Cabinet is asked to note ...
+    regex.compile(rf"{_BODY}\s+{_IS_ASKED}{_TO}\s*{LABEL_MARK}?\s+(?=\S)", regex.IX),  # Cabinet is asked to note ...
     regex.compile(
-        rf"(?!that\b){_BODY}\s+{_IS_ASKED}\s+that\s*[:\-–]?\s+(?=\S)", regex.IX
+        rf"(?!that\b){_BODY}\s+{_IS_ASKED}\s+that\s*{LABEL_MARK}?\s+(?=\S)", regex.IX
     ),  # Council is recommended that ...
     regex.compile(r"it\s+is\s+(?:therefore\s+)?recommended\s*(?:that\s*:|:)\s*(?=\S)", regex.IX),
     regex.compile(
         rf"""
         [Ii]t\s+is\s+(?:therefore\s+)?recommended\s+that\s+(?:the\s+)?       # It is recommended that Cabinet notes ...
         (?P<body>(?:\p{{Lu}}[\p{{L}}&,'’-]*\s+)*(?:{BODY_NOUN}|Authority))
-        \s*[:\-–]?\s*(?=\p{{Ll}}|\()(?!(?:should\s)?be\s|is\s)              # but not "... the Board be abolished"
+        \s*{LABEL_MARK}?\s*(?=\p{{Ll}}|\()(?!(?:should\s)?be\s|is\s)        # but not "... the Board be abolished"
         """,
         regex.VERBOSE,
     ),
@@ -190,7 +191,7 @@ _OFFICER_RECOMMENDS = regex.compile(  # who gives the advice, and not who receiv
 )
 _CUE = regex.compile(
     rf"""
-      (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{{1,2}})?)) (?:\s?:[-–]?|\s[-–—]) \s+  # Recommendation 2:
+      (?P<cue>(?i:(?:officer\s)?recommend(?:ations?|ed)(?:\s\d{{1,2}})?)) {LABEL_END} \s+  # Recommendation 2:
     | (?P<cue>(?i:recommendations?\sto\s)[^:.]{{3,60}}+):\s+                    # Recommendation to Council:
     | (?P<cue>RECOMMENDED) \s (?=(?i:that)\s)                                 # RECOMMENDED that
     | (?=(?:It\sis|I|We|Officers)\s(?:therefore\s)?(?i:recommend(?:ed)?)\sthat\s)     # It is recommended that

@@ -9,6 +9,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH, find_dates
 from agendaparse.grammar.field_types import names_member
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.bodies import has_name_form, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import main_part, may_be_name
 from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS, SERVICE_WORDS
@@ -144,7 +145,7 @@ _WARD_MEMBERS = regex.compile(
 )
 _ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(
-    r"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{1,3}(?:\.\d)?[a-z]?)(?:\s*[:–-]\s+|\s+(?=(?-i:\p{Lu})))(?P<title>\S.*)",
+    rf"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{{1,3}}(?:\.\d)?[a-z]?)(?:\s*{LABEL_MARK}\s+|\s+(?=(?-i:\p{{Lu}})))(?P<title>\S.*)",
     regex.IGNORECASE | regex.DOTALL,
 )
 _STARTS_WITH_BODY = regex.compile(

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.tables.payments import names_purpose
 
@@ -29,7 +29,7 @@ _DETAILS_HEADER = regex.compile(
 _DITTO = regex.compile(r"(?i)\W*(?:ditto|as above|n/a)?\W*")
 _REFERENCE = regex.compile(  # before the words of a row, in their cell or in its own
     rf"""(?x) ^(?: (?: \(? \w{{1,4}} \) | \w (?:-\w)? $                         # "ii)", "C"
-                    | \d\d? (?:\w\w)? \W (?i: {regex.any_of(MONTHS)} ) (?: -\d+ )? | [\d./-]{{3,}}
+                    | \d\d? (?:\w\w)? \W (?i: {MONTH} ) (?: -\d+ )? | [\d./-]{{3,}}
                     | (?i: chq | cheque | no | bacs | d/?d | s/?o | online | direct\ debit | standing\ order ) \.?
                     | (?i: (?: payment\  | (?<= cheque\  ) ) to ) )             # "Online payment to"
                  (?: [\ :–-]+ | $ ) )+"""

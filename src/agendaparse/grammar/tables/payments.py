@@ -9,7 +9,8 @@ from itertools import accumulate, pairwise
 from typing import Literal, NamedTuple, cast
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.dates import MONTH
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.sentences import first_sentence, sentences
@@ -31,7 +32,6 @@ _PAYING_STEMS = (
     "accounts", "talu", "taliad", "creditor", "voucher", "expenses", "bacs", "money out", "monies out",
     "money spent",
 )  # fmt: skip
-_MONTH = regex.any_of(MONTHS)
 _STILL = r"(?! (?: \ over )? \ (?: last | in | at | from | previously | now )\b )"  # "not paid last month" is paid now
 _SUBJECT = regex.compile(
     rf"""(?ix) \m (?: ^ | (?= \w{{4}} | to \s+ p ) ) (?:    # short words are skipped for speed
@@ -61,7 +61,7 @@ _SUBJECT = regex.compile(
                   | expenditure \s+ (?: for | in | during ) \s+ (?: the \s+ )? (?: month | period )
                   | (?: approve | authorise ) \s+ expenditure | accounts \s+ for \s+ (?: approval | authorisation )
                   | (?: money | monies ) \s+ out | settle \s+ the \s+ (?: \w+ \s+ )? accounts
-                  | ^(?: (?: (?:{_MONTH}) \s )? (?: expenditure | expenses ) | debits ) (?= \W*$ )
+                  | ^(?: (?: {MONTH} \s )? (?: expenditure | expenses ) | debits ) (?= \W*$ )
                   | outgoings | invoice \s+ received | money \s+ spent | taliadau | talu )
     | (?P<received> received )
     )(?!\w)"""
@@ -128,11 +128,11 @@ _ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bill
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
 _RECEIPT = regex.compile(  # "Hall income" and "Income from lettings", but not "Income survey" or "Audit of income"
-    r"""(?ix) \breceived\b | ^(?: receipt | credit )s? \s* (?: [:–-] | $ )
+    rf"""(?ix) \breceived\b | ^(?: receipt | credit )s? \s* (?: {LABEL_MARK} | $ )
     | \b (?<! \b(?: of | on | low ) [-\ ] ) income\b
       (?! \s+ tax | \W+ (?: and\  )? exp
         | \ (?! (?: from | for | of | to | in | at | this | since | during | was | is | re | \w+ed )\b )
-          (?-i:\p{Ll}) )"""
+          (?-i:\p{{Ll}}) )"""
 )
 _UNPAID = regex.compile(  # said of the payment itself, not of its purpose: "Salary (tax withheld)"
     rf"""(?ix) \b (?<! previously\  ) (?: on\ hold | not\ (?: approved | authorised | agreed )
@@ -175,7 +175,7 @@ _LEAD_IN = regex.compile(  # of a list that completes its sentence: "and expendi
 )
 _RUN_IN_AMOUNT = regex.compile(r"£[^£]{1,50}(?:,| and) [^£]{0,50}+£")  # "£20.00 (rent), £5.00"
 _LEADING_PURPOSE = regex.compile(  # the first word, and those after it that do not look like the start of a name
-    rf"""(?x) \S+ (?: (?: \ \S+ ){{0,3}} \  (?: (?!and\b|of\b) \p{{Ll}}\S* | \d{{2,4}} | (?i:{_MONTH}) ) )?
+    rf"""(?x) \S+ (?: (?: \ \S+ ){{0,3}} \  (?: (?!and\b|of\b) \p{{Ll}}\S* | \d{{2,4}} | (?i:{MONTH}) ) )?
     (?= \ \p{{Lu}} )"""
 )
 _TOTAL = regex.compile(

@@ -9,7 +9,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import LEAP_YEAR, MONTHS, WEEKDAYS, find_dates
+from agendaparse.grammar.dates import LEAP_YEAR, MONTH, WEEKDAYS, find_dates
 from agendaparse.grammar.meetings.nouns import COMMITTEE_OR_CABINET
 from agendaparse.grammar.tables.periods import Period, find_period
 from agendaparse.grammar.tables.plan_columns import is_meeting_date, is_month, single_date
@@ -26,7 +26,7 @@ _ASIDE = regex.compile(
 )
 _SHORT_DATE = regex.compile(r"(?P<day>\d{1,2})/(?P<month>\d\d)")
 _TIME = regex.compile(r"\b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\b|\b\d\d:\d\d\b", regex.IGNORECASE)
-_MONTH_NAME = regex.compile(rf"\b(?:{'|'.join(MONTHS)})\b", regex.IGNORECASE)
+_MONTH_NAME = regex.compile(rf"\b{MONTH}\b", regex.IGNORECASE)
 _VENUE = regex.compile(r"\b(?:Hall|Chamber|Room|Centre|Offices|Suite|Virtual|Remote|Hybrid|Teams)\b")
 _MEETING_WORDS = regex.compile(
     rf"\b(?:meetings?|dates?|{COMMITTEE_OR_CABINET}|scrutiny|overview|sub|select|special|joint"

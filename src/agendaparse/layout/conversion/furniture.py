@@ -12,7 +12,7 @@ from agendaparse.document.source_lines import source_lines_of
 from agendaparse.document.texts import blocks_in
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.furniture.lines import TextLine
-from agendaparse.grammar.numbers.pages import find_page_stamps, item_stamp, page_stamp
+from agendaparse.grammar.numbers.pages import ITEM_STAMP_WORDS, find_page_stamps, item_stamp, page_stamp
 from agendaparse.grammar.text import normalise
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.conversion.found_furniture import FoundFurniture, Remnant
@@ -25,7 +25,7 @@ MAX_STAMPED_CHARS = 80  # of a cell that ends in a stamp; a longer sentence ends
 MIN_LISTED = 3  # "Page N" in one column that make a list and not stamps
 MIN_LISTED_SHARE = 0.3  # of the rows of such a column
 
-_TRAILING_ITEM_STAMP = regex.compile(r"\s+(?P<stamp>(?:Agenda\s+Item|Eitem\s+Agenda)\s+\d{1,3}[a-z]?)$", regex.I)
+_TRAILING_ITEM_STAMP = regex.compile(rf"\s+(?P<stamp>{ITEM_STAMP_WORDS}\s+\d{{1,3}}[a-z]?)$", regex.I)
 _BEFORE_REFERENCE = regex.compile(  # "see Page 4"
     r"\b(?:see|on|at|to|from|of|and|or|the|in|under|with|refer|item|per|by|is|for|this|as|lines?)$", regex.IGNORECASE
 )

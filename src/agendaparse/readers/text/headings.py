@@ -35,7 +35,6 @@ _STARTS_WITH_YEARS = regex.compile(r"20\d\d[/–-](?:20)?\d\d \p{Lu}")  # "2031-
 _ITEM_NOTE = regex.compile(r"\((?:Agenda\s+)?Items?\s+[\w. ]+\)", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
     rf"""[^@]*@\S+ | https?: | www\.                                               # an address
-      | (?:Page\s*\|?\s*)?\d+(?:\s+of\s+\d+)?$                                    # "Page 2 of 5"
       | .*\b\d{{1,2}}(?:st|nd|rd|th)?\s+(?:of\s+)?\p{{Lu}}\p{{L}}+,?\s+\d{{4}}$   # "held on 4 May 2031"
       | .*\d{{1,2}}[.:]\d\d\s*[ap]\.?m                                            # "Closed at 8.30 pm"
       | (?:{ANY_TITLE}|{NOBLE_HONORIFIC}|Prof|The\s+Mayor)\b | .*\b{SHORT_CLLR}\b
@@ -167,7 +166,7 @@ def _may_be_heading(label: Label | None, words: str) -> bool:
         return True
     if label is not None:
         words = words.removesuffix(":").replace(": ", " ")
-    return not _ends_as_prose(words) and _NOT_A_TITLE.match(words) is None
+    return not _ends_as_prose(words) and _NOT_A_TITLE.match(words) is None and bare_page_number(words) is None
 
 
 def _ends_as_prose(line: str) -> bool:

@@ -17,6 +17,7 @@ from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import find_people, is_job_title, is_person_name
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.numbers.labels import parse_label
+from agendaparse.grammar.numbers.pages import RANGE_WORDS
 from agendaparse.grammar.reports.headings import read_heading
 from agendaparse.grammar.reports.labels import read_label
 from agendaparse.grammar.reports.nil_values import names_nobody
@@ -31,7 +32,7 @@ MIN_CAPITALS_CHARS = 40  # the same for a title in capitals
 FULL_SHARE = 0.85  # of the longest line of a title, which each line would have passed with the next word
 _MEMBER = regex.compile(rf"{ANY_CLLR}\b", regex.IGNORECASE)
 
-_PAGE_RANGE = regex.compile(r" ?\(Pages? \d[\d –-]*+\)?$")
+_PAGE_RANGE = regex.compile(rf" ?\((?i:{RANGE_WORDS}) \d[\d –-]*+\)?$")
 _ITEM_NOTE = regex.compile(r"\(Item \w+\)")
 _DESCRIPTION = regex.compile(r"(?:To|The|A|An|It|That|This|Members|Reports?|See|Please|Verbal|Oral) \p{Ll}")
 _PAPER_NUMBER = regex.compile(r" (?=(?:Paper|Report|Agenda Item) No\b[.:]* ?\S*\d\S*$)")

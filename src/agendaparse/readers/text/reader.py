@@ -11,6 +11,7 @@ from dataclasses import replace
 
 from agendaparse.document import Box, Document, Page, Run, Style, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.numbers.pages import RANGE_WORDS
 from agendaparse.grammar.tables.typed import find_typed_tables
 from agendaparse.grammar.tables.typed_rows import LISTED
 from agendaparse.grammar.text import ZERO_WIDTH, join_lines
@@ -54,7 +55,8 @@ _TABLE = "\0   \0"  # the line that stands in for a table; no text has these cha
 _BREAK = regex.compile(f"\f|{_TABLE}")
 _SPACES = regex.compile(r"(?<=\S) {2,}(?=\S)")
 _GAP = regex.compile(rf" {{{COLUMN_GAP_CHARS},}}")
-_BEFORE_PAGE_RANGE = regex.compile(r"(?<=\S) (?=\(Pages?\s[\d\s–-]+\)?$)")  # after a long title there is only one space
+# After a long title there is only one space.
+_BEFORE_PAGE_RANGE = regex.compile(rf"(?<=\S) (?=\((?=\p{{Lu}})(?i:{RANGE_WORDS})\s[\d\s–-]+\)?$)")
 _RULE = regex.compile(r"\s*([-=_*~─═])\1{2,}\s*")
 
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import MONTHS
+from agendaparse.grammar.dates import CAPITALISED_MONTH
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.readers.numerals import ordinal
 
@@ -16,7 +16,7 @@ _WORD_ON_EACH_LINE = regex.compile(r"(?m)^(?:\p{L}[\p{L}'’-]*+,? \n){4,}+(?=(?
 _RUNS_ON = regex.compile(r"(?m)(?:^(?:the|of|and|or|to|in|for)|,) $")  # unlike the cells of a table
 _RAISED_ABOVE = regex.compile(
     rf"""(?mx) ^\ *+ (?P<suffix>st|nd|rd|th) \ *+\n++
-        (?P<start> .{{0,200}}? ) \b(?P<day>\d{{1,2}}) \ {{1,4}}+ (?={regex.any_title_case(MONTHS)})"""
+        (?P<start> .{{0,200}}? ) \b(?P<day>\d{{1,2}}) \ {{1,4}}+ (?={CAPITALISED_MONTH})"""
 )
 _RAISED_AFTER = regex.compile(r" (?<=\b\d{1,2} )(?=(?:st|nd|rd|th) +\p{Lu})")
 _SPLIT_CAPITAL = regex.compile(r"(?m)^(?P<start>\d{1,4}\.? (?P<capital>[A-Z])) (?=(?P<rest>\p{Ll}{2,}+))")

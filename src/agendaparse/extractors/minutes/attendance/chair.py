@@ -11,6 +11,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.minutes.attendance.roster import Attendee, Roster
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.outcome_words import DEFEATED
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.listed import CHAIRS, is_chairs_post
 from agendaparse.grammar.meetings.nouns import OWN_BODY
 from agendaparse.grammar.names.attendees import people_listed
@@ -45,7 +46,8 @@ _OF_TITLE = regex.compile(
 )
 _TWO_ROLES = regex.compile(r"\b(?:and|&)\b.{0,20}\bvice|/\s*vice", regex.IGNORECASE)
 _MOVER = regex.compile(
-    r"\b(?:by|proposed|seconded|nominated|proposer|seconder|moved)\s*[:–-]?\s*(?:\S+\s+and\s+)?$", regex.IGNORECASE
+    rf"\b(?:by|proposed|seconded|nominated|proposer|seconder|moved)\s*{LABEL_MARK}?\s*(?:\S+\s+and\s+)?$",
+    regex.IGNORECASE,
 )
 _MOVES = regex.compile(r"\s*(?:proposed|nominated|seconded|moved)\b(?!\s+(?:by|and)\b)", regex.IGNORECASE)
 _AND_ROLE = regex.compile(rf"\s+(?:as\s+|to\s+be\s+)?{_ROLE}", regex.IGNORECASE)

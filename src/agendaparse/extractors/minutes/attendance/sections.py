@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import attendance_label, is_label, label_before_names, names_a_status
+from agendaparse.grammar.label_ends import LABEL_MARK, ends_with_colon
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.names.parse import names_somebody, parse_role
 from agendaparse.grammar.names.person import CHAIR_ROLES
@@ -17,7 +18,7 @@ from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
 MAX_LABEL_LINES = 4
 MAX_LABEL_LINE = 45  # characters in one line of a wrapped label
 _PERSONAL_LABEL = regex.compile(
-    rf"(?i)(?:[\p{{L}}\-]+\s){{0,3}}(?:cler[kc]|take[rn](?:\sby)?|{VICE}?{CHAIR}\p{{L}}*)\s*[:–-]*"
+    rf"(?i)(?:[\p{{L}}\-]+\s){{0,3}}(?:cler[kc]|take[rn](?:\sby)?|{VICE}?{CHAIR}\p{{L}}*)\s*{LABEL_MARK}*"
 )
 _STATUS_ALONE = regex.compile(r"present|in\s+attendance|attendance|attending", regex.IGNORECASE)
 
@@ -209,7 +210,7 @@ def _bridges_gap(above: str, below: ListSpan) -> bool:
 
 def _may_continue(above: str, below: str, *, in_margin: bool) -> bool:
     """Whether two lines can be parts of one label, and not two labels."""
-    if above.endswith((":", ":-")) or parse_role(above) in CHAIR_ROLES:
+    if ends_with_colon(above) or parse_role(above) in CHAIR_ROLES:
         return False
     if not is_label(above):
         return in_margin or label_before_names(f"{above} present") is not None or below[:1].islower()

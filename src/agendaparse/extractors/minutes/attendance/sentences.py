@@ -11,6 +11,7 @@ from agendaparse.extractors.minutes.attendance.status import status_by_note, sta
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label
 from agendaparse.grammar.attendance.substitutions import MENTIONS_SUBSTITUTE, find_substitutions
+from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.names.attendees import is_confirmed, people_listed, surname
 from agendaparse.grammar.names.boundaries import starts_with_name
 from agendaparse.grammar.names.known import find_known
@@ -114,7 +115,7 @@ _ALSO_PRESENT = regex.compile(
 )
 _SUBSTITUTE_NOTE = regex.compile(
     r"(?:with\s+)?(?P<who>.+?)\s+(?:substitut(?:ing|ed)|(?:attend\w+\s+)?as\s+substitute)"
-    r"|(?:sub(?:stitute)?|(?:substituted|replaced|represented)\s+by)\b\s*[:–-]?\s*(?P<who>.+)",
+    rf"|(?:sub(?:stitute)?|(?:substituted|replaced|represented)\s+by)\b\s*{LABEL_MARK}?\s*(?P<who>.+)",
     regex.IGNORECASE,
 )
 _CHAIRED = regex.compile(

@@ -18,6 +18,7 @@ from agendaparse.extractors.minutes.headings.titles import split_heading
 from agendaparse.grammar.attendance.labels import attendance_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
+from agendaparse.grammar.label_ends import ends_with_colon
 from agendaparse.grammar.listed import (
     EXAMPLE_TITLES,
     HEADINGS,
@@ -97,7 +98,7 @@ def _title_block_end(blocks: Sequence[Block], first_item: int) -> int:
 def _clauses(blocks: Sequence[Block], records: Set[int]) -> Iterator[int]:
     """The positions of the plain lettered or bulleted points that a motion or decision introduces with a colon."""
     points = {at for at, one in enumerate(blocks) if one.label and not (one.emphasised or integers_in(one.label))}
-    for lead_in in (at for at in records if blocks[at].text.endswith((":", ":-"))):
+    for lead_in in (at for at in records if ends_with_colon(blocks[at].text)):
         yield from takewhile(points.__contains__, count(lead_in + 1))
 
 
