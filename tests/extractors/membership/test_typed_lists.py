@@ -225,3 +225,16 @@ def test_members_end_where_officials_or_guests_begin(label):
 def test_a_clerk_interrupts_the_list_only_if_councillors_follow_the_name(label, lines):
     found = members(f"Membership\nChair: Cllr Ann Ash\n{lines.format(label)}")
     assert [(member.person.name, member.role) for member in found] == THREE
+
+
+def test_the_member_above_a_named_clerk_is_no_signatory():
+    members = agendaparse.extract_membership(text="Members\n- Ann Ash (Chair)\n- Bo Elm\n- Cy Oak\nClerk: Jo Fir")
+    assert [member.person.name for member in members] == ["Ann Ash", "Bo Elm", "Cy Oak"]
+
+
+@pytest.mark.parametrize(("line", "members", "items"), [("Substitutes: Cy Oak, Di Yew", 4, 2), ("Substitutes", 2, 3)])
+def test_named_substitutes_above_the_items_are_no_item(line, members, items):
+    pack = agendaparse.parse_text(
+        f"Agenda\nDate: 4 June 2030\n\nMembers: Ann Ash, Bo Elm\n\n{line}\n\n1. Apologies\n2. Pier"
+    )
+    assert (len(pack.membership), len(pack.agenda)) == (members, items)

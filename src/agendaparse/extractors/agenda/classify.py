@@ -83,6 +83,12 @@ def _is_known_title(text: str) -> bool:
     return is_standing_title(text) or is_last_title(text) or is_other_business(text)
 
 
+def _lists_members(text: str) -> bool:
+    """Whether a text is like "Substitutes: Ann Ash, Bo Elm", whose label is also the title of a usual item."""
+    label = read_list_label(text)
+    return label is not None and bool(members_in(label.rest, trusted=True))
+
+
 def _is_apologies(entry: Block) -> bool:
     return entry.text.lower().rstrip(".") in ("apologies", "apologies for absence")
 
@@ -305,8 +311,8 @@ class EntryClassifier:
         if not _has_title_form(entry) or (self.in_points and not self._starts_own_table(index)):
             return False
         if index < self.first:
-            is_contact = find_details(text)
-            return is_short(text, MAX_TITLE_WORDS) and not is_contact and self._starts_list(entry)
+            names_people = find_details(text) or _lists_members(text)
+            return is_short(text, MAX_TITLE_WORDS) and not names_people and self._starts_list(entry)
         if not (_is_known_title(text) or self._may_be_new_business(index)):
             return False
         styled, table = self._has_title_style(entry), entry.position.table

@@ -385,13 +385,20 @@ def _is_role_below_name(section: _MembershipSection, cells: Sequence[TextCell]) 
     return len(above) == 1 and [person.role for person in section.people(above[0])] == [None]
 
 
+def _is_post_of_signatory(post: TextCell, name: TextCell) -> bool:
+    """Whether a line gives the post of the person above it. "Clerk: Di Fir" names somebody else."""
+    if not is_proper_officer(post.text) or members_in(post.text.partition(":")[2].strip(), trusted=True):
+        return False
+    return in_one_column(post.box, name.box, SAME_EDGE)
+
+
 def _is_listed(section: _MembershipSection, cell: TextCell, below: Sequence[TextCell]) -> bool:
     """Whether a cell names members. A name without a title must be in the list's style and be no signature."""
     if not (people := section.people(cell)):
         return False
     if is_certain_member(cell.text) or (section.rows and people[0].office and starts_with_person(cell.text)):
         return True
-    if any(is_proper_officer(post.text) and in_one_column(post.box, cell.box, SAME_EDGE) for post in below[:1]):
+    if below and _is_post_of_signatory(below[0], cell):
         return False
     if not section.rows:
         return not section.strays or not cell.block.emphasised or starts_with_person(cell.text)
