@@ -4,7 +4,9 @@ from dataclasses import replace
 
 import pytest
 
+from agendaparse.extractors.reports.sections import ReportSection
 from agendaparse.extractors.reports.title_block.extent import find_extent
+from agendaparse.extractors.reports.tree import build_tree
 from agendaparse.grammar.reports.headings import heading_kind
 from tests.extractors.reports.build import heading, items, report, report_of
 
@@ -191,3 +193,44 @@ def test_a_sentence_that_starts_with_the_word_of_a_label_does_not_extend_the_tit
 def test_a_table_of_appendices_continues_their_list():
     found = report(f"{TOP}# Appendices\nAppendix A - Fees\n| Appendix | Title |\n| B | Map |\n| C | Plan |")
     assert len(found.appendices) == 3
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("There are two costs:\n1. Dredging\n2. Lighting", "There are two costs: 1. Dredging 2. Lighting"),
+        ("7. There are two costs:\n1. Dredging\n2. Lighting\n8. Both are met.",
+         "There are two costs: 1. Dredging 2. Lighting Both are met."),
+        ("It pays for:\n1. Dredging\n• twice\n2. Lighting", "It pays for: 1. Dredging • twice 2. Lighting"),
+        ("1. It is cheap.\n2. It is funded.", "It is cheap. It is funded."),
+        ("The treasurer has seen this.\n1. It is cheap.", "The treasurer has seen this. It is cheap."),
+        ("## Berths\n1. It is cheap.", "Berths It is cheap."),
+    ],
+)  # fmt: skip
+def test_a_list_keeps_its_numbers_but_paragraphs_do_not(text, expected):
+    assert report(f"{TOP}# Financial implications\n{text}").implications[0].text == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("# Other implications\nThe ferry would stop for a week.", ["Other implications"]),
+        ("# Other implications\nThere is one.\n## Staffing\nA warden is needed.", ["Staffing"]),
+        ("# Other implications\n• Staffing: A warden is needed.", ["Staffing"]),
+        ("# Other implications\n# Timetable\nWork starts in May.", []),
+    ],
+)
+def test_other_implications_are_one_implication_unless_they_are_divided(text, expected):
+    assert kinds(report(TOP + text)) == expected
+
+
+def test_a_heading_that_is_not_in_the_content_is_no_parent():
+    sections = [
+        ReportSection("body", items(f"{marks} {title}")[0], title=title, labelled=title == "Moorings")
+        for marks, title in [("#", "Moorings"), ("##", "Berths"), ("###", "Fees")]
+    ]
+    build_tree(sections)
+    assert [section.level for section in sections] == [1, 1, 2]
+    sections[0].items = items("The berths are full.")
+    build_tree(sections)
+    assert [section.level for section in sections] == [1, 2, 3]

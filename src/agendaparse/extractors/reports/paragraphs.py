@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from agendaparse.document import Block
 from agendaparse.document.texts import text_of_blocks
-from agendaparse.extractors.reports.flow_blocks import is_numbered
+from agendaparse.extractors.reports.flow_blocks import is_heading, is_numbered
 from agendaparse.extractors.reports.structure import BodyParagraph
 from agendaparse.grammar import lazy_regex as regex
 
@@ -89,8 +89,23 @@ def _continues_paragraph(block: Block, found: Sequence[BodyParagraph], numbering
 
 
 def running_text_of(blocks: Sequence[Block]) -> str:
-    """The text of blocks with their list letters and bullets, without paragraph numbers."""
-    return text_of_blocks(
-        replace(block, kind="paragraph", label=None) if _label_kind(block) in ("decimal", "number") else block
-        for block in blocks
-    )
+    """The text of blocks with the marks of their lists, without paragraph numbers."""
+    printed: list[Block] = []
+    entries = 0  # of the numbered list that is open
+    for block in blocks:
+        if _label_kind(block) not in ("decimal", "number"):
+            printed.append(block)
+            continue
+        if block.numeral == "1" and printed and _may_introduce_list(printed[-1]):
+            entries = 1
+        elif entries and block.numeral == str(entries + 1):
+            entries += 1
+        else:
+            entries = 0
+        printed.append(block if entries else replace(block, kind="paragraph", label=None))
+    return text_of_blocks(printed)
+
+
+def _may_introduce_list(block: Block) -> bool:
+    """Whether a block is an unfinished sentence, such as "There are two costs:"."""
+    return not block.text.endswith(".") and not is_heading(block)
