@@ -33,6 +33,7 @@ test: $(VENV)/installed-test
 tests: test
 
 check: lint types
+	$(BIN)/pytest --quiet tests/test_architecture.py
 
 # The tests that `make test` leaves out. tests/markers.py explains which they are.
 # `ARGS=--explore` gives the property tests new random examples.

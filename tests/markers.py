@@ -1,7 +1,7 @@
 """Which tests are in the short run, and which are left to `make test-more`.
 
-`make test` and a bare `pytest` start the short run. It has the rules of the parser, and the main tests of what is built
-on them. It leaves out:
+`make test` and a bare `pytest` start the short run. It has the rules of the five parts, and the main tests of
+everything else. It leaves out:
 
     @pytest.mark.extended        a slow or exhaustive test, or a test of another tool
     @pytest.mark.sweep(every=5)  all cases but the first and every fifth after it; these are `extended` too
@@ -27,17 +27,24 @@ from tests.folders import REAL_PAPERS, UNPACKED_ROUNDS
 
 TESTS = Path(__file__).resolve().parent
 NOT_IN_SHORT_RUN = ("extended", "timing", "real_papers", "cluster", "s3", "browser")
-# Most tests here build an archive, start a process, draw, or parse a paper many times.
 SLOW_PATHS = (
-    "archive", "batch", "combinations", "display", "fixtures", "gate", "invariance", "robustness", "runtime", "tools",
-    "triage", "versions", "cli/test_model.py", "extractors/meeting/test_typeset_sheets.py",
-    "layout/tables/test_against_others.py", "layout/tables/test_marks.py", "model_reader/test_server.py",
-    "profiles/test_constraints.py", "readers/pdf/test_compiled.py", "readers/scan", "readers/test_libreoffice.py",
-    "test_build.py", "test_evidence.py", "test_users_files.py",
+    # These build an archive, start a process or draw.
+    "archive", "batch", "cli/test_model.py", "display", "exporters/test_pdf.py", "fixtures", "readers/scan",
+    "extractors/meeting/test_typeset_sheets.py", "layout/tables/test_against_others.py", "layout/tables/test_marks.py",
+    "readers/pdf/test_compiled.py", "readers/test_libreoffice.py", "runtime", "test_build.py", "test_evidence.py",
+    "tools", "triage", "versions",
+    # These parse many whole papers, or one many times.
+    "checks/test_completeness.py", "combinations", "extractors/minutes/debate/test_generated.py",
+    "extractors/minutes/test_payments.py", "gate", "invariance", "matching/test_copies.py", "model_reader", "pipeline",
+    "profiles", "readers/test_copied_pages.py", "readers/test_mail.py", "robustness", "split", "test_users_files.py",
+    # This reads the whole source. `make check` runs it too.
+    "test_architecture.py",
 )  # fmt: skip
 # The files of those folders that stay in the short run.
 MAIN_FILES = (
-    "archive/query/test_queries.py", "archive/query/test_search_words.py", "batch/test_run.py", "gate/test_floors.py",
+    "archive/query/test_queries.py", "batch/test_run.py", "gate/test_floors.py", "model_reader/test_pointers.py",
+    "model_reader/test_reading.py", "pipeline/test_kinds.py", "profiles/test_effects.py", "split/test_bookmarks.py",
+    "split/test_cases.py", "split/test_packs.py", "split/test_ranges.py", "split/test_split.py",
     "versions/test_interface.py", "versions/test_parser_identity.py", "versions/test_versions.py",
 )  # fmt: skip
 MARKER_OF_FIXTURE = {"shared_packs": "real_papers", "cluster": "cluster", "bucket": "s3", "browser": "browser"}
