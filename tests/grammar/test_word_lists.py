@@ -164,6 +164,11 @@ def test_a_stamp_leaves_a_resolution_whole(stamp):
     assert minutes.items[1].resolutions[0].text == "that the pier be let."
 
 
+@pytest.mark.parametrize(("note", "title"), [("Pack Pages 3 - 8", "Pier"), ("p. 3", "Pier"), ("P1", "Pier (P1)")])
+def test_pages_are_no_part_of_a_minutes_title(note, title):
+    assert parse(MINUTES.replace("2. Pier", f"2. Pier ({note})")).minutes[0].items[1].title == title
+
+
 @pytest.mark.parametrize("end", [": ", " : ", ":- ", " - ", " – ", " — "])
 class TestEndOfLabel:
     def test_title_block(self, end):

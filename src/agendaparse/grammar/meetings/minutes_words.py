@@ -140,8 +140,8 @@ ITEM_REFERENCE: regex.Pattern[str] = regex.compile(
 
 PAGE_REFERENCE: regex.Pattern[str] = regex.compile(
     rf"""
-    \(\s*{RANGE_WORDS}\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10)
-    | \(\s*\d{{1,2}}:\d\d(?::\d\d)?(?:\s?[ap]m)?\s*\)$               # (17:31)
+    \(\s*(?!p\s?\d){RANGE_WORDS}\s*\d+(?:\s*(?:[-–—]|to)\s*\d+)?\s*\)\.?$   # (Pages 1 - 10), but not the code (P1)
+    | \(\s*\d{{1,2}}:\d\d(?::\d\d)?(?:\s?[ap]m)?\s*\)$                          # (17:31)
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
