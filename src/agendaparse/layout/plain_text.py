@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 
 from agendaparse.document import Segment
-from agendaparse.grammar.label_ends import COLON
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.sentences import ends_in_abbreviation
 from agendaparse.grammar.text_widths import GRID_FONT, printed_length
@@ -22,7 +21,7 @@ _COUNTED_LABEL = re.compile(r"[A-Z][A-Za-z]+ \(\d{1,3}\):?")  # above a list: "A
 _HEADING = re.compile(r"(?:[A-Z][^.,:;]* )?[A-Z][a-z]+|(?:Appendix|Annex) \w{1,2}")
 _SENTENCE_START = re.compile(r"(?:It|The|There|To) [a-z]")
 _PROSE_WORD = re.compile(r" [a-z]{5}")  # title case has only shorter words in lower case
-_LIST_INTRODUCTION = re.compile(rf"[^\W\d_].*{COLON}$")
+_LIST_INTRODUCTION = re.compile(r"[^\W\d_].*:[-–—]?$")
 
 
 def is_on_grid(segment: Segment) -> bool:
