@@ -5,7 +5,7 @@ import pytest
 from agendaparse import parse_text
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.headings.titles import title_end
-from agendaparse.grammar.applications.outcomes import read_comment
+from agendaparse.grammar.applications.comments import read_comment
 from agendaparse.grammar.meetings.names import body_in_heading
 from agendaparse.grammar.reports.meeting_lines import parse_author_line
 from agendaparse.grammar.reports.recommendations import split_lead_in

@@ -5,7 +5,8 @@ import pytest
 import agendaparse
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.headings.titles import title_end
-from agendaparse.grammar.applications.outcomes import read_comment, read_outcome
+from agendaparse.grammar.applications.comments import read_comment
+from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.debates.votes import parse_vote
 from agendaparse.grammar.field_types import is_plausible_body
 from agendaparse.grammar.names.attendees import people_listed

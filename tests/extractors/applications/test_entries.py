@@ -84,6 +84,11 @@ CUTS = {
         "Poultry unit\n4 Mill Lane\nRef: 31/0412/F\nRear extension\nFernlea, Overton\nRef: 31/0500/F",
         ["31/0412/F|4 Mill Lane|Poultry unit|", "31/0500/F|Fernlea, Overton|Rear extension|"],
     ),
+    "numbered business above a reference": (
+        "a) Repairs to the pump\nb) Village Hall, Overton\nc) 31/0412/F - Support",
+        ["31/0412/F|||Support"],
+    ),
+    "a name beside a mention": ("Letter From Jo Roe (31/0412/F)", []),
     "a person is no site": ("Rear extension\nMs A Roe\nRef: 31/0412/F", ["31/0412/F||Rear extension|"]),
     "an area above the list": ("Wen National Park\n31/0412/F - Porch\n9 Ash Road", ["31/0412/F|9 Ash Road|Porch|"]),
     "details of a number in a sentence": (
@@ -172,7 +177,7 @@ def test_where_an_entry_ends(body, expected):
         ("31/0412/F T1 Ash - lift by half. 4 Mill Lane - Support", "4 Mill Lane|T1 Ash - lift by half|Support"),
         ("Application 31/0412/F for a manege", "|a manege|"),
         ("31/0412/F - 4 Mill Lane - Refuse store - Support", "4 Mill Lane|Refuse store|Support"),
-        ("31/0412/F\nGarage and Office\nFernlea\nHW1 2AB\nSupport", "Fernlea HW1 2AB||Support"),
+        ("31/0412/F\nGarage and Office\nFernlea\nHW1 2AB\nSupport", "Fernlea HW1 2AB|Garage and Office|Support"),
         ("31/0412/F Hill Farm\nSpeakers\nMr Elm, 6 Ash Road", "Hill Farm||"),
         ("31/0412/F\n4 Mill Lane\nPorch - deadline 4 May", "4 Mill Lane|Porch|"),
         ("31/0412/F\n4 Mill Lane\nPorch - comments by 4 May", "4 Mill Lane|Porch|"),
@@ -181,6 +186,25 @@ def test_where_an_entry_ends(body, expected):
             f"{PORCH}\nCllr Roe spoke.\nMill Lane residents - Objection\nRESOLVED: to object.",
             "4 Mill Lane|Porch|to object",
         ),
+        ("HDC ref: 31/0412/F - Porch", "|Porch|"),
+        (f"{PORCH} - Consent", "4 Mill Lane|Porch|Consent"),
+        ("31/0412/F - 4 Mill Lane - Tennis Court", "4 Mill Lane|Tennis Court|"),
+        ("31/0412/F - 4 Mill Lane - The Stables", "4 Mill Lane||"),
+        ("31/0412/F - 4 Mill Lane - Stable Cottage", "4 Mill Lane||"),
+        ("31/0412/F - Manor Farm - Overton", "Manor Farm||"),
+        ("31/0412/F - Overton Stables - Garage", "Overton Stables||"),
+        ("31/0412/F\n4 Mill Lane\nStable Block", "4 Mill Lane|Stable Block|"),
+        ("31/0412/F - Fernlea - Porch. Comments by 4 May", "Fernlea|Porch|"),
+        ("31/0412/F - Ms Roe, 4 Mill Lane - Porch", "4 Mill Lane|Porch|"),
+        ("31/0412/F\nProposal: Porch at Hill Farm HW1 2AB (x)", "Hill Farm HW1 2AB|Porch at Hill Farm HW1 2AB (x)|"),
+        ("31/0412/F Porch at Hill Farm with some stone steps", "Hill Farm|Porch at Hill Farm with some stone steps|"),
+        (f"{PORCH}. Jo Roe (owner) commented on the extension", "4 Mill Lane|Porch|"),
+        (f"{PORCH}. After debate the council agreed to allow a porch", "4 Mill Lane|Porch|"),
+        (f"{PORCH}\nQuay Ltd\nSupport", "4 Mill Lane|Porch|Support"),
+        (f"{PORCH}\n**Members discussed 29/0100/F**\nThe Council objected.", "4 Mill Lane|Porch|"),
+        (f"{PORCH}\n**Members discussed 31/0412/F again**\nThey objected.", "4 Mill Lane|Porch|They objected"),
+        (f"{PORCH}\nMembers discussed 29/0100/F too.\nThey objected.", "4 Mill Lane|Porch|They objected"),
+        (f"{PORCH}\n**They have objected, as to 29/0100/F**", "4 Mill Lane|Porch|They have objected, as to 29/0100/F"),
         (f"{PORCH} - Refusal", "4 Mill Lane|Porch|Refusal"),
         (f"{PORCH} - Members had doubts about the parking", "4 Mill Lane|Porch|"),
         (f"{PORCH}. Members raised no objection", "4 Mill Lane|Porch|Members raised no objection"),
@@ -224,3 +248,28 @@ def test_highway_matters_under_planning_are_no_applications(body):
 
 def test_a_request_for_a_grant_is_no_application():
     assert fields("Village Hall - weekly lunch club - Approved", title="Grant Applications") == []
+
+
+@pytest.mark.parametrize("title", ["Matters for the next meeting", "Actions to follow-up at a future meeting"])
+def test_business_for_another_meeting_gives_no_application(title):
+    assert fields(PORCH, title=title) == []
+
+
+def test_a_year_and_a_serial_number_are_no_financial_year():
+    assert summary("2031/1912 - 4 Mill Lane - Porch") == ["2031/1912|4 Mill Lane|Porch|"]
+
+
+@pytest.mark.parametrize(
+    ("rest", "site"),
+    [
+        ("F\n4 Mill Lane\n9 Ash Road\nPorch", None),
+        ("F\n4 Mill Lane\nQuay Green, Overton\nPorch", "4 Mill Lane"),
+        ("F\n4 Mill Lane\nPorch\n9 Ash Road", "4 Mill Lane"),
+        ("F 4 Mill Lane\n9 Ash Road\nPorch", "4 Mill Lane"),
+        ("LB\n4 Quay Cottages\nMill Lane, Overton\nPorch", "4 Quay Cottages"),
+    ],
+)
+def test_rows_that_ran_together_keep_only_their_references(rest, site):
+    pack = parse(f"Two were considered:\n31/0412/F 31/0500/{rest}")
+    assert [one.site for one in applications(pack)] == [site, site]
+    assert any("unclear" in one.message for one in pack.diagnostics) == (site is None)

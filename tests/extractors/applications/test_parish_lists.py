@@ -6,6 +6,7 @@ from tests.extractors.minutes.build import minutes_of
 
 PORCH = "31/00412/FUL Erection of porch at 4 Mill Lane"
 GARAGE = "31/00500/FUL Erection of garage at 9 Ash Road"
+SHED = "31/00600/FUL Erection of shed at 2 Elm Road"
 FORM = ("31/00412/FUL", "Proposal: Erection of porch at 4 Mill Lane", "No objection.")
 
 
@@ -176,3 +177,47 @@ def test_a_title_that_names_no_works_leaves_the_proposal_to_the_narrative():
 def test_the_words_around_a_site_and_its_works_are_part_of_neither(entry, proposal):
     (found,) = applications(f"31/00412/FUL {entry}")
     assert (found.site, found.proposal) == ("Hill Farm, Overton", proposal)
+
+
+@pytest.mark.parametrize(
+    "heading",
+    ["The following were refused.", "There was no objection to the following:", "Refused:", "**Permissions granted**"],
+)
+def test_a_line_that_points_to_a_list_gives_the_outcome_of_all_its_entries(heading):
+    outcome = heading.strip("*.:")
+    assert comments(PORCH, heading, GARAGE, SHED) == [None, outcome, outcome]
+
+
+@pytest.mark.parametrize(
+    "above",
+    [
+        ["The following were granted or refused:"],
+        ["No objection for the following reasons:"],
+        ["Refused:", "Loss of parking"],
+    ],
+)
+def test_other_lines_give_no_outcome_to_a_list(above):
+    assert comments(PORCH, *above, GARAGE, SHED)[1:] == [None, None]
+
+
+def test_a_run_in_heading_ends_a_list():
+    assert comments("Refused:", PORCH, f"Pending: {GARAGE}", SHED)[1:] == [None, None]
+
+
+def test_the_title_of_a_minute_may_give_the_outcome_of_its_list():
+    assert comments(PORCH, GARAGE, title="Planning applications refused")[1] == "Planning applications refused"
+
+
+def test_quoted_reasons_are_no_comment_and_do_not_end_a_list():
+    reasons = ("Reason: the plan does not support it.", "The lane is narrow.")
+    found = comments("**Applications refused**", PORCH, *reasons, GARAGE, "One more was received.", SHED)
+    assert found == ["Applications refused", "Applications refused", None]
+
+
+@pytest.mark.parametrize("below", [[], ["None."]])
+def test_the_heading_of_an_empty_list_is_not_an_outcome(below):
+    assert comments(PORCH, "**Applications granted**", *below) == [None]
+
+
+def test_a_plain_heading_of_permissions_is_not_an_outcome():
+    assert comments(PORCH, "Permissions granted", GARAGE)[0] is None

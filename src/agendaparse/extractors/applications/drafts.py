@@ -21,6 +21,7 @@ from agendaparse.extractors.applications.headings import (
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import names_party
+from agendaparse.grammar.applications.content import address_in, checked_proposal, checked_site
 from agendaparse.grammar.applications.outcomes import (
     ApplicationOutcome,
     StatedOutcome,
@@ -36,6 +37,7 @@ from agendaparse.grammar.applications.subjects import (
     clean,
     is_address,
     is_full_address,
+    names_structure,
     split_description,
     split_subject,
     starts_proposal,
@@ -56,7 +58,6 @@ _APPLIED_FOR = regex.compile(
 _LISTED_BUILDING = regex.compile(r"\blisted building\b", regex.IGNORECASE)
 _NEXT_VERDICT = regex.compile(r"(?<=ed),? and (?=\S+ )")  # "permission be granted and consent be refused"
 _LETTERED = regex.compile(r"(?P<letter>\[[A-Z]\]) (?P<number>\S+)")
-_PLACEHOLDERS = ("work", "works", "items")  # "Application for work at Fernlea" does not say what is proposed
 HEADING_LINES = 4  # at the start of an application, in which a site or proposal needs no label
 OPENING_REMARKS = 3  # lines of narrative in which the proposal may be described
 
@@ -146,6 +147,8 @@ class Draft:
         elif is_own_line and subject.proposal and heading.rstrip(".").endswith(f" at {subject.site}"):
             subject = Subject(subject.site, clean(heading.rpartition(f" at {subject.site}")[0]))
         if subject.site and self._is_better_site(subject.site):
+            if self.site and self.references and names_structure(self.site):  # "Stable Block", above its address
+                self.proposal = self.proposal or self.site
             self.site = subject.site
         if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
             self.proposal = subject.proposal  # it replaces a type, such as "Full application"
@@ -167,14 +170,15 @@ class Draft:
             return False
         if subject.proposal:
             return address_score(self.site) > 0
-        return subject.site is None and len(self.remarks) == self.remarks_above and is_description(heading)
+        is_structure = heading.istitle() and names_structure(heading)
+        is_works = is_structure or (subject.site is None and is_description(heading))
+        return is_works and len(self.remarks) == self.remarks_above
 
     @property
     def subject(self) -> Subject:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
-        site, proposal = self.labelled.get("site") or self.site, self.labelled.get("proposal") or self.proposal
-        if proposal and proposal.lower() in _PLACEHOLDERS:
-            proposal = None
+        site = self.labelled.get("site") or checked_site(self.site)
+        proposal = self.labelled.get("proposal") or checked_proposal(self.proposal)
         match = (
             None
             if site and proposal
@@ -185,9 +189,11 @@ class Draft:
             return Subject(site or narrated.site, narrated.proposal if narrated.site else match)
         site = site or (narrated.site if narrated.site and address_score(narrated.site) else None)
         if "proposal" in self.labelled and "site" not in self.labelled and not is_address(site or ""):
-            address = split_description(self.labelled["proposal"]).site
+            address = checked_site(split_description(self.labelled["proposal"]).site)
             if address and (site is None or site.startswith("(") or is_full_address(address)):
                 site = address  # what is beside the number is only a note: "(Amended Plans)"
+        if site is None and proposal and self.proposal and self.references:
+            site = address_in(proposal)
         return Subject(site, proposal)
 
     def _applied_for(self, line: FieldLine) -> str | None:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from itertools import zip_longest
+from itertools import takewhile, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.extractors.applications.headings import (
@@ -32,7 +32,13 @@ from agendaparse.extractors.applications.order import (
 )
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import ApplicationNumber
-from agendaparse.grammar.applications.subjects import address_score, is_address, starts_proposal
+from agendaparse.grammar.applications.subjects import (
+    address_score,
+    is_address,
+    names_street,
+    starts_proposal,
+    starts_site,
+)
 from agendaparse.grammar.sentences import first_sentence
 
 _DASH = regex.compile(r" [-–—] ")
@@ -117,7 +123,19 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
             seen.add(own)
         if part.references:
             entries[-1].unclear = tuple(sorted(order.unclear))
-    return entries
+    return list(map(_without_mixed_details, entries)) if is_list else entries
+
+
+def _without_mixed_details(entry: Entry) -> Entry:
+    """Keep only the references of rows that ran together: several numbers, and then an address for each."""
+    for index, part in enumerate(entry.parts):
+        if len(part.references) < 2 or part.details or any(one.is_listed_building for one in part.references):
+            continue
+        above_works = takewhile(lambda one: "proposal" not in one.details, entry.parts[index:])
+        sites = [one.line.text for one in above_works if one.details == {"site"} and is_address(one.line.text)]
+        if sum(starts_site(site) or names_street(site) for site in sites) > 1:
+            return Entry([part], unclear=("site", "proposal", "comment"))
+    return entry
 
 
 def _continues_discussion(line: FieldLine, *, is_list: bool) -> bool:

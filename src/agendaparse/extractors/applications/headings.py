@@ -9,7 +9,7 @@ from itertools import pairwise
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import read_applicant
-from agendaparse.grammar.applications.outcomes import read_comment
+from agendaparse.grammar.applications.comments import read_comment
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, linked_references
 from agendaparse.grammar.applications.subjects import (
     Subject,
@@ -19,7 +19,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_site,
 )
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.sentences import first_sentence, sentences
+from agendaparse.grammar.sentences import first_sentence, sentences, without_brackets
 from agendaparse.grammar.tables.payments import has_money
 
 _BEFORE_REFERENCE = regex.compile(
@@ -29,8 +29,9 @@ _BEFORE_REFERENCE = regex.compile(
 )
 NARRATIVE = regex.compile(
     r"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
-          | advised|asked|explained|gave|said|wished
-          | (?:committee|members)\ (?:\w+ly\ )?(?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
+          | advised|asked|explained|gave|said|wished|commented|discussed|felt
+          | (?:committee|council|councillors|members)\ (?:\w+ly\ )?
+            (?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NOT_A_DESCRIPTION = regex.compile(
@@ -51,7 +52,8 @@ _REMARK = regex.compile(
         | (?:it\ was|this\ application|the\ (?:application|council|committee|(?:parish|town)\ council))
           \ (?:\w+ly\ )?(?:\w+ed|objects|supports|recommends|ha[sd]\ no)\b
         | (?:it|this\ application|the\ application)\ was\b | resolved\b | recommend
-    ) | \s*[-–—.]\s*(?=(?:permission|permit|refus(?:e|al)|approv(?:e|al)|pending|noted)(?:\ with\ conditions)?\W*$)
+    ) | \s*[-–—.]\s*(?=(?:permission|consent|permit|refus(?:e|al)|approv(?:e|al)|pending|noted)
+                     (?:\ with\ conditions)?\W*$)
       | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",
     regex.IGNORECASE | regex.VERBOSE,
 )
@@ -146,7 +148,7 @@ def applicant_in(line: FieldLine) -> str | None:
 
 def is_prose(text: str) -> bool:
     """Whether a text is a sentence about a site or a proposal, and not the address or the description itself."""
-    verbs = NARRATIVE.finditer(_ASIDE_START.split(first_sentence(text), maxsplit=1)[0])
+    verbs = NARRATIVE.finditer(_ASIDE_START.split(without_brackets(first_sentence(text)), maxsplit=1)[0])
     is_detail = (starts_site(text) or starts_proposal(text)) and not text.startswith("The propos")
     return not is_detail and any(verb.group().islower() for verb in verbs)
 

@@ -9,9 +9,8 @@ from typing import NamedTuple
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
-from agendaparse.grammar.applications.outcomes import read_comment
 from agendaparse.grammar.applications.references import SERIAL_DIGITS, find_references
-from agendaparse.grammar.applications.subjects import address_score, is_address_line, starts_proposal, starts_site
+from agendaparse.grammar.applications.subjects import address_score, starts_proposal, starts_site
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.tables.money_columns import names_payees
@@ -45,7 +44,6 @@ class FieldLine(NamedTuple):
         emphasised: Whether it is styled as a heading, or starts a row of a table.
         decision: The index of the resolution that it belongs to, or None.
         continued: The sources of any later lines that were joined to it.
-        list_outcome: The heading of its list, if that gives the outcome: "Applications refused".
     """
 
     text: str
@@ -54,7 +52,6 @@ class FieldLine(NamedTuple):
     emphasised: bool = False
     decision: int | None = None
     continued: tuple[Block | Cell, ...] = ()
-    list_outcome: str | None = None
 
 
 def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
@@ -201,31 +198,6 @@ def with_values(lines: Iterable[FieldLine]) -> list[FieldLine]:
         lambda label, line: line._replace(field=label.field),
     )
     return [line for line in joined if line.text]
-
-
-def with_whole_addresses(lines: Sequence[FieldLine]) -> list[FieldLine]:
-    """Join the lines of an address that is printed as on an envelope, down to its postcode."""
-    joined: list[FieldLine] = []
-    for line in lines:
-        if POSTCODE.search(line.text) and not address_score(POSTCODE.sub("", line.text)) and is_address_line(line.text):
-            while joined and line.field is None and not starts_site(line.text) and _is_above_postcode(joined[-1]):
-                if (
-                    len(joined) > 1
-                    and " and " in joined[-1].text
-                    and find_references(joined[-2].text.partition(" ")[0])
-                ):
-                    break  # the works, in capitals: "Garage and Office"
-                above = joined.pop()
-                line = above._replace(text=f"{above.text} {line.text}", continued=(line.source, *line.continued))
-        joined.append(line)
-    return joined
-
-
-def _is_above_postcode(line: FieldLine) -> bool:
-    """Whether a line can be an earlier part of the address below it."""
-    if line.field not in (None, "site") or line.emphasised or POSTCODE.search(line.text):
-        return False
-    return is_address_line(line.text) and not (find_references(line.text) or read_comment(line.text))
 
 
 def _without_stacked_labels(lines: list[FieldLine]) -> Iterator[FieldLine]:

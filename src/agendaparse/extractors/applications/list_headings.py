@@ -3,22 +3,29 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from itertools import filterfalse, pairwise, zip_longest
 
+from agendaparse.extractors.applications.entries import Entry
 from agendaparse.extractors.applications.headings import HEADS_LIST, heading_references, is_prose, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.outcomes import read_comment, read_outcome
+from agendaparse.grammar.applications.comments import read_comment, starts_terms
+from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.applications.subjects import split_subject, starts_proposal
 
+_THE_FOLLOWING = r"[^.\d]{0,60} \bthe\ following\b (?!\ (?:reason|ground|condition|comment)) [^.\d]{0,80} \.?"
+_INTRODUCES_LIST = regex.compile(_THE_FOLLOWING, regex.IX)
 _LIST_HEADING = regex.compile(
-    r"""  (?:planning\ )? application(?P<certain>s)? [^.\d]{0,80}  # "Applications refused by the District Council"
-        | [^.\d]{1,80} (?P<certain>:)                              # "Refused:"
+    rf""" (?P<certain>{_THE_FOLLOWING})                              # "The following were refused."
+        | (?:planning\ )? application(?P<certain>s)? [^.\d]{{0,80}}  # "Applications refused by the District Council"
+        | (?:planning\ )? permission(?P<certain>s)? \ \w+            # "Permissions granted"
+        | [^.\d]{{1,80}} (?P<certain>:)                              # "Refused:"
     """,
     regex.IX,
 )
+_VERDICT = regex.compile(r"\b(?:approved|granted|permitted|refused|withdrawn|supported|no objections?)\b", regex.I)
 _DECIDED_LIST = regex.compile(
-    r"""(?:\w+\ )? applications\ (?:approved|granted|permitted|refused|withdrawn)
+    r"""(?:\w+\ )? (?:applications|permissions)\ (?:approved|granted|permitted|refused|withdrawn)
         (?:\ by(?:\ (?!and\b|or\b)\p{L}+){1,6})? :?""",
     regex.IX,
 )
@@ -60,27 +67,54 @@ def _is_entry(text: str) -> bool:
     return all(split_subject(split_remark(text)[0]))
 
 
-def with_list_outcomes(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
-    """Mark the references under a heading such as "Applications refused", up to the first line that may end the list.
+def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> dict[str, FieldLine]:
+    """The heading, such as "Applications refused", that each reference is listed under.
 
-    The heading must be emphasised, since otherwise the next one would look like the details of an entry.
+    A heading holds up to the first line that may end its list.
     """
+    references = {id(part.line): part.references for entry in entries for part in entry.parts}
+    found: dict[str, FieldLine] = {}
     heading = None
-    for line in lines:
-        if heading and heading_references(line):
-            yield line._replace(list_outcome=heading.text.rstrip(":"), continued=(*line.continued, heading.source))
-            continue
-        if line.emphasised and _DECIDED_LIST.fullmatch(line.text):
+    is_in_terms = False  # of the entry above, which may take several paragraphs
+    for line, below in zip_longest(lines, lines[1:]):
+        if numbers := references.get(id(line)):
+            is_in_terms = False
+            if HEADS_LIST.search(line.text[: numbers[0].start].rstrip()) and not line.field:  # "Pending: 31/0412/F"
+                heading = None
+            if heading:
+                found.update((number.text, heading) for number in numbers)
+        elif _gives_outcome_of_list(line, is_above_reference=bool(references.get(id(below)))):
             heading = line
-        elif heading and _may_end_list(line):
+        elif heading and starts_terms(line.text):
+            is_in_terms = True
+        elif heading and _may_end_list(line, is_in_terms=is_in_terms):
             heading = None
-        yield line
+    return found
 
 
-def _may_end_list(line: FieldLine) -> bool:
-    """Whether a line is anything but the site or the proposal of an entry."""
-    if line.emphasised or HEADS_LIST.search(line.text) or is_prose(line.text):
+def _gives_outcome_of_list(line: FieldLine, *, is_above_reference: bool) -> bool:
+    """Whether a line gives one outcome for the entries below it.
+
+    It must be emphasised or point to them, since otherwise the next heading would look like the details of an entry.
+    """
+    text = line.text
+    if _heads_decided_list(line):
         return True
+    if not is_above_reference or len(_VERDICT.findall(text)) != 1:
+        return False
+    return _INTRODUCES_LIST.fullmatch(text) is not None or (text.endswith(":") and not _is_only_comment(text))
+
+
+def _heads_decided_list(line: FieldLine) -> bool:
+    return line.emphasised and _DECIDED_LIST.fullmatch(line.text) is not None
+
+
+def _may_end_list(line: FieldLine, *, is_in_terms: bool) -> bool:
+    """Whether a line is anything but the site, the proposal or the terms of an entry."""
+    if line.emphasised or HEADS_LIST.search(line.text):
+        return True
+    if is_prose(line.text):
+        return not is_in_terms
     return not any(split_subject(line.text))
 
 
@@ -91,10 +125,13 @@ def without_list_headings(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
     and the last application has no such line below it.
     """
     if lines and _LIST_HEADING.fullmatch(lines[-1].text) and read_comment(lines[-1].text):
-        yield from lines
+        yield from filterfalse(_heads_decided_list, lines)
         return
     is_under_heading = False
     for index, (line, below) in enumerate(pairwise(lines)):
+        if _heads_decided_list(line):
+            is_under_heading = True
+            continue
         heading = _LIST_HEADING.fullmatch(line.text) if line.field is None else None
         if heading and (heading["certain"] or is_under_heading) and heading_references(below):
             may_be_own_comment = index > 0 and not is_under_heading and _is_only_comment(line.text)
@@ -107,4 +144,4 @@ def without_list_headings(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
 
 def _is_only_comment(text: str) -> bool:
     """Whether a line is like "No objection:", which names neither applications nor a decision."""
-    return "application" not in text.lower() and read_outcome(text) is None
+    return "application" not in text.lower() and not _INTRODUCES_LIST.fullmatch(text) and read_outcome(text) is None

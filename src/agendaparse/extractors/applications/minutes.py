@@ -7,16 +7,19 @@ from itertools import groupby
 from typing import NamedTuple, Protocol
 
 from agendaparse.document import Block
+from agendaparse.extractors.applications.addresses import with_whole_addresses
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.entries import Entry, split_entries
-from agendaparse.extractors.applications.headings import split_remark
-from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values, with_whole_addresses
+from agendaparse.extractors.applications.headings import leads_line, split_remark
+from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.extractors.applications.list_headings import (
-    with_list_outcomes,
+    find_list_outcomes,
     with_verdicts_last,
     without_list_headings,
 )
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.applicants import is_firm
+from agendaparse.grammar.applications.comments import read_comment, starts_terms
 from agendaparse.grammar.applications.labels import (
     CONSULTEE,
     OTHER_BUSINESS,
@@ -32,7 +35,6 @@ from agendaparse.grammar.applications.outcomes import (
     follows_officers,
     is_about_application,
     may_state_outcome,
-    read_comment,
     read_decision,
     read_narrative,
     read_outcome,
@@ -112,10 +114,9 @@ def label_applications(
     lines = with_whole_addresses(with_values(_lines(blocks, resolutions)))
     if powers.consultee:
         lines = list(with_verdicts_last(lines))
-        lines = list(with_list_outcomes(lines))
-        lines = list(without_list_headings(lines))
+    listed = list(without_list_headings(lines)) if powers.consultee else lines
     title_lines = with_values(block_lines(heading, title)) if heading and title else []
-    entries = split_entries(title_lines, lines, is_consultee=powers.consultee)
+    entries = split_entries(title_lines, listed, is_consultee=powers.consultee)
     found: list[ApplicationText] = []
     for entry in entries:
         draft = _draft(entry)
@@ -144,14 +145,15 @@ def label_applications(
             ]
             only_comments = powers.consultee and not (stated and stated.outcome)
             found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
-    return _with_listed_outcomes(_merge_duplicates(found), entries)
+    headings = find_list_outcomes([*title_lines, *lines], entries) if powers.consultee else {}
+    return [_with_list_outcome(one, headings.get(one.reference or "")) for one in _merge_duplicates(found)]
 
 
-def _with_listed_outcomes(applications: Sequence[ApplicationText], entries: Sequence[Entry]) -> list[ApplicationText]:
+def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) -> ApplicationText:
     """Give an application with no comment of its own the outcome in the heading of its list."""
-    parts = (part for entry in entries for part in entry.parts if part.line.list_outcome)
-    listed = {number.text: part.line.list_outcome for part in parts for number in part.references}
-    return [one._replace(outcome_raw=one.outcome_raw or listed.get(one.reference or "")) for one in applications]
+    if heading is None or application.outcome_raw:
+        return application
+    return application._replace(outcome_raw=heading.text.rstrip(":."), sources=[*application.sources, heading.source])
 
 
 def _numbers_application(title: str) -> bool:
@@ -271,10 +273,23 @@ def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
     starts = (draft.remarks_above, 0) if above and not is_for_whole_list else (0,)  # its own remarks come first
     if above.lower().rstrip(":").endswith("for approval"):  # which is still to be given
         starts = (draft.remarks_above,)
-    remarks = [text_of(draft.remarks[start:]) for start in starts]
+    remarks = [text_of(_own_remarks(draft.remarks[start:], draft.references)) for start in starts]
     comment = next(filter(None, map(read_comment, (*decisions, *remarks))), None)
     comment = comment or (_first_sentence(decisions[0]) if decisions else None)
     return StatedOutcome(None, comment) if comment else None
+
+
+def _own_remarks(remarks: Sequence[FieldLine], references: Sequence[ApplicationNumber]) -> list[FieldLine]:
+    """The remarks up to any subheading on another application, without an unlabelled firm or quoted conditions."""
+    own = {one.text for one in references}
+    kept = []
+    for line in remarks:
+        cited = {one.text for one in find_references(line.text) if one.certain} if line.emphasised else set()
+        if own and cited and cited.isdisjoint(own) and not read_comment(line.text):
+            break
+        if not (is_firm(line.text) or starts_terms(line.text)):
+            kept.append(line)
+    return kept
 
 
 def _first_sentence(text: str) -> str:
@@ -315,7 +330,13 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
+    if not (proposal or stated or powers.regulatory or address_score(site or "") or _is_led_by_number(draft)):
+        return False  # a mention: any capitalised words near it could be the name of a site
     return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
+
+
+def _is_led_by_number(draft: Draft) -> bool:
+    return leads_line(draft.references[0], draft.lines[draft.lines_above])
 
 
 def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers) -> bool:

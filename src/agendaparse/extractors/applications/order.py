@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from itertools import dropwhile, islice, pairwise, takewhile
 from typing import NamedTuple
 
+from agendaparse.document import Block
 from agendaparse.extractors.applications.headings import (
     HEADS_LIST,
     is_prose,
@@ -16,8 +17,8 @@ from agendaparse.extractors.applications.headings import (
 )
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar.applications.applicants import names_party
+from agendaparse.grammar.applications.comments import read_comment
 from agendaparse.grammar.applications.labels import PARTY_FIELDS, Field
-from agendaparse.grammar.applications.outcomes import read_comment
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references
 from agendaparse.grammar.applications.subjects import is_address, starts_proposal
 
@@ -83,7 +84,7 @@ def find_order(lines: Sequence[FieldLine], references: Sequence[list[Application
     if not numbered:
         return ListOrder({})
     first, last = numbered[0], numbered[-1]
-    above = _phrases(reversed(lines[:first]))
+    above = [] if _starts_numbered_paragraph(lines, first) else _phrases(reversed(lines[:first]))
     below = _kinds(_phrases(lines[last + 1 :]))
     trailing = below | classify(lines[last], references[last]).details
     ends_with_reference = not trailing & SUBJECT
@@ -98,6 +99,13 @@ def find_order(lines: Sequence[FieldLine], references: Sequence[list[Application
     kinds = SUBJECT | _kinds(above) if ends_with_reference else _kinds(above)
     kinds -= trailing | classify(lines[first], references[first]).details
     return ListOrder({index: _leading(run, kinds) for index, run in runs.items()}, unclear, ends_with_reference)
+
+
+def _starts_numbered_paragraph(lines: Sequence[FieldLine], index: int) -> bool:
+    """Whether a line has a number of its own, so that what is above it is other business."""
+    block = lines[index].source
+    is_first_line = index == 0 or lines[index - 1].source is not block
+    return is_first_line and isinstance(block, Block) and (block.label or "").endswith((".", ")"))
 
 
 def _phrases(lines: Iterable[FieldLine]) -> list[Part]:

@@ -23,12 +23,18 @@ _NOT_A_NAME = regex.compile(
     regex.VERBOSE,
 )
 _IS_AGENT = regex.compile(r"\(agent\)", regex.IGNORECASE)  # in a list of speakers: "Applicant: Jo Reed (Agent)"
+_FIRM = regex.compile(r"(?:(?:\p{Lu}\S*|and|&) ){1,6}(?:Ltd|Co)\.?")
 _PARTY = regex.compile(rf"^{COMMON_HONORIFIC}\b | \b(?:ltd|limited|plc|llp)\b", regex.IX)
 
 
 def names_party(text: str) -> bool:
     """Whether a text is certainly a person or a company: "Ms A Roe", "Quay Homes Ltd"."""
     return _PARTY.search(text) is not None
+
+
+def is_firm(text: str) -> bool:
+    """Whether a line is the name of a firm and nothing more: "Quay Homes Ltd", "Roe and Co"."""
+    return _FIRM.fullmatch(text) is not None
 
 
 def read_applicant(text: str, *, may_be_agent: bool = False) -> str | None:

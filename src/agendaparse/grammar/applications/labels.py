@@ -123,6 +123,7 @@ OTHER_BUSINESS = regex.compile(
           apolog | declarations? | disclosures? | (?:\w+\ ){0,3}(?:minutes|interests?|lobbying)\b
         | public\ (?:speaking|participation|questions) | (?:\w+\ )?site\ (?:visits?|inspections?)$
         | (?:planning\ |summary\ of\ )?(?:appeals?|enforcement)\b | exclusion | late\ information
+        | (?:actions?|items?|matters)\ (?:[\w-]+\ ){1,5}(?:next|future)\ (?:agenda|meeting)
         | .*\b(?:delegated\ (?:powers|decisions|authority)|performance|policy|procedures?|fees|accounts|payments)\b\W*$
     )""",
     regex.IX,

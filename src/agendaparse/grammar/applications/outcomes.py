@@ -7,16 +7,13 @@ officers' advice or a fallback does not count: "that the request to grant a lice
 from __future__ import annotations
 
 from collections.abc import Iterator
-from itertools import pairwise
 from typing import Literal, NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.labels import CONSULTEE
-from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.outcome_words import CARRIED, DEFEATED, LOST
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates
 from agendaparse.grammar.denials import is_denied
-from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
@@ -122,25 +119,18 @@ _FALLBACK = regex.compile(
 _DECLINED_BEFORE = regex.compile(r"(?r)\b(?:no|not\ (?:to\ )?\w+\ an?)\ ", regex.IX)  # "not to serve a| counter notice"
 _REASON = regex.compile(r"\b(?:because|reasons?|grounds?|as|due\ to)\b", regex.IX)
 _TERMS = regex.compile(r"\b(?:subject\ to|because|reasons?|grounds?|conditions?|as|except|save)\b", regex.IX)
-_ADVISORY = regex.compile(
+ADVISORY = regex.compile(
     r"""\b(?: (?:no|raises?\ (?:an|no))\ obj(?:ections?|\b) | objects?\b | objected
             | objections?\b(?=\W*$|\ on\b|\ to\b|\ [-–])
             | ^(?:strong\ )?objection\b  # with its reasons or terms, and not as a subject: "Objection period ends"
               (?= \ ?[^\w\s] | \ (?:in|as|due|because|for|over|with|subject|unless|\w+ing|(?!received)\w+ed)\b )
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
-            | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w* | would\ have\ (?:been\ )?\w+ed\b
+            | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w*
+            | would\ have\ (?:been\ )?(?:refus|approv|grant|permitt)ed\b
+            | no\ (?:\w+\ ){0,2}(?:reasons?|grounds)\ for\ objection | no\ (?:concerns|issues)\b
             | dim\ gwrthwynebiad )""",
     regex.IX,
 )
-_OTHERS = r"(?:the\ |any\ )?(?:members?\ of\ the\ )?(?:public|residents?|neighbours?)\b"
-_OTHERS_VIEW = regex.compile(
-    rf"""^(?!.*\b(?:council|{CLLRS}|committee|agreed|resolved)\b)(?:
-          (?:\w+\ ){{0,3}}(?:comments?|objections?)\ (?:(?:w\w+|ha\w+|been|made|r\w+ed)\ ){{0,3}}(?:by|from)\ {_OTHERS}
-        | (?:an?\ )?{_OTHERS}  # "No comments were made by the public", "A neighbour objected"
-    )""",
-    regex.IX,
-)
-_DESCRIBES_APPEAL = regex.compile(r"(?:The|This) appeal (?:is|was) against\b")
 _FOLLOWS_OFFICERS = regex.compile(
     rf"""\b(?:accept|agree|approv|adopt|endors)\w*\ (?:with\ )?{_RECOMMENDATION}
        | \brecommendations?\b.{{0,60}}\b{CARRIED}\b
@@ -291,7 +281,7 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
         outcome, _, conflicts = _read_sentence(_ASKS_TO_CONSIDER.sub("", sentence) if recommending else sentence)
         if outcome is None and not conflicts and follows_officers(sentence):
             outcome = recommended_outcome(sentence)  # "to accept the recommendation to refuse"
-        advice = _ADVISORY.search(sentence)
+        advice = ADVISORY.search(sentence)
         if (
             advice is not None
             and not recommending
@@ -366,30 +356,15 @@ def accepts_recommendation(text: str) -> str | None:
     return None
 
 
-def read_comment(text: str) -> str | None:
-    """The first sentence with a consultee's comment or with the decision that it was notified of, or one of each.
-
-    A conclusion in capitals, such as "NO OBJECTION", outranks the discussion before it.
-    """
-    own = [sentence for sentence in decision_sentences(text) if not _OTHERS_VIEW.search(sentence)]
-    own.sort(key=lambda sentence: _DESCRIBES_APPEAL.match(sentence) is not None)  # the earlier refusal comes last
-    start = next((index for index, sentence in enumerate(own) if _comments_in_capitals(sentence)), 0)
-    for one, following in pairwise([*own[start:], ""]):
-        if _ADVISORY.search(one) or _names_outcome(one):
-            is_notice = any(verb.verb in _VERBS and verb.is_narrated for verb in find_predicates(following))
-            return f"{one}. {following}" if is_notice and not (read_outcome(one) or find_references(following)) else one
-    return None
-
-
-def _comments_in_capitals(sentence: str) -> bool:
-    """Whether a sentence starts with a comment in capitals. "Highways had NO OBJECTION" is no conclusion."""
-    comment = _ADVISORY.match(sentence)
-    return comment is not None and comment.group().isupper()
-
-
-def _names_outcome(sentence: str) -> bool:
+def names_outcome(sentence: str) -> bool:
+    """Whether a sentence has a word for an outcome, in any role."""
     verbs = (verb for verb in find_predicates(sentence) if verb.verb in _VERBS and verb.form != "modifier")
     return any(verbs) or any(_idioms(sentence)) or contains_any(sentence.lower(), ("refusal", "approval"))
+
+
+def narrates_outcome(sentence: str) -> bool:
+    """Whether a sentence is like "It was refused in May"."""
+    return any(verb.verb in _VERBS and verb.is_narrated for verb in find_predicates(sentence))
 
 
 def recommended_outcome(text: str) -> ApplicationOutcome | None:

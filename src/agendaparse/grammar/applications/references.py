@@ -21,7 +21,7 @@ _TOKEN = regex.compile(
 _NOT_A_REFERENCE = regex.compile(
     r"""  \d{1,2}[/-](?:\d{1,2}|[A-Z]{3})[/-](?:19|20)?\d\d     # a date
         | (?:19|20)\d\d-[01]\d-[0-3]\d                          # a date in ISO form
-        | (?:19|20)\d\d[/-](?:(?:19|20)[0-4]\d|\d\d)            # a financial year
+        | (?:19|20)\d\d[/-](?:20[0-4]\d|\d\d)                   # a financial year
         | \d{1,3}[A-Z]?[/-]\d{1,3}[A-Z]?                        # house numbers
         | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4}           # a range, a measurement, a dialling code""",
     regex.VERBOSE,

@@ -9,6 +9,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS, STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
+from agendaparse.utils.grouping import join_consecutive
 
 _POSTCODE = regex.compile(rf"{POSTCODE.pattern}|\b(?:[NS][EW]?|[EW]C?)\d{{1,2}}$")  # or a London district: "SE1"
 _STREET_WORD = regex.any_of(STREET_WORDS)
@@ -53,6 +54,8 @@ _PROPOSAL_WORD = r"""(?:
     | (?:determination\ of\ an?\ )?applications?\ (?:for|to) | (?:review|grant|transfer)\ of
     | non[\ -]?material\ amendments? | works\ to | renovation | rebuild(?:ing)? | relocation\ of | continued\ use
     | prior\ approval | (?:prior|agricultural)\ notification | lawful\ development | compliance\ with\ conditions?
+    | (?:relaxation|modification|enlargement|insertion|addition|reduction|restoration|widening|pruning)\ of
+    | alter(?:ing)? | extend | create | remove | reduce | prune | repairs?\ to | crown\ (?:reduc|lift|thin)\w*
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
 _KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)(?:\ and\ |[\ /])){0,2}"
@@ -61,9 +64,15 @@ _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
     r"|fencing|carport|outbuildings?|(?-i:fell)|rooflights?|(?:commercial|industrial) building"
+    r"|heat pumps?|dropped kerbs?|(?:garden|sun) room|home office|double garage|decking|polytunnels?|pergola|man[eè]ge"
     rf"|(?:balcony|fence)(?! (?:{_STREET_WORD}|end|farm|house|cottage)\b)"  # not "Fence End"
     r"|(?<!(?-i:The) (?:\w+ )?)shed)\b",  # not "The Old Shed"
     regex.IGNORECASE,
+)
+_STRUCTURE = regex.compile(  # works, unless it is in the name of a place: "Stable Block", but "The Stables"
+    r"""\b(?: garages?|stables?|orangery|annexe?|summer\ ?house|greenhouse|workshop|store|office|building|roof|walls?
+            | gates|steps|pool|tennis\ court|access|driveway|caravans?|mast|canopy )\b""",
+    regex.IX,
 )
 _PROPOSAL_AFTER_SITE = regex.compile(
     rf"(?:[,;]\ |\ for\ (?:the\ )?|\ (?=(?-i:\p{{Lu}})))(?={_PROPOSAL_WORD})", regex.IX
@@ -75,6 +84,7 @@ _SENTENCE_AFTER_SITE = regex.compile(  # "4 Quay Drive Dropped kerb"
 )
 _SITE_AFTER_PROPOSAL = regex.compile(
     rf"""(?:,?\ (?:located\ |situated\ )?(?:at|on)\ (?:an?\ |the\ )?|,\ )(?={_LOCATION})    # dwellings on land east of
+       | (?<=alterations|extensions?)\ to\ (?=\d{{1,3}}\ \w+\ {_STREET.pattern})            # extension to 4 Mill Lane
        | ,?\ (?:(?:at|for\ premises\ known\ as|in\ respect\ of)\ (?-i:the\ (?!Rear|Front|Side))?|(?-i:at))
          (?=(?-i:[\p{{Lu}}\d]))                                                             # a porch at 4 Mill Lane""",
     regex.IX,
@@ -105,13 +115,12 @@ _SEPARATOR = regex.compile(
         | (?<=\b\p{Lu}\p{Ll}{3,20})-(?=[Pp]roposed\ )                    # "Hill Farm-proposed barn"
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
         | (?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                     # but not one between two kinds of works
-        | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2})\.\                              # the end of a sentence""",
+        | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2}|\b(?:End|Way|Row|Inn))\.\        # the end of a sentence""",
     regex.VERBOSE,
 )
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
-      | \ [-–]\ (?:deadline|(?:comments?|responses?)\ (?:due|by))\b[\w /.:]{{0,40}}$
       | \ for:?\ (?:{COMMON_HONORIFIC}|Messrs)\b.* | \ for\ (?:[\w&]+\ ){{1,4}}(?:Ltd|Limited|plc|LLP|Homes)\b\.?$""",
     regex.IX,
 )
@@ -122,8 +131,10 @@ _NOTE_ON_PAPERS = r"\((?:\w+ ){1,2}(?:details|plans?|drawings?|information|appli
 _NOTE_BESIDE_SITE = regex.compile(rf"^{_NOTE_ON_PAPERS} ?| {_NOTE_ON_PAPERS}$", regex.IGNORECASE)
 _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
-    r"|\b(?:appeal|awaiting|conditions?|consultation|decisions?|notification|received|required|status|validated)\b"
+    r"|\b(?:appeal|awaiting|comments?|conditions?|consultation|deadline|decisions?|notification|pending|received"
+    r"|required|status|validated)\b"
     r"|\d/|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
+    r"|^(?-i:[A-Z]{1,3}(?:[BCD]C|NPA))$"  # the initials of a planning authority
     rf"|^(?:{COMMON_HONORIFIC}\.?|\w\.) ",  # an applicant or a correspondent
     regex.I,
 )
@@ -165,6 +176,17 @@ def is_address(text: str) -> bool:
 def is_full_address(text: str) -> bool:
     """Whether an address has several parts or a postcode: "4 Mill Lane, Overton", but not "4 Mill Lane"."""
     return "," in text or _POSTCODE.search(text) is not None
+
+
+def names_street(text: str) -> bool:
+    """Whether a text has a word such as "Road", which seldom means anything else."""
+    return _STREET.search(text) is not None
+
+
+def names_structure(text: str) -> bool:
+    """Whether capitalised words can be what is to be built, if the site is printed elsewhere: "Tennis Court"."""
+    rest = _STRUCTURE.sub("", text)
+    return rest != text and not text.startswith("The ") and not address_score(rest)
 
 
 def starts_site(text: str) -> bool:
@@ -222,9 +244,20 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     described = [one for one in proposals if not one.lower().endswith("application")] or proposals  # not its type
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
         site = described.pop(0)  # "3 Council Houses - Rear extension"
+    if named and site and not names_structure(site):
+        others += [one for one in sites if one != site and names_structure(one)]
     if others and site and (named or address_score(site)) and all(one.lower() in _VAGUE_PROPOSALS for one in described):
         described = others[:1]  # works in unusual words, beside their site
-    return Subject(site, max(described, key=_rank_as_proposal, default=None))
+    return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
+
+
+def _whole_descriptions(parts: list[str], heading: str) -> list[str]:
+    """Join the works that are consecutive sentences of a heading."""
+    return join_consecutive(
+        parts,
+        lambda first, second: f"{first}. {second}" in heading and not _REPORTS_EVENT.search(f"{first} {second}"),
+        lambda first, second: f"{first}. {second}",
+    )
 
 
 def _may_be_works(text: str) -> bool:
@@ -287,17 +320,23 @@ def _split_before_site(text: str) -> Subject:
         text = text[1:-1]
     for split in (*_SITE_AFTER_PROPOSAL.finditer(text), *_AFTER_LICENCE.finditer(text)):
         site = text[split.end() :]
-        if _closes_bracket(site):
+        if _closes_bracket(site) or _goes_on_to_address(site):
             continue
         if _is_bare_address(site) or (_is_name(site) and (address_score(site) or len(site.split()) <= MAX_NAME_WORDS)):
             return Subject(clean(site), clean(text[: split.start()]))
     for split in _BEFORE_CAPITALS.finditer(text, max(len(text) - MAX_SITE_CHARS, 0)):
         works, site = text[: split.start()], text[split.end() :]
-        if works.rpartition(" ")[2].istitle() and not address_score(site):
+        if (works.rpartition(" ")[2].istitle() and not address_score(site)) or names_structure(site):
             continue  # its capitals show no name: "Erection of a Garage, Store, Workshop"
         if (starts_proposal(works) or (split[0] == ", " and _MENTIONS_WORKS.search(works))) and _ends_description(site):
             return Subject(clean(site), clean(works))
     return Subject()
+
+
+def _goes_on_to_address(text: str) -> bool:
+    """Whether a supposed site is more of the works: "3.5m at 4 Mill Lane", "rear of the house at 4 Mill Lane"."""
+    before, _, address = text.partition(" at ")
+    return before.islower() and not before.startswith(("land", "site", "field")) and is_address(address)
 
 
 def _ends_description(text: str) -> bool:

@@ -1,0 +1,92 @@
+"""A consultee's comment on an application, or the decision that it was notified of, among the sentences of a minute."""
+
+from __future__ import annotations
+
+from enum import IntEnum
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.outcomes import (
+    ADVISORY,
+    decision_sentences,
+    names_outcome,
+    narrates_outcome,
+    read_outcome,
+)
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.names.titles import CLLRS
+
+_OTHERS = r"(?:public|residents?|neighbours?|parishioners?|objectors?|officers?|highways)\b"
+_OTHERS_VIEW = regex.compile(
+    rf"""  (?P<source>\b(?:comments?|objections?)\ (?:\w+\ ){{0,3}}(?:by|from)\ (?:\w+\ ){{0,4}}{_OTHERS})
+         | ^(?:(?!by\b|from\b)\w+\ ){{0,4}}{_OTHERS}                            # "Two neighbours objected"
+         | \b(?:\d+|letters?\ of|several)\ objections?\b                       # "There were 14 objections"
+    """,
+    regex.IX,
+)
+_OWN_BODY = regex.compile(
+    rf"\b(?:council|(?-i:[A-Z]?[PTC]C)|{CLLRS}|members(?! of)|committee|agreed|resolved)\b", regex.I
+)
+_CONDITION = regex.compile(r"\b(?:shall|must|notwithstanding)\b", regex.IGNORECASE)  # quoted from a decision notice
+_EARLIER_CASE = regex.compile(r"\b(?:previous(?:ly)?|original(?:ly)?|earlier|similar|ago|in (?:19|20)\d\d)\b", regex.I)
+_STARTS_WITH_OUTCOME = regex.compile(
+    r"(?:(?:planning|permission|application|was) ){0,3}(?:approved|granted|permitted|refused|withdrawn)\b", regex.I
+)
+_TERMS = regex.compile(r"(?:reasons?|conditions?)\b[\w ]{0,20}[:.]", regex.IGNORECASE)
+MAX_VERDICT_WORDS = 6  # a longer sentence may only mention an outcome
+
+
+class _Strength(IntEnum):
+    """How clearly a sentence gives the comment."""
+
+    NONE = 0
+    MENTION = 1  # "The owner has appealed against the refusal of his plans"
+    VIEW = 2  # "Cllr Ash had no objection"
+    CONCLUSION = 3  # "It was agreed to object", "There was no objection", "Refused"
+    CAPITALS = 4  # "NO OBJECTION"
+
+
+def read_comment(text: str) -> str | None:
+    """The first of the sentences that most clearly give a comment, with any decision that directly follows it."""
+    sentences = list(decision_sentences(text))
+    strengths = list(map(_strength, sentences))
+    if not any(strengths):
+        return None
+    index = strengths.index(max(strengths))
+    comment = sentences[index]
+    for following in sentences[index + 1 : index + 2]:
+        is_notice = strengths[index + 1] and narrates_outcome(following) and not find_references(following)
+        if is_notice and not read_outcome(comment):
+            return f"{comment}. {following}"
+    return comment
+
+
+def _strength(sentence: str) -> _Strength:
+    if sentence.lower() == "consent":
+        return _Strength.CONCLUSION
+    view = ADVISORY.search(sentence)
+    if not (view or names_outcome(sentence)) or _is_others_view(sentence):
+        return _Strength.NONE
+    if view is None:
+        if len(sentence.split()) <= MAX_VERDICT_WORDS or _STARTS_WITH_OUTCOME.match(sentence):
+            return _Strength.CONCLUSION
+        is_quoted = _CONDITION.search(sentence) or starts_terms(sentence)
+        return _Strength.NONE if is_quoted or _EARLIER_CASE.search(sentence) else _Strength.MENTION
+    if view.start() == 0:
+        return _Strength.CAPITALS if view.group().isupper() else _Strength.CONCLUSION
+    if _EARLIER_CASE.search(sentence, 0, view.start()):
+        return _Strength.MENTION
+    is_conclusion = _OWN_BODY.search(sentence) or sentence.startswith("There ")
+    return _Strength.CONCLUSION if is_conclusion else _Strength.VIEW
+
+
+def _is_others_view(sentence: str) -> bool:
+    """Whether a view is that of the public or an officer. "Object, as neighbours lose light" is the council's own."""
+    others = _OTHERS_VIEW.search(sentence)
+    if others is None or _OWN_BODY.search(sentence):
+        return False
+    return bool(others["source"]) or not (ADVISORY.match(sentence) or _STARTS_WITH_OUTCOME.match(sentence))
+
+
+def starts_terms(text: str) -> bool:
+    """Whether a line starts the conditions or reasons of a decision: "Reason for refusal: ..."."""
+    return _TERMS.match(text) is not None

@@ -1,0 +1,43 @@
+"""Which sentence of a minute is the consultee's comment."""
+
+import pytest
+
+from agendaparse.grammar.applications.comments import read_comment
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Two neighbours objected",
+        "No comments had come from any residents",
+        "There were 12 objections to it",
+        "A similar scheme on this plot was refused",
+        "The lights shall be fitted as they were approved",
+        "Reason: a house here is only permitted for a farmer",
+        "The council would have liked a survey",
+    ],
+)
+def test_background_is_no_comment(text):
+    assert read_comment(text) is None
+
+
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "Object as neighbours lose light",
+        "Refused after neighbours wrote",
+        "Residents spoke and the council objected",
+        "Permission refused on the same grounds as the earlier scheme",
+        "There was no objection",
+        "Conditional approval",
+        "The PC had no concerns",
+        "Members saw no good grounds for objection",
+    ],
+)
+@pytest.mark.parametrize("discussion", ["Cllr Ash supported it", "The council had previously objected"])
+def test_the_first_conclusion_outranks_the_discussion(discussion, comment):
+    assert read_comment(f"{discussion}. {comment}. It was agreed to support the fete.") == comment
+
+
+def test_an_earlier_decision_is_not_added_to_a_comment():
+    assert read_comment("Objection. A similar scheme on this plot was refused.") == "Objection"
