@@ -18,7 +18,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_proposal,
     starts_site,
 )
-from agendaparse.grammar.names.titles import ANY_TITLE
+from agendaparse.grammar.names.titles import ANY_TITLE, CLLRS
 from agendaparse.grammar.sentences import first_sentence, sentences, without_brackets
 from agendaparse.grammar.tables.payments import has_money
 
@@ -28,9 +28,9 @@ _BEFORE_REFERENCE = regex.compile(
     regex.I,
 )
 NARRATIVE = regex.compile(
-    r"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
+    rf"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
           | advised|asked|explained|gave|said|wished|commented|discussed|felt
-          | (?:committee|council|councillors|members)\ (?:\w+ly\ )?
+          | (?:committee|council|{CLLRS}|members)\ (?:\w+ly\ )?
             (?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
