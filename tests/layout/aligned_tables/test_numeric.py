@@ -251,6 +251,8 @@ def test_a_line_with_a_list_marker_is_not_the_rest_of_the_label_above():
         (",,East,,West", "Plan,Cost,Plan,Cost", "East Plan,East Cost,West Plan,West Cost"),
         (",,East,,West", "Plan,Cost,Fees,Cost", "Plan,East Cost,Fees,West Cost"),
         (",,East,,West", "Cost,Cost,Cost,Cost", "Cost,East Cost,Cost,West Cost"),
+        (",,Net,,Net", "Plan,Cost,Plan,Cost", "Plan,Net Cost,Plan,Net Cost"),
+        (",Old,Net,New,Net", "Plan,Cost,Plan,Cost", "Old Plan,Net Cost,New Plan,Net Cost"),
         (",,,East,West", "Plan,Cost,Plan,Cost", "Plan,Cost,East Plan,West Cost"),
     ],
 )
@@ -266,3 +268,60 @@ def test_a_group_of_columns_includes_those_whose_headers_touch():
     body = [[name, *["1,000.0"] * 6] for name in ("Pay", "Fuel", "Rent")]
     (table,) = tables_in([top, names, *body], [40, 120, 178, 260, 340, 398, 480])
     assert texts_of(table)[0][1:4] == ["East Permanent", "East Temporary", "East All"]
+
+
+def headers_above(lines, xs):
+    """The headers of a table with figures at `xs`, under lines that are each given as texts by position."""
+    body = [{40: name} | dict.fromkeys(xs, "10.0") for name in ("Pay", "Fuel", "Rent")]
+    canvas = Canvas()
+    for number, line in enumerate([*lines, *body]):
+        for x, text in line.items():
+            canvas.write(x, 100 + 14 * number, text)
+    found = find_numeric_tables(lines_of(canvas.page.runs, 1))
+    return texts_of(found[-1].table)[0][1:]
+
+
+def test_other_columns_may_follow_the_groups_that_repeat():
+    names = {200: "Plan", 260: "Cost", 320: "Plan", 380: "Cost", 440: "year"}
+    found = headers_above([{260: "May", 380: "June", 440: "Full"}, names], names)
+    assert found == ["May Plan", "May Cost", "June Plan", "June Cost", "Full year"]
+
+
+UNITS = {200: "£000", 250: "£000"}
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        ([{190: "Inflation Savings"}, UNITS], ["Inflation £000", "Savings £000"]),
+        ([{190: "Net cost", 235: "Net fees"}, UNITS], ["Net cost £000", "Net fees £000"]),
+        ([{190: "Cost of the works"}, UNITS], ["Cost of the works £000"] * 2),
+        ([{200: "Harbour works"}, {200: "Plan", 250: "Cost"}], ["Harbour works Plan", "Harbour works Cost"]),
+        (
+            [{200: "Harbour works"}, {200: "June", 250: "June"}, {200: "2030", 250: "2031"}],
+            ["Harbour works June 2030", "Harbour works June 2031"],
+        ),
+    ],
+)
+def test_headers_that_touch_are_not_one_that_spans_their_columns(lines, expected):
+    assert headers_above(lines, UNITS) == expected
+
+
+@pytest.mark.parametrize("xs", [(200, 360), (200, 280), (200, 305, 385)], ids=["inner", "last", "only offset"])
+def test_the_header_of_an_empty_column_does_not_join_its_neighbour(xs):
+    assert headers_above([{200: "Plan", 280: "Fees", 360: "Cost"}], xs) == ["Plan", "Fees", "Cost"]
+
+
+def test_a_header_beside_the_names_of_the_rows_makes_no_column():
+    assert headers_above([{80: "Item", 200: "Plan", 280: "Cost"}], (200, 280)) == ["Plan", "Cost"]
+
+
+def test_units_over_other_columns_start_another_table():
+    above = [{160: "Fees", 400: "Total"}, {40: "Harbour", 160: "12.0", 400: "14.0"}]
+    assert headers_above([*above, {}, {}, {200: "Plan", 250: "Cost"}, UNITS], UNITS) == ["Plan £000", "Cost £000"]
+
+
+@pytest.mark.parametrize("line", [["Fees", "£000", "£000"], ["Grant", "", "", "2000"]])
+def test_repeated_units_or_an_amount_like_a_year_do_not_end_a_table(line):
+    body = [[name, "10.0", "20.0"] for name in ("Pay", "Fuel", "Rent")]
+    assert len(tables_in([*body, line, *body], [60, 200, 280, 360])) == 1

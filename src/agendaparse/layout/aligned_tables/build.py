@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from math import ceil
 
-from agendaparse.document import Block, Box, Cell, Line, Table
+from agendaparse.document import Block, Box, Cell, Line, Segment, Table
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.layout.aligned_tables.chunks import Chunk, ChunkRow
 from agendaparse.layout.aligned_tables.columns import TableColumns, repeated_groups, spanned_headers
@@ -113,8 +113,8 @@ class _CellBuilder:
     def add_header(self, header: Sequence[ChunkRow]) -> None:
         """Add one row for all lines of the header."""
         lines: list[list[Line]] = [[] for _ in range(self._columns.count)]
-        for column, chunk in _assign_headers(header, self._columns):
-            lines[column].append(Line(self._page, [chunk.segment]))
+        for column, segment in _assign_headers(header, self._columns):
+            lines[column].append(Line(self._page, [segment]))
         self._add([[make_block(one)] if one else [] for one in lines], header, is_header=True)
 
     def add_row(self, start: int, end: int) -> None:
@@ -140,25 +140,38 @@ class _CellBuilder:
         self._row += 1
 
 
-def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterator[tuple[int, Chunk]]:
-    """Each chunk of the header with a column that it names. A chunk that spans several is given for each."""
+def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterator[tuple[int, Segment]]:
+    """Each text of the header with a column that it names. A text that spans several is given for each."""
     narrowed = columns.narrowed_by(header)
     for row, below in zip_longest(header, header[1:]):
-        if below is not None and (groups := repeated_groups(row, below)):
-            for chunk, group in zip(row.chunks, groups, strict=True):
-                names = (part for other in group for part in narrowed.split_header(other))
-                yield from ((narrowed.below_header(name), chunk) for name in names)
-            continue
+        groups = repeated_groups(row, below) if below is not None else {}
         if row.is_plain_text and len(row.chunks) == columns.count:
-            yield from enumerate(row.chunks)
+            yield from enumerate(chunk.segment for chunk in row.chunks)
             continue
-        for chunk in row.chunks:
+        for index, chunk in enumerate(row.chunks):
+            if index in groups:
+                names = (part for other in groups[index] for part in narrowed.split_header(other))
+                yield from ((narrowed.below_header(name), chunk.segment) for name in names)
+                continue
             parts = narrowed.split_header(chunk)
             is_several = columns.are_centred(parts) or narrowed.are_centred(parts)
             if not is_several and (spanned := spanned_headers(chunk, header)):
-                yield from ((narrowed.below_header(other), chunk) for other in spanned)
+                shared = _share_header(chunk, spanned, are_last=below is header[-1])
+                yield from zip(map(narrowed.below_header, spanned), shared, strict=True)
             else:
-                yield from ((narrowed.below_header(part), part) for part in parts)
+                yield from ((narrowed.below_header(part), part.segment) for part in parts)
+
+
+def _share_header(chunk: Chunk, spanned: Sequence[Chunk], *, are_last: bool) -> list[Segment]:
+    """The text that a chunk adds to each header that it spans: all of it, unless it is several headers that touch.
+
+    A wide space shows where such headers part. So does any space, if nothing else tells their columns apart, as with
+    "Inflation Savings Growth" above a last line of "£000".
+    """
+    parts = chunk.split_at_wide_spaces()
+    if len(parts) != len(spanned) and are_last and len({other.text for other in spanned}) == 1:
+        parts = chunk.split_into_words()
+    return parts if len(parts) == len(spanned) else [chunk.segment] * len(spanned)
 
 
 def _cell_blocks(texts: Sequence[tuple[float, Sequence[Chunk]]], column: Sequence[Line], page: int) -> list[Block]:

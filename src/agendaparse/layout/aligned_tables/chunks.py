@@ -22,6 +22,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
 from agendaparse.layout.tables.columns import Interval, is_numeric
+from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")
 _SINGLE_SPACED = regex.compile(r"\S+(?: \S+)*")
@@ -86,6 +87,19 @@ class Chunk:
         """A copy of its segment at another height."""
         box = self.segment.box._replace(top=top, bottom=top + self.segment.box.height)
         return Segment(self.text, box, [replace(self.segment.runs[0], box=box, baseline=box.bottom)])
+
+    def split_at_wide_spaces(self) -> list[Segment]:
+        """Its text, split between runs that are more than a word space apart."""
+        groups = group_consecutive(self.segment.runs, lambda group, run: not _are_apart(group[-1], run))
+        return [Segment(text_of(runs), Box.around(run.box for run in runs), runs) for runs in groups]
+
+    def split_into_words(self) -> list[Segment]:
+        """Its text, split at each of `word_starts`."""
+        words, rest = [], self
+        for start in self.word_starts:
+            word, rest = rest.split_at_position(start)
+            words.append(word.segment)
+        return [*words, rest.segment]
 
     def split_at_position(self, position: float) -> tuple[Chunk, Chunk]:
         """Split it before the word that starts at a position on the line."""
@@ -190,8 +204,12 @@ def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
                 yield Chunk(box.x0 / char_width, box.x1 / char_width, Segment(text, box, runs[low:high]))
 
 
+def _are_apart(left: Run, right: Run) -> bool:
+    return right.box.x0 - left.box.x1 > WORD_SPACE_EMS * right.style.size
+
+
 def _are_two_cells(left: Run, right: Run) -> bool:
-    has_gap = right.box.x0 - left.box.x1 > WORD_SPACE_EMS * right.style.size or right.text.strip() in _CURRENCY
+    has_gap = _are_apart(left, right) or right.text.strip() in _CURRENCY
     return has_gap and (is_numeric(left.text) or is_numeric(right.text))
 
 

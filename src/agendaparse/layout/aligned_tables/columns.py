@@ -221,22 +221,32 @@ def spanned_headers(chunk: Chunk, header: Sequence[ChunkRow]) -> list[Chunk]:
     return []
 
 
-def repeated_groups(row: ChunkRow, below: ChunkRow) -> list[Sequence[Chunk]]:
-    """The headers under each chunk of a row, if all have the same ones: "Budget", "Spent", "Left" under each year.
+def repeated_groups(row: ChunkRow, below: ChunkRow) -> dict[int, Sequence[Chunk]]:
+    """The headers that recur under several chunks of a row, by the chunk's index: "Budget", "Spent" under each year.
 
-    Empty for any other rows. The first header below may be that of the names of the rows.
+    Other headers may come before and after these groups. Empty unless each group is under exactly one chunk.
     """
-    if len(row.chunks) < 2:
-        return []
-    size, start = divmod(len(below.chunks), len(row.chunks))
-    if size < 2 or start > 1:
-        return []
-    groups: list[Sequence[Chunk]] = [below.chunks[at : at + size] for at in range(start, len(below.chunks), size)]
-    names = {tuple(chunk.text for chunk in group) for group in groups}
-    if len(names) > 1 or len(set(names.pop())) < 2:  # a row of units shows no groups
-        return []
-    pairs = zip(row.chunks, groups, strict=True)
-    return groups if all(group[0].start <= chunk.middle <= group[-1].end for chunk, group in pairs) else []
+    found: dict[int, Sequence[Chunk]] = {}
+    for group in _repeats(below.chunks):
+        above = [n for n, chunk in enumerate(row.chunks) if group[0].start <= chunk.middle <= group[-1].end]
+        if len(above) != 1:
+            return {}
+        found[above[0]] = group
+    are_different = len({row.chunks[n].text for n in found}) > 1  # unlike "Revised" above each "budget"
+    return found if are_different else {}
+
+
+def _repeats(chunks: Sequence[Chunk]) -> Iterator[Sequence[Chunk]]:
+    """The chunks from the first text that recurs up to its recurrence, and each copy of them that directly follows."""
+    names = [chunk.text for chunk in chunks]
+    counts = Counter(names)
+    start = next((n for n, name in enumerate(names) if counts[name] > 1), None)
+    if start is None:
+        return
+    group = names[start : names.index(names[start], start + 1)]
+    while len(group) > 1 and names[start : start + len(group)] == group:  # a row of units shows no groups
+        yield chunks[start : start + len(group)]
+        start += len(group)
 
 
 def is_list_marker(text: str) -> bool:

@@ -66,10 +66,19 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     over_numbers = (n for n, row in enumerate(above, 1) if any(_overlapped(chunk, numbers) for chunk in row.chunks))
     header_lines = max(over_numbers, default=0)
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
-    columns = find_columns(_typical_rows(body, numbers), known=numbers)
+    empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
+    columns = find_columns(_typical_rows(body, numbers), known=[*numbers, *empty])
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
     found.table.method, found.table.ruled = "aligned", False
     return found
+
+
+def _empty_columns(header: ChunkRow, body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> list[Interval]:
+    """The headers with nothing below them, if all numbers have their own. They would otherwise join a neighbour's."""
+    if not all(any(_overlapped(chunk, [column]) for chunk in header.chunks) for column in numbers):
+        return []
+    filled = merge_intervals(chunk.extent for row in body for chunk in row.chunks)
+    return [chunk.extent for chunk in header.chunks if chunk.start > numbers[0][0] and not _overlapped(chunk, filled)]
 
 
 def join_typed_rows(items: Sequence[Item]) -> list[Item]:
@@ -140,6 +149,9 @@ def _fits(row: ChunkRow, columns: Sequence[Interval]) -> bool:
         return False  # a field, as in the title block of the next paper
     if row.numbers or _is_note(row):
         return True
+    units = [chunk for chunk in row.chunks if chunk.is_numeric and chunk.text[0] in "£$€"]  # "£000"
+    if not all(_overlapped(unit, columns) for unit in units):
+        return False  # the header of a table with other columns
     # Words above several columns are a new header, and text that runs into a column from the left is a new title.
     over = [
         (chunk, below[0]) for chunk in row.chunks if not chunk.is_numeric and (below := _overlapped(chunk, columns))
