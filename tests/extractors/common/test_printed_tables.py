@@ -28,3 +28,15 @@ def test_the_header_of_one_table_depends_on_the_active_profile():
     with using(Vocabulary(words={"rag_columns": words})):
         assert read_header(pledges).columns == names
     assert read_header(pledges).rows == 0
+
+
+def test_a_row_of_units_may_start_in_the_first_column():
+    rows = [["Spent", "", "Planned"], ["£000", "", "£000"], ["", "Reserves", ""], ["4", "Grants", "5"]]
+    assert read_header(table(*rows, header=False)).columns == ("Spent £000", "", "Planned £000")
+
+
+def test_a_plain_header_of_two_levels_ends_at_the_heading_of_the_first_rows():
+    rows = [["", "Oil", "Gas", "Oil", "Gas"], ["Depots", "", "", "", ""], ["Quay", "1", "2", "3", "4"]]
+    grouped = table(["", "East", "<", "West", "<"], *rows, header=False)
+    assert read_header(grouped).columns == ("", "East Oil", "East Gas", "West Oil", "West Gas")
+    assert read_header(table(["Fuel", "Bought in bulk", "<", "<", "<"], *rows, header=False)).rows == 0

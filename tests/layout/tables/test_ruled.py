@@ -379,3 +379,37 @@ def test_rows_of_fills_continue_through_an_unshaded_column_of_entries(names, row
         for x0, x1 in pairwise(XS[1:] if row else XS):
             canvas.area(x0, top, x1, bottom, 0x00B050 if row % 2 else 0xFFC000)
     assert [cell.rowspan for cell in only_table(canvas).cells if cell.row and not cell.column] == rowspans
+
+
+def grouped_sheet(top, *, is_ruled_off):
+    """A table with rules only around two groups of three columns. `top` has the texts of its first line by position."""
+    canvas = Canvas().grid([50, 150, 330, 510], [100, 200])
+    if is_ruled_off:
+        canvas.horizontal_rule(118, 150, 510)
+    for x, text in top.items():
+        canvas.write(x, 112, text)
+    rows = [["Item", *["Plan", "Cost", "Left"] * 2], *([name, *["10.0"] * 6] for name in ("Pay", "Oil", "Rent", "Tax"))]
+    return only_table(canvas.fill(rows, [50, *range(165, 510, 60)], range(118, 200, 15)))
+
+
+@pytest.mark.parametrize(
+    ("top", "is_ruled_off", "spans"),
+    [
+        ({230: "East", 410: "West"}, True, [3, 3]),
+        ({230: "East", 410: "West"}, False, [3, 3]),
+        ({230: "2030"}, True, [3]),
+        ({230: "Full", 410: "Full"}, False, [1, 1]),
+        ({90: "Site", 230: "Full", 410: "Full"}, False, [1, 1, 1]),
+        ({230: "12.0", 410: "14.0"}, False, [1, 1]),
+        ({170: "East", 350: "West"}, False, [1, 1]),
+        ({170: "East", 290: "West"}, True, [1, 1]),
+    ],
+)
+def test_a_header_centred_between_rules_spans_the_undrawn_columns_below(top, is_ruled_off, spans):
+    table = grouped_sheet(top, is_ruled_off=is_ruled_off)
+    assert [cell.colspan for cell in table.rows[0] if cell.text] == spans
+
+
+def test_the_first_label_stays_in_its_row_if_the_rule_above_stops_short_of_it():
+    table = grouped_sheet({55: "£000", 230: "East"}, is_ruled_off=True)
+    assert [row[0] for row in texts_of(table)[:2]] == ["£000", "Item"]

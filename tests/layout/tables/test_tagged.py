@@ -317,3 +317,20 @@ def test_headers_without_tagged_spans_take_the_columns_that_they_are_printed_ove
     tag = tagger.table(YEARS, WIDE_XS, YS[1:])
     tag.children.insert(0, Tag("TR", [tagger.cell(words, x, 115) for words, x in cells]))
     assert [(cell.column, cell.colspan) for cell in tagger.reader().table(tag).rows[0]] == expected
+
+
+@pytest.mark.parametrize(
+    ("upper_rules", "lower_rules", "second", "expected"),
+    [
+        ([50, 150, 270, 390], WIDE_XS, "Cost", [("Site", 1), ("Draft plan", 2), ("Actual", 2)]),
+        ([50, 150, 390], WIDE_XS, "Cost", None),
+        ([50, 150, 270, 390], WIDE_XS, "12.5", None),
+        ([50, 150, 270, 390], [50, 150, 270, 390], "Cost", None),
+    ],
+)
+def test_upper_headers_that_are_drawn_as_one_cell_are_merged(upper_rules, lower_rules, second, expected):
+    top = ["Site", "Draft", "plan", "Actual", ""]
+    tagger = Tagger(Canvas().grid(upper_rules, YS[:2]).grid(lower_rules, YS[1:]))
+    tag = tagger.table([top, ["Pool", *["Fees", second] * 2], YEARS[1]], WIDE_XS)
+    found = [(cell.text, cell.colspan) for cell in tagger.reader().table(tag).rows[0]]
+    assert found == (expected or [(text, 1) for text in top])

@@ -271,7 +271,8 @@ def _count_rows_to_units(rows: Sequence[Sequence[Cell]]) -> int:
     for count, row in enumerate(rows[: min(MAX_ROWS_TO_UNITS, len(rows) - 1)], 1):
         if _has_figure(row):
             break
-        is_group = count > 1 and any(cell.text and cell.column == 0 for cell in row)  # "Income | £ | £"
+        label = next((cell.text for cell in row if cell.column == 0), "")
+        is_group = count > 1 and bool(label) and not names_unit(label)  # "Income | £ | £"
         if not is_group and is_row_of_units(["", *(cell.text for cell in row if cell.column)]):
             return count
     return 0
@@ -332,9 +333,17 @@ def _count_rows_above_numbers(rows: Sequence[Sequence[Cell]]) -> int:
             return count
         if count and _starts_body(filled, rows[count - 1]) and _is_above_figures(rows, count):
             return count
-        if not filled or (len(filled) == 1 and filled[0].colspan == 1) or (count and _has_one_status(row)):
+        is_lone_label = len(filled) == 1 and filled[0].colspan == 1
+        if is_lone_label and count > 1 and _heads_groups(rows[count - 2]):
+            return count  # the heading of the first rows, below a header of two levels
+        if not filled or is_lone_label or (count and _has_one_status(row)):
             return 0
     return 0
+
+
+def _heads_groups(row: Sequence[Cell]) -> bool:
+    """Whether several texts of a row each span several columns."""
+    return sum(cell.colspan > 1 for cell in row if cell.text) > 1
 
 
 def _is_above_figures(rows: Sequence[Sequence[Cell]], index: int) -> bool:

@@ -1,11 +1,14 @@
-"""How many header rows a table has, and whether its continuation repeats them."""
+"""How many header rows a table has, which of their cells are one, and whether its continuation repeats them."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from itertools import takewhile
 
 from agendaparse.document import Cell, Table
+from agendaparse.layout.tables.columns import is_numeric
+from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADER_ROWS = 4
 IDENTICAL_SHARE = 0.4  # of the columns of a repeated header; the others may have lost their first lines
@@ -33,6 +36,26 @@ def _count_emphasised(rows: Sequence[Sequence[Cell]], width: int) -> int:
         if not (bold if fill is None else all(cell.fill == fill for cell in row)):
             return count
     return len(rows)
+
+
+def join_group_headers(cells: list[Cell]) -> list[Cell]:
+    """Merge the cells of a first row that are drawn as one, above headers that are drawn apart.
+
+    To avoid merged cells, an author may hide the rules between some, and spread the header of their group over them.
+    One such group is not enough, because it may be a row of ordinary headers on a band of colour.
+    """
+    first, second = ([cell for cell in cells if cell.row == row] for row in (0, 1))
+    groups = list(group_consecutive(first, lambda group, cell: cell.box is not None and cell.box == group[0].box))
+    if sum(len(group) > 1 for group in groups) < 2:
+        return cells
+    if len({cell.box for cell in second}) < len(first) or any(is_numeric(cell.text) for cell in second):
+        return cells
+    return [*map(_merged, groups), *(cell for cell in cells if cell.row)]
+
+
+def _merged(cells: Sequence[Cell]) -> Cell:
+    blocks = [block for cell in cells for block in cell.blocks]
+    return replace(cells[0], blocks=blocks, colspan=sum(cell.colspan for cell in cells))
 
 
 def count_repeated_rows(above: Table, below: Table) -> int:

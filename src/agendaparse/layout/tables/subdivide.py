@@ -7,16 +7,26 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Box, Run
+from agendaparse.layout.lines import text_of
 from agendaparse.layout.tables.cells import runs_in_cells
-from agendaparse.layout.tables.columns import extent, find_gaps, is_numeric, overlapping, runs_by_line, vertical_edges
+from agendaparse.layout.tables.columns import (
+    extent,
+    find_gaps,
+    is_numeric,
+    merge_intervals,
+    overlapping,
+    runs_by_line,
+    vertical_edges,
+)
 from agendaparse.layout.tables.edges import Edge
 from agendaparse.layout.tables.grid import RuledGrid
-from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP
+from agendaparse.layout.tables.tolerances import BASELINE_STEP, CELL_OVERHANG, GAP_OVERLAP, MIN_GAP
 from agendaparse.utils.grouping import group_pairs
 
 MIN_STACKED_LINES = 3  # in a cell whose lines may be rows
 SHARED_BASELINES = 0.6  # share of a cell's numbers that are level with those of the fullest cell
 NUMERIC_SHARE = 0.5  # of the runs in a drawn column that may hide several columns of numbers
+CENTRED_PT = 4.0  # from the middle of a header to the middle of its drawn cell, at most
 
 
 def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
@@ -35,9 +45,33 @@ def subdivided(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:
     xs = sorted([*grid.xs, *new_xs])
     ys = [*(y for y in grid.ys if y <= top), *new_ys, grid.ys[-1]]
     horizontal = [edge for edge in grid.horizontal if edge.at <= top + GAP_OVERLAP]
-    horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in new_ys]
-    vertical = sorted([*grid.vertical, *vertical_edges(inside, new_xs, ys)])
+    horizontal += [Edge(y, grid.xs[0], grid.xs[-1], False) for y in (top, *new_ys)]
+    headers = _spanning_headers(grid, [run for run in inside if run.box.mid_y <= top], lines[0], new_xs)
+    vertical = sorted([*grid.vertical, *vertical_edges([*inside, *headers], new_xs, ys)])
     return RuledGrid(grid.shapes, xs, ys, horizontal, vertical, grid.open_left, grid.open_right, grid.ruled)
+
+
+def _spanning_headers(
+    grid: RuledGrid, above: Sequence[Run], first_line: Sequence[Run], new_xs: Sequence[float]
+) -> list[Run]:
+    """The headers of groups of undrawn columns, each widened to its drawn cell so that no new edge divides it.
+
+    They are in the drawn rows above the stacked lines, or on the first of those lines. There, a word that is the same
+    in every group may only start the header of the middle column, as "Revised" does above "budget".
+    """
+    unruled = [run for run in _centred_texts(grid, first_line, new_xs) if not is_numeric(run.text)]
+    are_different = len({run.text.strip() for run in unruled}) > 1
+    return [*_centred_texts(grid, above, new_xs), *(unruled if are_different else ())]
+
+
+def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]) -> Iterator[Run]:
+    """A run as wide as its drawn cell for each text that is alone and centred in a cell of several columns."""
+    for index, inside in group_pairs((index, run) for run, index in runs_in_cells(grid, runs)).items():
+        cell, text = grid.box_of(grid.regions[index]), Box.around([run.box for run in inside])
+        edges = [x for x in new_xs if cell.x0 < x < cell.x1]
+        is_one_text = len(merge_intervals(map(extent, inside), MIN_GAP)) == 1
+        if edges and is_one_text and abs(text.mid_x - cell.mid_x) <= CENTRED_PT:
+            yield replace(inside[0], text=text_of(inside), box=text._replace(x0=cell.x0, x1=cell.x1))
 
 
 def with_continued_columns(grid: RuledGrid, runs: Sequence[Run]) -> RuledGrid:

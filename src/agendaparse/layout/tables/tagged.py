@@ -12,7 +12,7 @@ from agendaparse.layout.tables.cells import cell_blocks, fill_grid, join_broken_
 from agendaparse.layout.tables.cut_rows import join_wrapped_rows
 from agendaparse.layout.tables.grid import GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.grid_match import GridMatch
-from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS
+from agendaparse.layout.tables.header_rows import MAX_HEADER_ROWS, join_group_headers
 from agendaparse.layout.tables.marks import with_marks
 from agendaparse.layout.tables.shifted_rows import place_second_halves, realigned
 from agendaparse.layout.tables.short_rows import align_short_rows
@@ -89,7 +89,7 @@ class TaggedTables:
             cells = header + cells
         cells.sort(key=lambda cell: (cell.row, cell.column))
         boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
-        table = Table(cells, "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
+        table = Table(join_group_headers(cells), "tagged", ruled, tuple(pages), Box.around(boxes) if boxes else None)
         table = join_wrapped_rows(table) if ruled else table
         return with_marks(table, (self._pages[page] for page in pages if page in self._pages))
 
