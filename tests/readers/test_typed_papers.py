@@ -32,6 +32,23 @@ def test_lines_with_bars_are_a_table_under_a_usual_header(first, is_table):
     assert any(block.table for block in section.blocks) is is_table
 
 
+@pytest.mark.parametrize("header", ["Project | On track", "Project | Status", "Item | Result"])
+def test_two_columns_with_ticks_are_a_table(header):
+    (table,) = parse_text(f"{header}\nMend the pier | ✓\nDredge the dock | ✗").rag_tables
+    assert [row.status for row in table.rows] == ["green", "red"]
+
+
+@pytest.mark.parametrize("text", ["Rope | ✓\nPaint | ✗", "Item | Result\nRope | Bought"])
+def test_two_columns_need_both_a_header_and_ticks(text):
+    assert not any(block.table for block in parse_text(text).sections[0].blocks)
+
+
+def test_colours_that_may_be_names_give_a_warning_with_a_remedy():
+    pack = parse_text("Item | Colour\nPier | Red\nHall | Green\nPark | Green")
+    (warning,) = (one for one in pack.diagnostics if one.code == "table-unclaimed")
+    assert 'status = ["Colour"]' in warning.message
+
+
 def test_bold_labels_after_a_lead_in_stay_in_its_paragraph():
     (section,) = parse_text("**Resolved:** to approve:\n**Phase 1:** gates\n**Phase 2:** weir").sections
     assert len(section.blocks) == 1

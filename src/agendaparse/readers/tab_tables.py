@@ -12,7 +12,7 @@ from typing import NamedTuple
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.labels import parse_label
 from agendaparse.grammar.tables.headers import is_usual_header
-from agendaparse.grammar.tables.status import rag_grade
+from agendaparse.grammar.tables.status import STATUS_SYMBOLS, rag_grade
 from agendaparse.limits import check_table_size
 from agendaparse.utils.grouping import group_consecutive, join_consecutive
 
@@ -78,9 +78,17 @@ def find_bar_tables(lines: Sequence[str]) -> Iterator[TabTable]:
     for group in group_consecutive(barred, lambda group, at: at == group[-1] + 1):
         rows = [[cell.strip() for cell in lines[at].split("|")] for at in group]
         width = len(rows[0])
-        if len(rows) > 1 and width >= MIN_COLUMNS and all(len(row) == width for row in rows) and _is_header(rows[0]):
+        if len(rows) < 2 or any(len(row) != width for row in rows):
+            continue
+        if (width >= MIN_COLUMNS and _is_header(rows[0])) or _heads_symbols(rows):
             check_table_size(width * len(rows))
             yield TabTable(range(group[0], group[-1] + 1), rows)
+
+
+def _heads_symbols(rows: Sequence[Sequence[str]]) -> bool:
+    """Whether the last column has a usual header and ticks or the like, which make even two columns a table."""
+    header, *cells = (row[-1] for row in rows)
+    return is_usual_header(header) and 2 * sum(cell in STATUS_SYMBOLS for cell in cells) > len(cells)
 
 
 def is_header_line(line: str) -> bool:

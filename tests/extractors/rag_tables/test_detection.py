@@ -231,11 +231,12 @@ def test_the_coloured_votes_of_councillors_are_no_statuses():
         ("Item, Day, Agrees?", "✔, ✘, ✔, ✔", False),
         ("Item, Day, Met", "✔, ✘, ✔, ✔", True),
         ("Item, Day, Achieved?", "✔, ✘, ✔, ✔", True),
+        ("Item, Day, Result", "✔, ✘, ✔, ✔", True),
         ("Item, Day, Q1", "✔, ✘, ✔, ✔", True),
-        ("Item, Lead, Result", "✔, ✘, ✔, ✔", True),
-        ("Action, Day, Result", "✔, ✘, ✔, ✔", True),
-        ("Milestone, Day, Result", "✔, ✘, ✔, ✔", True),
-        ("Objective, Day, Result", "✔, ✘, ✔, ✔", True),
+        ("Item, Lead, Agrees?", "✔, ✘, ✔, ✔", True),
+        ("Action, Day, Agrees?", "✔, ✘, ✔, ✔", True),
+        ("Milestone, Day, Agrees?", "✔, ✘, ✔, ✔", True),
+        ("Objective, Day, Agrees?", "✔, ✘, ✔, ✔", True),
         ("Task, Day, Done", "✔, ✘, ✔, ✔", True),
         ("Task, Day, Colour", "Green, Red, Green, Red", True),
         ("Item, Day, Directorate code", "@disc:G ENVS, @disc:R CORP, @disc:A HSG, @disc:R CORP", False),
@@ -262,3 +263,24 @@ def test_the_letters_of_the_parts_of_a_form_are_no_ratings(letters, count):
     for name, letter in zip(names, letters, strict=True):
         items += [heading(name), paragraph(letter, bold=True), paragraph("Each performance is indoors.")]
     assert sum(len(found.rows) for found in read_tables(*items)[0]) == count
+
+
+@pytest.mark.parametrize(
+    ("above", "header", "is_rated"),
+    [
+        ("Progress this quarter", "Colour", True),
+        ("Painting schedule", "Colour", False),
+        ("Progress this quarter", "Door colour", False),
+        ("Painting is in progress. " * 7, "Colour", False),
+    ],
+)
+def test_the_line_above_a_table_may_say_that_its_colours_rate(above, header, is_rated):
+    colours = table(["Item", header], ["Boat shed", "Red"], ["Ticket office", "Green"])
+    assert bool(read_tables(paragraph(above), colours)[0]) == is_rated
+
+
+def test_a_key_under_a_line_about_ratings_is_still_a_key():
+    key = table(
+        ["Meaning", "Colour"], ["Far behind plan", "Red"], ["A little behind", "Amber"], ["As planned", "Green"]
+    )
+    assert not read_tables(paragraph("RAG ratings"), key)[0]

@@ -329,7 +329,7 @@ def _is_checklist(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     marks = {symbol_in(cell) for cell in status.cells if status.read(cell)}
     if not marks <= {*TICKS, *CROSSES, *_WINGDINGS_TICKS} or not marks.isdisjoint(status.key.symbols):
         return False
-    if status.role == "status" or status.period or read_status(status.header.rstrip("?")):  # "Q1", "Achieved?"
+    if status.role == "status" or status.is_result or status.period or read_status(status.header.rstrip("?")):
         return False
     if any(c.role in ("target", "lead", "due") for c in others):
         return False

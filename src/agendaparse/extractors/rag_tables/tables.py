@@ -30,6 +30,7 @@ _STAMP = regex.compile(rf"{STAMP_WORDS}\s*\d*\w?|\d{{1,3}}|", regex.IGNORECASE)
 _CONTINUED_ENDINGS = ("continued", "contd", "cont'd", "parhad")
 _CLOSING_SECTIONS = ("background_papers", "contacts")
 _FOOTNOTE = regex.compile(r"[⁰¹²³⁴-⁹*†]")
+_ANNOUNCES_RATINGS = regex.compile(r"\b(?:b?rag|status|ratings?|progress|performance)\b", regex.IGNORECASE)
 _AS_AT = regex.compile(r"(?:position |status )?(?:as )?(?:at|of|on)\b", regex.IGNORECASE)
 
 MAX_HEADING = 25  # words
@@ -105,7 +106,7 @@ def find_tables(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> l
     found: list[tuple[int, Found]] = []
     for group, table, whole in zip(candidates, joined, wholes, strict=True):
         parts = group.parts.parts if group.parts else [group.table]
-        if structure := whole or _read_like_neighbour(table, by_header, key):
+        if structure := whole or _read_like_neighbour(table, by_header, key) or _read_as_announced(table, group, key):
             found.append((group.index, FoundRagTable(structure, group.headings, parts)))
         elif group.structure:  # the later parts were another table after all
             found.append((group.index, FoundRagTable(group.structure, group.headings, [group.table])))
@@ -162,6 +163,20 @@ def _read_like_neighbour(
     has_words = column_role(header) == "status" and structure.status.is_text
     has_statuses = not {None, "grey"}.issuperset(structure.status.statuses)
     return structure if has_words or has_statuses else None
+
+
+def _read_as_announced(table: Table, group: _TableGroup, key: Key) -> RagStructure | None:
+    """Read a column headed "Colour" as the status, if the line above the table speaks of ratings: "Project status"."""
+    header = next((cell for row in table.rows[:1] for cell in row if cell.text.lower() == "colour"), None)
+    if header is None or not group.between:
+        return None
+    above = group.between[-1]
+    if above.word_count > MAX_HEADING or not _ANNOUNCES_RATINGS.search(above.text):
+        return None
+    colours = {cell.text.lower() for cell in table.cells if cell.row and cell.column == header.column}
+    if not colours <= {"red", "green"}:  # with amber, it was rejected for another reason, as a key is
+        return None
+    return read_structure(table, replace(key, status_headers=frozenset({header.text})))
 
 
 def _candidates(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> list[_TableGroup]:
