@@ -334,3 +334,9 @@ def test_upper_headers_that_are_drawn_as_one_cell_are_merged(upper_rules, lower_
     tag = tagger.table([top, ["Pool", *["Fees", second] * 2], YEARS[1]], WIDE_XS)
     found = [(cell.text, cell.colspan) for cell in tagger.reader().table(tag).rows[0]]
     assert found == (expected or [(text, 1) for text in top])
+
+
+def test_empty_upper_cells_without_rules_are_not_merged():
+    tagger = Tagger(Canvas())
+    tag = tagger.table([["", "", "Draft", "", ""], ["Pool", *["Fees", "Cost"] * 2], YEARS[1]], WIDE_XS)
+    assert len(tagger.reader().table(tag).rows[0]) == 5
