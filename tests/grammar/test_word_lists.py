@@ -205,7 +205,7 @@ class TestEndOfLabel:
 
 def test_a_dash_within_a_post_does_not_end_a_label():
     assert read_section("Chair - Planning Committee") is None
-    assert read_section("Chair - Cllr Ash, Mill Ward") == ("chair", "Chair", "Cllr Ash, Mill Ward")
+    assert read_section("Chair - Cllr Ash and Cllr Elm") == ("chair", "Chair", "Cllr Ash and Cllr Elm")
     assert read_section("Vice - Chair: Bo Elm") == ("vice_chair", "Vice - Chair", "Bo Elm")
 
 
