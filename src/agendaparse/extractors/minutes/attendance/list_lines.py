@@ -9,6 +9,7 @@ from itertools import zip_longest
 from agendaparse.document import Block
 from agendaparse.document.position import SECOND_IN_ROW
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.all_except import WHO_CLAUSE, split_at_exception
 from agendaparse.grammar.attendance.labels import (
     AttendanceKind,
     attendance_label,
@@ -81,21 +82,9 @@ _STATUS_IN_LIST = regex.compile(
       (?=(?:Apologies|APOLOGIES|Absent|ABSENT|In\s[Aa]ttendance)\b)
     ) (?![^()]{0,200}+\))"""
 )
-_ALL_EXCEPT = regex.compile(
-    r"""(?ix) (?P<label>[\p{L}\ ]{4,30}?[:\s–-]{1,4})? (?:all|every(?:one|body)|full)\b (?P<who>[\p{L}\ ]{0,60}?) ,?\s
-    (?P<bracket>\()? (?: except(?:ing|\sfor)? | apart\sfrom | other\sthan | with\sthe\sexception\sof | save(?:\sfor)? )
-    [:-]{0,2} (?:\s|$)"""
-)
-_NAME_OF_BODY = regex.compile(r"\bof(?:\sthe)?(?:\s(?:\p{Lu}\p{Ll}+|and))+")
-_ABSENCE = regex.compile(r"absen|apolog", regex.IGNORECASE)
-_TIME_OR_MANNER = regex.compile(r"\b(?:late|arrived|joined|left|in\sperson|remotely|online|virtually)\b")
-_PLUS = regex.compile(r",?\s(?:plus|together\swith)\s")
-_COMPLETE_NAME = regex.compile(rf"\b(?!{ANY_CLLR})\p{{Lu}}\p{{Ll}}+[.)]*$")  # so the names do not wrap
-_SENT_APOLOGIES = regex.compile(r"\bwho\s(?:(?!no)\w+\s){0,3}apolog")
 _TITLE_WITHOUT_SPACE = regex.compile(rf"(?={CLLR}|Mrs?\b)(?<=\p{{Ll}}{{3}})")  # "fromCllr Ash"
 _STATUS_FIRST = regex.compile(r"(?:present|(?:in\s+)?attendance)\s*(?::|$)", regex.IGNORECASE)
 _RUNNING_TEXT = regex.compile(r"(?:\s\p{Ll}{4,}+\b){2}")  # more than "van der" or "in the"
-_WHO = regex.compile(r",?\swho\s.*")
 _LOWER_CASE_WORD = regex.compile(r"\s(?!and\b)\p{Ll}{3}")
 _FIRST_WORD = regex.compile(r"\p{L}+\.?")
 _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\s|$|-)")
@@ -149,14 +138,10 @@ class ListLine:
 
 def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
     """Split lines at labels and sentences, and find which start with a label and which are names."""
-    parts = [
-        line if block is line.block else replace(line, block=block)
-        for line in _with_joined_labels(lines)
-        for block in _split_line(line.block)
-    ]
+    parts = [part for line in _with_joined_labels(lines) for part in _split_with_statuses(line)]
     found: list[ListLine] = []
     for line, below in zip_longest(parts, parts[1:]):
-        label = attendance_label(line.text) or _label_without_colon(line.text)
+        label = line.label or attendance_label(line.text) or _label_without_colon(line.text)
         if label is None and line.block.emphasised and below is not None and not below.block.emphasised:
             label = attendance_label(f"{line.text}:")  # "Clerk" above "Ann Ash"
             label = label and (label[0], len(line.text))
@@ -288,7 +273,7 @@ def is_list(text: str) -> bool:
         return True
     if has_verb(text):  # a remark on one person does not make a list a sentence
         people = people_listed(text) if text.count(",") > 1 and starts_with_name(text) else []
-        return is_mostly_names(text, people) and not has_verb(_WHO.sub("", text[people[-1].end :]))
+        return is_mostly_names(text, people) and not has_verb(WHO_CLAUSE.sub("", text[people[-1].end :]))
     people = people_listed(text)
     if sum(" " in person.name for person in people) >= MIN_FULL_NAMES or is_mostly_names(text, people):
         return True  # the rest may be their departments
@@ -308,6 +293,16 @@ def _lead_length(text: str) -> int:
     return office.end() if office else 0
 
 
+def _split_with_statuses(line: ListLine) -> Iterator[ListLine]:
+    """Split a line. The parts of "All members except Cllr Elm" have a status, though no label is printed for it."""
+    for kind, text in split_at_exception(line.text):
+        whole = line.block if text == line.text else replace(line.block, text=text)
+        blocks = _split_line(whole)
+        if kind is not None:
+            yield ListLine(next(blocks, whole), label=(kind, 0))
+        yield from (ListLine(block, is_entry=line.is_entry, status=line.status) for block in blocks)
+
+
 def _split_line(line: Block) -> Iterator[Block]:
     for text, is_beside in _parts_of(line.text):
         if is_beside:
@@ -325,7 +320,7 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
     """
     parts: list[tuple[str, bool]] = []
     line = _REPRESENTATIVE_OF.sub("", line)  # it gives no status, so the name continues the open list
-    for text in _labelled_parts(_with_exceptions_labelled(_TITLE_WITHOUT_SPACE.sub(" ", line))):
+    for text in _labelled_parts(_TITLE_WITHOUT_SPACE.sub(" ", line)):
         public = list(_PUBLIC_COUNT.finditer(text)) if "public" in text.lower() else []
         asides = list(_SENTENCE_IN_BRACKETS.finditer(text)) if "(" in text else []
         rest = _PUBLIC_COUNT.sub("", text) if public else text
@@ -335,30 +330,6 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
         parts += [(part, False) for part in texts if part]
         parts += [(f"Public: {one['who']}", True) for one in public if one["who"]]
     return parts
-
-
-def _with_exceptions_labelled(line: str) -> str:
-    """Reword "Present: All members except Cllr Elm" as a list of those who were not there."""
-    match = _ALL_EXCEPT.match(line)
-    if match is None:
-        return line
-    who = _NAME_OF_BODY.sub("", match["who"])
-    if not has_only_label_words(f"{match['label'] or ''} members {who}"):
-        return line
-    if _ABSENCE.search(match.group()):  # "All were absent except ..."
-        return line
-    names, *others = split_at_labels(line[match.end() :])
-    if _TIME_OR_MANNER.search(match.group() + names):
-        return " ".join(others)
-    if MENTIONS_SUBSTITUTE.search(names) or names.lower().startswith("item"):  # it also names people who came
-        return line
-    label = "Apologies:" if _SENT_APOLOGIES.search(names) else "Absent:"
-    names, *also_present = _PLUS.split(names, maxsplit=1)
-    if also_present or (not others and _COMPLETE_NAME.search(names)):
-        others = ["Present:", *also_present, *others]  # the list that the exception interrupted
-    if match["bracket"]:
-        names = names.rstrip(".").removesuffix(")")
-    return " ".join([label, _WHO.sub(".", names), *others]).rstrip()
 
 
 def _labelled_parts(text: str) -> list[str]:
