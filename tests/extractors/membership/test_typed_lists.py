@@ -213,13 +213,16 @@ def test_members_end_where_officials_or_guests_begin(label):
     assert [(member.person.name, member.role) for member in found] == THREE
 
 
-@pytest.mark.parametrize("label", ["Clerk", "Secretariat"])
+@pytest.mark.parametrize("label", ["Clerk", "Secretariat", "Committee Clerk"])
 @pytest.mark.parametrize(
     "lines",
     [
         "{}: Di Fir\nCllr Bo Elm\nCllr Cy Oak",
         "Cllr Bo Elm\nCllr Cy Oak\n{}: Di Fir\nEd Yew",
         "Cllr Bo Elm\nCllr Cy Oak\n{}:\nCllr Di Fir",
+        "Cllr Bo Elm\nCllr Cy Oak\n{}:\nDi Fir\nCllr Ed Yew",
+        "Cllr Bo Elm\n{}: to be confirmed\nCllr Cy Oak",
+        "Cllr Bo Elm\nCllr Cy Oak\nQuorum: 3\n{}: Di Fir\nCllr Ed Yew",
     ],
 )
 def test_a_clerk_interrupts_the_list_only_if_councillors_follow_the_name(label, lines):

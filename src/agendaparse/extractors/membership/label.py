@@ -90,7 +90,7 @@ class _MembershipSection:
         has_surnames: Whether the list gives surnames alone, without an office.
         rows: Its rows that name people.
         strays: The number of rows since the last of those.
-        fallback: The section that resumes once this one has filled its seats, those of the chair or vice-chair.
+        fallback: The section that resumes once this one has filled its seats, those of a chair or the clerk.
         seats: How many of those are still to be listed.
         order: Its position in reading order, which goes down each column.
     """
@@ -197,8 +197,6 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
     lists = [first]
     for index, row in enumerate(rows):
         below = rows[index + 1] if index + 1 < len(rows) else []
-        if lists[-1].active and _is_clerk_among_members(row, below):
-            continue
         labels = {} if _is_surname_like_party(lists[-1], row[0]) else _labels_in(row, lists[-1])
         if not lists[-1].active and heads_councillors(row) and not _can_start(lists[-1], row, labels):
             labels = {0: MembershipLabel("member", "", is_heading=True)}
@@ -209,13 +207,6 @@ def _read_lists(rows: Sequence[list[TextCell]], first: _MembershipList) -> list[
                 lists.append(_MembershipList())
         _read_row(lists[-1], row, labels, below)
     return lists
-
-
-def _is_clerk_among_members(row: Sequence[TextCell], below: Sequence[TextCell]) -> bool:
-    """Whether a line such as "Clerk: Di Fir" only interrupts a list, because councillors follow it."""
-    label, _, name = row[0].text.partition(":")
-    names_clerk = len(row) == 1 and bool(name) and fold(label) in ("clerk", "secretariat")
-    return names_clerk and any(COUNCILLOR.match(cell.text) for cell in below[:1])
 
 
 def _is_surname_like_party(found: _MembershipList, cell: TextCell) -> bool:
@@ -305,8 +296,9 @@ def _new_section(
         later_columns=announced or (None if label.is_heading else above.later_columns),
         left=_left_edge(found, segment, row, labels_in_row),
     )
-    section.order = above.order if role in CHAIR_ROLES else (len(found.sections), section.left)
-    if role in CHAIR_ROLES:
+    has_seats = role in CHAIR_ROLES or (label.is_post and bool(label.rest and found.active))
+    section.order = above.order if has_seats else (len(found.sections), section.left)
+    if has_seats:
         section.seats = 2 if label.is_plural else 1
         section.fallback = replace(above, rows=[], strays=0, trusted=True, left=min(above.left, section.left))
     return section
@@ -338,6 +330,11 @@ def _add_row(
     found: _MembershipList, section: _MembershipSection, cells: list[TextCell], below: Sequence[TextCell]
 ) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
+    if section.role == "advising" and section.fallback is not None:  # "Clerk: Di Fir"
+        if below and COUNCILLOR.match(below[0].text):
+            _fill_seats(found, section, 1)
+            return
+        section.fallback = None  # other officials may follow
     ended = is_contact_line(cells[0].text) or (ends_list(cells[0].text) and not section.people(cells[0]))
     ended = ended or _is_agenda_header(cells)
     if _is_role_below_name(section, cells):
@@ -361,7 +358,7 @@ def _add_row(
 
 
 def _fill_seats(found: _MembershipList, section: _MembershipSection, count: int) -> None:
-    """End the section of a chair or vice-chair once each of its seats has a name or is vacant."""
+    """End the section of a chair, vice-chair or clerk once each of its seats has a name or is vacant."""
     if section.fallback is None:
         return
     section.seats -= count

@@ -81,8 +81,9 @@ _LABEL_WORD = regex.compile(
     rf"""(?x)
       (?P<substitute> substitutes? | subs | reserves? | deputies | alternat(?:e|ive)s? | preferred | eilyddion )
     | (?P<co_opted> co-?opt(?:ed|ees?) | cyfetholedig | added | external | lay )
-    | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers | clerk
-                  | officials | secretariat | guests | visitors | presenters | speakers | witnesses )
+    | (?P<advising> advis[eo]rs? | observers? | invitees? | invited | invitation | information | officers
+                  | officials | guests | visitors | presenters | speakers | witnesses
+                  | (?P<post> clerk | secretariat ) )
     | members? | membership | {ANY_CLLR} | representatives? | persons? | aelodau
     | non | (?:non-)?voting | (?:non-)?statutory | named | standing | appointed | independent | education | rights
     | {MEETING_NOUN} | district | borough | parish | by | the | and | of
@@ -122,6 +123,7 @@ class MembershipLabel(NamedTuple):
         is_heading: Whether it can head the whole list.
         names_follow: False for "To:", which may be followed by an address instead.
         is_plural: Whether it names a role that several people hold: "Vice-Chairs".
+        is_post: Whether it names the one official who serves the body: "Committee Clerk".
     """
 
     role: SectionRole | None
@@ -131,6 +133,7 @@ class MembershipLabel(NamedTuple):
     is_heading: bool = False
     names_follow: bool = True
     is_plural: bool = False
+    is_post: bool = False
 
     @property
     def starts_list(self) -> bool:
@@ -211,7 +214,8 @@ def _label_by_words(text: str) -> MembershipLabel | None:
         return None
     for role in ("substitute", "co_opted", "advising"):
         if any(match[role] for match in matches):
-            return MembershipLabel(role, rest.strip(" -–"), office=office_in(head))
+            is_post = any(match["post"] for match in matches)
+            return MembershipLabel(role, rest.strip(" -–"), office=office_in(head), is_post=is_post)
     if "other" in map(fold, words):  # "Other Members": of the committee, or of the council
         return None
     if fold(words[-1]) == "representatives" and _OTHER_COUNCILS.search(head) is None:
