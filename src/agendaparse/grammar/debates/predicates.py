@@ -61,7 +61,7 @@ _AUXILIARY = rf"(?:was|were|is|are|has|have|had|did|(?-i:{_MODAL}))"
 _VERB_GROUP = regex.compile(  # "had not been formally"; `(?r)` matches backwards from the end
     rf"""(?r)
     (?: \b(?: {_AUXILIARY} | be | been | being | having | to | not | never | {_ADVERB}
-            | (?<=\b(?:was|were|have|had|members|{CLLRS})\ )(?:all|both|declared) )
+            | (?<=\b(?:was|were|have|had|members|council|committee|{CLLRS})\ )(?:all|both|declared) )
         ,?\s{{1,99}} ){{0,6}} (?:re-)?""",
     regex.IX,
 )

@@ -124,3 +124,43 @@ def test_the_wording_ends_before_its_result():
         "Cllr Ash moved, seconded by Cllr Elm, that it be let, and this resolution was passed 3-1-1."
     )
     assert (motion.text, summary(motion)) == ("that it be let", "original Ash carried 3-1-1")
+
+
+@pytest.mark.parametrize("separator", [" ", "\n"])
+@pytest.mark.parametrize(
+    ("before", "is_wording"),
+    [
+        ("Council all agreed to buy two benches.", True),
+        ("Adoption of the harbour accounts.", True),
+        ("Eve Yew agreed to be appointed as tree warden.", True),
+        ("Members made no objection.", True),
+        ("Pier Trust – Cllr Yew & Cllr Fir.", True),
+        ("Treasurer: Mrs Yew.", True),
+        ("Adoption of the road is unlikely.", False),
+        ("No objections were received from neighbours.", False),
+        ("Eve Yew agreed to sweep up.", False),
+        ("Pier Trust – Cllr Yew gave a report.", False),
+        ("Venue: Hazel Moor.", False),
+        ("Action: Cllr Yew.", False),
+        ("Apologies: Cllr Yew.", False),
+        ("Against: Cllr Yew.", False),
+    ],
+)
+def test_bare_movers_take_the_business_or_the_nominee_before_them(before, is_wording, separator):
+    motion = motions_of(f"{before}{separator}Proposed by Cllr Elm, seconded by Cllr Oak.")[-1]
+    assert motion.text == (before if is_wording else None)
+
+
+def test_the_wording_ends_before_a_result_after_a_dash():
+    (motion,) = motions_of("Cllr Ash moved, seconded by Cllr Elm, that it be let – This motion was carried")
+    assert (motion.text, motion.outcome) == ("that it be let", "carried")
+
+
+def test_a_motion_worded_as_a_decision_is_not_recorded_by_the_next_decision():
+    first, second = (
+        "Council all agreed to buy two oak benches.",
+        "Council all agreed to the hire of a van for the fair.",
+    )
+    text = f"Seats are few. {first} Proposed by Cllr Elm, seconded by Cllr Oak.\nPrices had come. {second}"
+    (item,) = minutes_of(OPENING, text).items
+    assert [(one.text, one.motion_index) for one in item.resolutions] == [(first, 0), (second, None)]

@@ -9,12 +9,16 @@ from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.attendance.labels import names_a_status
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import has_move
-from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
+from agendaparse.grammar.debates.paragraph_kinds import is_action, is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import find_predicates, is_dated
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
+from agendaparse.grammar.debates.voters import is_name_list
+from agendaparse.grammar.label_ends import LABEL_END
+from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.sentences import is_finished, last_sentence, sentences
 
 _APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
@@ -33,6 +37,17 @@ _PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
     r"|^the\s(?:motion|proposal|(?P<decided>resolution|decision))\swas:?)\s(?=(?:that|(?:not\s)?to)\s)",
     regex.IX,
 )
+_BUSINESS = regex.compile(
+    r"""
+      ^(?:acceptance|adoption|appointment|approval|confirmation|co-?option|election) \sof\s
+       (?!.*\b(?:was|were|is|are|ha[sd]|will|would)\b)                                  # Approval of the accounts
+    | \b(?:agreed|offered) \sto\s
+      (?: be\s(?:appointed|elected|co-opted) | take\son\sthe\s(?:position|post|role) )\b    # Ash agreed to be elected
+    | (?:^|\bmade\s) no\s (?:comments?\sor\s)? objections?\b(?!\s(?:was|were|ha))       # Council made no objection
+    """,
+    regex.IX,
+)
+_NOMINATION = regex.compile(rf"[^:.]{{3,80}}{LABEL_END}\s(?P<names>[^:]{{3,120}})")  # "Treasurer: Mrs Ash"
 
 
 def statement_before(text: str) -> str | None:
@@ -45,7 +60,17 @@ def statement_before(text: str) -> str | None:
     if _INSTRUCTION.match(sentence):
         return _decision_before(text[: text.rindex(sentence)]) or sentence
     is_decision = approved_before(text) and _ONLY_OUTCOME.fullmatch(sentence) is None
-    return sentence if is_decision or is_operative(sentence) else None
+    return sentence if is_decision or is_operative(sentence) or _names_business(sentence) else None
+
+
+def _names_business(sentence: str) -> bool:
+    """Return whether words without a verb of deciding say what is put to the meeting, or who is put forward."""
+    if _BUSINESS.search(sentence):
+        return True
+    nomination = _NOMINATION.fullmatch(sentence)
+    if nomination is None or parse_side(sentence) or is_action(sentence) or names_a_status(sentence):
+        return False
+    return starts_with_person(nomination["names"]) and is_name_list(nomination["names"])
 
 
 def _decision_before(text: str) -> str | None:

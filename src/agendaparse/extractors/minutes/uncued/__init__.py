@@ -9,6 +9,7 @@ from collections.abc import Sequence, Set
 from dataclasses import replace
 
 from agendaparse.extractors.minutes.body.decisions import Decision
+from agendaparse.extractors.minutes.debate.wording import approved_before
 from agendaparse.extractors.minutes.outline import OutlineItem
 from agendaparse.extractors.minutes.uncued.extent import position, with_title
 from agendaparse.extractors.minutes.uncued.motions import carried_motions, printed_motions, set_out_after_votes
@@ -56,6 +57,8 @@ def _is_about(decision: Decision, motion: PrintedMotion) -> bool:
     """Whether a decision can record the motion beside it. The next sentence of a paragraph may be other business."""
     if decision.basis == "cue" or not motion.text or not names_business(motion.text):
         return True
+    if decision.start > motion.first and approved_before(motion.text):  # its wording already records the decision
+        return False
     if not motion.first == decision.start == motion.last:
         return True
     following = first_sentence(decision.first.text[decision.cue.start + len(decision.inline_text) :])
