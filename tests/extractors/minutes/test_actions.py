@@ -230,3 +230,143 @@ def test_a_verdict_does_not_hide_the_task_after_it():
 
 def test_initials_after_a_task_outrank_an_unknown_subject():
     assert typed("Action: Quotes to follow (AA)") == [("AA", "Quotes to follow", None)]
+
+
+@pytest.mark.parametrize("before", ["", "It sticks. "])
+@pytest.mark.parametrize(
+    "label",
+    ["Action – ", "Action 2.1- ", "Action item: ", "ACTIONS: ", "Action\t", "ACTION ", "Action:\n", "\nAction\n"],
+)
+@pytest.mark.parametrize(("task", "owner"), [("Ann to oil it.", "Ann"), ("Oil the gate.", None)])
+def test_a_label_may_end_in_any_way(before, label, task, owner):
+    assert typed(f"{before}{label}{task}\nIt rained.") == [(owner, task, None)]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Action Ambry has sent a leaflet.",
+        "Action Group to meet in June.",
+        "ACTION TAKEN",
+        "Ambry Rural Action: a newsletter had come.",
+        "News of Climate Action - Cllr Ash",
+        "Action\nThe hedge looks well.",
+        "Action:\n2.2 The hedge looks well.",
+        "Actions – to check in June:",
+        "ACTION: CARRIED UNANIMOUSLY",
+        "Action: April",
+        "News of earlier Action points:\nThe bill was paid.",
+        "Requester\nAction\nCllr Ash Officers will report.",
+        "Action:\nRESOLVED that it be sold.",
+        "Action\n- The hedge looks well.",
+        "Action Items\na) Approve the budget",
+    ],
+)
+def test_the_word_action_without_a_task_or_an_owner_gives_no_action(text):
+    assert typed(f"It sticks.\n{text}") == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Actions\n- Hinges to be oiled.\n- Bill to be paid.\nIt rained.",
+        "Action points:\na) Hinges to be oiled.\nb) Bill to be paid.\n2.2 It rained.",
+        "ACTIONS:\n-Hinges to be oiled.\n-Bill to be paid.",
+        "It sticks. ACTIONS: - Hinges to be oiled. -Bill to be paid.",
+        "Action: - Hinges to be oiled. -Rain was heavy. Further Action: Bill to be paid.",
+        "It sticks (Action: Hinges to be oiled.) and creaks. Action: Bill to be paid. Action update: It was.",
+    ],
+)
+def test_each_task_of_a_list_is_an_action(text):
+    assert [task for _, task, _ in typed(text)] == ["Hinges to be oiled.", "Bill to be paid."]
+
+
+def test_a_list_without_bullets_lasts_while_its_lines_assign_tasks():
+    found = typed("Actions:\nAA to oil it.\nClerk to pay.\nThe Police will close the lane.")
+    assert [owner for owner, _, _ in found] == ["AA", "Clerk"]
+
+
+@pytest.mark.parametrize(
+    ("task", "expected"),
+    [
+        ("AA to oil it (May 2031)", ("AA", "AA to oil it (May 2031)", "May 2031")),
+        ("Oil it (Clerk, by 4 June).", ("Clerk", "Oil it", "4 June")),
+        ("Oil it (Ann)", ("Ann", "Oil it", None)),
+        ("Oil it by 2031-06-04.", (None, "Oil it by 2031-06-04.", "2031-06-04")),
+        ("NALC to advise (Clerk).", ("Clerk", "NALC to advise", None)),
+        ("NALC to ask Jo Fir (Highways).", ("NALC", "NALC to ask Jo Fir (Highways).", None)),
+        ("NALC to ask the county (HCC).", ("NALC", "NALC to ask the county (HCC).", None)),
+        ("ALL to tell the warden (Bo Elm).", ("ALL", "ALL to tell the warden (Bo Elm).", None)),
+        ("April to oil it.", ("April", "April to oil it.", None)),
+        ("Clerk - Hazel Moor", ("Clerk", "Clerk - Hazel Moor", None)),
+        ("Repairs ongoing", (None, "Repairs ongoing", None)),
+    ],
+)
+def test_an_owner_or_a_deadline_may_close_a_task(task, expected):
+    assert typed(f"It sticks.\nAction: {task}") == [expected]
+
+
+@pytest.mark.parametrize(
+    ("entry", "owner", "due"),
+    [
+        ("Clerk ongoing", "Clerk", None),
+        ("Clerk ASAP", "Clerk", None),
+        ("Clerk June", "Clerk", "June"),
+        ("Cllr May", "Cllr May", None),
+        ("AA by the end of June", "AA", "the end of June"),
+    ],
+)
+def test_a_status_or_a_deadline_is_not_part_of_the_owner(entry, owner, due):
+    expected = [(owner, "The gate is broken.", due)]
+    assert in_column(entry) == expected
+    assert typed(f"The gate is broken. Action: {entry}") == expected
+    assert typed(f"The gate is broken.\nAction:\n{entry}") == expected
+
+
+@pytest.mark.parametrize(("name", "expected"), [("April", ["April"]), ("Ann", [])])
+def test_a_month_under_who_is_an_owner_if_somebody_of_that_name_attends(name, expected):
+    rows = [["1.", "**Apologies**\nThere were none.", ""], ["2.", "**Gate**\nThe gate is broken.", "April"]]
+    minutes = minutes_of(f"**PRESENT: Cllrs {name} Ash and Bo Elm**", table(["Item", "", "Who"], *rows))
+    assert [action.owner for action in minutes.items[1].actions] == expected
+
+
+@pytest.mark.parametrize(("header", "owner"), [("Who", "Ann"), ("Where", None)])
+def test_a_name_in_a_column_headed_who_owns_the_open_task_beside_it(header, owner):
+    lines = [(72, 6, header), (72, 7, "Ann"), (160, 7, "Mend the gate by the pond"), (470, 7.3, "Ongoing")]
+    below = [(72, 9, "The hedge is still to be cut."), (470, 9.3, "Ongoing")]
+    assert owners(*lines, *below) == [owner, None]
+
+
+def test_the_header_of_the_margin_labels_no_action():
+    assert owners((470, 6, "Action:"), (72, 7, "The rent was paid.")) == []
+
+
+def test_a_task_under_a_label_and_beside_an_owner_is_one_action():
+    assert in_column("AA", "Action:\nOil the gate.") == [("AA", "Oil the gate.", None)]
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("It sticks. Action:\nAA", [("AA", "It sticks.")]),
+        ("Actions: Clerk to buy these:", [("Clerk", "Clerk to buy these:")]),
+        ("Action: - Oil it. - AA to pay.", [(None, "Oil it."), ("AA", "AA to pay.")]),
+        ("It is at Hazel Moor ACTION: Hinges to be oiled.", [(None, "Hinges to be oiled.")]),
+        ("Action: AA to buy a) oil and b) nails.", [("AA", "AA to buy a) oil and b) nails.")]),
+    ],
+)
+def test_the_extent_of_a_labelled_task(text, expected):
+    assert [(owner, task) for owner, task, _ in typed(text)] == expected
+
+
+def test_three_initials_of_a_member_are_not_a_body():
+    minutes = minutes_of(HEAD.replace("Ash", "Ann Jo Ash"), "Action: AJA to ask the county (Highways).")
+    assert [action.owner for action in minutes.items[1].actions] == ["AJA"]
+
+
+def test_a_deadline_may_follow_a_status():
+    assert in_column("AA\nOngoing, 4 June") == [("AA", "The gate is broken.", "4 June")]
+
+
+def test_an_owner_at_the_margin_outranks_the_column_headed_who():
+    assert owners((72, 6, "Who"), (72, 7, "Ann"), (160, 7, "Mend the gate by the pond"), (470, 7.3, "BE")) == ["BE"]

@@ -14,7 +14,7 @@ from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label, is_label
-from agendaparse.grammar.debates.actions import ACTION_NUMBER
+from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
 from agendaparse.grammar.debates.motion_lines import Part, is_split_before_seconder, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results

@@ -16,6 +16,7 @@ from agendaparse.grammar.names.words import (
     PARTICLES,
     POST_KINDS,
     STAFF_POSTS,
+    SURNAMES_TOO,
 )
 from agendaparse.grammar.reports.nil_values import NOTHING
 from agendaparse.grammar.values import has_digits
@@ -33,7 +34,8 @@ _REMARK = regex.compile(
     rf"""
       {_OPEN_STATUS.pattern} | complet(?:ed?|ion) | done | closed | tb[ac] | asap
     | (?:to\s(?:be\s)?)?noted? | (?:for\s)?info(?:rmation)?(?:\sonly)? | received | nfa | yes | {NOTHING}
-    | {OUTCOME} | resolved | deferred | granted | refused | withdrawn | support(?:ed)? | object(?:ed|ions?)?
+    | {OUTCOME}(?:\sunanimously)?
+    | resolved | deferred | granted | refused | withdrawn | support(?:ed)? | object(?:ed|ions?)?
     | (?-i:[Nn]o)                                               # "NO" may be initials
     | no\s(?:further|action|object|comment) (?!.*\sbe\s(?:sent|submitted)) [^.,;–-]*+
       (?!.*(?<!subject)\s(?:to|will)\s) .*                      # not "No objection. Clerk to reply"
@@ -41,6 +43,7 @@ _REMARK = regex.compile(
     """,
     regex.IX,
 )
+_STATUS_LAST = regex.compile(rf"\s(?:{_OPEN_STATUS.pattern}|asap)\.?$", regex.IX)  # "Clerk ongoing"
 _DESTINATION = regex.compile(r"(?:next\s)?agenda|website|notice\s?boards?", regex.IGNORECASE)  # "Clerk/Agenda"
 _BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
 _INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
@@ -60,7 +63,7 @@ _TASK_WORDS = frozenset(
     write he it she we""".split()
 )
 """Words that start a task where its owner could stand, as in "Write to residents" and "Letter to follow"."""
-_DATE_WORDS = frozenset((*MONTHS, *WEEKDAYS)) - {"jan", "may", "june"}  # which are given names too
+_DATE_WORDS = (MONTHS.keys() - SURNAMES_TOO - {"jan", "may"}).union(WEEKDAYS)  # without those that name people too
 _QUALIFIERS = frozenset(
     "the parish town community district borough county ward village hall flood footpath tree working vice".split()
 )
@@ -110,6 +113,8 @@ def is_whole_entry(line: str) -> bool:
 def owners_in(entry: str) -> str | None:
     """Return the owners in an entry of an action column, without its remarks: "Clerk" for "Noted/Clerk"."""
     entry = entry[1:-1] if entry.startswith("(") and entry.endswith(")") else entry.rstrip("?*:")
+    if is_certain_owner(without_status := _STATUS_LAST.sub("", entry)):  # not "Repairs ongoing"
+        entry = without_status.rstrip(" –-")
     parts = _parts(entry)
     owners = [part for part in parts if not (is_remark(part) or _DESTINATION.fullmatch(part))]
     names = entry if owners == parts else ", ".join(owners)

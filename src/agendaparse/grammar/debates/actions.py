@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import CAPITALISED_MONTH, WEEKDAYS
+from agendaparse.grammar.dates import FULL_MONTHS
+from agendaparse.grammar.debates.action_deadlines import deadline_in, split_deadline
+from agendaparse.grammar.debates.action_labels import LabelledText
 from agendaparse.grammar.debates.action_owners import (
     can_be_subject,
     is_certain_owner,
     is_open_status,
     is_owner,
     is_remark,
+    is_whole_entry,
     owners_in,
 )
 from agendaparse.grammar.debates.voters import is_known
@@ -23,37 +26,11 @@ from agendaparse.grammar.sentences import sentences
 
 MIN_TASK_WORDS = 2
 
-ACTION_NUMBER = r"(?:\s+(?:[Nn][Oo]\.?\s*)?\d[\d./]{0,8})?"
-"""A pattern for the number that the label of an action may have: "Action 1:", "Action no. 4.2:"."""
-
 _OWNER_LINE = regex.compile(  # "ACTION BY: A Ash, Chief Executive", "No action required"
     rf"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*(?:{LABEL_END}|[–-])\s*(?P<owner>[^.;:]{{2,120}}?)\.?$)",
     regex.IGNORECASE,
 )
-_ACTION = regex.compile(  # "Action point (Clerk): write to the club"
-    rf"""
-    (?:actions?|gweithredu) (?:\s+(?:point|by|for|required))? {ACTION_NUMBER} (?:\s*\((?P<owner>[^)]{{2,40}})\))?
-    \s*(?>{LABEL_END}|;|\s[-–—])[\s–-]*+ (?P<text>.+)""",
-    regex.IGNORECASE | regex.DOTALL | regex.VERBOSE,
-)
-_PROGRESS = regex.compile(  # on an action of an earlier meeting
-    r"""
-    action \s \d[\d./]{0,8} \W{1,3}
-    (?: (?:completed?|closed|done|ongoing|outstanding|in\sprogress) \s? (?:[.,;–-]|$)     # Action 4 - completed.
-      | (?:this|it) \s (?:was|is|has|had) \b (?!\s(?:to|agreed|resolved)\b) )             # Action 5: This was done.
-    """,
-    regex.IGNORECASE | regex.VERBOSE,
-)
-_PROGRESS_NOTE = regex.compile(r"(?<=\.)\s(?:Update|Response|Progress|Status)(?:\sfrom\s[^:.]{3,150})?:")
-_NEXT_ACTION = regex.compile(r"(?<=[.;)\d])\s+(?=(?:ACTION|Action)\b[^:]{0,40}:)")
-_INLINE_ACTION = regex.compile(
-    rf"""
-    (?:^|[.;\s(\[])
-    (?! (?<=\w\s) Action\s\d )                      # not "progress on Action 3:" or "Climate Action 2030:"
-    (?:ACTION|Action) (?:\s+(?:by|for))? {ACTION_NUMBER} \s*{COLON}[\s–-]*+
-    (?P<text> (?: (?!\b(?:ACTION|Action)\s?:)[^()\[\]] | \((?!ACTION|Action)[^()]*\) )+ )""",
-    regex.VERBOSE,
-)
+_PROGRESS_NOTE = regex.compile(r"(?<=\.)\s(?:Update|Action\supdate|Response|Progress|Status)(?:\sfrom\s[^:.]{3,150})?:")
 _LABEL_IN_CELL = regex.compile(rf"(?im)^action\s?{LABEL_END}\s*")
 _EMPTY_TASK = regex.compile(r"(?im) to (?:action|note)\.?$")  # "Clerk to action" only names the owner
 _COLUMN_ENTRY = regex.compile(
@@ -66,17 +43,9 @@ _COLUMN_ENTRY = regex.compile(
     regex.VERBOSE,
 )
 _INFINITIVE = regex.compile(r"\bto\s+\p{Ll}")  # "ACTION BY: Clerk to write to the club"
-_DAY = r"\d{1,2}(?:st|nd|rd|th)?"
-_WEEKDAY = rf"{regex.any_title_case(WEEKDAYS)}\b"
-_DEADLINE = rf"""
-    (?:the\s)? (?:end\s(?:of\s)?)?
-    (?: (?:{_WEEKDAY},?\s)? (?:{_DAY}\s(?:of\s)?)? {CAPITALISED_MONTH} (?:\s{_DAY}\b)?
-      | \d{{1,2}}[/.]\d{{1,2}}[/.]\d{{2,4}} | {_WEEKDAY} | Christmas | Easter | Spring | Summer | Autumn | Winter
-      | [Nn]ext\s[Mm]eeting )
-    (?:,?\s\d{{4}}|\smeeting)?+ (?!\w|\s\p{{Lu}}\p{{Ll}})     # not "by June Ash"
-"""
-_DUE = regex.compile(rf"\b(?i:by|before|due:?|deadline:?)\s(?P<due>{_DEADLINE})", regex.VERBOSE)
-_DUE_LAST = regex.compile(rf"\b(?i:by\s)?(?P<due>{_DEADLINE})\.?$", regex.VERBOSE)
+_IMPERATIVE = regex.compile(r"\p{Lu}\p{Ll}+\s(?:(?:to|with|for|up)\s)?(?:the|an?)\s")  # "Write to the club"
+_ACRONYM = regex.compile(r"\p{Lu}{3,}")
+_NAME_LAST = regex.compile(r"(?r)\b\p{Lu}\w*$")
 _FIELD = regex.compile(
     rf"""(?:^|(?<=[.,;|]\s)|(?<=\s)(?=(?-i:D)))     # not the end of a post: "Project Lead: ..."
     (?: (?P<due> due(?:\s(?:date|by))? | deadline | by\swhen | target\sdate | timescale )
@@ -92,8 +61,8 @@ _SUBJECT = regex.compile(
       | \s[-–—] | [-–—:]\s )""",
     regex.IX,
 )
-_OWNER_LAST = regex.compile(  # "... to be invited (PB & CW)", "... - Clerk"
-    r"\s?[(\[](?i:(?:owner|lead|by)\s?:\s?)?(?P<owner>[^()\[\]]{2,80})[)\]]\.?$|\s[-–—]\s(?P<owner>[^-–—]{2,40}?)\.?$"
+_CLOSING_NOTE = regex.compile(  # "... to be invited (PB & CW)", "... (May 2031)", "... - Clerk"
+    r"\s?[(\[](?i:(?:owner|lead|by)\s?:\s?)?(?P<note>[^()\[\]]{2,80})[)\]]\.?$|\s[-–—]\s(?P<note>[^-–—]{2,40}?)\.?$"
 )
 
 
@@ -104,6 +73,11 @@ class ActionText(NamedTuple):
     owner: str | None
     due: str | None = None
     printed: str | None = None
+
+
+class _OwnerAndDue(NamedTuple):
+    owner: str | None
+    due: str | None
 
 
 def owner_below(text: str) -> str | None:
@@ -128,22 +102,28 @@ def with_fields(action: ActionText, line: str) -> ActionText | None:
     return action._replace(printed=None)
 
 
-def actions_in(text: str, above: str, attending: Sequence[PersonText]) -> Iterator[ActionText]:
-    """Yield the actions in a paragraph. One that only names its owner refers to the text before it, or to `above`."""
-    if text[:2].lower() in ("ac", "gw") and _ACTION.fullmatch(text) is not None:
-        for match in filter(None, map(_ACTION.fullmatch, _NEXT_ACTION.split(text))):
-            if not _PROGRESS.match(match.group()) and _says_something(match["text"]):
-                yield _action(match["text"].strip(), match["owner"], above, attending)
-    elif "Action" in text or "ACTION" in text:
-        end = 0
-        for match in _INLINE_ACTION.finditer(text):
-            if _says_something(match["text"]):
-                preceding = text[end : match.start() + 1].lstrip(" .)]").rstrip(" ([")
-                yield _action(match["text"].strip(), None, preceding or above, attending)
-            end = match.end()
+def labelled_action(labelled: LabelledText, above: str, attending: Sequence[PersonText]) -> ActionText | None:
+    """Read the words after a label. If they only name an owner, the task is the text before them, or else `above`."""
+    text = labelled.text
+    if not _says_something(text) or (text in FULL_MONTHS and not _attends(text, attending)):
+        return None
+    action = _action(text, labelled.owner, labelled.preceding or above, attending)
+    is_caption = labelled.is_plural and text.endswith(":") and action.owner is None  # "Actions - for June:"
+    return None if is_caption else action
 
 
-def column_actions(cell: str, beside: str) -> list[ActionText]:
+def starts_task(text: str, attending: Sequence[PersonText]) -> bool:
+    """Whether words are plainly a task or its owner: "Clerk to write", "Oil the gate", "Cllr Ash"."""
+    return _IMPERATIVE.match(text) is not None or _are_people(_subject(text) or text, attending)
+
+
+def is_assignment(text: str, attending: Sequence[PersonText]) -> bool:
+    """Whether a text is like "Clerk to write"."""
+    subject = _subject(text)
+    return subject is not None and text.startswith(f"{subject} to ") and _are_people(subject, attending)
+
+
+def column_actions(cell: str, beside: str, attending: Sequence[PersonText]) -> list[ActionText]:
     """Read a cell of the action column, which has an entry on each line, and the paragraph beside it.
 
     An entry may state its task: "Write to the club: Clerk". If it only names owners, the paragraph is their task.
@@ -162,15 +142,11 @@ def column_actions(cell: str, beside: str) -> list[ActionText]:
     tasks: list[ActionText] = []
     due = None
     for line in dict.fromkeys(cell.split("\n")):
-        date = _DUE_LAST.search(line)
-        names = line[: date.start()].strip(" ,–-") if date else line
-        if (owner := owners_in(line) or owners_in(names)) is not None:
-            owners.append(owner.strip(" ,;/"))
-        elif _is_task(names):
-            tasks.append(_action(line, None, "", ()))
-            continue
-        if date is not None and owner != line:  # "Jan" is a name
-            due = date["due"]
+        if (entry := _owner_and_due(line, attending)) is not None:
+            owners += [entry.owner] if entry.owner else []
+            due = entry.due or due
+        elif _is_task(split_deadline(line)[0]):
+            tasks.append(_action(line, None, "", attending))
     named = ", ".join(owners) or None
     if tasks:
         return [task._replace(owner=task.owner or named, due=task.due or due) for task in tasks]
@@ -213,20 +189,61 @@ def _action(text: str, owner: str | None, preceding: str, attending: Sequence[Pe
     text, fields = _PROGRESS_NOTE.split(text, maxsplit=1)[0], ""
     if (field := _FIELD.search(text, 1)) is not None:
         text, fields = text[: field.start()].rstrip(), text[field.start() :]
-    due = _DUE.search(text)
-    subject, last = _subject(text), _OWNER_LAST.search(text)
-    is_subject_somebody = subject is not None and _are_people(subject, attending)  # unlike "Quotes to follow (AA)"
-    is_named_last = last is not None and _are_people(last["owner"], attending)
-    if owner is None and (is_subject_somebody or not is_named_last):
-        owner = subject
-    if owner is None and (is_owner(text) if preceding else is_certain_owner(text)):
-        owner, text = text.strip(" ."), preceding or text
-    elif owner is None and last is not None and is_named_last:
-        owner, text = last["owner"], text[: last.start()]
-    action = ActionText(text, owner, due["due"] if due else None, text)
+    entry = _owner_and_due(text, attending) if owner is None else None
+    names, due = entry or (None, None)
+    if names and _subject(names) is None and (preceding or is_certain_owner(names)):  # not "Clerk - Mill Lane"
+        action = ActionText(preceding or text, names.strip(" ."), due)
+    else:
+        action = _task(text, owner, attending)
+    action = action._replace(printed=action.text)
     return with_fields(action, fields) or action
+
+
+def _task(text: str, owner: str | None, attending: Sequence[PersonText]) -> ActionText:
+    """Find the owner and the deadline of a task: in a note at its end, or else in its sentence."""
+    subject, due = _subject(text), deadline_in(text)
+    closing = _CLOSING_NOTE.search(text)
+    if closing is not None and (note := _owner_and_due(closing["note"], attending)) is not None:
+        task, due = text[: closing.start()], due or note.due
+        is_named = owner is None and note.owner is not None and _are_people(note.owner, attending)
+        if is_named and not (subject and _outranks_note(subject, task, closing["note"], attending)):
+            return ActionText(task, note.owner, due)
+    return ActionText(text, owner or subject, due)
+
+
+def _outranks_note(subject: str, task: str, note: str, attending: Sequence[PersonText]) -> bool:
+    """Whether the subject of a task owns it, although a closing note names somebody too.
+
+    A thing does not: "Quotes to follow (AA)". Nor does a body for which somebody acts: "NALC to advise (Clerk)".
+    """
+    initials = ("".join(filter(str.isupper, person.name)) for person in attending)
+    is_body = _ACRONYM.fullmatch(subject) is not None and subject not in ("ALL", "CLERK", "CHAIR", *initials)
+    explains_name = note.isupper() or _NAME_LAST.match(task) is not None  # "... to ask Jo Fir (Highways)"
+    return explains_name if is_body else _are_people(subject, attending)
+
+
+def _owner_and_due(entry: str, attending: Sequence[PersonText]) -> _OwnerAndDue | None:
+    """Read words that give only owners, a deadline or both: "Clerk by 4 June"; None for any others."""
+    names, due = split_deadline(entry)
+    if due is not None and _is_name(names, due, attending) and owners_in(entry):
+        names, due = entry, None
+    owner = owners_in(names)
+    if owner is None:
+        return _OwnerAndDue(None, due) if due and (not names or is_remark(names)) else None
+    return _OwnerAndDue(owner.strip(" ,;/"), due)
+
+
+def _is_name(before: str, month: str, attending: Sequence[PersonText]) -> bool:
+    """Whether a month is somebody's name: "Cllr May", "Jan", or "April" if she attends."""
+    if month not in FULL_MONTHS or _attends(month, attending):
+        return month.isalpha()
+    return bool(before) and not is_whole_entry(before)
 
 
 def _are_people(text: str, attending: Sequence[PersonText]) -> bool:
     """Whether words name owners, and not a place or a firm."""
-    return is_certain_owner(text) or (is_owner(text) and is_known(text.partition(",")[0], attending))
+    return is_certain_owner(text) or (is_owner(text) and _attends(text.partition(",")[0], attending))
+
+
+def _attends(name: str, attending: Sequence[PersonText]) -> bool:
+    return is_known(name, attending) or any(name in person.name.split() for person in attending)

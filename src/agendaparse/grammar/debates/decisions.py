@@ -12,7 +12,7 @@ from itertools import islice
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.actions import ACTION_NUMBER
+from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
 from agendaparse.grammar.debates.motions import find_moves, has_move
 from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import Predicate, find_predicates

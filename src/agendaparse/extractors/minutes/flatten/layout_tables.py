@@ -180,6 +180,8 @@ def action_column(table: Table) -> int | None:
     for cell in table.rows[0] if table.rows else []:
         if is_action_header(cell):
             return cell.column
+        if cell.column == table.width - 1 > 1 and cell.text.strip(" ?").lower() == "who":  # further left, who spoke
+            return cell.column
     return None
 
 
