@@ -222,7 +222,7 @@ def test_members_end_where_officials_or_guests_begin(label):
         "Cllr Bo Elm\nCllr Cy Oak\n{}:\nCllr Di Fir",
         "Cllr Bo Elm\nCllr Cy Oak\n{}:\nDi Fir\nCllr Ed Yew",
         "Cllr Bo Elm\n{}: to be confirmed\nCllr Cy Oak",
-        "Cllr Bo Elm\nCllr Cy Oak\nQuorum: 3\n{}: Di Fir\nCllr Ed Yew",
+        "Cllr Bo Elm\nCllr Cy Oak\n\nThe public may attend.\n\nPapers are online.\n\n{}: Di Fir\nCllr Ed Yew",
     ],
 )
 def test_a_clerk_interrupts_the_list_only_if_councillors_follow_the_name(label, lines):
