@@ -217,6 +217,8 @@ def test_a_list_keeps_its_numbers_but_paragraphs_do_not(text, expected):
         ("# Other implications\nThe ferry would stop for a week.", ["Other implications"]),
         ("# Other implications\nThere is one.\n## Staffing\nA warden is needed.", ["Staffing"]),
         ("# Other implications\n• Staffing: A warden is needed.", ["Staffing"]),
+        ("# Other implications\nThese were considered:\n# Legal implications\nNone.", ["Legal implications"]),
+        ("# Other implications\nThe table lists them.\n| Pier | 2030 | 14 |\n| Dock | 2031 | 12 |", []),
         ("# Other implications\n# Timetable\nWork starts in May.", []),
     ],
 )
