@@ -293,7 +293,7 @@ UNITS = {200: "£000", 250: "£000"}
 @pytest.mark.parametrize(
     ("lines", "expected"),
     [
-        ([{190: "Inflation Savings"}, UNITS], ["Inflation £000", "Savings £000"]),
+        ([{200: "Previous Year"}, UNITS], ["Previous Year £000"] * 2),
         ([{190: "Net cost", 235: "Net fees"}, UNITS], ["Net cost £000", "Net fees £000"]),
         ([{190: "Cost of the works"}, UNITS], ["Cost of the works £000"] * 2),
         ([{200: "Harbour works"}, {200: "Plan", 250: "Cost"}], ["Harbour works Plan", "Harbour works Cost"]),
@@ -305,6 +305,26 @@ UNITS = {200: "£000", 250: "£000"}
 )
 def test_headers_that_touch_are_not_one_that_spans_their_columns(lines, expected):
     assert headers_above(lines, UNITS) == expected
+
+
+@pytest.mark.parametrize(
+    ("below", "expected"),
+    [
+        (["£000 £000 £000"], "Inflation £000"),
+        (["Plan Cost Left"], "Inflation Commitments Savings Plan"),
+        (["June June June", "2030 2031 2032"], "Inflation Commitments Savings June 2030"),
+    ],
+)
+def test_three_words_are_three_headers_if_nothing_else_tells_their_columns_apart(below, expected):
+    xs = (200, 250, 300)
+    lines = [dict(zip(xs, line.split(), strict=True)) for line in below]
+    assert headers_above([{195: "Inflation Commitments Savings"}, *lines], xs)[0] == expected
+
+
+def test_a_repeated_unit_is_no_group_of_columns():
+    units = {200: "£000", 280: "£000", 320: "%"}
+    found = headers_above([{200: "Plan", 260: "Change on plan"}, units], units)
+    assert found == ["Plan £000", "Change on plan £000", "Change on plan %"]
 
 
 @pytest.mark.parametrize("xs", [(200, 360), (200, 280), (200, 305, 385)], ids=["inner", "last", "only offset"])

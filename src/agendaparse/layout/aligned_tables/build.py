@@ -166,10 +166,12 @@ def _share_header(chunk: Chunk, spanned: Sequence[Chunk], *, are_last: bool) -> 
     """The text that a chunk adds to each header that it spans: all of it, unless it is several headers that touch.
 
     A wide space shows where such headers part. So does any space, if nothing else tells their columns apart, as with
-    "Inflation Savings Growth" above a last line of "£000".
+    "Inflation Savings Growth" above a last line of "£000". Two words are more often one header: accounts print
+    "Previous Year" above a column of items and a column of totals.
     """
     parts = chunk.split_at_wide_spaces()
-    if len(parts) != len(spanned) and are_last and len({other.text for other in spanned}) == 1:
+    are_alike = are_last and len({other.text for other in spanned}) == 1
+    if len(parts) != len(spanned) and are_alike and len(spanned) > 2:
         parts = chunk.split_into_words()
     return parts if len(parts) == len(spanned) else [chunk.segment] * len(spanned)
 

@@ -244,7 +244,7 @@ def _repeats(chunks: Sequence[Chunk]) -> Iterator[Sequence[Chunk]]:
     if start is None:
         return
     group = names[start : names.index(names[start], start + 1)]
-    while names[start : start + len(group)] == group:
+    while len(group) > 1 and names[start : start + len(group)] == group:  # a row of units shows no groups
         yield chunks[start : start + len(group)]
         start += len(group)
 
