@@ -104,3 +104,28 @@ def test_an_entry_is_found_by_label_words_or_position(titles, expected):
     entries = [ENTRY, "Appendix B - Harbour Map"]
     found = listed_titles(entries, [AppendixTop(title) for title in titles])
     assert [title and entries.index(title) for title in found] == expected
+
+
+@pytest.mark.parametrize(
+    ("author", "advice", "kind"),
+    [
+        ("From: Director of Leisure", "", "report"),
+        ("Report of: Director of Leisure", "", "report"),
+        ("Author: Jo Fir, Parks Manager", "The lido should be closed.", "report"),
+        ("Author: Jo Fir", "That the lido be closed.", "report"),
+        ("Author: Jo Fir", "Members are asked to close the lido.", "report"),
+        ("Author: Jo Fir", "The Committee is asked to close the lido.", "report"),
+        ("Author: Jo Fir, Parks Manager", "", "appendix"),
+        ("Prepared by: Fir Associates", "The lido should be closed.", "appendix"),
+    ],
+)
+def test_an_officers_report_in_another_form_need_not_name_the_meeting(author, advice, kind):
+    second = f"Title: Future of the Lido\n{author}\nDate: 1 July 2030\n**Introduction**\n{SENTENCE}"
+    if advice:
+        second += f"\n**Recommendation**\n{advice}"
+    assert [one.split()[0] for one in kinds(second)] == [kind]
+
+
+def test_an_officers_report_with_the_listed_title_is_an_appendix():
+    study = STUDY.replace("To: Cabinet Member for Sport\n", "").replace("Future of the Lido", "Timber Survey")
+    assert kinds(study) == ["appendix 3"]

@@ -14,7 +14,9 @@ from agendaparse.document import Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.reports.appendices import cited_appendices, names_addendum
+from agendaparse.grammar.reports.labels import starts_with_report_of
 from agendaparse.grammar.reports.paper_lists import refers_to_attachment
 from agendaparse.grammar.tables.plan_columns import names_plan
 from agendaparse.grammar.text import fold
@@ -33,6 +35,7 @@ from agendaparse.utils.grouping import group_pairs
 if TYPE_CHECKING:
     from agendaparse.extractors.reports.structure import ReportStructure, TitleBlock
 
+_ASKS_MEETING = regex.compile(r"(?i)(?:that|(?:it is recommended that )?members)\b")  # "That the pier be let"
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
 
 
@@ -158,6 +161,8 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
         return False
     if _is_listed(paper, own.title_block, report):
         return True
+    if _is_unaddressed_officer_report(own):
+        return False
     is_addressed = own.title_block.author and own.title_block.committee
     if is_addressed and _has_same_form(own.title_block, report.title_block):
         return False
@@ -180,6 +185,20 @@ def _is_for_same_meeting(paper: ReportStructure, cover: ReportStructure) -> bool
     if own.committee and other.committee:
         return _is_same_addressee(own.committee, other.committee) and bool(own.author or _has_same_form(own, other))
     return _has_same_form(own, other) or bool(paper.applications and paper.recommendations and cover.applications)
+
+
+def _is_unaddressed_officer_report(report: ReportStructure) -> bool:
+    """Whether a paper names no meeting, but asks one to decide or is an officer's report. It is then for this one.
+
+    An officer's name alone is not enough, because a strategy or an assessment has one too.
+    """
+    block = report.title_block
+    if block.committee:
+        return False
+    if any(one.to or _ASKS_MEETING.match(one.lead_in or one.text) for one in report.recommendations):
+        return True
+    is_sent = any(starts_with_report_of(label) or fold(label) == "from" for label in block.header)
+    return (is_sent or bool(report.recommendations)) and has_job_word(block.author or "")
 
 
 def _is_same_addressee(one: str, other: str) -> bool:

@@ -85,9 +85,9 @@ def _heads_end_matter(block: Block) -> bool:
         return block.word_count <= SHORT_WORDS and not block.text.endswith(".")
     if opening_label(block.text) in (*CLOSING_FIELDS, "report_author"):
         return True
-    return block.emphasised and (
-        heading_kind(block.text) in CLOSING_SECTIONS or bool(END_HEADING.fullmatch(block.text))
-    )
+    if not block.emphasised:
+        return False
+    return heading_kind(block.text) in CLOSING_SECTIONS or END_HEADING.fullmatch(block.text) is not None
 
 
 def _heads_section(text: str) -> bool:
