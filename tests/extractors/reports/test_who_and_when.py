@@ -1,10 +1,17 @@
 """The council, author, title and date of a report, where another line could be taken for them."""
 
 import datetime as dt
+from dataclasses import replace
 
 import pytest
 
 import agendaparse
+from agendaparse.checks.completeness.values import check_bodies
+from agendaparse.document import Style
+from agendaparse.extractors.reports import label_report
+from agendaparse.extractors.reports.records.extract import report_title
+from agendaparse.split import Paper
+from tests.extractors.reports import build
 
 BODY = "## 1. Summary\n\nThe roof has leaked since the winter.\n\n## 2. Recommendations\n\n"
 FIELDS = ("Report to: Cabinet", "Title: Bandstand Repairs")
@@ -134,3 +141,101 @@ def test_advice_after_a_repeated_request_is_no_recommendation(lead_in):
     found = report(*FIELDS, advice=f"That the roof be mended.\n\n{legal}")
     assert found.recommendations[0].text == "That the roof be mended."
     assert not any("lease" in recommendation.text for recommendation in found.recommendations)
+
+
+TEXT = "# Background\nThe roof has leaked since the winter.\n"
+SIGNED = "Ann Marsh\nTown Clerk\n4 May 2031"
+MAY_4 = dt.date(2031, 5, 4)
+
+
+@pytest.mark.parametrize(
+    ("head", "end", "date"),
+    [
+        ("Board Meeting 4 May 2031 - Roof", "", MAY_4),
+        ("Harbour Board, 4 May 2031", "Date: 2 January 2031", MAY_4),
+        ("Cabinet, 4 May 2031", "", None),
+        ("4 May 2031", "", None),
+    ],
+)
+def test_a_running_head_dates_a_report_to_the_same_committee(head, end, date):
+    items = build.items(f"Report to: Harbour Board\nTitle: Roof Repairs\n{TEXT}{end}")
+    assert build.report_of(items, heads=[head]).date == date
+
+
+def test_a_date_in_another_running_head_is_not_used():
+    assert build.report_of(build.items(f"# Roof Repairs\n{TEXT}"), heads=["Printed 4 May 2031"]).date is None
+
+
+@pytest.mark.parametrize(
+    ("addressee", "end", "date"),
+    [
+        ("", SIGNED, MAY_4),
+        ("Report to: Cabinet Member for Parks", SIGNED, MAY_4),
+        (
+            "",
+            "# Audit Trail\n| Report Author | Jo Fir\n| Version | Final\n| Dated | 4 May 2031\n| Key Decision? | No",
+            MAY_4,
+        ),
+        ("Report to: Cabinet", SIGNED, None),
+    ],
+)
+def test_a_report_for_no_meeting_has_the_date_of_its_signature(addressee, end, date):
+    assert build.report(f"Title: Roof Repairs\n{addressee}\n{TEXT}{end}").date == date
+
+
+@pytest.mark.parametrize(
+    ("lines", "date"),
+    [
+        ("A gale blew.\nSlates were lost.\nRain came in.\n4 May 2031\nA roofer came.", None),
+        ("Please read this first.\nIt is short.\n4 May 2031", MAY_4),
+        ("Please read this first.\nIt is short.\nKeep it safe.\nReport to: Cabinet\nCabinet - 4 May 2031", MAY_4),
+    ],
+)
+def test_a_date_below_several_sentences_is_not_the_reports(lines, date):
+    assert build.report(f"# History of the Roof\n{lines}\n{TEXT}").date == date
+
+
+@pytest.mark.parametrize("committee", ["Audit Committee", "SACRE"])
+def test_a_committee_with_a_month_is_not_the_title(committee):
+    found = report(f"# {committee} - May 2031", "# Results of the Survey")
+    assert (found.title, found.committee, found.date) == ("Results of the Survey", committee, None)
+    assert not list(check_bodies(found.committee, None, found.where))
+
+
+def test_a_report_on_a_committee_may_have_a_month_in_its_title():
+    assert build.report(f"# Youth Forum - May 2031\nReport to: Cabinet\n{TEXT}").title == "Youth Forum - May 2031"
+
+
+@pytest.mark.parametrize(
+    ("above", "line", "is_title"),
+    [
+        ([], "Appendix B - Capital Schemes", True),
+        ([], "Appendix B to the budget papers", False),
+        ([], "Appendix B - May 2031", False),
+        (["Ambry Town Council", "For decision"], "Appendix B - Capital Schemes", False),
+    ],
+)
+def test_the_heading_of_an_appendix_outranks_larger_type(above, line, is_title):
+    sizes = {**dict.fromkeys(above, 9), line: 9, "Repairs to the parks": 14}
+    headings = [
+        replace(build.heading(text), style=Style(font="Arial", size=size, bold=True, italic=False, colour=None))
+        for text, size in sizes.items()
+    ]
+    assert (build.report_of([*headings, *build.items("| Scheme | Cost\n| Roof | £900")]).title == line) is is_title
+
+
+@pytest.mark.parametrize(
+    ("above", "heading"), [("3.4 The sites were then scored.", "Second stage"), ("", "Case ref: AB1234")]
+)
+def test_a_subheading_or_a_reference_is_no_title(above, heading):
+    text = f"{above}\n# {heading}\n3.5 The scores are below.\n| Site | Score\n| Quay | 4"
+    items = build.items(text)
+    paper = Paper("report", heading, None, [], items)
+    assert report_title(label_report(items).title_block, paper) is None
+
+
+@pytest.mark.parametrize("above", ["Please read this first.", "4. Reports"])
+def test_the_first_heading_is_the_title_below_a_notice_or_an_item(above):
+    paper = Paper("report", "Site scores", None, [], build.items(f"{above}\n# Site scores"))
+    untitled = replace(label_report(paper.items).title_block, title=None)
+    assert report_title(untitled, paper) == "Site scores"

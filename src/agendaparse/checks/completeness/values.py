@@ -32,7 +32,7 @@ _NOT_IN_BODY_NAME = regex.compile(
 )
 _BODY_WORD = regex.compile(  # or anything else that may meet or decide
     rf"""(?ix) {ANY_BODY_NOUN}|c[oy]mmitt|party|meeting|scrutiny|trust|member|leader|mayor|holder|decision|court
-    | conference|body|hearing|association|district|area|corporation|coiste|comhairle|consortium|fund"""
+    | conference|body|hearing|association|district|area|corporation|coiste|comhairle|consortium|fund|sacre\b"""
 )
 _SUBJECTS = regex.compile(r"\s(?:and|&)\s", regex.IGNORECASE)  # "Finance and General Purposes"
 _NOT_A_TITLE = regex.compile(

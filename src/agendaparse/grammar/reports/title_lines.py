@@ -41,6 +41,7 @@ post; "person" only has the shape of a name. "subject" is anything else.
 """
 
 _NAMELESS_BODIES = (*COMMITTEE_NOUNS, "committees", "authority", "pwyllgor")
+_SACRE = "SACRE"  # the Standing Advisory Council on Religious Education, which each English education authority has
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
 _MAX_SHORT_NAME_WORDS = 5  # of a body whose name has no word such as "Committee"
@@ -83,6 +84,7 @@ _YEAR = regex.compile(
     """,
     regex.IX,
 )
+_FINAL_MONTH = regex.compile(rf"(?: [-–—]|[,:]) {MONTH} \d{{4}}$", regex.IGNORECASE)
 _ADDRESS = regex.compile(rf"{POSTCODE.pattern}$|^(?i:(?:town|county|city)\s+hall|civic\s+centre),")
 _DEPARTMENT = regex.compile(
     r"""
@@ -251,7 +253,7 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     dates = find_dates(text)
     if dates and is_date_line(_BESIDE_DATE.sub("", text)):
         return None, dates[0].date
-    body, date = body_words(text), dates[0].date if dates else None
+    body, date = (body_words(text), dates[0].date) if dates else (body_words(without_month(text)), None)
     if date is not None and names_deciding_member(body):
         return body, date
     if date is not None and _names_committee(main_part(body)) and may_be_name(body):
@@ -260,7 +262,14 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     return (body, date) if _names_committee(body) and not too_long else (None, None)
 
 
+def without_month(text: str) -> str:
+    """Remove the month from a line such as "Audit Committee - May 2031"."""
+    return _FINAL_MONTH.sub("", text)
+
+
 def _names_committee(text: str) -> bool:
+    if text == _SACRE:
+        return True
     name = title_case(_PANEL_LETTER.sub("", text))
     if fold(name) in _NAMELESS_BODIES or not is_committee(name) or is_council_name(text) or _names_person(text):
         return False

@@ -112,10 +112,28 @@ def report_title(block: TitleBlock, paper: Paper) -> str | None:
         return block.site
     title = without_presenter(paper.title or "") if paper.bookmarked else paper.title or ""
     names_form = is_generic_title(title) and not (paper.bookmarked and starts_with_report_of(title))
-    others = (block.committee, block.author, block.wards, *block.header)
-    is_taken = not paper.bookmarked and fold(title).rstrip(":") in map(fold, filter(None, others))
+    is_taken = not paper.bookmarked and (_is_other_field(title, block) or _is_subheading(title, paper))
     is_heading = heading_kind(title) or is_opening_heading(title)
     return None if names_form or is_taken or is_heading or not is_plausible_title(title) else title
+
+
+def _is_other_field(heading: str, block: TitleBlock) -> bool:
+    """Whether a heading is a label of the title block, or gives its committee, author, wards or reference."""
+    others = (block.committee, block.author, block.wards, *block.header)
+    if fold(heading).rstrip(":") in map(fold, filter(None, others)):
+        return True
+    return heading.partition(": ")[2] == block.reference
+
+
+def _is_subheading(heading: str, paper: Paper) -> bool:
+    """Whether a heading is below a numbered paragraph, as the first heading of an excerpt is."""
+    in_body = False
+    for block in paper.blocks:
+        if block.text == heading:
+            return in_body
+        if block.numeral and block.text.endswith("."):
+            in_body = True
+    return False
 
 
 def _considerations(block: TitleBlock, ctx: Context) -> Iterator[Consideration]:

@@ -53,10 +53,12 @@ _MAX_REFERENCE_LINE_WORDS = 4
 _MAX_CHARS_BESIDE_COMMITTEE = 60  # in a line that only names the meeting
 
 
-def read_fields(segments: Segmentation, running_heads: Sequence[str], listed_title: str | None) -> TitleBlock:
-    """Read all fields of the title block, with those that a report prints at its end or in a running head."""
+def read_fields(
+    segments: Segmentation, running_heads: Sequence[str], listed_title: str | None, signed: Sequence[Block]
+) -> TitleBlock:
+    """Read all fields of the title block, with those in a running head, at the end or in the `signed` lines."""
     chooser = FieldChooser()
-    identity = with_fallbacks(read_identity(segments, listed_title, chooser), segments, running_heads, chooser)
+    identity = with_fallbacks(read_identity(segments, listed_title, chooser), segments, running_heads, signed, chooser)
     not_title = [entry for entry in segments.labels if entry.label_block.text != identity.title]
     segments = replace(segments, labels=not_title)
     labels = segments.head_labels

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import datetime as dt
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import accumulate, chain, pairwise
 from operator import itemgetter
@@ -34,6 +34,7 @@ from agendaparse.grammar.reports.title_lines import (
     body_in_form_name,
     line_kind,
     meeting_in_title,
+    names_deciding_member,
     read_decision_maker,
     read_item_value,
     read_meeting_line,
@@ -55,6 +56,7 @@ _CASE_EVENT = regex.compile(
     r"\b(?:site visit|received:|(?:amended|revised) (?:\w+ )?(?:plan|drawing))", regex.IGNORECASE
 )
 _SIGNATURE_LINES = 6
+_MAX_NOTICE_SENTENCES = 2  # above the date of a title block
 _MAX_TITLE_CHARS = 400
 _WRITING_DATE_LABELS = frozenset(("date of report", "dated", "date written"))
 _SITE_LABELS = frozenset(
@@ -162,7 +164,7 @@ def _completed_from_other_labels(
 def _is_titled_by_sentence(identity: Identity) -> bool:
     """Whether the best line for the title is a plain sentence without a label, which is more likely the text."""
     lines = (line for line in identity.title_blocks if not (line.field_label or line.value_of))
-    return any(line.text.endswith(".") and not is_heading(line) for line in lines)
+    return any(map(_is_sentence, lines))
 
 
 def _may_be_title(entry: LabelledValue, labels: Sequence[LabelledValue]) -> bool:
@@ -285,15 +287,33 @@ def _outside_case_details(lines: Sequence[Block], labels: Sequence[LabelledValue
 
 def _unlabelled_date(lines: Sequence[Block], committee: str | None) -> dt.date | None:
     """The date in a running head, after the committee's name, or on its own line unless the line above labels it."""
-    if lines and is_running_head(lines[0]):
-        meeting, date = body_and_date(lines[0].text)
-        if fold(committee or meeting).endswith(fold(meeting)):  # "Board" for "Harbour Board"
-            return date
-    for above, text in pairwise(["", *(line.text for line in lines)]):
+    if lines and is_running_head(lines[0]) and (date := _date_in_head(lines[0].text, committee)):
+        return date
+    for above, text in pairwise(["", *_without_body_dates(lines)]):
         body, date = read_meeting_line(text)
         if date is not None and not _is_other_label(above) and (body is None or fold(body) == fold(committee or "")):
             return date
     return None
+
+
+def _date_in_head(text: str, committee: str | None) -> dt.date | None:
+    """The date after the committee's name in a running head, which may say "Board" for "Harbour Board"."""
+    meeting, date = body_and_date(text)
+    return date if meeting and fold(committee or meeting).endswith(fold(meeting)) else None
+
+
+def _without_body_dates(lines: Sequence[Block]) -> Iterator[str]:
+    """The text of each line, except a bare date below several sentences, such as that of an entry in a chronology."""
+    sentences_above = 0
+    for line in lines:
+        if sentences_above <= _MAX_NOTICE_SENTENCES or not is_date_line(line.text):
+            yield line.text
+        if _is_sentence(line):
+            sentences_above += 1
+
+
+def _is_sentence(line: Block) -> bool:
+    return line.text.endswith(".") and not is_heading(line)
 
 
 def _is_other_label(text: str) -> bool:
@@ -308,13 +328,22 @@ def _writing_date(labels: Sequence[LabelledValue]) -> dt.date | None:
 
 
 def with_fallbacks(
-    identity: Identity, segments: Segmentation, running_heads: Sequence[str], chooser: FieldChooser
+    identity: Identity,
+    segments: Segmentation,
+    running_heads: Sequence[str],
+    signed: Sequence[Block],
+    chooser: FieldChooser,
 ) -> Identity:
-    """Fill a missing committee or date from the end of the report, its title or its running heads."""
+    """Fill a missing committee or date from the end of the report, its title or its running heads.
+
+    `signed` are the lines of its signatures. Their date is not used in a report to a committee, which meets later.
+    """
     at_end = [e for e in segments.labels if e.at_end and (e.kind == "date" or fold(e.label) == "report to")]
     end_committee, end_date = _labelled_meeting(at_end, chooser)
-    date = identity.date or end_date or _signing_date(segments.sections)
     committee = identity.committee or end_committee
+    is_for_meeting = committee is not None and not names_deciding_member(committee)
+    in_heads = (_date_in_head(text, committee) for text in running_heads if committee)
+    date = identity.date or next(filter(None, in_heads), None) or end_date or _signing_date(segments.sections)
     if committee is None and date is None:
         titles = (meeting_in_title(line.text) for line in segments.unlabelled if line.may_have_role(RoleName.HEADING))
         committee, date = next(filter(None, titles), (None, None))
@@ -324,6 +353,8 @@ def with_fallbacks(
         head_committee, head_date = _meeting_in_heads(running_heads)
         if head_committee is not None and date in (None, head_date):  # a date alone may be the date of printing
             committee, date = head_committee, head_date
+    if date is None and not is_for_meeting:
+        date = _only_date(signed) or _writing_date(segments.labels)
     return replace(identity, committee=committee, date=date)
 
 
@@ -347,7 +378,12 @@ def _signing_date(sections: Sequence[ReportSection]) -> dt.date | None:
     of_case = [block for above, block in pairwise(blocks[-_SIGNATURE_LINES - 1 :]) if _CASE_EVENT.search(above.text)]
     last = [block for block in unlabelled[-_SIGNATURE_LINES:] if block not in of_case]
     last += [block for section in sections[:1] if section.kind == "recommendations" for block in section.blocks[:1]]
-    dates = {parse_date(block.text) for block in last if is_date_line(block.text)}
+    return _only_date(last)
+
+
+def _only_date(blocks: Sequence[Block]) -> dt.date | None:
+    """The date on a line of its own among some blocks, unless they have several."""
+    dates = {parse_date(block.text) for block in blocks if is_date_line(block.text)}
     return dates.pop() if len(dates) == 1 else None
 
 

@@ -20,6 +20,7 @@ from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.phrases import words_of
+from agendaparse.grammar.reports.appendices import read_appendix
 from agendaparse.grammar.reports.headings import is_opening_heading
 from agendaparse.grammar.reports.labels import label_field, read_unknown_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, title_case
@@ -32,6 +33,7 @@ from agendaparse.grammar.reports.title_lines import (
     read_meeting_line,
     split_item_prefix,
     subject_after_form_name,
+    without_month,
 )
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.grammar.values import has_digits
@@ -54,6 +56,7 @@ _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision",
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
 _NAMED_BONUS = 4.0  # for "Report: Skate park"
+_APPENDIX_BONUS = 1.5  # for "Appendix B - Fees", which may be in smaller type than the first heading below it
 _FIELD_PENALTY = 0.5  # for a plain line that may be a field, or the start of the body
 _MAX_FIELD_LABEL_WORDS = 3
 _MIN_SCORE = 0.1  # so that any candidate beats no title
@@ -136,7 +139,7 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
     if committee is not None and fold(body or line.text) == fold(committee):
         return False
     return kind != "meeting" or (
-        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(line.text))
+        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(without_month(line.text)))
     )
 
 
@@ -170,11 +173,21 @@ def _title_score(line: Block, smallest_size: int, listed_title: str | None) -> f
         score += _NAMED_BONUS
     elif not is_heading(line) and (_may_be_field(line) or is_opening_heading(line.text) or line.text.endswith(".")):
         score -= _FIELD_PENALTY
+    if _is_appendix_title(line):
+        score += _APPENDIX_BONUS
     if is_running_head(line) or line.text.startswith(_CONJUNCTIONS):
         score -= _FIELD_PENALTY
     if resembles_listed_title(line.text, listed_title):
         score += _LISTED_BONUS
     return score + min(_PER_POINT * (line.size - smallest_size), _MAX_SIZE_BONUS)
+
+
+def _is_appendix_title(line: Block) -> bool:
+    """Whether the first line names an appendix and its subject, unlike "Appendix B to the budget report"."""
+    appendix = read_appendix(line.text) if line.position.row <= 1 else None
+    if appendix is None or fold(appendix.title).startswith(("to ", "of ")):
+        return False
+    return line_kind(appendix.title) in ("subject", "person")
 
 
 def is_running_head(line: Block) -> bool:
