@@ -345,3 +345,9 @@ def test_units_over_other_columns_start_another_table():
 def test_repeated_units_or_an_amount_like_a_year_do_not_end_a_table(line):
     body = [[name, "10.0", "20.0"] for name in ("Pay", "Fuel", "Rent")]
     assert len(tables_in([*body, line, *body], [60, 200, 280, 360])) == 1
+
+
+def test_units_just_left_of_their_figures_do_not_end_a_table():
+    receipts = [{40: name, 200: "10.0", 280: "20.0"} for name in ("Fees", "Hire", "Grant")]
+    lines = [{200: "Plan", 280: "Cost"}, *receipts, {40: "Payments", 176: "£000", 256: "£000"}]
+    assert headers_above(lines, (200, 280)) == ["Plan", "Cost"]

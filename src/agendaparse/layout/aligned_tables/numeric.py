@@ -20,6 +20,7 @@ from agendaparse.layout.aligned_tables.columns import find_columns, is_list_mark
 from agendaparse.layout.aligned_tables.header_lines import MAX_HEADER_WORDS
 from agendaparse.layout.aligned_tables.rows import LineRange, breaks_off
 from agendaparse.layout.aligned_tables.tolerances import (
+    ALIGNED_CHARS,
     BLANK_LINE_LINES,
     HEADER_ALIGNED_CHARS,
     MAX_HEADER_STEP_LINES,
@@ -150,13 +151,18 @@ def _fits(row: ChunkRow, columns: Sequence[Interval]) -> bool:
     if row.numbers or _is_note(row):
         return True
     units = [chunk for chunk in row.chunks if chunk.is_numeric and chunk.text[0] in "£$€"]  # "£000"
-    if not all(_overlapped(unit, columns) for unit in units):
+    if not all(_is_near(unit, columns) for unit in units):
         return False  # the header of a table with other columns
     # Words above several columns are a new header, and text that runs into a column from the left is a new title.
     over = [
         (chunk, below[0]) for chunk in row.chunks if not chunk.is_numeric and (below := _overlapped(chunk, columns))
     ]
     return len(over) < 2 and not any(chunk.start < start - RUN_IN_CHARS for chunk, (start, _) in over)
+
+
+def _is_near(unit: Chunk, columns: Sequence[Interval]) -> bool:
+    """Whether a unit is above a column, or just left of it, as when it is centred over figures aligned on the right."""
+    return bool(_overlapped(unit, [(start - ALIGNED_CHARS, end) for start, end in columns]))
 
 
 def _is_note(row: ChunkRow) -> bool:
