@@ -370,3 +370,8 @@ def test_a_deadline_may_follow_a_status():
 
 def test_an_owner_at_the_margin_outranks_the_column_headed_who():
     assert owners((72, 6, "Who"), (72, 7, "Ann"), (160, 7, "Mend the gate by the pond"), (470, 7.3, "BE")) == ["BE"]
+
+
+def test_april_before_a_task_is_its_owner():
+    _, item = minutes_of(f"{HEAD}Action: April to book the hall.").items
+    assert [action.owner for action in item.actions] == ["April"]
