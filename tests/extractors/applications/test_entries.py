@@ -88,6 +88,11 @@ CUTS = {
         "a) Repairs to the pump\nb) Village Hall, Overton\nc) 31/0412/F - Support",
         ["31/0412/F|||Support"],
     ),
+    "a place in works without a reference": ("Porch at Hill Farm with some stone steps - Support", []),
+    "numbered entries that end in references": (
+        "a) Applicant: Ms Roe Site: 4 Mill Lane Ref: 31/0412/F\nb) Applicant: Mr Elm Site: 9 Ash Road Ref: 31/0500/F",
+        ["31/0412/F|4 Mill Lane||", "31/0500/F|9 Ash Road||"],
+    ),
     "a name beside a mention": ("Letter From Jo Roe (31/0412/F)", []),
     "a person is no site": ("Rear extension\nMs A Roe\nRef: 31/0412/F", ["31/0412/F||Rear extension|"]),
     "an area above the list": ("Wen National Park\n31/0412/F - Porch\n9 Ash Road", ["31/0412/F|9 Ash Road|Porch|"]),
@@ -186,6 +191,9 @@ def test_where_an_entry_ends(body, expected):
             f"{PORCH}\nCllr Roe spoke.\nMill Lane residents - Objection\nRESOLVED: to object.",
             "4 Mill Lane|Porch|to object",
         ),
+        ("31/0412/F\n4 Mill Lane\nPoor access", "4 Mill Lane||"),
+        ("Hill Farm (31/0412/F)", "Hill Farm||"),
+        ("a) Site: 4 Mill Lane Ref: 31/0412/F", "4 Mill Lane||"),
         ("HDC ref: 31/0412/F - Porch", "|Porch|"),
         (f"{PORCH} - Consent", "4 Mill Lane|Porch|Consent"),
         ("31/0412/F - 4 Mill Lane - Tennis Court", "4 Mill Lane|Tennis Court|"),
@@ -265,7 +273,7 @@ def test_a_year_and_a_serial_number_are_no_financial_year():
         ("F\n4 Mill Lane\n9 Ash Road\nPorch", None),
         ("F\n4 Mill Lane\nQuay Green, Overton\nPorch", "4 Mill Lane"),
         ("F\n4 Mill Lane\nPorch\n9 Ash Road", "4 Mill Lane"),
-        ("F 4 Mill Lane\n9 Ash Road\nPorch", "4 Mill Lane"),
+        ("F 4 Mill Lane, Overton\n9 Ash Road\nPorch", "4 Mill Lane, Overton"),
         ("LB\n4 Quay Cottages\nMill Lane, Overton\nPorch", "4 Quay Cottages"),
     ],
 )
@@ -273,3 +281,7 @@ def test_rows_that_ran_together_keep_only_their_references(rest, site):
     pack = parse(f"Two were considered:\n31/0412/F 31/0500/{rest}")
     assert [one.site for one in applications(pack)] == [site, site]
     assert any("unclear" in one.message for one in pack.diagnostics) == (site is None)
+
+
+def test_the_type_in_a_number_shows_that_a_minute_is_on_planning():
+    assert summary("Proposal: Porch\nSupport", title="Reference: 31/00412/HFUL") == ["31/00412/HFUL||Porch|Support"]

@@ -39,5 +39,6 @@ def test_the_first_conclusion_outranks_the_discussion(discussion, comment):
     assert read_comment(f"{discussion}. {comment}. It was agreed to support the fete.") == comment
 
 
-def test_an_earlier_decision_is_not_added_to_a_comment():
-    assert read_comment("Objection. A similar scheme on this plot was refused.") == "Objection"
+@pytest.mark.parametrize("other", ["A similar scheme on this plot", "The porch in Ash Road"])
+def test_the_decision_on_another_case_is_not_added_to_a_comment(other):
+    assert read_comment(f"Objection. {other} was refused.") == "Objection"

@@ -147,7 +147,7 @@ class Draft:
         elif is_own_line and subject.proposal and heading.rstrip(".").endswith(f" at {subject.site}"):
             subject = Subject(subject.site, clean(heading.rpartition(f" at {subject.site}")[0]))
         if subject.site and self._is_better_site(subject.site):
-            if self.site and self.references and names_structure(self.site):  # "Stable Block", above its address
+            if self.site and names_structure(self.site):  # "Stable Block", above its address
                 self.proposal = self.proposal or self.site
             self.site = subject.site
         if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):

@@ -79,7 +79,7 @@ def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> 
     for line, below in zip_longest(lines, lines[1:]):
         if numbers := references.get(id(line)):
             is_in_terms = False
-            if HEADS_LIST.search(line.text[: numbers[0].start].rstrip()) and not line.field:  # "Pending: 31/0412/F"
+            if HEADS_LIST.search(line.text[: numbers[0].start].rstrip()):  # "Pending: 31/0412/F"
                 heading = None
             if heading:
                 found.update((number.text, heading) for number in numbers)

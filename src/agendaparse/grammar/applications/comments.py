@@ -13,6 +13,7 @@ from agendaparse.grammar.applications.outcomes import (
     read_outcome,
 )
 from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import names_street
 from agendaparse.grammar.names.titles import CLLRS
 
 _OTHERS = r"(?:public|residents?|neighbours?|parishioners?|objectors?|officers?|highways)\b"
@@ -54,8 +55,8 @@ def read_comment(text: str) -> str | None:
     index = strengths.index(max(strengths))
     comment = sentences[index]
     for following in sentences[index + 1 : index + 2]:
-        is_notice = strengths[index + 1] and narrates_outcome(following) and not find_references(following)
-        if is_notice and not read_outcome(comment):
+        is_notice = strengths[index + 1] and narrates_outcome(following)
+        if is_notice and not (read_outcome(comment) or find_references(following) or names_street(following)):
             return f"{comment}. {following}"
     return comment
 

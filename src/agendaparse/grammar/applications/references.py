@@ -27,8 +27,8 @@ _NOT_A_REFERENCE = regex.compile(
     regex.VERBOSE,
 )
 _TYPED = regex.compile(
-    r"""(?:^|[/\d-])(?: FUL[LM]?|MFUL|F|OUT[LM]?|O|HOUS?E?|HH|HSE|LBC?|LBA|ADV|COU|REM|RES|RM|VAR|VOC|TPO|TCA|PPP?|AP
-                      | FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
+    r"""(?:^|[/\d-])(?: FUL[LM]?|[HM]FUL|F|OUT[LM]?|O|HOUS?E?|HH|HSE|LBC?|LBA|ADV|COU|REM|RES|RM|VAR|VOC|TPO|TCA|PPP?
+                      | AP|FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
     regex.VERBOSE,
 )
 _CODE = regex.compile(r"(?:(?:[A-Z]{1,5}+(?![A-Z])|\d++)[ ./-]{0,3}+){1,6}")
