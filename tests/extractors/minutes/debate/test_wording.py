@@ -144,6 +144,14 @@ def test_the_wording_ends_before_its_result():
         ("Action: Cllr Yew.", False),
         ("Apologies: Cllr Yew.", False),
         ("Against: Cllr Yew.", False),
+        ("Applicant: Mr Yew.", False),
+        ("Play area – Cllr Yew.", False),
+        ("Highways made no objection.", False),
+        ("No objections from neighbours.", False),
+        ("Nobody offered to take on the role.", False),
+        ("Approval of the scheme could harm the view.", False),
+        ("Confirmation of the grant received.", False),
+        ("No objection.", True),
     ],
 )
 def test_bare_movers_take_the_business_or_the_nominee_before_them(before, is_wording, separator):

@@ -9,16 +9,19 @@ from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import Continuation, starts_list
 from agendaparse.extractors.minutes.body.quotations import is_quotation, quotation_end, starts_quotation
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.attendance.labels import names_a_status
 from agendaparse.grammar.debates.motion_lines import may_be_caption
 from agendaparse.grammar.debates.motions import has_move
-from agendaparse.grammar.debates.paragraph_kinds import is_action, is_operative, is_proceedings
+from agendaparse.grammar.debates.paragraph_kinds import is_operative, is_proceedings
 from agendaparse.grammar.debates.predicates import find_predicates, is_dated
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.voters import is_name_list
+from agendaparse.grammar.denials import is_denied
 from agendaparse.grammar.label_ends import LABEL_END
+from agendaparse.grammar.meetings.nouns import BODY_NOUNS, OWN_BODY
 from agendaparse.grammar.names.parse import starts_with_person
+from agendaparse.grammar.names.titles import CHAIR, CLLRS
+from agendaparse.grammar.names.words import HONORARY, ORGANISATIONS
 from agendaparse.grammar.sentences import is_finished, last_sentence, sentences
 
 _APPROVING = frozenset("accept adopt agree appoint approve confirm co-opt decide elect ratify resolve".split())
@@ -38,16 +41,20 @@ _PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
     regex.IX,
 )
 _BUSINESS = regex.compile(
-    r"""
+    rf"""
       ^(?:acceptance|adoption|appointment|approval|confirmation|co-?option|election) \sof\s
-       (?!.*\b(?:was|were|is|are|ha[sd]|will|would)\b)                                  # Approval of the accounts
+       (?!.*\b(?:was|were|is|are|ha[sd]|will|[cw]ould|received)\b)                          # Approval of the accounts
     | \b(?:agreed|offered) \sto\s
       (?: be\s(?:appointed|elected|co-opted) | take\son\sthe\s(?:position|post|role) )\b    # Ash agreed to be elected
-    | (?:^|\bmade\s) no\s (?:comments?\sor\s)? objections?\b(?!\s(?:was|were|ha))       # Council made no objection
+    | ^(?:the\s)? (?:{OWN_BODY}|members|{CLLRS}) \smade\sno\sobjection                      # but not a consultee
+    | ^no\s (?:comments?\sor\s)? objections? \.?$
     """,
     regex.IX,
 )
-_NOMINATION = regex.compile(rf"[^:.]{{3,80}}{LABEL_END}\s(?P<names>[^:]{{3,120}})")  # "Treasurer: Mrs Ash"
+_SEAT = regex.any_of((*BODY_NOUNS, *ORGANISATIONS, "group", "rep", "representative", "trustee", "warden"))
+_NOMINATION = regex.compile(  # to a post or a body: "Treasurer: Mrs Ash", but not "Applicant: Mrs Ash"
+    rf"[^:.]{{0,80}}\b(?i:{CHAIR}|{HONORARY}|{_SEAT})s?{LABEL_END}\s(?P<names>[^:]{{3,120}})"
+)
 
 
 def statement_before(text: str) -> str | None:
@@ -65,10 +72,10 @@ def statement_before(text: str) -> str | None:
 
 def _names_business(sentence: str) -> bool:
     """Return whether words without a verb of deciding say what is put to the meeting, or who is put forward."""
-    if _BUSINESS.search(sentence):
-        return True
+    if (business := _BUSINESS.search(sentence)) is not None:
+        return not is_denied(sentence, business.start())
     nomination = _NOMINATION.fullmatch(sentence)
-    if nomination is None or parse_side(sentence) or is_action(sentence) or names_a_status(sentence):
+    if nomination is None:
         return False
     return starts_with_person(nomination["names"]) and is_name_list(nomination["names"])
 
