@@ -248,6 +248,21 @@ def test_a_label_may_end_in_any_way(before, label, task, owner):
         "Action Ambry has sent a leaflet.",
         "Action Group to meet in June.",
         "ACTION TAKEN",
+        "ACTION TO BE TAKEN",
+        "Action Groups to meet in June.",
+        "Action Day for the village is in June.",
+        "Action for Children: a request for a grant.",
+        "Action Points From the Last Meeting",
+        "NO FURTHER ACTION - Clerk",
+        "Matters for Action:\nThe hedge looks well.",
+        "Actions:\nThere were none.",
+        "Action points\n- The bench has been mended.\n- Bill - done.",
+        "Action:\nCllr Ash left the meeting.",
+        "Action:\nThe meeting closed at 9pm.",
+        "Action:\nProposed by Cllr Ash, seconded by Cllr Elm.",
+        "Action Since the last meeting was noted.",
+        "It is old. Action - if any - is for the county.",
+        "The plan (Action 3 - Trees) is late.",
         "Ambry Rural Action: a newsletter had come.",
         "News of Climate Action - Cllr Ash",
         "Action\nThe hedge looks well.",
@@ -300,6 +315,15 @@ def test_a_list_without_bullets_lasts_while_its_lines_assign_tasks():
         ("April to oil it.", ("April", "April to oil it.", None)),
         ("Clerk - Hazel Moor", ("Clerk", "Clerk - Hazel Moor", None)),
         ("Repairs ongoing", (None, "Repairs ongoing", None)),
+        ("RFO to pay the wages (Clerk).", ("RFO", "RFO to pay the wages (Clerk).", None)),
+        ("JMB to ask the county (Highways).", ("JMB", "JMB to ask the county (Highways).", None)),
+        ("Jo to ask the county (Highways).", ("Jo", "Jo to ask the county (Highways).", None)),
+        ("Contact Jo Fir (Highways Officer).", (None, "Contact Jo Fir (Highways Officer).", None)),
+        ("Jo Fir - Head of Parks", ("Jo Fir", "Jo Fir - Head of Parks", None)),
+        ("AA to send the minutes (4 March).", ("AA", "AA to send the minutes (4 March).", None)),
+        ("AA to oil it (done 4 June).", ("AA", "AA to oil it (done 4 June).", None)),
+        ("Ask Jo Fir (Mr Yew)", ("Mr Yew", "Ask Jo Fir", None)),
+        ("Oil the gate (by June)", (None, "Oil the gate (by June)", "June")),
     ],
 )
 def test_an_owner_or_a_deadline_may_close_a_task(task, expected):
@@ -349,6 +373,12 @@ def test_a_task_under_a_label_and_beside_an_owner_is_one_action():
     ("text", "expected"),
     [
         ("It sticks. Action:\nAA", [("AA", "It sticks.")]),
+        ("It is in Mill Lane Action: Write to Highways.", [(None, "Write to Highways.")]),
+        ("Parish Council Action: chase Highways.", [(None, "chase Highways.")]),
+        ("It sticks, Action 3: AA to oil it.", [("AA", "AA to oil it.")]),
+        ("It sticks. Action - Hinges to be oiled.", [(None, "Hinges to be oiled.")]),
+        ("Actions: Ask if it was paid.", [(None, "Ask if it was paid.")]),
+        ("Actions: AA was asked to pay.", [("AA", "AA was asked to pay.")]),
         ("Actions: Clerk to buy these:", [("Clerk", "Clerk to buy these:")]),
         ("Action: - Oil it. - AA to pay.", [(None, "Oil it."), ("AA", "AA to pay.")]),
         ("It is at Hazel Moor ACTION: Hinges to be oiled.", [(None, "Hinges to be oiled.")]),
@@ -360,7 +390,7 @@ def test_the_extent_of_a_labelled_task(text, expected):
 
 
 def test_three_initials_of_a_member_are_not_a_body():
-    minutes = minutes_of(HEAD.replace("Ash", "Ann Jo Ash"), "Action: AJA to ask the county (Highways).")
+    minutes = minutes_of(HEAD.replace("Ash", "Ann Jo Ash"), "Action: AJA to ask the office (Clerk).")
     assert [action.owner for action in minutes.items[1].actions] == ["AJA"]
 
 

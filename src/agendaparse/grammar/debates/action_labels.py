@@ -22,12 +22,14 @@ _LABEL = regex.compile(
         (?P<number>{ACTION_NUMBER}) (?: \s*\( (?P<owner>[^)]{{2,40}}) \) )? )       # Action point 2 (Clerk)
     (?: (?P<end> \s*{LABEL_END} | ; | \s[-–—] | [-–—]\s ) (?P<dash>[\s–-]*+)
       | $
-      | \s (?=\p{{Lu}}) (?! \p{{Lu}}{{4}} | (?i:log|plan|group|team|committee)\b )  # not "ACTION TAKEN", "Action Plan"
+      | (?<! (?i:s|for) ) \s (?=\p{{Lu}})                       # not "Actions Arising", "Action for Children",
+        (?! \p{{Lu}}{{4}} | \p{{Lu}}++\s\p{{Lu}}{{2}}           # "ACTION TAKEN", "ACTION ON LITTER"
+          | (?i:committee|day|due|group|lead|list|log|plan|sheet|team)s?\b )        # or "Action Plan"
     )""",
     regex.VERBOSE,
 )
-_WITHIN_SENTENCE = regex.compile(r"(?<=[\p{L},]\s)")
-_WITHIN_NAME = regex.compile(r"(?<=\b(?!Further|Agreed|New|Next)\p{Lu}\p{Ll}{1,20}\s)")  # "Climate |Action"
+_WITHIN_SENTENCE = regex.compile(r"(?<=\p{L}\s)")
+_WITHIN_NAME = regex.compile(r"(?i)(?<=\b(?:climate|community|rural|voluntary)\s)")  # "Climate |Action"
 _UP_TO_BRACKET = regex.compile(r"(?:[^()\[\]]|\([^()]*\)|\[[^\[\]]*\])*+")
 _NEXT_DASH = regex.compile(r"(?<=\.)\s[-–]\s?(?=\p{Lu}\S*\s\S+\s)")  # not before an owner: "Mend it. - Town Clerk"
 _PROGRESS = regex.compile(  # on a numbered action of an earlier meeting
@@ -84,13 +86,17 @@ def _text_after(label: regex.Match[str], end: int) -> str:
 
 
 def _is_label(label: regex.Match[str], starts_task: Callable[[str], bool]) -> bool:
-    paragraph, is_certain = label.string, label["end"] is not None
-    if _WITHIN_SENTENCE.match(paragraph, label.start()):
-        has_colon = ":" in (label["end"] or "")
-        if label["words"].startswith("Action") and (label["number"] or not has_colon):  # "progress on Action 3:"
-            return False
-        may_be_noun = label["words"].endswith("s") or _WITHIN_NAME.match(paragraph, label.start())
-        is_certain = has_colon and (label["words"].isupper() or not may_be_noun)
-    if is_certain or label.group() == paragraph:
-        return True
-    return starts_task(_text_after(label, label.end() + MAX_OPENING_CHARS))
+    paragraph, end = label.string, label["end"] or ""
+    text = _text_after(label, label.end() + MAX_OPENING_CHARS)
+    if label.start() == 0:
+        return bool(end) or not text or starts_task(text)
+    if _WITHIN_SENTENCE.match(paragraph, label.start()) is None:
+        starts_sentence = bool(end) and text[:1].isupper() and not label["number"]  # not a plan's "Action 2 - Trees"
+        return ":" in end or starts_sentence or starts_task(text)
+    if ":" not in end:
+        stands_out = label["words"].isupper() and not paragraph[: label.start()].isupper()
+        return stands_out and starts_task(text)
+    if label["number"] and label["words"].startswith("Action"):  # "progress on Action 3:"
+        return False
+    may_be_noun = not text or label["words"].endswith("s") or _WITHIN_NAME.match(paragraph, label.start())
+    return not may_be_noun or starts_task(text)

@@ -18,11 +18,14 @@ from agendaparse.grammar.debates.action_owners import (
     is_whole_entry,
     owners_in,
 )
+from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.label_ends import COLON, LABEL_END
-from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.names.parse import PersonText, starts_with_person
+from agendaparse.grammar.names.titles import CHAIR
+from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.nil_values import is_nil_value
-from agendaparse.grammar.sentences import sentences
+from agendaparse.grammar.sentences import first_sentence, sentences
 
 MIN_TASK_WORDS = 2
 
@@ -44,6 +47,10 @@ _COLUMN_ENTRY = regex.compile(
 )
 _INFINITIVE = regex.compile(r"\bto\s+\p{Ll}")  # "ACTION BY: Clerk to write to the club"
 _IMPERATIVE = regex.compile(r"\p{Lu}\p{Ll}+\s(?:(?:to|with|for|up)\s)?(?:the|an?)\s")  # "Write to the club"
+_SUBORDINATE_CLAUSE = regex.compile(r"\s(?:if|that|how|wh(?:at|en|ere|ether|ich|o|y))\s.*")
+_DONE = regex.compile(r"\bha(?:s|ve)\sbeen\b|[-–:]\s(?i:completed?|done)\.?$|^The\smeeting\sclosed")
+_OWN_POST = regex.compile(rf"(?i)\b(?:all|clerk|secretariat|{CHAIR})\b")
+_THING_LAST = regex.compile(r"(?r)\bthe(?:\s\w+){1,2}$")
 _ACRONYM = regex.compile(r"\p{Lu}{3,}")
 _NAME_LAST = regex.compile(r"(?r)\b\p{Lu}\w*$")
 _FIELD = regex.compile(
@@ -107,6 +114,8 @@ def labelled_action(labelled: LabelledText, above: str, attending: Sequence[Pers
     text = labelled.text
     if not _says_something(text) or (text in FULL_MONTHS and not _attends(text, attending)):
         return None
+    if labelled.is_plural and is_account(text):  # a review of earlier actions
+        return None
     action = _action(text, labelled.owner, labelled.preceding or above, attending)
     is_caption = labelled.is_plural and text.endswith(":") and action.owner is None  # "Actions - for June:"
     return None if is_caption else action
@@ -114,7 +123,15 @@ def labelled_action(labelled: LabelledText, above: str, attending: Sequence[Pers
 
 def starts_task(text: str, attending: Sequence[PersonText]) -> bool:
     """Whether words are plainly a task or its owner: "Clerk to write", "Oil the gate", "Cllr Ash"."""
+    if is_account(text):
+        return False
     return _IMPERATIVE.match(text) is not None or _are_people(_subject(text) or text, attending)
+
+
+def is_account(text: str) -> bool:
+    """Whether a text only says what has happened: "The bill was paid", but not "Ask if it was paid"."""
+    clause = _SUBORDINATE_CLAUSE.sub("", first_sentence(text))
+    return _UNDERTAKES.search(text) is None and (is_narrative(clause) or _DONE.search(clause) is not None)
 
 
 def is_assignment(text: str, attending: Sequence[PersonText]) -> bool:
@@ -204,22 +221,35 @@ def _task(text: str, owner: str | None, attending: Sequence[PersonText]) -> Acti
     subject, due = _subject(text), deadline_in(text)
     closing = _CLOSING_NOTE.search(text)
     if closing is not None and (note := _owner_and_due(closing["note"], attending)) is not None:
-        task, due = text[: closing.start()], due or note.due
-        is_named = owner is None and note.owner is not None and _are_people(note.owner, attending)
-        if is_named and not (subject and _outranks_note(subject, task, closing["note"], attending)):
-            return ActionText(task, note.owner, due)
+        task = text[: closing.start()]
+        if note.owner is None:
+            dates_thing = note.due == closing["note"] and _THING_LAST.match(task)  # "the minutes (4 March)"
+            due = due or (None if dates_thing else note.due)
+        elif owner is None and _note_owns(note.owner, task, subject, attending):
+            return ActionText(task, note.owner, due or note.due)
     return ActionText(text, owner or subject, due)
 
 
-def _outranks_note(subject: str, task: str, note: str, attending: Sequence[PersonText]) -> bool:
-    """Whether the subject of a task owns it, although a closing note names somebody too.
+def _note_owns(names: str, task: str, subject: str | None, attending: Sequence[PersonText]) -> bool:
+    """Whether the names in a closing note own a task. They may only explain it: "Ask Jo Fir (Highways)".
 
-    A thing does not: "Quotes to follow (AA)". Nor does a body for which somebody acts: "NALC to advise (Clerk)".
+    They outrank a subject that is a thing, as in "Quotes to follow (AA)", or a body for which they act, as in
+    "NALC to advise (Clerk)".
     """
-    initials = ("".join(filter(str.isupper, person.name)) for person in attending)
-    is_body = _ACRONYM.fullmatch(subject) is not None and subject not in ("ALL", "CLERK", "CHAIR", *initials)
-    explains_name = note.isupper() or _NAME_LAST.match(task) is not None  # "... to ask Jo Fir (Highways)"
-    return explains_name if is_body else _are_people(subject, attending)
+    if not _are_people(names, attending):
+        return False
+    follows_name = _NAME_LAST.match(task) is not None
+    takes_part = _OWN_POST.search(names) is not None or _attends(names, attending)
+    if subject is not None and _are_people(subject, attending):
+        return takes_part and _is_body(subject, attending) and not (follows_name or names.isupper())
+    return takes_part or names.isupper() or starts_with_person(names) or not (subject or follows_name)
+
+
+def _is_body(subject: str, attending: Sequence[PersonText]) -> bool:
+    """Whether a subject is an acronym, other than a post or the initials of somebody who attends."""
+    if _ACRONYM.fullmatch(subject) is None or _OWN_POST.match(subject) or subject.lower() in JOB_WORDS:
+        return False
+    return all(subject != "".join(filter(str.isupper, person.name)) for person in attending)
 
 
 def _owner_and_due(entry: str, attending: Sequence[PersonText]) -> _OwnerAndDue | None:
@@ -229,7 +259,9 @@ def _owner_and_due(entry: str, attending: Sequence[PersonText]) -> _OwnerAndDue 
         names, due = entry, None
     owner = owners_in(names)
     if owner is None:
-        return _OwnerAndDue(None, due) if due and (not names or is_remark(names)) else None
+        if due is None or (names and not is_remark(names)):
+            return None
+        return _OwnerAndDue(None, due if not names or is_open_status(names) else None)  # not "Done 4 June"
     return _OwnerAndDue(owner.strip(" ,;/"), due)
 
 

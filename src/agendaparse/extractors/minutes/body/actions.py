@@ -14,12 +14,14 @@ from agendaparse.grammar.debates.action_owners import owners_in
 from agendaparse.grammar.debates.actions import (
     ActionText,
     column_actions,
+    is_account,
     is_assignment,
     labelled_action,
     owner_below,
     starts_task,
     with_fields,
 )
+from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.numbers.heading_numbers import step_between
@@ -84,6 +86,8 @@ def _is_under(label: LabelledText, last_task: Block | None, block: Block, attend
         return _is_next_in_list(last_task, block) or is_assignment(block.text, attending)
     if _has_bullet(block) or starts_list(block):
         return label.is_certain or label.is_plural or starts_task(block.text, attending)
+    if is_account(block.text) or has_move(block.text):
+        return False
     return block.label is None and (label.is_certain or starts_task(block.text, attending))
 
 
