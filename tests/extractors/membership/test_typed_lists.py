@@ -220,6 +220,7 @@ def test_members_end_where_officials_or_guests_begin(label):
         "{}: Di Fir\nCllr Bo Elm\nCllr Cy Oak",
         "Cllr Bo Elm\nCllr Cy Oak\n{}: Di Fir\nEd Yew",
         "Cllr Bo Elm\nCllr Cy Oak\n{}:\nCllr Di Fir",
+        "Cllr Bo Elm\nCllr Cy Oak\n{}: Di Fir\n\nCouncillors are summoned to attend.\n\nEd Yew",
         "Cllr Bo Elm\nCllr Cy Oak\n{}:\nDi Fir\nCllr Ed Yew",
         "Cllr Bo Elm\n{}: to be confirmed\nCllr Cy Oak",
         "Cllr Bo Elm\nCllr Cy Oak\n\nThe public may attend.\n\nPapers are online.\n\n{}: Di Fir\nCllr Ed Yew",
@@ -227,6 +228,11 @@ def test_members_end_where_officials_or_guests_begin(label):
 )
 def test_a_clerk_interrupts_the_list_only_if_councillors_follow_the_name(label, lines):
     found = members(f"Membership\nChair: Cllr Ann Ash\n{lines.format(label)}")
+    assert [(member.person.name, member.role) for member in found] == THREE
+
+
+def test_the_name_above_the_clerk_of_a_council_is_a_signatory():
+    found = members("Membership\nChair: Cllr Ann Ash\nCllr Bo Elm\nCllr Cy Oak\n\nDi Fir\n\nClerk: Ambry Town Council")
     assert [(member.person.name, member.role) for member in found] == THREE
 
 

@@ -18,7 +18,6 @@ from agendaparse.extractors.common.front_lines import is_before_items
 from agendaparse.extractors.membership.columns import MemberCell, apply_headings, heads_councillors, is_header_row
 from agendaparse.extractors.membership.rows import SAME_EDGE, continues_overleaf, has_bullet, rows_of_lines
 from agendaparse.grammar.attendance.membership import (
-    COUNCILLOR,
     MembershipLabel,
     SectionRole,
     office_in,
@@ -35,6 +34,7 @@ from agendaparse.grammar.names.columns import (
     stated_ward,
 )
 from agendaparse.grammar.names.entries import plural_office, with_whole_names, without_descriptions
+from agendaparse.grammar.names.job_titles import names_organisation
 from agendaparse.grammar.names.known import may_lack_comma, split_by_mentions
 from agendaparse.grammar.names.members import (
     LONE_INITIAL,
@@ -331,7 +331,7 @@ def _add_row(
 ) -> None:
     """Give a section its share of a row, or end the section if that names nobody."""
     if section.role == "advising" and section.fallback is not None:  # "Clerk: Di Fir"
-        if below and COUNCILLOR.match(below[0].text):
+        if below and is_certain_member(below[0].text):
             _fill_seats(found, section, 1)
             return
         section.fallback = None  # other officials may follow
@@ -384,7 +384,8 @@ def _is_role_below_name(section: _MembershipSection, cells: Sequence[TextCell]) 
 
 def _is_post_of_signatory(post: TextCell, name: TextCell) -> bool:
     """Whether a line gives the post of the person above it. "Clerk: Di Fir" names somebody else."""
-    if not is_proper_officer(post.text) or members_in(post.text.partition(":")[2].strip(), trusted=True):
+    holder = post.text.partition(":")[2].strip()
+    if not is_proper_officer(post.text) or (members_in(holder, trusted=True) and not names_organisation(holder)):
         return False
     return in_one_column(post.box, name.box, SAME_EDGE)
 
