@@ -36,7 +36,7 @@ def split_at_exception(line: str) -> list[StatusAndText]:
         return [(None, line)]
     status: AttendanceKind = "apologies" if _SENT_APOLOGIES.search(names) else "absent"
     names, *also_present = _PLUS.split(names, maxsplit=1)
-    if also_present or (not others and _COMPLETE_NAME.search(names)):
+    if also_present or others or _COMPLETE_NAME.search(names):
         others.insert(0, ("present", "".join(also_present)))  # the list that the exception interrupted
     if match["bracket"]:
         names = names.rstrip(".").removesuffix(")")

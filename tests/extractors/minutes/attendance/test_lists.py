@@ -644,6 +644,14 @@ def test_an_exception_to_those_present_was_not_there(line, statuses):
     assert [(name, status) for name, status, _ in attendance(f"Chair: Cllr Ash\n{line}")[1:]] == list(statuses.items())
 
 
+@pytest.mark.parametrize(
+    ("ending", "statuses"),
+    [(":\nCllr Elm\nCllr Oak", ["absent", "absent"]), (" Cllr Elm. In attendance: Di Fir", ["absent", "also_present"])],
+)
+def test_an_exception_may_start_the_attendance(ending, statuses):
+    assert [status for _, status, _ in attendance(f"Present: All members except{ending}")] == statuses
+
+
 def test_the_substitute_for_an_exception_is_present():
     found = attendance(f"{THREE_PRESENT}\nAll members were present except Cllr Yew, who was substituted by Cllr Fir.")
     assert [name for name, status, _ in found if status == "present"] == ["Ash", "Elm", "Oak", "Fir"]

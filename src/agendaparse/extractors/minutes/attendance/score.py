@@ -154,8 +154,9 @@ def unaccounted_names(
     attendees = {one.person.name for one in roster.entries}
     found: list[str] = []
     for line in lines:
-        started = started or (line.label is not None and not line.text[line.label[1] - 1].isdecimal())  # a page number
-        text = line.text[line.label[1] if line.label else 0 :]
+        label_end = line.label[1] if line.label else 0
+        label, text = line.text[:label_end], line.text[label_end:]
+        started = started or (line.label is not None and not label[-1:].isdecimal())  # a page number
         if not started or all(word.islower() or word.strip("(),;.*") in known_words for word in text.split()):
             continue
         if line.label is None and heads_non_attendees(line.text):
