@@ -101,3 +101,23 @@ def test_yes_and_no(text: str, expected: bool | None) -> None:
 )
 def test_answers_marked_with_a_cross_or_left_unanswered(text: str, answer: bool | None) -> None:
     assert parse_yes_no(text) is answer
+
+
+def test_plain_labels_divide_a_line_whose_values_are_bold():
+    title = "Terms of Reference: Review"
+    fields = split_labels(f"Clerk To: Cabinet Subject: {title}", [title])
+    assert fields == [(None, "Clerk"), ("To", "Cabinet"), ("Subject", title)]
+
+
+def test_a_plain_word_is_no_label_after_a_bold_one():
+    assert split_labels("Terms of Reference: Review", ["Subject:"]) == [(None, "Terms of Reference: Review")]
+
+
+def test_a_bold_label_may_follow_a_rank():
+    fields = split_labels("Chief Executive Date: 7 May", ["From:", "Date:"])
+    assert fields == [(None, "Chief Executive"), ("Date", "7 May")]
+
+
+@pytest.mark.parametrize("post", ["Chief Executive", "Chief Executive Officer"])
+def test_the_addressee_may_follow_a_rank(post):
+    assert split_labels(f"{post} To: Cabinet") == [(None, post), ("To", "Cabinet")]

@@ -331,25 +331,32 @@ def split_labels(value: str, bold_spans: Sequence[str] = ()) -> list[tuple[str |
 
     Args:
         value: The text after the first label.
-        bold_spans: The bold parts of the text. If there are any, only they can be labels.
+        bold_spans: The bold parts of the text. If a label is bold, only they can be labels; otherwise none can.
 
     Returns:
         (label, text) pairs; the first label is None.
     """
     value = _with_colons(value, bold_spans)
+    has_bold_labels = any(span not in value or label_field(span.strip(" :")) for span in bold_spans)
     fields: list[tuple[str | None, str]] = []
     label: str | None = None
     start = 0
     for separator in _COLON.finditer(value):
         before = value[: separator.start()]
         label_start = next((at for at in _label_starts(before, start) if label_field(before[at:]) is not None), None)
-        if label_start is None or _RANK.search(before[:label_start].rstrip()):
-            continue  # "Assistant Director: Finance"
-        if bold_spans:
+        if label_start is None:
+            continue
+        if has_bold_labels:
             bold = next((text.strip(" :") for text in bold_spans if before.endswith(text.strip(" :"))), None)
             if not bold or label_field(bold) is None:
                 continue
             label_start = len(before) - len(bold)
+        elif _RANK.search(before[:label_start].rstrip()):
+            if not before.endswith(" To"):
+                continue  # "Assistant Director: Finance"
+            label_start = len(before) - len("To")  # no post ends with it: "Chief Executive To: Cabinet"
+        elif any(value[label_start : separator.end()].strip() in span for span in bold_spans):
+            continue
         fields.append((label, value[start:label_start].strip().rstrip(_FIELD_SEPARATORS)))
         label, start = before[label_start:], separator.end()
     fields.append((label, value[start:].strip()))
