@@ -17,6 +17,7 @@ Classification: Unrestricted
 **Recommendation**
 That the lido be closed."""
 SECOND = report("Lamp Posts")
+BRIEFING = f"Title: Lido Opening\nAuthor: Jo Fir\nDate: 1 July 2030\n**Introduction**\n{SENTENCE}"
 HEADED = f"# Appendix A\n{SENTENCE}"
 
 
@@ -115,6 +116,8 @@ def test_an_entry_is_found_by_label_words_or_position(titles, expected):
         ("Author: Jo Fir", "That the lido be closed.", "report"),
         ("Author: Jo Fir", "Members are asked to close the lido.", "report"),
         ("Author: Jo Fir", "The Committee is asked to close the lido.", "report"),
+        ("Author: Jo Fir\nWards: All", "", "report"),
+        ("Lead officer: Jo Fir\nKey decision: No", "", "report"),
         ("Author: Jo Fir, Parks Manager", "", "appendix"),
         ("Prepared by: Fir Associates", "The lido should be closed.", "appendix"),
     ],
@@ -129,3 +132,14 @@ def test_an_officers_report_in_another_form_need_not_name_the_meeting(author, ad
 def test_an_officers_report_with_the_listed_title_is_an_appendix():
     study = STUDY.replace("To: Cabinet Member for Sport\n", "").replace("Future of the Lido", "Timber Survey")
     assert kinds(study) == ["appendix 3"]
+
+
+@pytest.mark.parametrize("label", ["Author", "Lead officer"])
+def test_a_briefing_behind_all_the_listed_appendices_stays_a_report(label):
+    assert kinds(HEADED, BRIEFING.replace("Author", label)) == ["appendix 3", "report None"]
+
+
+@pytest.mark.parametrize(("title", "reports"), [("Lido Opening", 3), ("Pier Repairs", 2), ("Lido Drains", 2)])
+def test_a_briefing_on_a_second_subject_of_the_item_stays_a_report(title, reports):
+    items = ("3. Pier Repairs and Lido Opening", "4. Mooring Fees")
+    assert len(read(*pack(BRIEFING.replace("Lido Opening", title), items=items)).reports) == reports

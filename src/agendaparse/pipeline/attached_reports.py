@@ -57,9 +57,10 @@ class _Structures:
 
 @dataclass
 class _Cover:
-    """A report, and the appendices that have been found behind it."""
+    """A report, the title of its agenda item, and the appendices that have been found behind it."""
 
     paper: Paper
+    item_title: str
     appendices: list[Paper] = field(default_factory=list)
 
     @cached_property
@@ -100,7 +101,7 @@ def attach_documents(
                 cover.appendices.append(paper)
                 continue
         if paper.kind == "report":
-            cover = _Cover(paper)
+            cover = _Cover(paper, agenda.titles.get(paper.agenda_item or "", ""))
         elif cover and paper.agenda_item != cover.paper.agenda_item:
             cover = None
         found.append(paper)
@@ -161,13 +162,15 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
         return False
     if _is_listed(paper, own.title_block, report):
         return True
-    if _is_unaddressed_officer_report(own):
+    if _is_unaddressed_officer_report(own) or _is_second_subject(own.title_block, report.title_block, cover.item_title):
         return False
     is_addressed = own.title_block.author and own.title_block.committee
     if is_addressed and _has_same_form(own.title_block, report.title_block):
         return False
     if own.recommendations and (own.title_block.author or own.title_block.committee):
         return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
+    if (own.title_block.author or own.contacts) and not is_awaited:
+        return was_cut_off
     return was_cut_off or (is_in_item and expected > 0)
 
 
@@ -190,15 +193,24 @@ def _is_for_same_meeting(paper: ReportStructure, cover: ReportStructure) -> bool
 def _is_unaddressed_officer_report(report: ReportStructure) -> bool:
     """Whether a paper names no meeting, but asks one to decide or is an officer's report. It is then for this one.
 
-    An officer's name alone is not enough, because a strategy or an assessment has one too.
+    An officer's name alone is not enough, because a strategy or an assessment has one too. They do not say which
+    wards a decision affects, or whether it is a key decision.
     """
     block = report.title_block
     if block.committee:
         return False
+    if block.wards or block.key_decision is not None:
+        return True
     if any(one.to or _ASKS_MEETING.match(one.lead_in or one.text) for one in report.recommendations):
         return True
     is_sent = any(starts_with_report_of(label) or fold(label) == "from" for label in block.header)
     return (is_sent or bool(report.recommendations)) and has_job_word(block.author or "")
+
+
+def _is_second_subject(own: TitleBlock, cover: TitleBlock, item_title: str) -> bool:
+    """Whether the agenda item names a paper beside the report before it: "Pier Repairs and Lamp Posts"."""
+    terms = subject_of(own.title or "")
+    return bool(terms) and terms <= subject_of(item_title) - subject_of(cover.title or item_title)
 
 
 def _is_same_addressee(one: str, other: str) -> bool:
