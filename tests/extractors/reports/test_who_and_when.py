@@ -187,6 +187,7 @@ def test_a_report_for_no_meeting_has_the_date_of_its_signature(addressee, end, d
     ("lines", "date"),
     [
         ("A gale blew.\nSlates were lost.\nRain came in.\n4 May 2031\nA roofer came.", None),
+        ("A gale blew.\nSlates were lost.\nRain came in.\n4 May 2031\nRoofer called\n9 May 2031", None),
         ("Please read this first.\nIt is short.\n4 May 2031", MAY_4),
         ("Please read this first.\nIt is short.\nKeep it safe.\nReport to: Cabinet\nCabinet - 4 May 2031", MAY_4),
     ],
@@ -202,6 +203,32 @@ def test_a_committee_with_a_month_is_not_the_title(committee):
     assert not list(check_bodies(found.committee, None, found.where))
 
 
+@pytest.mark.parametrize("end", ["Jo Fir\n4 May 2031", "4 May 2031."])
+def test_a_report_without_headings_is_dated_below_its_last_sentence(end):
+    assert build.report(f"# Clerk's Report\nA gale blew.\nSlates were lost.\nRain came in.\n{end}").date == MAY_4
+
+
+@pytest.mark.parametrize(
+    ("below", "committee"),
+    [
+        ("**Cabinet**\n\n4 June 2031", "Cabinet"),
+        ("## Background\n\nIt met twice.", None),
+        ("Spring round\n\n## Grants made", None),
+    ],
+)
+def test_a_body_with_a_month_is_the_title_unless_one_follows(below, committee):
+    found = report("# Grants Panel - May 2031", below)
+    assert (found.title, found.committee) == ("Grants Panel - May 2031", committee)
+
+
+@pytest.mark.parametrize(
+    ("opening", "title"), [("", "Grants Panel - May 2031"), ("- Introduction", "The spring round")]
+)
+def test_a_heading_with_its_own_text_is_no_title_below_a_body_with_a_month(opening, title):
+    text = "Twelve groups applied for a grant in the spring, and the panel met twice to consider their applications."
+    assert report("# Grants Panel - May 2031", "## The spring round", opening, text).title == title
+
+
 def test_a_report_on_a_committee_may_have_a_month_in_its_title():
     assert build.report(f"# Youth Forum - May 2031\nReport to: Cabinet\n{TEXT}").title == "Youth Forum - May 2031"
 
@@ -211,6 +238,9 @@ def test_a_report_on_a_committee_may_have_a_month_in_its_title():
     [
         ([], "Appendix B - Capital Schemes", True),
         ([], "Appendix B to the budget papers", False),
+        ([], "APPENDIX B TO THE BUDGET PAPERS", False),
+        ([], "Appendix B (as amended)", False),
+        ([], "Appendix B - Revised", False),
         ([], "Appendix B - May 2031", False),
         (["Ambry Town Council", "For decision"], "Appendix B - Capital Schemes", False),
     ],

@@ -503,7 +503,8 @@ class _Segmenter(LabelReader):
     def _start_body(self, block: Block) -> None:
         """Start the body at its first paragraph, under the last unlabelled line if that is its heading."""
         lines = self.found.unlabelled
-        if len(lines) > 1 and lines[-1].position.row + 1 >= block.position.row and self._heads_body(lines[-1]):
+        is_below_line = len(lines) > 1 and lines[-1].position.row + 1 >= block.position.row
+        if is_below_line and not is_opening_heading(block.text) and self._heads_body(lines[-1]):
             heading = lines.pop()
             self.open_section(ReportSection("body", heading, *number_and_title(heading)), block)
         else:

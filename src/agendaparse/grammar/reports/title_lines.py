@@ -253,7 +253,7 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     dates = find_dates(text)
     if dates and is_date_line(_BESIDE_DATE.sub("", text)):
         return None, dates[0].date
-    body, date = (body_words(text), dates[0].date) if dates else (body_words(without_month(text)), None)
+    body, date = body_words(text), dates[0].date if dates else None
     if date is not None and names_deciding_member(body):
         return body, date
     if date is not None and _names_committee(main_part(body)) and may_be_name(body):
@@ -262,9 +262,10 @@ def read_meeting_line(text: str) -> tuple[str | None, dt.date | None]:
     return (body, date) if _names_committee(body) and not too_long else (None, None)
 
 
-def without_month(text: str) -> str:
-    """Remove the month from a line such as "Audit Committee - May 2031"."""
-    return _FINAL_MONTH.sub("", text)
+def body_before_month(text: str) -> str | None:
+    """The body in "Youth Forum - May 2031", which may be the addressee of a report or its subject."""
+    month = _FINAL_MONTH.search(text)
+    return read_meeting_line(text[: month.start()])[0] if month else None
 
 
 def _names_committee(text: str) -> bool:

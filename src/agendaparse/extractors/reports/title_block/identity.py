@@ -31,6 +31,7 @@ from agendaparse.grammar.names.posts import has_job_word, is_name
 from agendaparse.grammar.reports.labels import is_generic_title, label_field, starts_with_report_of
 from agendaparse.grammar.reports.meeting_lines import body_and_date, is_date_line, parse_author_line
 from agendaparse.grammar.reports.title_lines import (
+    body_before_month,
     body_in_form_name,
     line_kind,
     meeting_in_title,
@@ -92,7 +93,8 @@ def read_identity(segments: Segmentation, listed_title: str | None, chooser: Fie
     if choice.meeting is not None:
         text = choice.meeting.text
         body, line_date = read_meeting_line(text)
-        committee, date = chooser.choose("committee", [body or body_in_form_name(text) or text]), date or line_date
+        committee = chooser.choose("committee", [body or body_in_form_name(text) or body_before_month(text) or text])
+        date = date or line_date
     if choice.title is not None:
         printed = _title_at(choice.title, lines, labels)
         title, title_blocks = chooser.choose("title", [printed], itemgetter(0)) or (None, [])
@@ -303,10 +305,15 @@ def _date_in_head(text: str, committee: str | None) -> dt.date | None:
 
 
 def _without_body_dates(lines: Sequence[Block]) -> Iterator[str]:
-    """The text of each line, except a bare date below several sentences, such as that of an entry in a chronology."""
+    """The text of each line, except a bare date below several sentences, such as that of an entry in a chronology.
+
+    The only date is kept if no sentence follows it, because a short report is signed there.
+    """
+    dates = [at for at, line in enumerate(lines) if is_date_line(line.text)]
+    is_signed = len(dates) == 1 and not any(map(_is_sentence, lines[dates[0] + 1 :]))
     sentences_above = 0
     for line in lines:
-        if sentences_above <= _MAX_NOTICE_SENTENCES or not is_date_line(line.text):
+        if is_signed or sentences_above <= _MAX_NOTICE_SENTENCES or not is_date_line(line.text):
             yield line.text
         if _is_sentence(line):
             sentences_above += 1

@@ -26,6 +26,7 @@ from agendaparse.grammar.reports.labels import label_field, read_unknown_label
 from agendaparse.grammar.reports.meeting_lines import EMPTY_VALUES, title_case
 from agendaparse.grammar.reports.title_lines import (
     LineKind,
+    body_before_month,
     body_in_form_name,
     is_department_name,
     line_kind,
@@ -33,7 +34,6 @@ from agendaparse.grammar.reports.title_lines import (
     read_meeting_line,
     split_item_prefix,
     subject_after_form_name,
-    without_month,
 )
 from agendaparse.grammar.text import fold, join_lines
 from agendaparse.grammar.values import has_digits
@@ -56,7 +56,7 @@ _MAIN_LABELS = ("title", "committee", "date", "author", "wards", "key_decision",
 _LABELLED_SCORE = 1.0  # for a heading that starts with a label
 _PLAIN_PENALTY = 2.6  # for a line that is not set as a heading
 _NAMED_BONUS = 4.0  # for "Report: Skate park"
-_APPENDIX_BONUS = 1.5  # for "Appendix B - Fees", which may be in smaller type than the first heading below it
+_APPENDIX_BONUS = 1.5  # for "Appendix B - Hall Fees", which may be in smaller type than the heading below it
 _FIELD_PENALTY = 0.5  # for a plain line that may be a field, or the start of the body
 _MAX_FIELD_LABEL_WORDS = 3
 _MIN_SCORE = 0.1  # so that any candidate beats no title
@@ -70,6 +70,7 @@ _MIN_LISTED_OVERLAP = 0.6
 _COMMITTEE_SCORE = 3.0
 _MEMBER_SCORE = 2.0
 _FORM_NAME_SCORE = 1.5  # "Planning Committee Report"
+_WITH_MONTH_SCORE = 1.5  # "Audit Committee - May 2031" above a title
 _WITH_DATE_BONUS = 1.0
 _MIN_WRAPPED_WORDS = 5  # in the first line of a title that wraps
 _MAX_TITLE_WORDS = 40
@@ -139,7 +140,7 @@ def may_be_title(line: Block, committee: str | None = None) -> bool:
     if committee is not None and fold(body or line.text) == fold(committee):
         return False
     return kind != "meeting" or (
-        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(without_month(line.text)))
+        is_heading(line) and date is None and line.word_count > 1 and is_committee(title_case(line.text))
     )
 
 
@@ -187,6 +188,8 @@ def _is_appendix_title(line: Block) -> bool:
     appendix = read_appendix(line.text) if line.position.row <= 1 else None
     if appendix is None or fold(appendix.title).startswith(("to ", "of ")):
         return False
+    if not appendix.title[:1].isupper() or " " not in appendix.title:  # a note: "is exempt", "(as amended)", "Draft"
+        return False
     return line_kind(appendix.title) in ("subject", "person")
 
 
@@ -219,6 +222,15 @@ def _meeting_lines(lines: Sequence[Block]) -> Iterator[tuple[Block, float]]:
             yield line, _MEMBER_SCORE
         elif body_in_form_name(line.text) is not None:
             yield line, _FORM_NAME_SCORE
+        elif below and _is_meeting_above(line, below):
+            yield line, _WITH_MONTH_SCORE
+
+
+def _is_meeting_above(line: Block, below: Block) -> bool:
+    """Whether a line such as "Youth Forum - May 2031" names the meeting, because a title follows."""
+    if body_before_month(line.text) is None:
+        return False
+    return is_likely_title(below) and not is_opening_heading(below.text)
 
 
 def _is_top(line: Block, lines: Sequence[Block]) -> bool:
