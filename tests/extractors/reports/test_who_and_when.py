@@ -187,7 +187,6 @@ def test_a_report_for_no_meeting_has_the_date_of_its_signature(addressee, end, d
     ("lines", "date"),
     [
         ("A gale blew.\nSlates were lost.\nRain came in.\n4 May 2031\nA roofer came.", None),
-        ("A gale blew.\nSlates were lost.\nRain came in.\n4 May 2031\nRoofer called\n9 May 2031", None),
         ("Please read this first.\nIt is short.\n4 May 2031", MAY_4),
         ("Please read this first.\nIt is short.\nKeep it safe.\nReport to: Cabinet\nCabinet - 4 May 2031", MAY_4),
     ],
@@ -227,6 +226,11 @@ def test_a_body_with_a_month_is_the_title_unless_one_follows(below, committee):
 def test_a_heading_with_its_own_text_is_no_title_below_a_body_with_a_month(opening, title):
     text = "Twelve groups applied for a grant in the spring, and the panel met twice to consider their applications."
     assert report("# Grants Panel - May 2031", "## The spring round", opening, text).title == title
+
+
+def test_several_dates_below_the_last_sentence_are_no_signature():
+    entries = "4 May 2031\nRoofer called\n9 May 2031\nRoof mended"
+    assert build.report(f"# Clerk's Report\nA gale blew.\nSlates were lost.\nRain came in.\n{entries}").date is None
 
 
 def test_a_report_on_a_committee_may_have_a_month_in_its_title():
