@@ -221,3 +221,22 @@ def test_the_heading_of_an_empty_list_is_not_an_outcome(below):
 
 def test_a_plain_heading_of_permissions_is_not_an_outcome():
     assert comments(PORCH, "Permissions granted", GARAGE)[0] is None
+
+
+@pytest.mark.parametrize(
+    "comment",
+    [
+        "No objection with the following proviso: hours are limited",
+        "Approved subject to the following",
+        "Approved at the following meeting",
+    ],
+)
+def test_a_comment_with_the_word_following_stays_with_its_entry(comment):
+    assert comments(PORCH, f"{comment}.", GARAGE) == [comment, None]
+
+
+@pytest.mark.parametrize(
+    "body", [("Approved:", PORCH, f"{GARAGE} - awaiting decision"), ("Not yet approved applications:", PORCH, GARAGE)]
+)
+def test_an_undecided_entry_takes_no_outcome_from_a_heading(body):
+    assert comments(*body)[1] is None

@@ -14,7 +14,14 @@ def test_names_and_notes_are_no_part_of_a_site(form):
 
 
 @pytest.mark.parametrize(
-    "site", ["Hill Farm HW1 2AB and 4 Mill Lane", "Miss Roe's Cottage, Overton", "Hill Farm (was Top Farm)"]
+    "site",
+    [
+        "Hill Farm HW1 2AB and 4 Mill Lane",
+        "Miss Roe's Cottage, Overton",
+        "Hill Farm (was Top Farm)",
+        "4 Councillor Lane",
+        "Application Site, Mill Lane",
+    ],
 )
 def test_an_address_is_not_cut(site):
     assert checked_site(site) == site
@@ -30,6 +37,9 @@ def test_other_business_is_no_site():
         ("Porch - plans circulated", "Porch"),
         ("Porch Deadline 4 May", "Porch"),
         ("Porch (oak, awaiting details) and steps", "Porch (oak, awaiting details) and steps"),
+        ("4-A. Porch", "Porch"),
+        ("Porch. Proposed Cllr Ash, seconded Cllr Elm", "Porch"),
+        ("Porch to Applicant's Office", "Porch to Applicant's Office"),
         ("Proposed works", None),
         ("Quay Bungalow, Mill Lane Ms Roe", None),
         ("Erection of Ms Roe's porch, Mill Lane", "Erection of Ms Roe's porch, Mill Lane"),

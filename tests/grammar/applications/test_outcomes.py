@@ -142,3 +142,8 @@ def test_narrative(text, expected):
 )
 def test_routine_business_taken_by_consent_is_no_application(thing, expected):
     assert is_about_application(f"to approve the {thing}") is expected
+
+
+def test_a_note_that_gives_the_outcome_is_a_clause_of_its_own():
+    stated = read_decision("a notice be posted; it being noted that the Council approves this application")
+    assert stated.raw == "the Council approves this application"

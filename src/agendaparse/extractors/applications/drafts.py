@@ -85,6 +85,7 @@ class Draft:
     labelled: dict[str, str] = field(default_factory=dict)
     site: str | None = None
     proposal: str | None = None
+    structure: str | None = None  # works or the name of a house: "Stable Block", "White Gates"
     applicant: str | None = None
     remarks: list[FieldLine] = field(default_factory=list)  # the lines, or parts of them, that give no detail
     remarks_above: int = 0  # how many of them come before the first reference, as the heading of a list does
@@ -142,13 +143,15 @@ class Draft:
         heading, remark = split_remark(text)
         subject = read_subject(heading, named=named)
         is_own_line = bool(self.references) and text == line.text and not names_party(heading)
-        if is_own_line and self._is_all_proposal(heading, subject):
+        if is_own_line and self._is_only_structure(heading, subject):
+            self.structure = clean(heading)
+        elif is_own_line and self._is_all_proposal(heading, subject):
             subject = Subject(None, clean(heading))
         elif is_own_line and subject.proposal and heading.rstrip(".").endswith(f" at {subject.site}"):
             subject = Subject(subject.site, clean(heading.rpartition(f" at {subject.site}")[0]))
         if subject.site and self._is_better_site(subject.site):
             if self.site and names_structure(self.site):  # "Stable Block", above its address
-                self.proposal = self.proposal or self.site
+                self.structure = self.site
             self.site = subject.site
         if subject.proposal and (self.proposal is None or self.proposal.lower().endswith("application")):
             self.proposal = subject.proposal  # it replaces a type, such as "Full application"
@@ -170,15 +173,19 @@ class Draft:
             return False
         if subject.proposal:
             return address_score(self.site) > 0
-        is_structure = heading.istitle() and names_structure(heading)
-        is_works = is_structure or (subject.site is None and is_description(heading))
-        return is_works and len(self.remarks) == self.remarks_above
+        return subject.site is None and len(self.remarks) == self.remarks_above and is_description(heading)
+
+    def _is_only_structure(self, heading: str, subject: Subject) -> bool:
+        """Whether a line below the site is like "Stable Block", which is the proposal if no other follows."""
+        if not self.site or subject.proposal or is_address(heading) or len(self.remarks) > self.remarks_above:
+            return False
+        return heading.istitle() and names_structure(heading)
 
     @property
     def subject(self) -> Subject:
         """The site and proposal: labelled ones first, then those of the heading, then a proposal in the narrative."""
         site = self.labelled.get("site") or checked_site(self.site)
-        proposal = self.labelled.get("proposal") or checked_proposal(self.proposal)
+        proposal = self.labelled.get("proposal") or checked_proposal(self.proposal or self.structure)
         match = (
             None
             if site and proposal

@@ -189,7 +189,8 @@ def _is_another_reference(part: Part, seen: _Seen) -> bool:
     if not seen.numbers:  # under an address, its reference may come much later
         return seen.is_decided or (seen.remarks > 1 and not seen.has_address)
     # Linked references may have a line each, beside the site and the proposal.
-    has_other_site = "site" in seen.details and not part.references[0].is_listed_building
+    has_site = "site" in seen.details or (not seen.is_led_by_number and _follows_site(part.references[0], part.line))
+    has_other_site = has_site and not part.references[0].is_listed_building
     return seen.remarks > 0 or "proposal" in seen.details or has_other_site
 
 

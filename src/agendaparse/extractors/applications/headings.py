@@ -29,7 +29,7 @@ _BEFORE_REFERENCE = regex.compile(
 )
 NARRATIVE = regex.compile(
     rf"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
-          | advised|asked|explained|gave|said|wished|commented|discussed|felt
+          | advised|asked|explained|gave|said|wished|commented|discussed|felt(?!\ (?:flat\ )?roof)
           | (?:committee|council|{CLLRS}|members)\ (?:\w+ly\ )?
             (?:approved|granted|refused|deferred|agreed|resolved|voted) )\b""",
     regex.IGNORECASE | regex.VERBOSE,

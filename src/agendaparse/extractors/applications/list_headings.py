@@ -13,7 +13,10 @@ from agendaparse.grammar.applications.comments import read_comment, starts_terms
 from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.applications.subjects import split_subject, starts_proposal
 
-_THE_FOLLOWING = r"[^.\d]{0,60} \bthe\ following\b (?!\ (?:reason|ground|condition|comment)) [^.\d]{0,80} \.?"
+_THE_FOLLOWING = r"""
+    [^.\d]{0,60} (?<!\b(?:subject\ to|with|noting)\ ) \bthe\ following
+    (?: \ (?:(?:\w+\ ){0,2}(?:application|decision|permission)s?|was|were|has|have)\b [^.\d]{0,80} )? [.:]?
+"""
 _INTRODUCES_LIST = regex.compile(_THE_FOLLOWING, regex.IX)
 _LIST_HEADING = regex.compile(
     rf""" (?P<certain>{_THE_FOLLOWING})                              # "The following were refused."
@@ -24,6 +27,9 @@ _LIST_HEADING = regex.compile(
     regex.IX,
 )
 _VERDICT = regex.compile(r"\b(?:approved|granted|permitted|refused|withdrawn|supported|no objections?)\b", regex.I)
+_UNDECIDED = regex.compile(
+    r"\b(?:not yet|to be approved|pending|awaiting|new application|permitted development)\b", regex.I
+)
 _DECIDED_LIST = regex.compile(
     r"""(?:\w+\ )? (?:applications|permissions)\ (?:approved|granted|permitted|refused|withdrawn)
         (?:\ by(?:\ (?!and\b|or\b)\p{L}+){1,6})? :?""",
@@ -81,7 +87,7 @@ def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> 
             is_in_terms = False
             if HEADS_LIST.search(line.text[: numbers[0].start].rstrip()):  # "Pending: 31/0412/F"
                 heading = None
-            if heading:
+            if heading and not _UNDECIDED.search(line.text):
                 found.update((number.text, heading) for number in numbers)
         elif _gives_outcome_of_list(line, is_above_reference=bool(references.get(id(below)))):
             heading = line
@@ -100,7 +106,7 @@ def _gives_outcome_of_list(line: FieldLine, *, is_above_reference: bool) -> bool
     text = line.text
     if _heads_decided_list(line):
         return True
-    if not is_above_reference or len(_VERDICT.findall(text)) != 1:
+    if not is_above_reference or len(_VERDICT.findall(text)) != 1 or _UNDECIDED.search(text):
         return False
     return _INTRODUCES_LIST.fullmatch(text) is not None or (text.endswith(":") and not _is_only_comment(text))
 

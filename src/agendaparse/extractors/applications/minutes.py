@@ -48,6 +48,7 @@ from agendaparse.grammar.text import contains_any
 
 HEADING_BLOCKS = 6  # at the start of minutes, which name the body that met
 PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
+MAX_HOUSE_NAME_WORDS = 3  # "The Old Rectory"
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _ONLY_APPLICATIONS = regex.compile(r"planning(?: matters)?\W*$|.{0,40}\bplanning (?:applica|decision)|applica", regex.I)
@@ -330,13 +331,16 @@ def _is_described(draft: Draft, stated: StatedOutcome | None, powers: BodyPowers
     may_number_decision = not (powers.regulatory or powers.consultee or reference.is_planning)  # as a cabinet's do
     if may_number_decision and (stated is None or not is_about_application(stated.raw)):
         return False
-    if not (proposal or stated or powers.regulatory or address_score(site or "") or _is_led_by_number(draft)):
+    if not (proposal or stated or powers.regulatory or address_score(site or "") or _is_set_out_as_entry(draft)):
         return False  # a mention: any capitalised words near it could be the name of a site
     return bool(site or proposal or stated) if reference.certain else bool(site and (proposal or stated))
 
 
-def _is_led_by_number(draft: Draft) -> bool:
-    return leads_line(draft.references[0], draft.lines[draft.lines_above])
+def _is_set_out_as_entry(draft: Draft) -> bool:
+    """Whether the number leads its line, or follows only the name of a house: "Fernlea, Overton (31/0412/F)"."""
+    reference, line = draft.references[0], draft.lines[draft.lines_above]
+    name = line.text[: reference.start].partition(",")[0].rstrip(" (-–:")
+    return leads_line(reference, line) or len(name.split()) <= MAX_HOUSE_NAME_WORDS
 
 
 def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers) -> bool:

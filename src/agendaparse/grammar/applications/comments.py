@@ -19,20 +19,25 @@ from agendaparse.grammar.names.titles import CLLRS
 _OTHERS = r"(?:public|residents?|neighbours?|parishioners?|objectors?|officers?|highways)\b"
 _OTHERS_VIEW = regex.compile(
     rf"""  (?P<source>\b(?:comments?|objections?)\ (?:\w+\ ){{0,3}}(?:by|from)\ (?:\w+\ ){{0,4}}{_OTHERS})
-         | ^(?:(?!by\b|from\b)\w+\ ){{0,4}}{_OTHERS}                            # "Two neighbours objected"
-         | \b(?:\d+|letters?\ of|several)\ objections?\b                       # "There were 14 objections"
+         | ^(?:(?!(?:by|from|to|on|if|provid\w+)\b)\w+\ ){{0,4}}{_OTHERS}  # "Two neighbours objected"
+         | \b(?:[1-9]\d*|letters?\ of|several)\ objections?\b             # "There were 14 objections"
     """,
     regex.IX,
 )
 _OWN_BODY = regex.compile(
-    rf"\b(?:council|(?-i:[A-Z]?[PTC]C)|{CLLRS}|members(?! of)|committee|agreed|resolved)\b", regex.I
+    rf"\b(?:council|parish|we|(?-i:[A-Z]?[PTC]C)|{CLLRS}|members(?! of)|committee|agreed|resolved)\b", regex.I
 )
+_OPENS_CONCLUSION = regex.compile(r"There |The meeting |\w+ly (?:object|support|recommend)", regex.IGNORECASE)
+_NO_CONCERNS = regex.compile(r"\bno (?:concerns|issues)\b(?P<aspect> (?:about|over|regarding|with)\b)?", regex.I)
+_QUALIFICATION = regex.compile(r" (?:but|subject to|with conditions)\b")
 _CONDITION = regex.compile(r"\b(?:shall|must|notwithstanding)\b", regex.IGNORECASE)  # quoted from a decision notice
-_EARLIER_CASE = regex.compile(r"\b(?:previous(?:ly)?|original(?:ly)?|earlier|similar|ago|in (?:19|20)\d\d)\b", regex.I)
+_EARLIER_CASE = regex.compile(
+    r"\b(?:previous(?:ly)?|original(?:ly)?|earlier(?! this)|similar|years ago|in (?:19|20)\d\d)\b", regex.I
+)
 _STARTS_WITH_OUTCOME = regex.compile(
     r"(?:(?:planning|permission|application|was) ){0,3}(?:approved|granted|permitted|refused|withdrawn)\b", regex.I
 )
-_TERMS = regex.compile(r"(?:reasons?|conditions?)\b[\w ]{0,20}[:.]", regex.IGNORECASE)
+_TERMS = regex.compile(r"(?:reasons?|conditions?)\b(?:[\w ]{0,20}:|[\d ]*\.)", regex.IGNORECASE)
 MAX_VERDICT_WORDS = 6  # a longer sentence may only mention an outcome
 
 
@@ -64,20 +69,32 @@ def read_comment(text: str) -> str | None:
 def _strength(sentence: str) -> _Strength:
     if sentence.lower() == "consent":
         return _Strength.CONCLUSION
-    view = ADVISORY.search(sentence)
+    no_concerns = _NO_CONCERNS.search(sentence)
+    view = ADVISORY.search(sentence) or no_concerns
     if not (view or names_outcome(sentence)) or _is_others_view(sentence):
         return _Strength.NONE
     if view is None:
-        if len(sentence.split()) <= MAX_VERDICT_WORDS or _STARTS_WITH_OUTCOME.match(sentence):
-            return _Strength.CONCLUSION
-        is_quoted = _CONDITION.search(sentence) or starts_terms(sentence)
-        return _Strength.NONE if is_quoted or _EARLIER_CASE.search(sentence) else _Strength.MENTION
+        return _strength_of_decision(sentence)
+    if view is no_concerns and view["aspect"]:  # "no concerns about the design" may lead up to an objection
+        return _Strength.MENTION
     if view.start() == 0:
         return _Strength.CAPITALS if view.group().isupper() else _Strength.CONCLUSION
     if _EARLIER_CASE.search(sentence, 0, view.start()):
         return _Strength.MENTION
-    is_conclusion = _OWN_BODY.search(sentence) or sentence.startswith("There ")
+    is_conclusion = _OWN_BODY.search(sentence) or _OPENS_CONCLUSION.match(sentence)
     return _Strength.CONCLUSION if is_conclusion else _Strength.VIEW
+
+
+def _strength_of_decision(sentence: str) -> _Strength:
+    """Rank a sentence that has a word for an outcome, and no view."""
+    if _STARTS_WITH_OUTCOME.match(sentence):
+        return _Strength.CONCLUSION
+    main_clause = _QUALIFICATION.split(sentence, maxsplit=1)[0]
+    is_earlier = _EARLIER_CASE.search(main_clause) is not None
+    if len(sentence.split()) <= MAX_VERDICT_WORDS:
+        return _Strength.MENTION if is_earlier else _Strength.CONCLUSION
+    is_quoted = _CONDITION.search(main_clause) or starts_terms(sentence)
+    return _Strength.NONE if is_quoted or is_earlier else _Strength.MENTION
 
 
 def _is_others_view(sentence: str) -> bool:
@@ -85,7 +102,10 @@ def _is_others_view(sentence: str) -> bool:
     others = _OTHERS_VIEW.search(sentence)
     if others is None or _OWN_BODY.search(sentence):
         return False
-    return bool(others["source"]) or not (ADVISORY.match(sentence) or _STARTS_WITH_OUTCOME.match(sentence))
+    verdict = _STARTS_WITH_OUTCOME.match(sentence) or ADVISORY.search(sentence)
+    if verdict is None:
+        return True
+    return others.start() < verdict.end() if others["source"] else others.end() <= verdict.end()
 
 
 def starts_terms(text: str) -> bool:

@@ -18,9 +18,9 @@ from agendaparse.grammar.text import POSTCODE
 _NOTE = regex.compile(  # on the handling of an application, to the end of the text
     rf"""  \([^()]{{1,200}}+\)(*SKIP)(*FAIL)
          | (?: [.,;]\ | \ [-–—]\ | \ (?=(?-i:\p{{Lu}})) )
-           (?: deadline | (?:comments?|responses?|observations)\ (?:due|by|to|required) | awaiting | applicant\b
-             | (?:\w+\ )?(?:circulated|e-?mailed) | consultation\ (?:ends|expir|date) | clerk\ to\b | {ANY_CLLR}\b
-             | reasons?$ ) .*""",
+           (?: deadline | (?:comments?|responses?|observations)\ (?:due|by|to|required) | awaiting | applicant\b(?!['’])
+             | (?:\w+\ )?(?:circulated|e-?mailed) | consultation\ (?:ends|expir|date) | clerk\ to\b
+             | (?:proposed\ (?:by\ )?)?(?<!\d\ ){ANY_CLLR}\b | reasons?$ ) .*""",
     regex.IX,
 )
 _BEFORE_ADDRESS = regex.compile(
@@ -36,7 +36,7 @@ _AFTER_ADDRESS = regex.compile(
     regex.VERBOSE,
 )
 _NO_ADDRESS = regex.compile(
-    r"\b(?:appeal|application|committee|was|were|(?:erection|use|construction) of)\b", regex.IGNORECASE
+    r"\b(?:appeal|application(?! site)|committee|was|were|(?:erection|use|construction) of)\b", regex.IGNORECASE
 )
 _ADDRESS_IN_WORKS = regex.compile(
     r"""(?: \b(?:at|property\ of)\  | (?<=\p{Ll},?\ )(?=\d{1,3}[a-z]?\ ) | ,\ (?=(?:\p{Lu}\w++\ ?){2,5}$) )
@@ -46,12 +46,13 @@ _ADDRESS_IN_WORKS = regex.compile(
 _ANY_WORKS = regex.compile(  # words that would describe every application
     r"(?:(?:the|various|proposed|planning|full) ){0,3}(?:works?|items|development|proposals?|permission)", regex.I
 )
+_ITEM_NUMBER = regex.compile(r"^\d{1,2}-[A-Z]\. ")  # "7-B."
 _PERSON = regex.compile(rf"\b{COMMON_HONORIFIC}\b")
 
 
 def checked_site(text: str | None) -> str | None:
     """A site without the names and notes around its address; None if it describes works or reports an event."""
-    site = _NOTE.sub("", text or "")
+    site = _without_notes(text)
     if (after := _AFTER_ADDRESS.search(site)) and not address_score(after.group()):
         site = site[: after.start()]
     if (before := _BEFORE_ADDRESS.match(site)) and not address_score(before.group()):
@@ -61,10 +62,14 @@ def checked_site(text: str | None) -> str | None:
 
 def checked_proposal(text: str | None) -> str | None:
     """A proposal without the notes after it; None if it names no works, or is an address with a person's name."""
-    proposal = _NOTE.sub("", text or "")
+    proposal = _without_notes(text)
     if _PERSON.search(proposal) and is_address(proposal) and not starts_proposal(proposal):
         return None
     return None if _ANY_WORKS.fullmatch(proposal) else clean(proposal)
+
+
+def _without_notes(text: str | None) -> str:
+    return _NOTE.sub("", _ITEM_NUMBER.sub("", text or ""))
 
 
 def address_in(works: str) -> str | None:

@@ -21,6 +21,7 @@ ApplicationOutcome = Literal["granted", "refused", "deferred", "withdrawn"]
 
 _CLAUSE_BREAK = regex.compile(  # "...; 2. That", "... granted. (b) That", "RESOLVED: a) That"
     r"(?<!\d)[.;]\s+(?=\(|\p{Ll}\))|(?<!\d);\s+(?=[\p{Lu}\d])|:-?\s+(?=\(?\w{1,3}[.)] )|\s(?=\[[A-Z]\] )"
+    r"|[.;](?: and,?)? it being (?:\w+ )?noted "
 )
 _OPENING = regex.compile(r"^(?:\(?\w{1,3}[.)]\s+|that\b[\s,:]*)+", regex.IGNORECASE)
 _NEXT_NUMBER = regex.compile(  # a sentence seems to end at the stop after the next clause's number
@@ -127,7 +128,7 @@ ADVISORY = regex.compile(
             | (?:no|without)\ (?:adverse\ )?(?:comments?|observations?) | support(?:s|ed)?\b | neutral\b
             | recommend(?:s|ed)?\ (?:\w+\ ){0,6}?(?:refus|approv|grant|permit)\w*
             | would\ have\ (?:been\ )?(?:refus|approv|grant|permitt)ed\b
-            | no\ (?:\w+\ ){0,2}(?:reasons?|grounds)\ for\ objection | no\ (?:concerns|issues)\b
+            | no\ (?:\w+\ ){0,2}(?:reasons?|grounds)\ for\ objection
             | dim\ gwrthwynebiad )""",
     regex.IX,
 )

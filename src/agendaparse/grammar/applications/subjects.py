@@ -55,7 +55,8 @@ _PROPOSAL_WORD = r"""(?:
     | non[\ -]?material\ amendments? | works\ to | renovation | rebuild(?:ing)? | relocation\ of | continued\ use
     | prior\ approval | (?:prior|agricultural)\ notification | lawful\ development | compliance\ with\ conditions?
     | (?:relaxation|modification|enlargement|insertion|addition|reduction|restoration|widening|pruning)\ of
-    | alter(?:ing)? | extend | create | remove | reduce | prune | repairs?\ to | crown\ (?:reduc|lift|thin)\w*
+    | (?:alter(?:ing)?|extend|create|prune)(?!\ (?-i:Centre|Cottage|Farm|House)\b) | crown\ (?:reduc|lift|thin)\w*
+    | (?:reduce|remove)(?=[^.;]{1,40}\ (?:trees?|branch(?:es)?)\b)
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
 _KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)(?:\ and\ |[\ /])){0,2}"
@@ -64,9 +65,9 @@ _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
     r"|fencing|carport|outbuildings?|(?-i:fell)|rooflights?|(?:commercial|industrial) building"
-    r"|heat pumps?|dropped kerbs?|(?:garden|sun) room|home office|double garage|decking|polytunnels?|pergola|man[eè]ge"
-    rf"|(?:balcony|fence)(?! (?:{_STREET_WORD}|end|farm|house|cottage)\b)"  # not "Fence End"
-    r"|(?<!(?-i:The) (?:\w+ )?)shed)\b",  # not "The Old Shed"
+    r"|heat pumps?|dropped kerbs?|home office|double garage|decking|polytunnels?|man[eè]ge"
+    rf"|(?:balcony|fence|pergola)(?! (?:{_STREET_WORD}|end|farm|house|cottage)\b)"  # not "Fence End"
+    r"|(?<!(?-i:The) (?:\w+ )?)(?:shed|(?:garden|sun) room))\b",  # not "The Old Shed"
     regex.IGNORECASE,
 )
 _STRUCTURE = regex.compile(  # works, unless it is in the name of a place: "Stable Block", but "The Stables"
@@ -245,7 +246,7 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
         site = described.pop(0)  # "3 Council Houses - Rear extension"
     if named and site and not names_structure(site):
-        others += [one for one in sites if one != site and names_structure(one)]
+        others += filter(names_structure, sites[sites.index(site) + 1 :])  # before the address, it names the house
     if others and site and (named or address_score(site)) and all(one.lower() in _VAGUE_PROPOSALS for one in described):
         described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
