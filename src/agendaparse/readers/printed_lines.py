@@ -82,7 +82,7 @@ def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
             is_in_list = above.endswith(":") and not above.endswith("**:")
         if above.count("**") % 2:
             is_in_bold = not (is_in_bold or above.rstrip().endswith("**"))
-        is_field = not is_in_list and _starts_with_label(below)
+        is_field = not is_in_list and _starts_with_label(below, above)
         is_after_list = width == inf and _BULLET_SENTENCE.fullmatch(above) and not below.startswith(above[:2])
         may_end = (is_long or is_field or is_after_list) and not is_in_bold
         is_clear_field = is_field and (":" in below or ends_clause(above))  # prose may wrap before "Report of"
@@ -91,10 +91,18 @@ def _spaced_passage(lines: Sequence[str]) -> Iterator[str]:
         yield below
 
 
-def _starts_with_label(line: str) -> bool:
-    """Whether a line starts with a bold label, or that of a report's field or part: "Author:", "Recommendation:"."""
+def _starts_with_label(line: str, above: str) -> bool:
+    """Whether a line starts with a bold label, or that of a report's field or part: "Author:", "Recommendation:".
+
+    Any other part starts only below a label, because each recommendation in a list may have its own "Reason:".
+    """
     text = _MARKUP.sub("", line).rstrip()
-    return _BOLD_LEAD.match(line) is not None or starts_field(text) or starts_merged_section(text)
+    if _BOLD_LEAD.match(line) or starts_field(text):
+        return True
+    if not starts_merged_section(text):
+        return False
+    above = _MARKUP.sub("", above).rstrip()
+    return "recommend" in text.partition(":")[0].lower() or starts_field(above) or starts_merged_section(above)
 
 
 def _wrap_width(lines: Sequence[str]) -> float:

@@ -309,3 +309,17 @@ def test_a_recommendation_in_markdown_needs_no_empty_line_below_a_field(field):
     text = f"# Cabinet\n## Gritting\n{field}\nRecommendation: That salt be bought."
     (found,) = agendaparse.extract_reports(text=text)
     assert (found.author, [one.text for one in found.recommendations]) == ("Jo Fir", ["That salt be bought."])
+
+
+@pytest.mark.parametrize(("first", "second"), [("1. ", "2. "), ("", "\n")])
+def test_a_reason_in_markdown_does_not_cut_off_the_next_recommendation(first, second):
+    clauses = f"{first}To buy salt.\nReason: It is cheap.\n{second}To hire a van."
+    (found,) = agendaparse.extract_reports(text=f"{HEAD}\n## Recommendations\n{clauses}")
+    assert found.recommendations[-1].text.endswith("To hire a van.")
+
+
+@pytest.mark.parametrize("above", ["\nThe barn is empty.", "Summary: The barn is empty."])
+def test_labelled_parts_in_markdown_need_no_empty_lines(above):
+    text = f"# Cabinet\n## Gritting\nAuthor: Jo Fir\n{above}\nRecommendation: To buy salt.\nReason: It is cheap."
+    (found,) = agendaparse.extract_reports(text=text)
+    assert (found.author, [one.text for one in found.recommendations]) == ("Jo Fir", ["To buy salt."])
