@@ -247,3 +247,9 @@ def test_named_substitutes_above_the_items_are_no_item(line, members, items):
         f"Agenda\nDate: 4 June 2030\n\nMembers: Ann Ash, Bo Elm\n\n{line}\n\n1. Apologies\n2. Pier"
     )
     assert (len(pack.membership), len(pack.agenda)) == (members, items)
+
+
+@pytest.mark.parametrize("separator", [",", ";"])
+def test_a_role_before_a_dash_belongs_only_to_the_first_name_of_a_list(separator):
+    found = members(f"Members\nChair - Cllr Ann Ash{separator} Cllr Bo Elm{separator} Cllr Cy Oak")
+    assert [member.role for member in found] == ["chair", "member", "member"]

@@ -242,7 +242,7 @@ def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     for mark in islice(_LABEL_END.finditer(text), 2):  # the first may be in "Vice - Chair:"
         label, rest = text[: mark.start()], text[mark.end() :].strip()
         chair = parse_role(_OWN_BODY.sub("", label))
-        if chair in CHAIR_ROLES and (":" in mark[0] or _starts_with_name(rest)):
+        if chair in CHAIR_ROLES and (":" in mark[0] or _names_holder(rest)):
             return chair, label, rest
     for version in (text, second_language(text)):
         section = _SECTION.match(version)
@@ -253,8 +253,12 @@ def read_section(text: str) -> tuple[SectionRole, str, str] | None:
     return None
 
 
-def _starts_with_name(text: str) -> bool:
-    return COUNCILLOR.match(text) is not None or name_shaped(without_brackets(text).strip())
+def _names_holder(text: str) -> bool:
+    """Whether the words after "Chair -" name who holds the post, and do not go on to list the other members."""
+    name = without_brackets(text).strip()
+    if "," in name or ";" in name:
+        return False
+    return COUNCILLOR.match(name) is not None or name_shaped(name)
 
 
 def second_language(text: str) -> str:
