@@ -31,6 +31,7 @@ def test_an_indented_list_gives_sub_items(typed, heading, indent):
         "1. Elections / >1. Chair / >2. Vice-Chair / 2. Apologies / 3. Ferry",
         "1. Harbour / >1. Fees / >2. Buoys / >3. Lamps / 2. Ferry / >1. Fares / >2. Times / 3. Pier",
         "1. Apologies / 2. Harbour / >1. Fees / >2. Buoys / >3. Lamps / 3. Ferry",
+        "0. Public forum / 1. Apologies / 2. Pier / 3. Harbour / >1. Fees / >2. Buoys / 4. Ferry",
     ],
 )
 def test_a_list_needs_no_indent_if_the_next_item_follows_it(typed):

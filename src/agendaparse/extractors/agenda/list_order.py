@@ -61,6 +61,8 @@ def _end_of_unindented_list(entries: Sequence[Block], candidates: Sequence[Headi
     Without such a list, the result is `start`.
     """
     item = candidates[start - 1]
+    if item.ordinal == 0:  # the list after it is the agenda itself
+        return start
     end = start
     while end < len(candidates) and candidates[end].ordinal == end - start + 1:
         end += 1
