@@ -319,6 +319,11 @@ def test_a_list_without_bullets_lasts_while_its_lines_assign_tasks():
         ("JMB to ask the county (Highways).", ("JMB", "JMB to ask the county (Highways).", None)),
         ("Jo to ask the county (Highways).", ("Jo", "Jo to ask the county (Highways).", None)),
         ("Contact Jo Fir (Highways Officer).", (None, "Contact Jo Fir (Highways Officer).", None)),
+        ("Report the hole (Highways)", (None, "Report the hole (Highways)", None)),
+        ("Report the hole (County Council)", (None, "Report the hole (County Council)", None)),
+        ("Report the theft - Police", (None, "Report the theft - Police", None)),
+        ("Fill the hole (Head of Highways)", ("Head of Highways", "Fill the hole", None)),
+        ("Fill the hole (BMcE)", ("BMcE", "Fill the hole", None)),
         ("Jo Fir - Head of Parks", ("Jo Fir", "Jo Fir - Head of Parks", None)),
         ("AA to send the minutes (4 March).", ("AA", "AA to send the minutes (4 March).", None)),
         ("AA to oil it (done 4 June).", ("AA", "AA to oil it (done 4 June).", None)),
@@ -405,3 +410,18 @@ def test_an_owner_at_the_margin_outranks_the_column_headed_who():
 def test_april_before_a_task_is_its_owner():
     _, item = minutes_of(f"{HEAD}Action: April to book the hall.").items
     assert [action.owner for action in item.actions] == ["April"]
+
+
+@pytest.mark.parametrize(
+    ("line", "expected"),
+    [
+        ("Actions by Officers", []),
+        ("Action by Highways to clear the ditch was awaited.", []),
+        ("Action by Officers to stop it is needed.", []),
+        ("Action by Clerk", ["Clerk"]),
+        ("Action by Clerk to oil it. It is stiff.", ["Clerk"]),
+        ("Action by: Clerk to check it is oiled.", ["Clerk"]),
+    ],
+)
+def test_action_by_may_start_a_heading_or_a_sentence(line, expected):
+    assert [owner for owner, _, _ in typed(f"It sticks.\n{line}")] == expected

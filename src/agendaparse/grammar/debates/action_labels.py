@@ -22,11 +22,14 @@ _LABEL = regex.compile(
         (?P<number>{ACTION_NUMBER}) (?: \s*\( (?P<owner>[^)]{{2,40}}) \) )? )       # Action point 2 (Clerk)
     (?: (?P<end> \s*{LABEL_END} | ; | \s[-–—] | [-–—]\s ) (?P<dash>[\s–-]*+)
       | $
-      | (?<! (?i:s|for) ) \s (?=\p{{Lu}})                       # not "Actions Arising", "Action for Children",
+      | (?<! (?i:s|s\sby|for) ) \s (?=\p{{Lu}})                 # not "Actions Arising", "Action for Children",
         (?! \p{{Lu}}{{4}} | \p{{Lu}}++\s\p{{Lu}}{{2}}           # "ACTION TAKEN", "ACTION ON LITTER"
           | (?i:committee|day|due|group|lead|list|log|plan|sheet|team)s?\b )        # or "Action Plan"
     )""",
     regex.VERBOSE,
+)
+_AS_SUBJECT = regex.compile(  # "Action by Highways to clear it was awaited"
+    r"Action\sby\s[^.]{1,120}?\s(?:is|was|ha[sd]|will|would)\b"
 )
 _WITHIN_SENTENCE = regex.compile(r"(?<=\p{L}\s)")
 _WITHIN_NAME = regex.compile(r"(?i)(?<=\b(?:climate|community|rural|voluntary)\s)")  # "Climate |Action"
@@ -88,6 +91,8 @@ def _text_after(label: regex.Match[str], end: int) -> str:
 def _is_label(label: regex.Match[str], starts_task: Callable[[str], bool]) -> bool:
     paragraph, end = label.string, label["end"] or ""
     text = _text_after(label, label.end() + MAX_OPENING_CHARS)
+    if not end and _AS_SUBJECT.match(paragraph, label.start()):
+        return False
     if label.start() == 0:
         return bool(end) or not text or starts_task(text)
     if _WITHIN_SENTENCE.match(paragraph, label.start()) is None:

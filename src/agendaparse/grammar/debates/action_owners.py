@@ -56,6 +56,7 @@ _DEPARTMENTS = SERVICE_WORDS | {"audit", "estates", "licensing", "procurement", 
 _OWNER_NOUNS = frozenset(_GROUPS).union(
     JOB_WORDS, POST_KINDS, CHAIR_WORDS, MEMBER_TITLE_WORDS, BODY_NOUNS, ORGANISATIONS, _DEPARTMENTS
 )
+_ORGANISATION_NOUNS = _DEPARTMENTS.union(ORGANISATIONS, ["council"])
 _LAST_WORDS = STAFF_POSTS.union(CHAIR_WORDS, _GROUPS) - {"assistant"}
 _TASK_WORDS = frozenset(
     """add advise agree arrange ask chase check circulate contact continue copy e-mail email forward inform invite
@@ -102,6 +103,12 @@ def can_be_subject(text: str) -> bool:
 def is_certain_owner(text: str) -> bool:
     """Whether initials, a title or a post show that a text names owners. "Hazel Moor" may be a place."""
     return is_owner(text) and all(map(_is_certain, _parts(text)))
+
+
+def is_organisation(text: str) -> bool:
+    """Whether a text names a department or an organisation, and no post in it: "Highways", "County Council"."""
+    nouns = {word.lower() for word in _WORD.findall(text) if _is_owner_noun(word)}
+    return bool(nouns) and nouns <= _ORGANISATION_NOUNS
 
 
 def is_whole_entry(line: str) -> bool:

@@ -13,6 +13,7 @@ from agendaparse.grammar.debates.action_owners import (
     can_be_subject,
     is_certain_owner,
     is_open_status,
+    is_organisation,
     is_owner,
     is_remark,
     is_whole_entry,
@@ -242,7 +243,9 @@ def _note_owns(names: str, task: str, subject: str | None, attending: Sequence[P
     takes_part = _OWN_POST.search(names) is not None or _attends(names, attending)
     if subject is not None and _are_people(subject, attending):
         return takes_part and _is_body(subject, attending) and not (follows_name or names.isupper())
-    return takes_part or names.isupper() or starts_with_person(names) or not (subject or follows_name)
+    if takes_part or names.isupper() or starts_with_person(names):
+        return True
+    return not (subject or follows_name or is_organisation(names))
 
 
 def _is_body(subject: str, attending: Sequence[PersonText]) -> bool:

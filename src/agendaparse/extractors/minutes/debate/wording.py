@@ -43,7 +43,8 @@ _PROPOSED = regex.compile(  # "It was proposed| that ...", "Motion| to ..."
 _BUSINESS = regex.compile(
     rf"""
       ^(?:acceptance|adoption|appointment|approval|confirmation|co-?option|election) \sof\s
-       (?!.*\b(?:was|were|is|are|ha[sd]|will|[cw]ould|received)\b)                          # Approval of the accounts
+       (?!.*\b(?: was|were|is|are|ha[sd]|will|[cw]ould|came|took|received                   # Approval of the accounts
+                | (?:appear|await|depend|look|remain|require|seem)(?:s|ed) )\b)
     | \b(?:agreed|offered) \sto\s
       (?: be\s(?:appointed|elected|co-opted) | take\son\sthe\s(?:position|post|role) )\b    # Ash agreed to be elected
     | ^(?:the\s)? (?:{OWN_BODY}|members|{CLLRS}) \smade\sno\sobjection                      # but not a consultee
