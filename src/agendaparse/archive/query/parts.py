@@ -16,6 +16,7 @@ from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.outcome_words import PLAIN_OUTCOME
+from agendaparse.grammar.label_ends import LABEL_END, LABEL_MARK
 from agendaparse.grammar.names.titles import ANY_TITLE, SHORT_TITLE
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.models.common import number_key
@@ -36,11 +37,11 @@ _NO_SUBJECT = rf"""(?! (?: For | Against | Abst\w+ | {ANY_TITLE} | Amendment | I
     | (?: Members | This\ Council | The\ \p{{Lu}}\w+ ) \ \p{{Ll}}+ (?: ed | es ) \b [^.:\n]{{0,60}} :
     | (?i: resol\w+ | agreed | decision | recommend\w+ | actions? | propos\w+ | second\w+ | vot\w+ | reasons? | note
          | comments? | response | location | site | address | applicant | description )
-      \ ? (?: [-–—:] | $ | by | that ) )"""
+      \ ? (?: {LABEL_MARK} | $ | by | that ) )"""
 _HEADING = regex.compile(
     rf"""(?mx) (?: ^ | (?<= \p{{Ll}}{{3}}\.\  ) ) (?= \p{{Lu}} ) {_NO_SUBJECT}
     (?: [^.\n]{{4,101}}+ (?<! [:;,”] ) $                            # a short line, perhaps joined to the one above
-      | (?: [^\s.:]{{1,30}}+ \  ){{0,6}}? [^\s.:]{{1,30}}+ (?= :\s | \ [-–—]\s ) )  # "Bus shelter – The roof leaks."
+      | (?: [^\s.:]{{1,30}}+ \  ){{0,6}}? [^\s.:]{{1,30}}+ (?= {LABEL_END}\s ) )  # "Bus shelter – The roof leaks."
     (?<! (?i: {PLAIN_OUTCOME} | resolved | agreed | unanimously | that | follows | following | \bto | was | were ) )"""
 )
 _END_OF_SENTENCE = regex.compile(rf"(?<!\b(?:{SHORT_TITLE}|\p{{Lu}}))[.?!]\ ")
