@@ -27,6 +27,10 @@ def test_an_address_is_not_cut(site):
     assert checked_site(site) == site
 
 
+def test_a_sentence_after_the_postcode_does_not_cost_the_site():
+    assert checked_site("Hill Farm HW1 2AB The plan was shown in Quay Hall") == "Hill Farm HW1 2AB"
+
+
 def test_other_business_is_no_site():
     assert checked_site("Planning Committee at Quay House, Mill Lane") is None
 

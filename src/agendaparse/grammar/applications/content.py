@@ -53,7 +53,8 @@ _PERSON = regex.compile(rf"\b{COMMON_HONORIFIC}\b")
 def checked_site(text: str | None) -> str | None:
     """A site without the names and notes around its address; None if it describes works or reports an event."""
     site = _without_notes(text)
-    if (after := _AFTER_ADDRESS.search(site)) and not address_score(after.group()):
+    after = _AFTER_ADDRESS.search(site)
+    if after and (_NO_ADDRESS.search(after.group()) or not address_score(after.group())):
         site = site[: after.start()]
     if (before := _BEFORE_ADDRESS.match(site)) and not address_score(before.group()):
         site = site[before.end() :]
