@@ -9,6 +9,7 @@ from agendaparse.grammar.applications.comments import read_comment
     "text",
     [
         "Two neighbours objected",
+        "The Harbour Society also objected to it",
         "No comments had come from any residents",
         "There were 12 objections to it",
         "A similar scheme on this plot was refused",

@@ -7,7 +7,15 @@ from agendaparse.grammar.applications.content import address_in, checked_proposa
 
 @pytest.mark.parametrize(
     "form",
-    ["HOU {}", "Mr & Mrs A. Roe, {}", "Ms Roe {}", "{}, Ms Roe", "{} (emailed to members)", "{}. Applicant Jo Roe"],
+    [
+        "HOU {}",
+        "Mr & Mrs A. Roe, {}",
+        "Ms Roe {}",
+        "{}, Ms Roe",
+        "{} (emailed to members)",
+        "{}. Applicant Jo Roe",
+        "{} Planning Appeal",
+    ],
 )
 def test_names_and_notes_are_no_part_of_a_site(form):
     assert checked_site(form.format("4 Mill Lane")) == "4 Mill Lane"

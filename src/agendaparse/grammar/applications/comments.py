@@ -15,11 +15,13 @@ from agendaparse.grammar.applications.outcomes import (
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import names_street
 from agendaparse.grammar.names.titles import CLLRS
+from agendaparse.grammar.names.words import ORGANISATIONS
 
 _OTHERS = r"(?:public|residents?|neighbours?|parishioners?|objectors?|officers?|highways)\b"
 _OTHERS_VIEW = regex.compile(
     rf"""  (?P<source>\b(?:comments?|objections?)\ (?:\w+\ ){{0,3}}(?:by|from)\ (?:\w+\ ){{0,4}}{_OTHERS})
          | ^(?:(?!(?:by|from|to|on|if|provid\w+)\b)\w+\ ){{0,4}}{_OTHERS}  # "Two neighbours objected"
+         | (?-i:\b{regex.any_title_case(ORGANISATIONS)})(?=\ (?:also\ )?(?:objected|supported)\b)  # a named body
          | \b(?:[1-9]\d*|letters?\ of|several)\ objections?\b             # "There were 14 objections"
     """,
     regex.IX,
@@ -98,7 +100,7 @@ def _strength_of_decision(sentence: str) -> _Strength:
 
 
 def _is_others_view(sentence: str) -> bool:
-    """Whether a view is that of the public or an officer. "Object, as neighbours lose light" is the council's own."""
+    """Whether a view is that of anyone but the council. "Object, as neighbours lose light" is the council's own."""
     others = _OTHERS_VIEW.search(sentence)
     if others is None or _OWN_BODY.search(sentence):
         return False

@@ -32,6 +32,7 @@ _BEFORE_ADDRESS = regex.compile(
 _AFTER_ADDRESS = regex.compile(
     rf"""  {POSTCODE.pattern}\K.+
          | \ \((?:[Rr]etrospective|\p{{Ll}}+ed\ to\ [^()]{{1,40}})\)$   # "(emailed to members)"
+         | \ (?i:planning\ (?:appeal|application))$
          | ,\ {COMMON_HONORIFIC}\b.+""",
     regex.VERBOSE,
 )
