@@ -3,21 +3,31 @@
 from __future__ import annotations
 
 from functools import cache
+from importlib.util import find_spec
 from pathlib import Path
 
 import pypdfium2
 
 import agendaparse
 from agendaparse.models import AgendaPack
-from fixtures.render.manifest import load, names
+from fixtures.render.manifest import Pack, load, names
 from fixtures.render.stored import stored
 from tests.conftest import SHARED
 from tests.run_cache import shared
 
 
+def available_packs() -> list[Pack]:
+    """The invented packs that are committed, and the others if Typst is installed to render them.
+
+    Lists of cases are built on import, so one pack that cannot be rendered would skip a whole file of tests.
+    `test_expected.py` reports such a pack as skipped.
+    """
+    return [pack for pack in map(load, names()) if pack.committed or find_spec("typst")]
+
+
 def fixture_pdfs() -> list[Path]:
     """The rendered packs of invented councils: the committed ones, and the bulky ones rendered for this run."""
-    return [stored(pack, file) for pack in map(load, names()) for file in pack.files]
+    return [stored(pack, file) for pack in available_packs() for file in pack.files]
 
 
 def shared_pdfs() -> list[Path]:

@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests import extras, markers
+from tests import corpus, extras, markers
 from tests.conftest import ROOT
 
 TESTS = """
@@ -85,3 +85,10 @@ def test_only_a_missing_extra_turns_a_failed_import_into_a_skip(module, outcome,
     report = SimpleNamespace(outcome="failed", fspath="test_some.py")
     extras.skip_if_not_installed(report, error)
     assert report.outcome == outcome
+
+
+def test_without_typst_only_the_packs_that_need_rendering_are_left_out(monkeypatch):
+    monkeypatch.setattr(corpus, "find_spec", lambda name: True)
+    every_pack = corpus.available_packs()
+    monkeypatch.setattr(corpus, "find_spec", lambda name: None)
+    assert corpus.available_packs() == [pack for pack in every_pack if pack.committed] != every_pack

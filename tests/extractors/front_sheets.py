@@ -28,8 +28,8 @@ from agendaparse.models.section import SectionKind
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from agendaparse.split.paper import Paper
-from fixtures.render.manifest import load, names
 from fixtures.render.stored import stored
+from tests.corpus import available_packs
 from tests.split.build import front_paper
 
 SHEETS = Path(__file__).with_name("sheets")
@@ -158,7 +158,7 @@ def read_membership(papers: list[Paper], ctx: Context) -> tuple[Member, ...]:
 
 def fixture_cases() -> list[tuple[Path, Path]]:
     """Every rendered file of an invented council and the JSON that is expected of it."""
-    return [(stored(pack, file), pack.expected(file)) for pack in map(load, names()) for file in pack.files]
+    return [(stored(pack, file), pack.expected(file)) for pack in available_packs() for file in pack.files]
 
 
 def without_styles(path: Path) -> Paper | None:
