@@ -170,7 +170,7 @@ def test_a_date_in_another_running_head_is_not_used():
     ("addressee", "end", "date"),
     [
         ("", SIGNED, MAY_4),
-        ("Report to: Cabinet Member for Parks", SIGNED, MAY_4),
+        ("Report to: Cabinet Member for Parks", SIGNED, None),
         (
             "",
             "# Audit Trail\n| Report Author | Jo Fir\n| Version | Final\n| Dated | 4 May 2031\n| Key Decision? | No",

@@ -35,7 +35,6 @@ from agendaparse.grammar.reports.title_lines import (
     body_in_form_name,
     line_kind,
     meeting_in_title,
-    names_deciding_member,
     read_decision_maker,
     read_item_value,
     read_meeting_line,
@@ -343,12 +342,12 @@ def with_fallbacks(
 ) -> Identity:
     """Fill a missing committee or date from the end of the report, its title or its running heads.
 
-    `signed` are the lines of its signatures. Their date is not used in a report to a committee, which meets later.
+    `signed` are the lines of its signatures. Their date is not used if a committee or member is to decide later.
     """
     at_end = [e for e in segments.labels if e.at_end and (e.kind == "date" or fold(e.label) == "report to")]
     end_committee, end_date = _labelled_meeting(at_end, chooser)
     committee = identity.committee or end_committee
-    is_for_meeting = committee is not None and not names_deciding_member(committee)
+    is_addressed = committee is not None
     in_heads = (_date_in_head(text, committee) for text in running_heads if committee)
     date = identity.date or next(filter(None, in_heads), None) or end_date or _signing_date(segments.sections)
     if committee is None and date is None:
@@ -360,7 +359,7 @@ def with_fallbacks(
         head_committee, head_date = _meeting_in_heads(running_heads)
         if head_committee is not None and date in (None, head_date):  # a date alone may be the date of printing
             committee, date = head_committee, head_date
-    if date is None and not is_for_meeting:
+    if date is None and not is_addressed:
         date = _only_date(signed) or _writing_date(segments.labels)
     return replace(identity, committee=committee, date=date)
 
