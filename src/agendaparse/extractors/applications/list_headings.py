@@ -9,7 +9,7 @@ from agendaparse.extractors.applications.entries import Entry
 from agendaparse.extractors.applications.headings import HEADS_LIST, heading_references, is_prose, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.comments import read_comment, starts_terms
+from agendaparse.grammar.applications.comments import NOTIFIED_OUTCOMES, read_comment, starts_terms
 from agendaparse.grammar.applications.outcomes import read_outcome
 from agendaparse.grammar.applications.subjects import split_subject, starts_proposal
 
@@ -26,13 +26,13 @@ _LIST_HEADING = regex.compile(
     """,
     regex.IX,
 )
-_VERDICT = regex.compile(r"\b(?:approved|granted|permitted|refused|withdrawn|supported|no objections?)\b", regex.I)
+_VERDICT = regex.compile(rf"\b(?:{NOTIFIED_OUTCOMES}|supported|no objections?)\b", regex.I)
 _UNDECIDED = regex.compile(
     r"\b(?:not yet|to be approved|pending|awaiting|new application|permitted development)\b", regex.I
 )
 _DECIDED_LIST = regex.compile(
-    r"""(?:\w+\ )? (?:applications|permissions)\ (?:approved|granted|permitted|refused|withdrawn)
-        (?:\ by(?:\ (?!and\b|or\b)\p{L}+){1,6})? :?""",
+    rf"""(?:\w+\ )? (?:applications|permissions)\ (?:{NOTIFIED_OUTCOMES})
+        (?:\ by(?:\ (?!and\b|or\b)\p{{L}}+){{1,6}})? :?""",
     regex.IX,
 )
 _LEADING_VERDICT = regex.compile(

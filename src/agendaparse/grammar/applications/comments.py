@@ -17,6 +17,9 @@ from agendaparse.grammar.applications.subjects import names_street
 from agendaparse.grammar.names.titles import CLLRS
 from agendaparse.grammar.names.words import ORGANISATIONS
 
+NOTIFIED_OUTCOMES = "approved|granted|permitted|refused|withdrawn"
+"""The words in which a consultee is told the outcome, as alternatives for a pattern."""
+
 _OTHERS = r"(?:public|residents?|neighbours?|parishioners?|objectors?|officers?|highways)\b"
 _OTHERS_VIEW = regex.compile(
     rf"""  (?P<source>\b(?:comments?|objections?)\ (?:\w+\ ){{0,3}}(?:by|from)\ (?:\w+\ ){{0,4}}{_OTHERS})
@@ -37,7 +40,7 @@ _EARLIER_CASE = regex.compile(
     r"\b(?:previous(?:ly)?|original(?:ly)?|earlier(?! this)|similar|years ago|in (?:19|20)\d\d)\b", regex.I
 )
 _STARTS_WITH_OUTCOME = regex.compile(
-    r"(?:(?:planning|permission|application|was) ){0,3}(?:approved|granted|permitted|refused|withdrawn)\b", regex.I
+    rf"(?:(?:planning|permission|application|was) ){{0,3}}(?:{NOTIFIED_OUTCOMES})\b", regex.I
 )
 _TERMS = regex.compile(r"(?:reasons?|conditions?)\b(?:[\w ]{0,20}:|[\d ]*\.)", regex.IGNORECASE)
 MAX_VERDICT_WORDS = 6  # a longer sentence may only mention an outcome
@@ -61,7 +64,8 @@ def read_comment(text: str) -> str | None:
         return None
     index = strengths.index(max(strengths))
     comment = sentences[index]
-    for following in sentences[index + 1 : index + 2]:
+    if index + 1 < len(sentences):
+        following = sentences[index + 1]
         is_notice = strengths[index + 1] and narrates_outcome(following)
         if is_notice and not (read_outcome(comment) or find_references(following) or names_street(following)):
             return f"{comment}. {following}"

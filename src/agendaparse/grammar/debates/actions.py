@@ -161,7 +161,8 @@ def column_actions(cell: str, beside: str, attending: Sequence[PersonText]) -> l
     due = None
     for line in dict.fromkeys(cell.split("\n")):
         if (entry := _owner_and_due(line, attending)) is not None:
-            owners += [entry.owner] if entry.owner else []
+            if entry.owner:
+                owners.append(entry.owner)
             due = entry.due or due
         elif _is_task(split_deadline(line)[0]):
             tasks.append(_action(line, None, "", attending))

@@ -144,10 +144,10 @@ def _assign_headers(header: Sequence[ChunkRow], columns: TableColumns) -> Iterat
     """Each text of the header with a column that it names. A text that spans several is given for each."""
     narrowed = columns.narrowed_by(header)
     for row, below in zip_longest(header, header[1:]):
-        groups = repeated_groups(row, below) if below is not None else {}
         if row.is_plain_text and len(row.chunks) == columns.count:
             yield from enumerate(chunk.segment for chunk in row.chunks)
             continue
+        groups = repeated_groups(row, below) if below is not None else {}
         for index, chunk in enumerate(row.chunks):
             if index in groups:
                 names = (part for other in groups[index] for part in narrowed.split_header(other))

@@ -308,11 +308,11 @@ def _without_body_dates(lines: Sequence[Block]) -> Iterator[str]:
 
     The only date is kept if no sentence follows it, because a short report is signed there.
     """
-    dates = [at for at, line in enumerate(lines) if is_date_line(line.text)]
-    is_signed = len(dates) == 1 and not any(map(_is_sentence, lines[dates[0] + 1 :]))
+    dates = {at for at, line in enumerate(lines) if is_date_line(line.text)}
+    is_signed = len(dates) == 1 and not any(map(_is_sentence, lines[max(dates) + 1 :]))
     sentences_above = 0
-    for line in lines:
-        if is_signed or sentences_above <= _MAX_NOTICE_SENTENCES or not is_date_line(line.text):
+    for at, line in enumerate(lines):
+        if is_signed or sentences_above <= _MAX_NOTICE_SENTENCES or at not in dates:
             yield line.text
         if _is_sentence(line):
             sentences_above += 1
