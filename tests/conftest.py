@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import extras, run_cache
+from tests import crashes, extras, run_cache
 from tests.folders import REAL_PAPERS
 from tests.markers import NO_REAL_PAPERS, NOT_IN_SHORT_RUN, add_markers, is_short_run, is_slow_file, sample_sweeps
 
@@ -17,6 +17,7 @@ FIXTURES = ROOT / "fixtures"
 SHARED = REAL_PAPERS / "packs"
 MAX_OCR_PAGES = 120  # in a whole run; each takes seconds
 GC_THRESHOLD = 100_000  # allocations between collections; the default is 700
+CRASH_LOG = crashes.CrashLog()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -57,6 +58,14 @@ def pytest_make_collect_report():
 
 
 @pytest.hookimpl(wrapper=True)
+def pytest_runtest_call(item: pytest.Item):
+    try:
+        return (yield)
+    finally:
+        CRASH_LOG.check(item)
+
+
+@pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(call: pytest.CallInfo):
     report = yield
     if report.failed and call.excinfo:
@@ -72,6 +81,7 @@ def pytest_collection_finish() -> None:
 def pytest_configure(config: pytest.Config) -> None:
     _configure_hypothesis(seeded=not config.option.explore)
     gc.set_threshold(GC_THRESHOLD)
+    crashes.LOGGER.addHandler(CRASH_LOG)
     if run_cache.folder() is None:  # the first process of the run; workers and subprocesses inherit its environment
         folder = tempfile.TemporaryDirectory(prefix="agendaparse-tests-")
         patch = pytest.MonkeyPatch()

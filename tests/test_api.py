@@ -88,6 +88,7 @@ def test_a_missing_file_is_an_error(tmp_path: Path) -> None:
         agendaparse.parse(tmp_path / "absent.pdf")
 
 
+@pytest.mark.crashes
 def test_a_failing_extractor_loses_only_its_part(monkeypatch: pytest.MonkeyPatch, caplog) -> None:
     path = FIXTURES / "packs" / "brackenshire-scrutiny" / "pack.pdf"
     complete = parsed(path)

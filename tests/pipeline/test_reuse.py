@@ -33,6 +33,7 @@ def test_minutes_that_were_labelled_to_confirm_their_kind_are_not_labelled_again
     assert len(calls) == 1
 
 
+@pytest.mark.crashes
 def test_a_failure_to_match_a_paper_to_its_item_is_reported(monkeypatch):
     monkeypatch.setattr(paper_items, "_by_title_block", lambda *_: 1 / 0)
     pack = agendaparse.parse_text(AGENDA + MINUTES)

@@ -71,6 +71,7 @@ def test_an_exception_that_cannot_be_our_bug_ends_the_parse(error, monkeypatch):
         agendaparse.parse(TEXT)
 
 
+@pytest.mark.crashes
 def test_a_bug_is_contained_even_while_the_caller_handles_a_timeout(monkeypatch):
     monkeypatch.setattr(LABEL_ITEM, raising(RuntimeError))
     try:
@@ -89,6 +90,7 @@ def module_of(name, source, **imported):
 
 
 @pytest.mark.parametrize("statement", ["inflater.inflate()", "raise inflater.InflateError"])
+@pytest.mark.crashes
 def test_a_failure_in_a_dependency_of_a_library_is_contained(statement, monkeypatch):
     inflater = module_of("inflater", "class InflateError(Exception): ...\ndef inflate(): raise InflateError")
     library = module_of("pdfminer.filters", f"def decode(*_): {statement}", inflater=inflater)
