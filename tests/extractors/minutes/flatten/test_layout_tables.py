@@ -10,7 +10,7 @@ from agendaparse.extractors.minutes.flatten.layout_tables import TableLayout
 from agendaparse.extractors.minutes.flatten.paper import blocks_of_table, flatten_minutes
 from agendaparse.layout.blocks import blocks_of
 from agendaparse.models import Minutes
-from tests.extractors.minutes.build import minutes_of, table
+from tests.extractors.minutes.build import block, minutes_of, table
 from tests.extractors.minutes.samples import FOUR_MEMBERS, TITLES, TOWN_COUNCIL
 from tests.layout.build import run
 
@@ -226,3 +226,13 @@ def test_owners_after_several_items_belong_to_those_beside_them(numbers: tuple[s
     row = Table([Cell(0, 0, texts), Cell(0, 1, names)], "tagged")
     items = minutes_of("**PRESENT: Cllrs Ash and Elm**", row).items
     assert [[action.owner for action in item.actions] for item in items] == [["AA"], ["BE"], ["CO"]]
+
+
+@pytest.mark.parametrize(("number", "tables"), [("31/1{}", 0), ("1{}/31", 0), ("F1{}", 0), ("31.4.1{}", 0), ("1{}", 1)])
+def test_a_short_table_holds_the_first_minutes_if_the_text_continues_its_numbers(number: str, tables: int) -> None:
+    rows = [[number.format(n), f"**{title}**\nNone.", ""] for n, title in enumerate(CABINET_TITLES[:2])]
+    rest = [block(line) for title in CABINET_TITLES[2:] for line in (f"**{title}**", TEXT * 3)]
+    rest[0].label = number.format(2)
+    rest[2].label = number.format(3)
+    blocks = flatten_minutes([table(["Minute", "Item", "Action"], *rows), *rest])
+    assert sum(found.table is not None for found in blocks) == tables
