@@ -113,7 +113,7 @@ def archive(tmp_path_factory):
 
 def test_python_examples_of_readme_and_getting_started():
     with chdir(ROOT):
-        run_examples("README.md")
+        run_examples("README.md", until="## Batch a folder")  # the rest writes an archive
         page = "docs/getting-started.md"
         assert doctest.testfile(page, module_relative=False, encoding="utf-8", verbose=False).failed == 0
 

@@ -10,10 +10,11 @@ PAGES = {path.name: path.read_text("utf8") for path in (ROOT / "README.md", *sor
 EXAMPLES = {name: blocks for name, text in PAGES.items() if (blocks := BLOCK.findall(text))}
 
 
-def run_examples(page):
-    """Run the examples of a page in order, and check the output that they show."""
+def run_examples(page, until=None):
+    """Run the examples of a page in order, or those above the heading `until`, and check the output that they show."""
     names = {}
-    for language, code in EXAMPLES[page]:
+    text = PAGES[page][: PAGES[page].index(until)] if until else PAGES[page]
+    for language, code in BLOCK.findall(text):
         if language == "python":
             exec(compile(code, page, "exec"), names)
             continue

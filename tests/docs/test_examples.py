@@ -17,7 +17,7 @@ from tests.docs.archive_pages import NEED_AN_ARCHIVE
 from tests.docs.examples import EXAMPLES, PAGES, run_examples
 from tests.systems import symlink
 
-FIRST_PAGES = ("README.md", "getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
+FIRST_PAGES = ("getting-started.md", "membership.md", "agenda.md", "minutes.md", "reports.md")
 BINARY_FILES = """
 import gzip, tempfile, typing, zipfile
 import agendaparse
@@ -47,6 +47,11 @@ def page_case(page):
 @pytest.mark.parametrize("page", [page_case(page) for page in sorted(EXAMPLES.keys() - NEED_AN_ARCHIVE)])
 def test_the_examples_of_a_page_run_in_order(page):
     run_examples(page)
+
+
+@pytest.mark.usefixtures("_folder_with_a_pack")
+def test_the_first_examples_of_the_readme_need_no_extra():
+    run_examples("README.md", until="## Batch a folder")
 
 
 @pytest.mark.sweep(every=2)
