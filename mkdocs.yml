@@ -63,6 +63,7 @@ nav:
       - contributing/design.md
       - contributing/compare.md
       - contributing/gate.md
+      - contributing/accuracy-studies.md
       - contributing/benchmarks.md
       - contributing/archive-internals.md
 hooks:

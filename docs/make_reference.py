@@ -61,6 +61,8 @@ def summary(documented: object) -> str:
 def member_rows(model: type[BaseModel]) -> Iterator[tuple[str, str, str]]:
     """A row for each field of a model, and for each property and method that it defines itself."""
     for name, field in model.model_fields.items():
+        if name == "where":  # every record has it, so `fields` mentions it once
+            continue
         meaning = re.sub(r",? or null\.$", ".", field.description or "")  # which the type says
         yield f"`{name}`", type_name(field.annotation), re.sub(r"\b[Nn]ull\b", "`None`", meaning)
     for name, member in vars(model).items():
@@ -76,6 +78,8 @@ def member_rows(model: type[BaseModel]) -> Iterator[tuple[str, str, str]]:
 def fields(*names: str) -> str:
     """A heading and a table for each of some models."""
     parts = []
+    if any("where" in getattr(models, name).model_fields for name in names):
+        parts.append("Records also have [`where`](parse.md#see-where-a-record-is-from), their place in the source.")
     for name in names:
         model = getattr(models, name)
         parts += [f"### {name}", summary(model), table(("name", "type", "meaning"), member_rows(model))]

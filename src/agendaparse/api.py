@@ -102,9 +102,9 @@ def parse(
         corrections: A corrections file saved from a review page, a folder of them, or the result of
             `agendaparse.corrections.load_corrections`. Those for this document are applied and listed in
             `AgendaPack.corrections`.
-        parts: The fields of `AgendaPack` to fill, such as `["agenda"]`. They get the same values as in a full parse,
-            and the others stay empty. For "meeting", "membership" and "agenda", only the first pages of a PDF are read;
-            `quality` is then None if there are more.
+        parts: The fields of `AgendaPack` to fill, such as `["agenda"]`. The others stay empty. For "meeting",
+            "membership" and "agenda", only the first pages of a PDF are read. If there are more, `quality` is None, and
+            a supplement that is bound behind the pack adds no items.
         profile: The council's own names and wording: a `Profile`, the path of a TOML file or a mapping.
         model: A language model as a second reader, which may only point at printed text: its name on the server,
             "manual" for request files, or a function from a request to its answer. Without it nothing is sent.

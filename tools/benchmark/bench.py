@@ -50,8 +50,7 @@ from tools.benchmark.workloads import (
 
 BUILD = ROOT / "build" / "bench"
 DOC = ROOT / "docs" / "performance.md"
-DOC_START, DOC_END = "<!-- bench -->\n", "<!-- /bench -->\n"
-PEERS_START, PEERS_END = "<!-- peers -->\n", "<!-- /peers -->\n"
+STAGES_DOC = ROOT / "docs" / "contributing" / "benchmarks.md"
 COMMAND = "commands"  # the word that selects start-up, the folder of short papers, memory and crowded pages
 ARCHIVE = "archive"  # the word that selects data frames and a batch with nothing to do
 START_UP_RUNS = 3  # for each run of the rest: it is short, and so noisier
@@ -317,7 +316,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--instructions", action="store_true", help="count instructions, once; 50 times slower")
     parser.add_argument("--no-pdfplumber", action="store_true", help="skip pdfplumber, which takes half of the time")
     parser.add_argument("--peers", action="store_true", help=f"only compare with {', '.join(measure.PEERS)}")
-    parser.add_argument("--write", action="store_true", help="replace the tables in docs/performance.md")
+    parser.add_argument("--write", action="store_true", help="replace the tables in the manual")
     options = parser.parse_args()
     if options.together and not (options.against and hasattr(os, "sched_setaffinity")):
         parser.error("--together needs --against, and Linux")
@@ -333,12 +332,14 @@ def arguments() -> argparse.Namespace:
     return options
 
 
-def report(text: str, start: str, end: str, *, write: bool) -> None:
-    """Print tables, and optionally put them between two markers of the page."""
+def report(text: str, page: Path, marker: str, *, write: bool) -> None:
+    """Print tables, and optionally put them between `<!-- marker -->` and `<!-- /marker -->` in a page."""
     print(text)
     if write:
-        doc = DOC.read_text("utf-8")
-        DOC.write_text(f"{doc.partition(start)[0]}{start}\n{text}\n{end}{doc.partition(end)[2]}", "utf-8")
+        start = f"<!-- {marker} -->\n"
+        end = f"<!-- /{marker} -->\n"
+        doc = page.read_text("utf-8")
+        page.write_text(f"{doc.partition(start)[0]}{start}\n{text}\n{end}{doc.partition(end)[2]}", "utf-8")
 
 
 def compare_with_peers(tree: Tree, workloads: Sequence[Workload]) -> str:
@@ -368,7 +369,7 @@ def main() -> None:
         if needs_workloads and not workloads:
             sys.exit(f"No workload has one of these words. There are: {'; '.join(one.name for one in everything)}.")
         if options.peers:
-            report(compare_with_peers(trees[0], workloads), PEERS_START, PEERS_END, write=options.write)
+            report(compare_with_peers(trees[0], workloads), DOC, "peers", write=options.write)
             return
         if options.together:
             print(compare_together(trees, workloads, runs))
@@ -381,8 +382,13 @@ def main() -> None:
             measure_crowded_pages(trees, Path(folder), runs)
         if not options.words or ARCHIVE in options.words:
             measure_archives(trees, short, Path(folder), runs)
-        text = "\n".join([*(parsing_tables(trees, workloads) if workloads else ()), command_table(trees, short)])
-    report(text, DOC_START, DOC_END, write=options.write)
+        commands = command_table(trees, short)
+        if not workloads:
+            print(commands)
+            return
+        summary, stages = parsing_tables(trees, workloads)
+    report(f"{summary}\n{commands}", DOC, "bench", write=options.write)
+    report(stages, STAGES_DOC, "stages", write=options.write)
 
 
 if __name__ == "__main__":

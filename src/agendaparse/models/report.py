@@ -106,7 +106,9 @@ class Report(MarkdownMixin, Record, WithRecordTuples):
     reference: str | None = Field(default=None, description="Decision or report number, or null.")
     council: str | None = Field(default=None, description="The council that its own heading names, or null.")
     committee: str | None = Field(default=None, description="Body it is written for, or null.")
-    date: dt.date | None = Field(default=None, description="Date of the meeting it is written for, or null.")
+    date: dt.date | None = Field(
+        default=None, description="Date of its meeting or, if it has no addressee, of its signature, or null."
+    )
     agenda_item: str | None = Field(default=None, description="Number of its agenda item, or null.")
     pages: PageRange | None = Field(default=None, description="Printed page numbers of its agenda item, or null.")
     author: str | None = Field(default=None, description="The author ('Report of', 'From'), as printed.")
