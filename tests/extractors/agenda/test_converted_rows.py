@@ -62,3 +62,10 @@ def test_other_words_are_no_joined_headers(text):
 def test_a_label_such_as_chair_stays_in_the_last_description():
     text = "1. Minutes\n\nTo approve them.\n\n2. Pier Board\n\nVice-Chair: Cllr Ash"
     assert "Ash" in parse((HEAD + text).encode()).agenda[-1].description
+
+
+@pytest.mark.parametrize("times", [("10.00", "10.15"), ("10am", "2pm"), ("10:00 - 10:15", "10:15 - 11:00")])
+def test_the_time_before_an_item_number_is_neither_title_nor_description(times):
+    rows = f"| {times[0]} | 1 | Apologies | 3 - 4 |\n| {times[1]} | 2 | Budget | 5 - 12 |\n"
+    agenda = parse(f"{HEAD}| | | | |\n|---|---|---|---|\n{rows}".encode()).agenda
+    assert [(item.title, item.description) for item in agenda] == [("Apologies", None), ("Budget", None)]

@@ -3,6 +3,7 @@
 import pytest
 
 import agendaparse
+from agendaparse.document import Block
 from tests.extractors.front_sheets import context, printed, read_membership
 from tests.extractors.membership.sheets import front_sheet
 
@@ -253,3 +254,16 @@ def test_named_substitutes_above_the_items_are_no_item(line, members, items):
 def test_a_role_before_a_dash_belongs_only_to_the_first_name_of_a_list(separator):
     found = members(f"Members\nChair - Cllr Ann Ash{separator} Cllr Bo Elm{separator} Cllr Cy Oak")
     assert [member.role for member in found] == ["chair", "member", "member"]
+
+
+def test_a_table_of_contents_is_no_list_of_members():
+    rows = "| Grace Park | Page 4 |\n| Victoria Hall | Page 7 |\n| Albert Square | Page 9 |"
+    assert members(f"Members\n\n| | |\n|---|---|\n{rows}") == ()
+
+
+@pytest.mark.parametrize(("above", "count"), [([], 0), (["Members: Cllr Jo Fir, Cllr Al Box", "Quorum: 2"], 6)])
+def test_substitutes_continue_a_list_but_start_none_in_a_paper_without_pages(above, count):
+    lines = ["The meeting may be filmed by anyone.", *above, "Substitutes: Ann Ash, Bo Elm, Cy Oak, Di Yew"]
+    sheet = printed([])
+    sheet.items += [Block(text=line) for line in lines]
+    assert len(read_membership([sheet], context())) == count

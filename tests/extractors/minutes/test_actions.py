@@ -21,6 +21,14 @@ def test_a_numbered_action_is_an_action_and_ends_the_decision(label, form):
     assert [decision.text for decision in item.resolutions] == ["that the fees be raised."]
 
 
+def test_a_second_label_at_the_end_of_an_action_has_its_task_below():
+    _, item = minutes_of(f"{HEAD}Action: Clerk to write to the owners. Action:\nCllr Elm to inspect the pier.\n").items
+    assert [action.text for action in item.actions] == [
+        "Clerk to write to the owners.",
+        "Cllr Elm to inspect the pier.",
+    ]
+
+
 def owners(*ending):
     """The owners of actions in minutes that end with some lines, each with its left edge and row."""
     opening = ["Minutes of the Harbour Committee held on 4 May 2031", *HEAD.replace("*", "").splitlines()]

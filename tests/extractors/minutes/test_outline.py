@@ -1,6 +1,7 @@
 # ruff: noqa: E501  (one example per line)
 """How the blocks of minutes are grouped into items."""
 
+import agendaparse
 from tests.extractors.minutes.build import minutes_of
 from tests.extractors.minutes.samples import PREAMBLE, TITLE_BLOCK
 
@@ -24,6 +25,13 @@ def test_groups_and_exempt_items():
     assert [(item.group, item.exempt) for item in found] == [
         ("UNRESTRICTED ITEMS", False), ("UNRESTRICTED ITEMS", False), ("EXEMPT ITEMS", True),
     ]  # fmt: skip
+
+
+def test_a_group_heading_above_a_note_needs_no_capitals_if_it_is_marked_as_a_heading():
+    opening = "# Minutes of the Harbour Committee held on 4 May 2031\n\nPresent: Cllrs Ash and Elm\n\n"
+    items = "## 1. Trees\n\nNoted.\n\n## 2. Pier\n\nNoted.\n\n# Exempt Items\n\n(Open access to minutes)\n\n## 3. Land\n\nSold."
+    (minutes,) = agendaparse.parse_text(opening + items).minutes
+    assert [item.exempt for item in minutes.items] == [False, False, True]
 
 
 def test_a_note_under_a_group_heading_is_not_a_paragraph():

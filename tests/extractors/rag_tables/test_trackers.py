@@ -103,6 +103,17 @@ def test_the_last_row_of_a_page_may_run_on(rest, title, count):
     assert (found[-1].title, len(found)) == (title, count)
 
 
+@pytest.mark.parametrize(
+    ("lines", "page", "commentary"),
+    [(1, 2, "Bids are in. Work starts in May."), (1, 1, "Bids are in."), (2, 2, "Bids are in.")],
+)
+def test_only_a_single_row_on_the_next_page_is_the_overflow_of_the_last(lines, page, commentary):
+    rows = [["A1", "Dredge the basin", "#G Green", "Done."], ["A2", "Relight the pier", "#R Red", "Bids are in."]]
+    first = table(["Ref", "Action", "Status", "Progress"], *rows, page=1)
+    rest = table(*[["", "", "", "Work starts in May."]] * lines, header=False, page=page)
+    assert read_one(first, rest).rows[-1].commentary == commentary
+
+
 def test_a_tracker_under_repeated_banners_is_one_table():
     header = ["**Action**", "**Progress update**", "**Status**"]
     parts = [

@@ -54,6 +54,7 @@ def test_the_decision_on_another_case_is_not_added_to_a_comment(other):
         "Strongly object on highways grounds",
         "Leave to Tree Officer - no objection",
         "All in favour, 0 objections",
+        "There was no objection, despite 3 objections online",
         "The district has granted permission but work must start this year",
         "The district refused this application two weeks ago",
         "The district refused this application earlier this month",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from agendaparse.grammar.reports.headings import read_heading, split_number, split_run_in
+from agendaparse.grammar.reports.headings import read_heading, split_merged_sections, split_number, split_run_in
 from agendaparse.grammar.reports.recommendations import read_lead_in, split_lead_in
 
 
@@ -87,3 +87,9 @@ def test_a_lead_in_is_split_from_the_rest_of_its_sentence() -> None:
 def test_the_subject_of_a_recommendation_is_not_its_addressee() -> None:
     text = "That the scheme attached be recommended to Council for adoption."
     assert split_lead_in(text) == ("", text)
+
+
+def test_sections_that_were_run_together_are_split_at_headings_in_capitals():
+    summary = "SUMMARY The swings in the harbour park are worn and the surface below them has cracked in many places."
+    recommendation = "RECOMMENDATIONS That the swings be replaced before the summer holidays."
+    assert split_merged_sections(f"{summary} {recommendation}") == [summary, recommendation]

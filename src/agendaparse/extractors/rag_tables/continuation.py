@@ -94,7 +94,7 @@ class TableParts:
             return True
         row, reading = self._first_status(cell for cell in table.cells if columns[cell.column] == self._status)
         if reading is None:
-            return not any(header.columns) and len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
+            return len(table.rows) == 1 and table.pages[0] != self.parts[-1].pages[-1]
         if not any(header.columns):
             return True
         # An emphasised first row is another table's header, unless it has a status or, in Markdown, a blank cell.
