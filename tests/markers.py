@@ -4,8 +4,11 @@
 everything else. It leaves out:
 
     @pytest.mark.extended        a slow or exhaustive test, or a test of another tool
-    @pytest.mark.sweep(every=5)  all cases but the first and every fifth after it; these are `extended` too
+    @pytest.mark.sweep(every=5)  most of the generated cases of a test; these are `extended` too
     SLOW_PATHS                   folders and files that are `extended` as a whole, and that it does not even import
+
+A sweep is for cases that are generated: seeds in a `range`, or the combinations of several `parametrize` marks.
+The short run has every fifth, and also the first case with each written value, so it never skips a written case.
 
 Property tests are always `extended`, because Hypothesis reads the whole source before its first example.
 A path, `-k` or `-m` chooses from all tests. So `pytest tests/extractors` runs all of that folder, and with `--quick`
@@ -17,7 +20,7 @@ The other markers come from a test's fixtures and parameters. A test that finds 
 
 from __future__ import annotations
 
-from collections import Counter
+from collections import Counter, defaultdict
 from functools import cache
 from pathlib import Path
 
@@ -84,13 +87,30 @@ def add_markers(item: pytest.Item) -> None:
 def sample_sweeps(items: list[pytest.Item]) -> None:
     """Mark the cases of each sweep as `extended`, except for a sample. Real papers do not affect the sample."""
     cases_seen: Counter[str] = Counter()
+    values_run: defaultdict[str, set[tuple]] = defaultdict(set)
     for item in items:
         sweep = item.get_closest_marker("sweep")
-        if sweep and not item.get_closest_marker("real_papers"):
-            test = item.nodeid.partition("[")[0]
-            if cases_seen[test] % sweep.kwargs["every"] != 0:
-                item.add_marker("extended")
-            cases_seen[test] += 1
+        if sweep is None or item.get_closest_marker("real_papers"):
+            continue
+        test = item.nodeid.partition("[")[0]
+        values = _written_values(item)
+        if cases_seen[test] % sweep.kwargs["every"] == 0 or not values <= values_run[test]:
+            values_run[test] |= values
+        else:
+            item.add_marker("extended")
+        cases_seen[test] += 1
+
+
+def _written_values(item: pytest.Item) -> set[tuple]:
+    """Identify the row that a case takes from each of its `parametrize` marks, except from a range of seeds."""
+    rows = set()
+    for mark in item.iter_markers("parametrize"):
+        names, values = mark.args
+        if isinstance(names, str):
+            names = names.replace(",", " ").split()
+        if not isinstance(values, range):
+            rows.add(tuple((name, id(item.callspec.params[name])) for name in names))  # a value may be unhashable
+    return rows
 
 
 def is_real_paper(value: object) -> bool:

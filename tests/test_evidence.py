@@ -89,7 +89,6 @@ def alphanumeric(text: str) -> str:
     return "".join(WORD.findall(unicodedata.normalize("NFKC", text).casefold()))
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_cited_text_is_under_its_box(path: Path) -> None:
     pack = parsed(path)
@@ -142,7 +141,6 @@ def test_every_page_is_in_one_section(path: Path) -> None:
     assert pages == list(range(1, (pack.source.page_count or 0) + 1))
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("path", all_pdfs(), ids=name_of)
 def test_no_word_of_a_page_is_lost(path: Path) -> None:
     """Each word PDFium reads on a page is in a block, a table cell, the furniture or the struck-through texts."""

@@ -30,7 +30,6 @@ def extract(part, *source, **options):
     return getattr(agendaparse, f"extract_{part}")(*source, **options)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("part", PARTS)
 def test_a_whole_pack_gives_what_parse_gives(part):
     assert extract(part, PACK) == getattr(parsed(PACK), part) != ()

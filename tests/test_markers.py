@@ -32,9 +32,15 @@ def test_paper(paper): ...
 def test_found(paper): ...
 
 @pytest.mark.sweep(every=3)
-@pytest.mark.parametrize("case", [0, REAL, 1, 2, 3, 4])
-def test_only_the_cases_outside_the_sample_are_extended(case):
-    assert case in (1, 2, 4)
+@pytest.mark.parametrize("seed", range(5))
+def test_only_the_seeds_outside_the_sample_are_extended(seed):
+    assert seed in (1, 2, 4)
+
+@pytest.mark.sweep(every=5)
+@pytest.mark.parametrize("style", ["bold", "plain"])
+@pytest.mark.parametrize(("text", "count"), [("a", 1), ("b", 2), ("a", 2), (REAL, 3)])
+def test_each_written_value_is_in_the_short_run(text, count, style):
+    assert (text, count, style) == ("b", 2, "plain")
 """
 
 
@@ -47,7 +53,7 @@ def test_fixtures_and_paths_choose_the_markers_and_one_line_explains_the_skips(t
     output = subprocess.check_output(
         [*command, "-m", "real_papers or browser or extended"], cwd=ROOT, env=environment, text=True
     )
-    assert "5 passed, 5 skipped, 3 deselected" in output
+    assert "6 passed, 6 skipped, 8 deselected" in output
     assert f"\nSkipped: no real papers in {papers} (set AGENDAPARSE_PAPERS)\n" in output
     assert "\nOnly invented papers were used" in output
 

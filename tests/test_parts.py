@@ -73,7 +73,6 @@ FILES = [
 ]
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("part", ["agenda", "minutes", "reports", "sections"])
 def test_a_part_of_several_files_has_the_values_of_a_full_parse(part):
     pack, full = agendaparse.parse(FILES, parts=[part]), agendaparse.parse(FILES)

@@ -259,7 +259,6 @@ def test_a_csv_export_that_fails_at_its_last_file_restores_the_earlier_one(minut
     assert contents(tmp_path) == before
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("level", [(), ("databases", "out"), ("databases", "out", "tables", "packs")])
 def test_settings_that_were_added_for_datasette_are_kept(report, tmp_path, level):
     database, metadata = report.export(tmp_path / "out.sqlite")
@@ -272,7 +271,6 @@ def test_settings_that_were_added_for_datasette_are_kept(report, tmp_path, level
     assert json.loads(metadata.read_bytes()) == settings
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("form", "suffix"), [("excel", ".xlsx"), ("sqlite", ".sqlite"), ("jsonl", ".jsonl"), ("chunks", ".chunks.jsonl")]
 )

@@ -168,7 +168,6 @@ def test_a_pack_with_every_field_is_exported(form: str, tmp_path: Path) -> None:
         assert query(target, "select status, name from files") == [("parsed", example_pack().source.name)]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("form", FORMS)
 def test_names_in_an_archive_do_not_affect_output_paths(archive: Archive, form: str, tmp_path: Path) -> None:
     inside = tmp_path / "a" / "b" / "out"

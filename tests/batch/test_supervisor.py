@@ -93,7 +93,6 @@ def test_a_child_builds_tables_without_importing_pandas():
         assert not supervisor.call(arrow_imports_pandas, None, budget=LIMITS)
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("function", "budget", "reason", "words"),
     [

@@ -119,7 +119,6 @@ def assert_reported(pack, code, words):
     assert any(code == reported and words in message for reported, message in found), found
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "value", "code", "words"),
     [
@@ -182,7 +181,6 @@ def test_a_fault_in_a_front_sheet_is_reported(path, value, code, words):
     assert_reported(with_fault(AGENDA, path, value), code, words)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "value", "code", "words"),
     [

@@ -35,7 +35,6 @@ def test_the_files_of_a_command_share_one_budget(papers, monkeypatch):
     assert "Requests not sent: 1." in result.stderr
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("command", ["parse", "check", "review"])
 def test_a_wrong_key_ends_the_command(papers, command):
     with chat_server(lambda body: error(401, "No")) as server:

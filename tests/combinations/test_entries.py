@@ -34,7 +34,6 @@ def voters(text):
     return [one.name for one in named_vote(text).minutes[0].items[1].motions[0].vote.ayes.people]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("read", [members, attendees, voters])
 @pytest.mark.parametrize("separator", ["\n", "; "])
 @pytest.mark.parametrize(
@@ -85,7 +84,6 @@ def test_neither_a_person_nor_a_chair_is_invented(text, expected):
     assert [(one.person.name, one.role) for one in attendance[3:]] == [(name, None) for name in expected]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("entry", ["Cllr Fir (did not vote)", "Cllr Fir - Absent", "Action: Councillor Fir"])
 @pytest.mark.parametrize(
     "form", ["Cllr Ward\n{}\nCllr Green", "Cllr Ward\nCllr Green\n{}", "Cllr Ward; {}; Cllr Green"]

@@ -38,7 +38,6 @@ def misreadings(kind, write, seeds):
             yield f"seed {seed}, {page_break}: {paper.printed!r}\n    gave {found}"
 
 
-@pytest.mark.sweep(every=9)
 @pytest.mark.parametrize("write", [html, pdf])
 @pytest.mark.parametrize("kind", KINDS)
 def test_a_list_is_read_whole(kind, write, pytestconfig):

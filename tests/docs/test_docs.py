@@ -44,7 +44,6 @@ def test_help_describes_every_field_of_every_model() -> None:
     assert "to: Body recommended to" in pydoc.render_doc(models.Resolution)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "page",
     [

@@ -6,7 +6,6 @@ import agendaparse
 from tests.extractors.short_papers import minutes, parse, report, sheet
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("post", "role"),
     [
@@ -68,7 +67,6 @@ def test_a_second_contact_may_be_on_the_next_line(second):
     assert [one.name for one in found.contact_officers] == ["Bo Elm", "Cy Oak"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -154,7 +152,6 @@ def with_item(title, text):
     return agendaparse.parse_text(f"{head}\n\n## 1. {title}\n\n{text}\n\n## 2. Pond\n\nThe pond was full.\n")
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("text", "kinds", "items"),
     [

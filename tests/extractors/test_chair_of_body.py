@@ -10,7 +10,6 @@ def attendance(present, title="Minutes of the Council held on"):
     return {one.person.name: one.role for one in parse(paper).minutes[0].attendance}
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("body", "post", "role"),
     [

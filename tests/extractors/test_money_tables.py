@@ -48,7 +48,6 @@ def test_the_scale_may_be_beside_the_table(paper, around):
     assert pounds(parse(paper, around.format(COSTS))) == [4_500_000, 2_000_000]
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("paper", [REPORT, APPENDIX, MINUTES], ids=["report", "appendix", "minutes"])
 def test_an_unknown_scale_gives_a_warning_and_no_pounds(paper):
     pack = parse(paper, table("Site|Cost £00s", "Quay|45", "Slip|20"))
@@ -68,7 +67,6 @@ def test_a_caption_between_two_tables(layout, titles):
     assert [found.title for found in parse(APPENDIX, layout.format(COSTS)).sections[0].tables] == titles
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("rows", "expected"),
     [
@@ -87,7 +85,6 @@ def test_a_first_row_without_figures_is_no_header(first):
     assert found.columns == ("Boat", "Fee")
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("sentence", "is_flagged"),
     [

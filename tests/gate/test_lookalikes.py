@@ -153,7 +153,6 @@ def counts(text, form):
     return len(pack.minutes), len(pack.reports), sum(len(table.rows) for table in pack.rag_tables)
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("form", ["text", "markdown", "typeset"])
 @pytest.mark.parametrize("name", CASES)
 def test_the_numbers_of_minutes_reports_and_rag_rows(name, form):

@@ -65,7 +65,6 @@ def parse(template, noun="committee", title="cllr"):
     return agendaparse.parse_text(template.format(noun=noun.title(), title=title.title()).replace("\n", "\n\n"))
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("noun", COMMITTEE_NOUNS)
 def test_committee_noun(noun):
     (minutes,), agenda, (report,) = parse(MINUTES, noun).minutes, parse(AGENDA, noun), parse(REPORT, noun).reports
@@ -78,7 +77,6 @@ def test_committee_noun(noun):
     assert find_results(f"The {noun} voted against the motion.")[0].outcome == "lost"
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("title", COMMON_HONORIFICS)
 def test_common_honorific(title):
     (minutes,) = parse(MINUTES, title=title).minutes
@@ -88,7 +86,6 @@ def test_common_honorific(title):
     assert names == [f"{title.title()} {surname}" for surname in ("Fir", "Ash", "Elm")]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("title", MEMBER_TITLES)
 def test_member_title(title):
     (minutes,) = parse(MINUTES, title=title).minutes

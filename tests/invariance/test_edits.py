@@ -57,13 +57,11 @@ def test_one_edit(name):
     assert differences(EXPECTED, facts_of(parse_text(text))) == []
 
 
-@pytest.mark.sweep(every=30)
 @pytest.mark.parametrize("names", [some_edits(seed) for seed in range(60)], ids=",".join)
 def test_combined_edits(names):
     assert differences(EXPECTED, facts_of(parse_text(edited(PACK, names)))) == []
 
 
-@pytest.mark.sweep(every=30)
 @pytest.mark.parametrize("names", [[], UNMARKED], ids=["marked", "unmarked"])
 @pytest.mark.parametrize(
     "order",
@@ -87,7 +85,6 @@ def test_removing_or_moving_papers_changes_no_other(order, names):
     assert differences(expected, [fact for fact in found if fact != "meeting | council | -"]) == []
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("title", "item"), [("RESCUE UPDATE", "5"), ("GRANTS TO PARISH COUNCILS", None), ("SAFETY AT SEA", None)]
 )
@@ -105,7 +102,6 @@ def test_a_plan_without_its_report_needs_no_capitals():
     assert {table.agenda_item for table in pack.rag_tables} == {"6"}
 
 
-@pytest.mark.sweep(every=91)
 @pytest.mark.parametrize("write", [as_text, as_markdown])
 @pytest.mark.parametrize("path", sorted((FIXTURES / "plain").glob("*.txt")), ids=lambda path: path.stem)
 def test_combined_edits_of_the_plain_packs(path, write, request):

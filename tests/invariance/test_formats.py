@@ -18,7 +18,6 @@ GRAPHICAL_PACKS = frozenset({"ashlow-plans", "dunmarsh-scorecard", "eastvale-kpi
 """Packs with cards, boxes or multi-level headers, which plain text cannot represent."""
 
 
-@pytest.mark.sweep(every=23)
 @pytest.mark.parametrize("form", LOSSLESS_FORMATS)
 @pytest.mark.parametrize("name", names())
 def test_every_format_gives_the_same_facts(name: str, form: str) -> None:
@@ -35,7 +34,6 @@ def test_plain_text_gives_most_facts(name: str) -> None:
     assert shared_facts(*(comparable(pack, "text", NOT_COMPARED) for pack in (found, original))) >= MIN_SHARED_FACTS
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     "name", ["bexcombe-monitoring", "dunmarsh-scorecard", "fenmarsh-report", "westmere-forward-plan"]
 )

@@ -44,7 +44,6 @@ def test_a_decision_that_ends_every_page_is_not_a_running_foot(decision, per_pag
     assert "draft" not in pack.sections[0].text
 
 
-@pytest.mark.sweep(every=6)
 @pytest.mark.parametrize(
     "path", sorted([*FIXTURES.glob("forms/**/*.txt"), *FIXTURES.glob("forms/**/*.md")]), ids=lambda path: path.name
 )

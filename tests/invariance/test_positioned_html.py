@@ -40,7 +40,6 @@ def test_packs_with_tables_give_most_facts(name: str, form: str) -> None:
     assert shared_facts(*(comparable(pack, form, NOT_COMPARED) for pack in packs)) >= MIN_SHARED_FACTS
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("form", COMMANDS)
 @pytest.mark.parametrize("name", PACKS)
 def test_a_positioned_conversion_gives_the_same_facts(name: str, form: str) -> None:

@@ -99,7 +99,6 @@ def test_a_degraded_scan_reaches_its_floor(name: str) -> None:
     assert not [d for d in pack.diagnostics if d.code in ("extractor-failed", "no-text-layer")]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", SCANS)
 def test_the_original_pdf_gives_every_fact(name: str) -> None:
     assert f1_score(name, parsed(untagged_file(name)[1])) == 1.0

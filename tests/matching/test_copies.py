@@ -28,7 +28,6 @@ def recommended(pack):
     return sorted(one.text for report in pack.reports for one in report.recommendations)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("old", "new", "names"),
     [
@@ -47,7 +46,6 @@ def test_the_current_edition_of_a_report_is_kept(old, new, names):
     assert not has_conflict(pack)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("first", "second", "kept"),
     [

@@ -24,7 +24,6 @@ def linked(pack):
     return [int(item.number) for item in stored.items if stored.declarations_for(item)]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("business", "first", "expected"),
     [

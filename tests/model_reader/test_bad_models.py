@@ -23,7 +23,6 @@ def failing(request):
     raise RuntimeError("the key sk-secret-0123456789 was refused")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("answer", "code"),
     [
@@ -145,7 +144,6 @@ def test_a_contradiction_of_the_rules_is_flagged(tmp_path, answer):
     assert "model-disagrees" in pack.quality.reasons
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("kinds", [{1: "front_sheet"}, {1: "front_sheet", 2: "appendix"}, {1: "appendix"}])
 def test_wrong_starts_lose_no_paper(tmp_path, kinds):
     def model(request):

@@ -75,7 +75,6 @@ CASES = {
 }
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("text", "fields", "expected"), CASES.values(), ids=CASES)
 def test_each_decision_is_given_once_with_its_basis(read, text, fields, expected):
     pack = read(text, fields)

@@ -39,7 +39,6 @@ def rename(folder, old, new):
     path.rename(path.with_name(path.name.replace(old, new)))
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("pages", "is_used", "is_outdated"),
     [("p1-5", True, False), ("p1-2", True, True), ("p1-1", False, True), ("p4-6", False, True)],

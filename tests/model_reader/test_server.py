@@ -111,7 +111,6 @@ def test_only_the_proxy_that_applies_must_be_usable(monkeypatch):
             client.Server("m", server.url)
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("status", [429, 503])
 def test_a_passing_error_is_retried(ask, status):
     with chat_server(lambda body: error(status, "Busy") if len(server.seen) < 3 else answering(body)) as server:
@@ -323,7 +322,6 @@ def test_a_streamed_answer_is_used(ask):
     assert server.seen[0][1]["stream_options"] == {"include_usage": True}
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("message", ["Bad request", "response_format cannot be streamed", "No field stream_options"])
 def test_refused_streaming_costs_no_other_option(ask, message):
     with chat_server(lambda body: error(400, message) if "stream" in body else answering(body)) as server:
@@ -368,7 +366,6 @@ def test_a_broken_stream_is_retried_and_reported_as_the_servers(ask, ending):
     assert len(server.seen) == 1 + client.RETRIES
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("form", "ending"), [("{}", b""), ("```json\n{}\n```", b""), ("{} Done.", b"data: [DONE]")])
 def test_a_whole_answer_needs_no_finish_reason(ask, form, ending):
     def respond(body):

@@ -51,7 +51,6 @@ def test_answers_are_in_the_users_cache_by_default(tmp_path, monkeypatch):
     assert len(list(tmp_path.glob("agendaparse/answers/*.stored.json"))) == 1
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "utf-16-le"])
 def test_manual_answers(tmp_path, monkeypatch, encoding):
     def run():

@@ -22,7 +22,6 @@ def errors(paper, pack):
     return [fact for fact in facts.count(paper.gold, json.loads(pack.to_json())) if fact[1] != "right"]
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("name", PARTS)
 def test_stored_answers_are_taken_and_right(name):
     (paper,) = (one for one in fixture_papers() if one.name == name)

@@ -34,7 +34,6 @@ def test_every_required_code_exists(code: str) -> None:
     assert code in CATALOGUE
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("code", CATALOGUE)
 def test_every_code_is_documented(code: str) -> None:
     entry = CATALOGUE[code]
@@ -48,7 +47,6 @@ def test_every_code_is_documented(code: str) -> None:
     assert f"What to do: {entry.remedy}" in text
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("code", CATALOGUE)
 def test_severity_defaults_to_that_of_the_catalogue(code: str) -> None:
     found = Diagnostic(code=code, message="Something.")

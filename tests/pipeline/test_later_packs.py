@@ -54,7 +54,6 @@ def warnings_of(pack):
     return [one for one in pack.diagnostics if one.code == "second-pack"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("join", FORMATS)
 def test_a_second_pack_is_flagged_and_has_no_items(join):
     pack = parse(join(*FIRST, *SECOND))

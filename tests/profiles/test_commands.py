@@ -40,7 +40,6 @@ def batch(source, profile):
     return summary.parsed, [kind for (kind,) in archive.sql("SELECT kind FROM resolutions ORDER BY kind").fetchall()]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "command",
     ["parse a.md", "sections a.md", "inspect a.md --roles --text", "review a.md -o -", "export a.md --to jsonl -o -"],

@@ -21,7 +21,6 @@ def warnings(pack):
     return [one.message for one in pack.diagnostics if one.severity != "info"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "number", "title"),
     [
@@ -42,7 +41,6 @@ def test_a_listed_heading_starts_an_item_and_takes_its_records(printed, number, 
     assert (item.number, item.title, "stiles" in (item.description or "")) == (number, title, "stiles" in printed)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "printed",
     [
@@ -84,7 +82,6 @@ def test_an_ignored_agenda_item_describes_the_one_above():
     assert warnings(pack) == []
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("example", ["Market Stalls", "1. Apologies", "Close (9.40 pm)", "Budget 2031"])
 def test_an_example_does_not_make_items_of_a_title_block_a_motion_or_a_list(example):
     text = f"**Hazelmoor District Council**\n\n**Minutes of the Cabinet**\n\n**4 March 2031**\n\n{PRESENT}"
@@ -148,7 +145,6 @@ def test_a_surname_in_a_sentence_is_nobody():
     assert parse(text, {"members": ["Planning"]}) == parse(text)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "chair"),
     [
@@ -222,7 +218,6 @@ def test_an_ignored_column_is_no_status():
     assert set(warnings(parse(text, profile))) <= set(warnings(parse(text)))
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "profile",
     [

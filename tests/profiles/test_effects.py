@@ -12,7 +12,6 @@ def codes(pack):
     return [one.code for one in pack.diagnostics]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "printed",
     [
@@ -80,7 +79,6 @@ def outcome_and_sides(pack):
     return motion.outcome, [[one.name for one in side.people] or side.count for side in sides]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "outcome", "sides"),
     [
@@ -192,7 +190,6 @@ def test_members_on_a_front_sheet():
     check(text, {"members": ["Ed Planning"]}, lambda pack: [one.person.name for one in pack.membership], names)
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize(
     ("example", "heading", "number"),
     [

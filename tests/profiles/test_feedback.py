@@ -44,7 +44,6 @@ def test_comparing_needs_a_profile_and_papers():
     assert "Not compared" in str(agendaparse.check(agendaparse.parse("a.md"), profile="own.toml", compare=True))
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("action", "path", "field", "value", "profile"),
     [

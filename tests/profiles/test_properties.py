@@ -70,7 +70,6 @@ def test_a_listed_heading_becomes_an_item(path, data):
     assert set(titles(before)) <= set(after)
 
 
-@pytest.mark.sweep(every=4)
 def test_a_profile_made_from_the_result_changes_nothing(path):
     before = parsed(path)
     meeting = before.meeting or before.minutes[0]

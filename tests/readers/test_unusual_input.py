@@ -47,7 +47,6 @@ def minute_items(pack: AgendaPack) -> list[tuple[str | None, str | None, list[st
 EXPECTED_ITEMS = minute_items(agendaparse.parse(MINUTES.encode()))
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "data",
     [

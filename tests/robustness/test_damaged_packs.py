@@ -51,7 +51,6 @@ def outcome(pdf: bytes) -> AgendaPack | AgendaParseError:
         return error
 
 
-@pytest.mark.sweep(every=30)
 @pytest.mark.skipif(not hasattr(signal, "SIGALRM"), reason="no alarm on this system")
 @pytest.mark.parametrize("offset", range(GROUPS))
 def test_a_damaged_pack_is_refused_or_read(offset: int) -> None:

@@ -37,7 +37,6 @@ def test_a_pdf_keeps_its_kinds_of_paper(path: Path) -> None:
     assert {section.kind for section in pack.sections} >= {section.kind for section in parsed(path).sections}
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("path", TEXTS[::4], ids=name_of)
 def test_a_text_file_is_still_parsed(path: Path) -> None:
     text = with_unusual_characters(path.read_text("utf8"), Random(path.name), SHARE)
@@ -46,7 +45,6 @@ def test_a_text_file_is_still_parsed(path: Path) -> None:
     assert pack.sections
 
 
-@pytest.mark.sweep(every=9)
 @pytest.mark.parametrize("path", PDFS[::6], ids=name_of)
 def test_nothing_fails_if_one_character_in_five_is_unusual(path: Path) -> None:
     document = read(path, ocr=False)

@@ -30,7 +30,6 @@ def kinds(source):
 MAY = minutes("Minutes of the meeting of the Council held on 7 May 2035", 1)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "heading",
     ["Minutes of the Planning Committee held on 23 April 2035", "Reconvened meeting of the Council on 9 May 2035"],
@@ -44,7 +43,6 @@ def test_the_next_meeting_may_continue_the_numbers(join):
     assert kinds(join(MAY, june)) == ["minutes", "minutes"]
 
 
-@pytest.mark.sweep(every=4)
 def test_the_last_item_of_an_agenda_is_no_report(join):
     agenda = front("Apologies", "Declarations of interest")
     for at, title in enumerate(TITLES, 3):
@@ -81,7 +79,6 @@ def test_a_report_may_cite_an_earlier_meeting(join):
     assert kinds(join(lines + labels)) == ["report"]
 
 
-@pytest.mark.sweep(every=4)
 def test_a_report_may_repeat_its_title_block_after_a_summary(join):
     top = report(TITLES[0])[:5]
     body = ["# 1. Introduction", PROSE, *report(TITLES[0])[7:]]

@@ -15,7 +15,6 @@ def numbers(pack):
 BOUND = (OUTER, INNER + business(5, 6) + CLOSE, business(23, 24) + CLOSE)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("pages", "expected"),
     [

@@ -25,7 +25,6 @@ def messages(pack, code):
     return [one.message for one in pack.diagnostics if one.code == code]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("listed", "item"),
     [

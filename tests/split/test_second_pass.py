@@ -32,7 +32,6 @@ def kinds(*papers):
     return [section.kind for section in parse(*papers).sections]
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("before", [[FRONT], [FRONT, MINUTES], [FRONT, report("Tree Plan")]])
 @pytest.mark.parametrize(
     "paper",
@@ -67,7 +66,6 @@ def test_an_agenda_keeps_its_last_items_and_notes(lines):
     assert kinds(FRONT, lines) == ["front_sheet"]
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     "lines",
     [
@@ -120,7 +118,6 @@ def test_notes_that_list_their_agenda_are_one_paper(lines):
     assert kinds(head, lines) == ["minutes"]
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     "lines",
     [
@@ -149,7 +146,6 @@ def test_the_contents_of_a_report_are_no_agenda():
     assert len(kinds(contents, [TEXT, "## School Budgets", TEXT, ASKED])) == 1
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("before", [[FRONT], [FRONT, report("Tree Plan")]])
 @pytest.mark.parametrize(
     "lines", [[PRESENT, TEXT], ["Councillors Ash and Elm were present.", TEXT], ["## 1. Gates", RESOLVED]]

@@ -41,7 +41,6 @@ def reports(text, profile=None):
     return [(report.title, report.author) for report in agendaparse.parse_text(text, profile=profile).reports]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("label", AUTHOR_LABELS)
 def test_every_author_label(label):
     line = f"{label}: Town Clerk"
@@ -50,7 +49,6 @@ def test_every_author_label(label):
     assert [mark.text for mark in find_marks("reports", [line, *ADVICE.splitlines()])] == [line]
 
 
-@pytest.mark.sweep(every=5)
 @alone_and_in_a_pack
 @pytest.mark.parametrize("label", LABELS["title"])
 def test_every_title_label(label, before):
@@ -77,7 +75,6 @@ def test_every_label_of_a_section_fills_its_field(field, before):
         assert value in report.model_dump_json(include={field}), label
 
 
-@pytest.mark.sweep(every=5)
 @alone_and_in_a_pack
 @pytest.mark.parametrize("field", ReportLabels.model_fields)
 def test_a_label_of_a_profile_for_each_field(field, before):

@@ -45,7 +45,6 @@ def archive(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Archive]:
         yield opened
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("table", "once", "printed"),
     [("resolutions", 2, 4), ("motions", 2, 4), ("votes", 2, 4), ("minutes", 2, 4), ("attendance", 3, 6)],

@@ -38,7 +38,6 @@ def test_the_given_council_does_not_replace_a_printed_one(tmp_path):
     assert found == {"a/page.html": ELMBURY, "b/x.md": ELMBURY, "c/y.md": ASHWICK}
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("present", "expected"), [("Ann Ash and Bo Elm", ELMBURY), ("Di Fir and Ed Ash", MISPRINT)])
 def test_names_that_differ_by_a_letter_are_one_council_only_with_the_same_members(tmp_path, present, expected):
     archive_of(tmp_path, {"a.md": minutes(council=MISPRINT, body="Council", date="7 May 2030", present=present)})

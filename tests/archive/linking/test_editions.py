@@ -118,7 +118,6 @@ def test_a_title_may_say_which_edition_it_is(query, title):
     assert rows("select text from recommendations") == ["That £310 be spent."]
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(("body", "held"), [("Audit Panel", [JUNE_4]), ("Cabinet", []), ("Committee", [])])
 def test_an_agenda_may_say_that_another_body_will_not_meet(query, body, held):
     rows = query({"/a.md": agenda("Pier Lease", note=f"The meeting of the {body} has been cancelled.")})
@@ -165,7 +164,6 @@ def test_the_reports_of_a_moved_meeting_reach_the_item_that_decided_them(query, 
     assert set(rows("select meeting from items")) == {JUNE_11}
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("committee", "held"), [("Cabinet", []), ("Planning Committee", [JUNE_4])])
 def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     rows = query({"/agenda.md": agenda("Pier Lease"), "/notice.md": NOTICE.format(committee, "cancelled")})
@@ -176,7 +174,6 @@ def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("day", "held"), [(4, JUNE_4), (11, JUNE_11)])
 def test_only_an_agenda_for_the_same_meeting_withdraws_a_notice(tmp_path, day, held):
     add(tmp_path, {"/latest.md": agenda("Pier Lease", note="CANCELLED")})

@@ -75,7 +75,6 @@ def agenda(council, body):
     return f"# {council}\n\n# {body}\n\n4 June 2030 at 7.00 pm\n\n# Agenda\n\n1. Apologies\n2. Urgent Business\n"
 
 
-@pytest.mark.sweep(every=6)
 @pytest.mark.parametrize("folder", ["agendas", "minutes"])
 @pytest.mark.parametrize(
     ("council", "announced", "minuted"),

@@ -34,7 +34,6 @@ def select(folder, version, item, columns):
         return archive.sql(f"select {columns} from decisions").fetchall()
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("version", "motions", "resolutions", "expected"),
     [

@@ -67,7 +67,6 @@ def interests(tmp_path_factory):
     return archive_of(tmp_path_factory.mktemp("declared"), papers).tables.interests
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("day", "case"), list(enumerate(CASES, 1)))
 def test_only_the_declared_business_is_shown(interests, day, case):
     _, title, _, expected = case

@@ -31,7 +31,6 @@ def test_only_the_rows_of_the_flagged_paper_are_flagged(tmp_path, flagged):
         assert rows_of(tmp_path, f"select paper_needs_review from {view}") == [flagged == 1]
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("quality", "flag"), [(FLAGGED, None), (Quality(needs_review=False), False)])
 def test_a_row_whose_paper_is_not_known(tmp_path, quality, flag):
     add(

@@ -43,7 +43,6 @@ def test_adjacent_words_rank_first(archive: Archive) -> None:
     )
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("words", "options", "number"),
     [

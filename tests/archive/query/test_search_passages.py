@@ -107,7 +107,6 @@ def test_a_search_for_decisions_finds_them_by_the_title_of_their_item(archive):
     assert [hit.text for hit in archive.search("harbour", kind="resolution")] == ["That six buoys be replaced."]
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(("name", "items"), [("Item 3 Appendix A.md", 2), ("Appendix A.md", 1)])
 def test_a_file_that_was_published_for_two_meetings_is_found_under_either(tmp_path, name, items):
     later = AGENDA.replace("Tuesday 4 June", "Tuesday 2 July")

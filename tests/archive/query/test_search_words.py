@@ -84,7 +84,6 @@ MATCHES = {
 }
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("words", "found"), [(words, found) for found, some in MATCHES.items() for words in some])
 def test_matches(archive, words, found):
     hits = archive.search(words)

@@ -128,7 +128,6 @@ def parts(tmp_path_factory):
         yield opened
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("words", PARTS)
 def test_a_decision_belongs_to_its_part_of_the_item(parts, words):
     events = parts.timeline(words).events
@@ -170,7 +169,6 @@ def texts(timeline, kind):
     return [event.text for event in timeline.events if event.kind == kind]
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize(
     ("words", "decisions"),
     [("flooding", [AGREED]), ("moles", [AGREED]), ("drains", [AGREED]), ("pavilion", [AGREED, OTHER])],

@@ -36,7 +36,6 @@ def items(text: str) -> tuple[AgendaItem, ...]:
     return read_agenda([paper_of(f"# AGENDA\n{text}")], context())
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("name", sheet_names())
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
@@ -58,7 +57,6 @@ def test_fixtures(path: Path, facts: Path) -> None:
         assert {name: item[name] for name in wanted} == wanted
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("path", "facts"),
     [

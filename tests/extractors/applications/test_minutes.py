@@ -56,7 +56,6 @@ HEADINGS = [
 ]  # fmt: skip
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("title", "reference", "site", "proposal"), HEADINGS)
 def test_headings(title, reference, site, proposal):
     (found,) = applications(title, GRANTED)
@@ -113,7 +112,6 @@ OUTCOMES = [
 ]  # fmt: skip
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("text", "outcome"), OUTCOMES)
 def test_outcomes(text, outcome):
     assert summary("31/00412/FUL - 4 Mill Lane", text) == [("31/00412/FUL", "4 Mill Lane", outcome)]

@@ -15,7 +15,6 @@ def parse(*parts):
     return agendaparse.parse(f"<html><body>{body}</body></html>".encode())
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("head", "field", "expected"),
     [

@@ -27,7 +27,6 @@ def meeting_page(top, title="", numbers=("1.", "2.", "3.", "4.")):
     return parse(f"<html><head><title>{title}</title></head><body>{top}{table}</body></html>".encode())
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("top", "title", "council", "committee"),
     [
@@ -53,7 +52,6 @@ def test_saved_meeting_pages(top, title, council, committee):
     assert len(pack.minutes) == 1
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "numbers",
     [

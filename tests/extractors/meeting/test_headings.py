@@ -24,7 +24,6 @@ The timetable was noted.
 """
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("heading", "expected"), CASES)
 def test_the_heading_of_minutes(heading: str, expected: str, tmp_path: Path) -> None:
     path = tmp_path / "paper.md"

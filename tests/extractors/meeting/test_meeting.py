@@ -36,14 +36,12 @@ def meeting_of(text: str) -> Meeting:
     return meeting
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", [name for name in sheet_names() if "meeting" in read_sheet(name).expected])
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
     assert meeting_lines(read_meeting([sheet.paper], context())) == sheet.expected["meeting"]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
 def test_fixtures(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8")).get("meeting")
@@ -249,7 +247,6 @@ def test_kind(line: str, kind: str | None) -> None:
     assert meeting_of(f"# Ashby Borough Council\n{line}\n4 June 2024 at 7 pm").kind == kind
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("heading", "committee"),
     [

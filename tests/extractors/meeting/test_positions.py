@@ -37,7 +37,6 @@ def test_a_committee_is_read_whole(council, name):
     assert (minutes.committee, minutes.venue) == (name, "Mill Hall")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "line",
     [
@@ -54,7 +53,6 @@ def test_other_lines_of_a_heading_are_no_committee(line):
     assert parse(f"# {PARISH} / {line} / {AGENDA}").meeting.committee == PARISH
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("lines", "committee"),
     [
@@ -84,7 +82,6 @@ def test_where_a_name_ends(lines, committee):
     assert parse(f"# {DISTRICT} / {lines} / {AGENDA}").meeting.committee == committee
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "place", ["New Ambry", "All Ambry", "Ambry by Elm", "Ambry sub Elm", "Ambry Forum", "Ambry (Elm)"]
 )
@@ -95,7 +92,6 @@ def test_a_place_is_read_whole(place):
     assert {meeting.council, meeting.committee, minutes.council, minutes.committee} == {council}
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("heading", "council", "committee"),
     [

@@ -10,7 +10,6 @@ import pytest
 from tests.extractors.meeting.typeset_sheets import FOLDER, NAMES, facts, parse_pdf, typeset
 
 
-@pytest.mark.sweep(every=13)
 @pytest.mark.parametrize("borders", [False, True], ids=["plain", "borders"])
 @pytest.mark.parametrize("name", NAMES)
 def test_facts_do_not_depend_on_tags_or_borders(name, borders):

@@ -28,7 +28,6 @@ def members(text: str) -> list[str]:
     return [member_line(member) for member in read_membership([paper_of(f"{text}\n{ITEMS}")], context())]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("name", sheet_names())
 def test_house_styles(name: str) -> None:
     sheet = read_sheet(name)
@@ -36,7 +35,6 @@ def test_house_styles(name: str) -> None:
     assert found == sheet.expected.get("membership", [])
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("path", "facts"), FIXTURES, ids=[f"{path.parent.name}/{path.name}" for path, _ in FIXTURES])
 def test_fixtures(path: Path, facts: Path) -> None:
     expected = json.loads(facts.read_text("utf8")).get("membership", [])

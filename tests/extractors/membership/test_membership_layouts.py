@@ -12,7 +12,6 @@ TEXT = Path(__file__).with_name("membership_layouts.txt").read_text(encoding="ut
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", CASES)
 def test_members_and_their_roles(name):
     diagram, people = CASES[name].split("--> ")

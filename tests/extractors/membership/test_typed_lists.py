@@ -19,7 +19,6 @@ def described(found):
     return [(member.person.name, member.ward, member.party) for member in found]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -81,7 +80,6 @@ Bo Elm      Cedar Park       Di Yew      Quay
     assert wards == ["Upper Alder Holt", "Cedar Park", "Birch Green", "Quay"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("others", "remark", "ward", "party"),
     [

@@ -9,7 +9,6 @@ PAYMENTS = "The following payments were agreed | Pier Paints £40.00 | Lamp oil 
 APPROVAL = "The minutes of 7 May 2031 were approved as a correct record."
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("before", "decision", "after"),
     [
@@ -57,7 +56,6 @@ def test_a_motion_keeps_the_words_that_lead_into_its_list():
     assert decisions(text) == [f"motion: {wording.replace(' | ', ' ')}"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

@@ -13,7 +13,6 @@ def declarers(item):
     return [one.person.name if one.person else None for one in item.declarations]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "people"),
     [

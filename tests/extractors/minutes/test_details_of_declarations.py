@@ -18,7 +18,6 @@ def declared(*parts, title="Declarations of Interest"):
     return "; ".join(" ".join(filter(None, row)) for row in rows)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -56,7 +55,6 @@ def test_the_subject_declares(text, expected):
     assert declared(text) == expected
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -91,7 +89,6 @@ def test_no_declaration(text):
     assert declared(text) == ""
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -12,7 +12,6 @@ def item_of(text, **setting):
     return parsed(text, **setting).minutes[0].items[1]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

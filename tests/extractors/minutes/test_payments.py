@@ -55,7 +55,6 @@ def table(*rows):
     return "\n".join([lines[0], "|" + "---|" * (rows[0].count("|") + 1), *lines[1:]])
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "paid"),
     [
@@ -147,7 +146,6 @@ def test_payments_are_found_whatever_separates_the_columns(text, paid):
     assert payments(parsed(text)) == paid
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "codes"),
     [
@@ -216,7 +214,6 @@ def test_expenditure_under_a_budget_is_not_paid():
     assert (payments(pack), warnings(pack)) == ([], [])
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "paid"),
     [
@@ -335,7 +332,6 @@ CHEQUES = table("Payee|Cheque|Gross", "Oak Ltd|101|12.50", "Elm Ltd|102|30.00")
 REMARK = "The Clerk had compared the books with the statements for each month of the spring, and had then sent copies of both to all members and to the auditor. "
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -374,7 +370,6 @@ def test_other_amounts_and_remarks_beside_a_list_are_accounted_for(text):
     assert (payments(pack), warnings(pack)) == ([12.5, 30], [])
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [

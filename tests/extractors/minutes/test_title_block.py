@@ -25,7 +25,6 @@ def normalised(name):
     return name and name.lower().removeprefix("the ")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title_block", "date", "commenced", "venue"),
     [
@@ -84,7 +83,6 @@ def test_a_time_directly_after_the_year() -> None:
     assert str(minutes_of(f"Ambry Community Council\n3rd July 2023 19.00\n{BUSINESS}").commenced) == "19:00:00"
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("heading", "council", "committee"), list(title_blocks()))
 def test_the_title_blocks_of_principal_councils(heading, council, committee):
     found = minutes_of(heading + BODY)

@@ -7,7 +7,6 @@ from tests.extractors.minutes.build import minutes_of, table
 from tests.extractors.minutes.decision_samples import MOVED, OPENING, decisions, parsed
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [
@@ -26,7 +25,6 @@ def test_a_sentence_that_disposes_of_business_is_a_decision(sentence):
     assert decisions(f"The pier is old. {sentence} Nobody else spoke.") == [f"narrative: {sentence}"]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [
@@ -55,7 +53,6 @@ def test_other_sentences_are_not(sentence):
     assert decisions(f"The pier is old. {sentence}") == []
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

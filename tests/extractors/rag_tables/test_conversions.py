@@ -38,7 +38,6 @@ def parsed(tmp_path, title, body):
     return agendaparse.parse(path)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("body", SCORECARDS.values(), ids=SCORECARDS)
 def test_scorecards(tmp_path, body):
     (table,) = parsed(tmp_path, "Performance Report", body).rag_tables

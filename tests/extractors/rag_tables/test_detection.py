@@ -142,7 +142,6 @@ OTHER_TABLES = {
 }
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("rag_table", RAG_TABLES.values(), ids=RAG_TABLES)
 def test_rag_tables_are_detected(rag_table: Table) -> None:
     assert read_structure(rag_table) is not None

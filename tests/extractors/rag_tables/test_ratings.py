@@ -220,13 +220,11 @@ UNRATED = {
 }
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("text", "expected"), RATED.values(), ids=RATED)
 def test_the_status_is_found(text, expected):
     assert statuses(*tables(text)) == expected
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("text", UNRATED.values(), ids=UNRATED)
 def test_other_colours_give_no_rows(text):
     assert statuses(*tables(text)) == ""

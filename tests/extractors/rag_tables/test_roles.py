@@ -140,7 +140,6 @@ FIRST_ROWS = {
 }
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(("text", "expected"), FIRST_ROWS.values(), ids=FIRST_ROWS)
 def test_the_fields_of_a_row(text, expected):
     (found,), ctx = read_tables(rows(*text.splitlines()))

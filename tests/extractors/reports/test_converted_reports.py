@@ -73,10 +73,10 @@ def cases():
         markdown = as_markdown(re.sub(r"(?m)^@.*\n", "", body))
         for conversion, convert in CONVERSIONS.items():
             if conversion not in skipped and (conversion == "faithful" or convert(markdown) != markdown):
-                yield pytest.param(convert(markdown), expected, id=f"{name}: {conversion}")
+                marks = [] if conversion == "faithful" else [pytest.mark.extended]
+                yield pytest.param(convert(markdown), expected, id=f"{name}: {conversion}", marks=marks)
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("markdown", "expected"), list(cases()))
 def test_converted_report(markdown, expected):
     (report,) = agendaparse.parse(markdown.encode(), form="markdown").reports

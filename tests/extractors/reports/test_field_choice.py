@@ -20,7 +20,6 @@ def parse(head):
     return agendaparse.parse(pdf_of("".join(cells)))
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("head", "expected"),
     [

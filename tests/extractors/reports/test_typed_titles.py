@@ -9,7 +9,6 @@ def report(head):
     return agendaparse.parse_text(f"{head}\n\nRecommendation\n\nThat salt be bought.").reports[0]
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("head", "title"),
     [

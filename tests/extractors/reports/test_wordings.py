@@ -150,7 +150,6 @@ def test_key_decision(lines, key):
 CLAUSES = "(a) approve the routes; and\n(b) let the contract."
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     "opening",
     [

@@ -79,7 +79,6 @@ def outcome(stated):
     return stated and stated.outcome
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("text", "expected"), [(text, key) for key, texts in DECISIONS.items() for text in texts])
 def test_decisions(text, expected):
     assert outcome(read_decision(text)) == expected

@@ -90,7 +90,6 @@ def test_substitutes(text: str, substitute: str, replaced: str) -> None:
     assert person.substituting_for.name == replaced
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [
@@ -346,7 +345,6 @@ def test_an_unfamiliar_name_at_the_start_of_a_line_with_a_post() -> None:
     ]  # fmt: skip
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("label", ["Clerk: ", "against: ", "a:", "Chair - "])
 def test_deeply_nested_labels_are_parsed_without_error(label: str) -> None:
     assert parse_people(label * 3000) == []

@@ -19,7 +19,6 @@ from agendaparse.grammar.numbers.labels import (
 )
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("line", "kind", "value", "rest"),
     [

@@ -64,7 +64,6 @@ def rows_of(data):
     return [(row.title, row.status) for table in agendaparse.parse(data).rag_tables for row in table.rows]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("style", STYLES)
 @pytest.mark.parametrize("mark", MARKS)
 def test_marks_reach_their_rows(mark, style):
@@ -73,7 +72,6 @@ def test_marks_reach_their_rows(mark, style):
     assert rows_of(edited(data, drop_tags)) == ROWS
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("header", ["*Outlook*", ""])
 @pytest.mark.parametrize("style", STYLES)
 def test_discs_in_cells_that_have_no_tag(style, header):

@@ -237,7 +237,6 @@ def test_a_note_between_items_is_not_an_item(tmp_path: Path, title: str) -> None
     assert pack.minutes[0].items[0].paragraphs[-1].text == title
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("heading", "draft"),
     [

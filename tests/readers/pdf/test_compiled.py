@@ -88,7 +88,6 @@ def python_reads(monkeypatch: pytest.MonkeyPatch) -> list[object]:
     return reads
 
 
-@pytest.mark.sweep(every=2)
 @pytest.mark.parametrize("paths", SUITES.values(), ids=list(SUITES))
 def test_c_and_python_read_the_same_structure_trees(paths: list[Path], python_reads: list[object]) -> None:
     fallbacks = 0

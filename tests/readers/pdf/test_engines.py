@@ -56,7 +56,7 @@ def is_covered(run: Run, others: list[Run]) -> bool:
     return starts and any(o.box.x0 <= run.box.x1 <= o.box.x1 + tolerance for o in line)
 
 
-@pytest.mark.sweep(every=11)
+@pytest.mark.extended
 @pytest.mark.parametrize("path", FILES, ids=lambda p: f"{p.parent.name}/{p.stem}")
 def test_engines_agree(path: Path) -> None:
     try:
@@ -98,7 +98,6 @@ def test_marked_content_ids_and_styles_agree() -> None:
     assert len(mine & theirs) >= 0.98 * len(mine | theirs)
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("rotate", [0, 90, 180, 270])
 def test_engines_agree_on_rotated_and_cropped_pages(rotate: int) -> None:
     path = next(path for path in FILES if path.stem == "pack")

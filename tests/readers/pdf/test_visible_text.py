@@ -22,7 +22,6 @@ def spaced(word: str, by: int) -> str:
     return f" {-by} ".join(f"({letter})" for letter in word)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("operators", "expected"),
     [
@@ -107,7 +106,6 @@ def box(x: float, width: float, paint: str = "1 g") -> str:
 ITEM = text("Sale of the pound")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("content", "expected"),
     [

@@ -29,7 +29,6 @@ def skewed(page: Pixels, degrees: float) -> Pixels:
     return np.asarray(cv2.warpAffine(page, matrix, (width, height), borderValue=(255, 255, 255)), np.uint8)
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("degrees", [-3.0, -0.7, 0.0, 1.4, 4.0])
 def test_a_skewed_page_is_straightened(degrees: float) -> None:
     page = skewed(text_page(), degrees)

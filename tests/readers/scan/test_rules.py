@@ -15,7 +15,6 @@ def test_a_black_rule_separates_dark_red_cells() -> None:
     assert [cell.width > 190 for cell in find_rules(ink_in_colour(page, DPI), DPI).cells] == [True, True]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("seed", range(40))
 def test_rules_at_the_image_edge_stay_within_bounds(seed: int) -> None:
     """Such rules come from a scanner's dark edge, or from a table that runs off the paper."""

@@ -100,7 +100,6 @@ PRINTED += ["Ms Connell", "Mr Barbour saw the harbour", "£1.250 million"]
 PRINTED += ["FoI", "NetIncome", "£50.It", "£50.00;Elmbury", "ambitious ambitions"]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("hidden", [True, False])
 @pytest.mark.parametrize("word", MISREAD + PRINTED)
 def test_a_copiers_misreading_needs_ocr_or_a_warning(word, hidden):

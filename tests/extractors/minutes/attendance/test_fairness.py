@@ -11,7 +11,6 @@ def attendance(text, present="Councillors Ash (Chair), Elm and Fir"):
     return minutes_of(f"{TITLE}Present: {present}\n**1. Apologies**\n{text}\n**2. Pier**\nNoted.").attendance
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "more",
     [

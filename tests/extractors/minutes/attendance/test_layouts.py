@@ -15,7 +15,6 @@ TEXT = Path(__file__).with_name("layouts.txt").read_text(encoding="utf-8")
 CASES = dict(case.split("\n", 1) for case in TEXT.split("=== ")[1:])
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("name", CASES)
 def test_layout(name):
     diagram, people = CASES[name].split("--> ")

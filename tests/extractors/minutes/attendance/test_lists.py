@@ -242,7 +242,6 @@ def names_by_status(text: str) -> dict[str, list[str]]:
     return found
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "names"),
     [
@@ -495,7 +494,6 @@ def test_not_everyone_named_under_apologies_is_absent(text: str) -> None:
     assert [one.status for one in minutes.attendance] == ["present"] * 3
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "names"),
     [

@@ -16,7 +16,6 @@ def parse(block):
     return agendaparse.parse((HEAD + block.replace("\n", "\n\n") + ITEMS).encode(), form="markdown")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("block", "people"),
     [

@@ -17,7 +17,6 @@ def names(found):
     return " / ".join(entry.person.name for entry in found.attendance)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("present", "expected"),
     [

@@ -22,7 +22,6 @@ def warnings(pack):
     return [one.code for one in pack.diagnostics if one.code.startswith("attendance")]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("block", "people"),
     [

@@ -105,7 +105,6 @@ def test_apologies(title, text, people):
     assert changes(title, text) == expected(people)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title", "text", "people"),
     [
@@ -139,7 +138,6 @@ def test_a_visitor_recorded_as_attending_this_meeting_is_also_present():
     assert changes("Allotments", text) == expected("also_present: Ida Yew")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("block", "people"),
     [

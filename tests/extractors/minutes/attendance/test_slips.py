@@ -257,7 +257,6 @@ def test_a_table_whose_cells_became_lines_keeps_each_post_with_its_name():
     ]  # fmt: skip
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("listed", "later", "names"),
     [

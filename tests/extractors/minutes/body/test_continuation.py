@@ -160,7 +160,6 @@ def test_movers_and_votes_are_not_part_of_a_decision(decision, text):
     assert [r.text for r in minutes_of(opening + decision).items[1].resolutions] == [text]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize("marked", [*CUES, *EXTENTS, *NARRATIVE])
 def test_the_resolution_is_the_text_between_angle_brackets(marked):
     expected = [" ".join(re.sub(r"__|\*\*", "", text).split()) for text in re.findall(r"<(.*?)>", marked, re.DOTALL)]
@@ -184,7 +183,6 @@ def test_a_table_after_a_complete_resolution_is_not_part_of_it():
     assert resolutions_of("RESOLVED that the pier be let.", fees) == ["that the pier be let."]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "decision"),
     [

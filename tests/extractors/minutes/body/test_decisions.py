@@ -132,7 +132,6 @@ def test_the_group_heading_resolved_items_is_not_a_cue():
     assert [r.text for item in minutes.items for r in item.resolutions] == ["to write to the school."]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "cue",
     [

@@ -17,7 +17,6 @@ def described(item):
     return [(summary(one), one.seconder and one.seconder.name.split()[-1], one.text) for one in item.motions]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "text",
     [
@@ -68,7 +67,6 @@ def test_under_a_cue_the_wording_is_a_resolution_too(text):
     assert [one.text for one in item.resolutions] == [LET]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "motions", "resolutions"),
     [

@@ -34,7 +34,6 @@ def motions_in(text):
     return "; ".join(map(summary, item_of(text).motions))
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -178,7 +177,6 @@ def test_people_count_and_outcome_are_attached_to_the_cues(text, motions):
     assert motions_in(text) == motions
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -232,7 +230,6 @@ def test_a_roll_call_in_prose(text, motions):
     assert motions_in(text) == motions
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -313,7 +310,6 @@ def test_a_decision_carries_only_the_motion_that_proposed_it(text, motions):
     assert motions_in(text) == motions
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "sentence",
     [
@@ -329,7 +325,6 @@ def test_a_sentence_about_something_else_is_no_outcome(sentence):
     assert motions_in(f"{LET} {sentence}") == "Elm/Oak"
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("sentence", "outcome"),
     [
@@ -393,7 +388,6 @@ def test_a_correction_of_earlier_minutes_declares_no_interest():
     assert not item_of("Minute 4 was amended to show that Cllr Elm declared an interest as a tenant.").declarations
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "resolutions"),
     [
@@ -433,7 +427,6 @@ def test_a_resolution_needs_a_cue_that_is_not_denied(text, resolutions):
     assert "; ".join(one.text for one in item_of(text).resolutions) == resolutions
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "declarers"),
     [
@@ -475,7 +468,6 @@ def test_a_first_name_or_initials_that_two_members_share_stay_as_printed():
     assert (motion.proposer.name, motion.seconder.name) == ("Ann", "AA")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("title", "text", "movers"),
     [

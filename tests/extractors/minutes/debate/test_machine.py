@@ -126,7 +126,6 @@ def motion_texts(text: str) -> list[tuple[str, str | None, str | None]]:
     return [(motion.kind, motion.text, motion.outcome) for motion in items[0].motions]
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("text", "expected"), DEBATES)
 def test_votes_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(summary, motions_of(text))) == expected

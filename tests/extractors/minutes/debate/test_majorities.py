@@ -5,7 +5,6 @@ import pytest
 from tests.extractors.minutes.debate.build import MOTION, motions_of, summary
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize(
     ("sentence", "expected"),
     [

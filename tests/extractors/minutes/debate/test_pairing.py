@@ -13,7 +13,6 @@ DIVISION = "On a division, 2 members voted for the motion and 3 for the amendmen
 AMENDED = MOTION + AMENDMENT + "The amendment was carried by 3 votes to 2.\n"
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -33,7 +33,6 @@ def test_a_pending_amendment_takes_only_its_own_vote(text, expected):
     assert summaries(MOTION + AMENDMENT + text) == expected
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "expected"),
     [

@@ -140,7 +140,6 @@ def test_all_present_agreed():
     assert (motion.seconder.name, motion.outcome) == ("Oak", "carried")
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "wording", "outcome"),
     [
@@ -208,7 +207,6 @@ def test_each_point_of_a_list_has_its_movers() -> None:
     assert motion_texts("\n".join(points)) == [("original", None, None)] * 2
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("text", "motions"),
     [
@@ -279,7 +277,6 @@ def test_movers_seconders_and_counts_are_read(text, motions):
     assert "; ".join(map(summary_with_seconder, item_of(text).motions)) == motions
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     "movers",
     [

@@ -114,7 +114,6 @@ def with_names(motion) -> str:
     return f"{summary(motion)} {'/'.join(map(str, named))}" if any(named) else summary(motion)
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("layout", RECORDED)
 def test_the_voters_are_read_from_each_layout(layout):
     (motion,) = motions_of(MOTION, "A recorded vote was taken.", *layout, "The motion was carried.")
@@ -241,7 +240,6 @@ def test_ticks_aligned_under_the_sides_without_a_table() -> None:
     assert blocks[end].text == "The motion was carried."
 
 
-@pytest.mark.sweep(every=7)
 @pytest.mark.parametrize(("text", "expected"), VOTES)
 def test_votes_and_voters_are_assigned_to_their_motions(text, expected):
     assert "; ".join(map(with_names, motions_of(text))) == expected

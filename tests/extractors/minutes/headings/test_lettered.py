@@ -180,8 +180,8 @@ b) Pier Repairs (Pages 3 - 4)
 """
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("form", ["one pack", "separate files", "no agenda", "parent only", "filed under parent"])
+@pytest.mark.extended
 def test_an_archive_links_each_report_to_the_decision_of_its_sub_item(tmp_path, form):
     reports = {f"june/{title}.md": report(title, to="Council") for title in ("Mooring Fees", "Pier Repairs")}
     parent_only = "\n".join(line for line in AGENDA.splitlines() if "Pages" not in line)

@@ -57,7 +57,6 @@ def test_roman_numbers_without_a_stop_and_lettered_parts():
     assert headings_of(text) == [("I", "INTERESTS"), ("II", "MINUTES"), ("III", "APPOINTMENTS")]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("printed", "title"),
     [

@@ -23,7 +23,6 @@ def numbers_and_titles(minutes: Minutes) -> list[tuple[str | None, str | None]]:
     return [(item.number, item.title) for item in minutes.items]
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize(
     ("template", "numbers"),
     [

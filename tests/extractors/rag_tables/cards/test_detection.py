@@ -29,7 +29,6 @@ from tests.extractors.rag_tables.cards.samples import (
 from tests.extractors.rag_tables.printed_records import RECORDS, items_of, printed
 
 
-@pytest.mark.sweep(every=3)
 @pytest.mark.parametrize("template", UNRATED.values(), ids=UNRATED)
 def test_look_alikes_give_no_rows(template):
     assert read_records(printed(template)) == []

@@ -53,7 +53,6 @@ ROWS = {
 TEMPLATES = FORM_CARDS | PROSE | ROWS
 
 
-@pytest.mark.sweep(every=4)
 @pytest.mark.parametrize("template", TEMPLATES.values(), ids=TEMPLATES)
 def test_each_record_is_one_row(template):
     expected = [(title, status, lead if "{lead}" in template else None) for title, status, lead in RECORDS]
@@ -93,7 +92,6 @@ TYPED_CARDS = {
 }
 
 
-@pytest.mark.sweep(every=5)
 @pytest.mark.parametrize("template", TYPED_CARDS.values(), ids=TYPED_CARDS)
 def test_each_card_is_a_row(template):
     found = read_one(heading("Streets"), *typed_cards(template))
