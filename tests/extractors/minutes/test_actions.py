@@ -433,3 +433,46 @@ def test_april_before_a_task_is_its_owner():
 )
 def test_action_by_may_start_a_heading_or_a_sentence(line, expected):
     assert [owner for owner, _, _ in typed(f"It sticks.\n{line}")] == expected
+
+
+@pytest.mark.parametrize("labels", [("- ", "- "), ("a) ", "b) ")])
+@pytest.mark.parametrize("fields", ["Owner: {}\nDue: June", "Lead: {}. Deadline: June"])
+def test_a_list_of_actions_continues_after_the_fields_of_a_task(labels, fields):
+    first, second = labels
+    text = f"Actions:\n{first}Oil the gate\n{fields.format('AA')}\n{second}Pay the bill\n{fields.format('Clerk')}"
+    assert typed(text) == [("AA", "Oil the gate", "June"), ("Clerk", "Pay the bill", "June")]
+
+
+@pytest.mark.parametrize(
+    ("task", "owner"),
+    [
+        ("Harbour Office to send the figures.", "Harbour Office"),
+        ("Trading Standards will visit the shop.", "Trading Standards"),
+        ("Fire Service to follow up.", "Fire Service"),
+        ("Annual Report to follow.", None),
+        ("Annual Report to members.", None),
+        ("Annual Report to Cllr Ash.", None),
+        ("Annual Report - print it.", None),
+        ("Send Agenda to print.", None),
+        ("Agenda to show the date.", None),
+        ("Annual report to show the date.", None),
+    ],
+)
+def test_a_body_with_an_unknown_name_owns_what_it_is_to_do(task, owner):
+    assert typed(f"Action: {task}") == [(owner, task, None)]
+
+
+@pytest.mark.parametrize(
+    ("cell", "expected"),
+    [
+        ("Order hinges\nAA\nBuy paint\nBE", [("AA", "Order hinges", None), ("BE", "Buy paint", None)]),
+        ("Order hinges\nAA\nBuy paint\nAA", [("AA", "Order hinges", None), ("AA", "Buy paint", None)]),
+        ("AA\nOrder hinges\n4 June\nBE\nBuy paint", [("AA", "Order hinges", "4 June"), ("BE", "Buy paint", None)]),
+        ("Order hinges\nBuy paint\nBE\n4 June", [(None, "Order hinges", None), ("BE", "Buy paint", "4 June")]),
+        ("AA to oil it\nClerk", [("AA", "AA to oil it", None), ("Clerk", "The gate is broken.", None)]),
+        ("AA to oil it\nAA", [("AA", "AA to oil it", None)]),
+        ("Clerk\nBuy paint\nBE", [("BE", "Buy paint", None), ("Clerk", "The gate is broken.", None)]),
+    ],
+)
+def test_a_task_in_a_column_does_not_take_the_owner_of_another_entry(cell, expected):
+    assert in_column(cell) == expected

@@ -93,11 +93,16 @@ def is_owner(text: str) -> bool:
 
 def can_be_subject(text: str) -> bool:
     """Whether the words before "to write" name its owners. Here a group may have any name: "Harbour users group"."""
-    if text == "April":  # a given name here, although alone in a column it is a deadline
-        return True
     words = text.split()
     is_group = 1 < len(words) <= MAX_GROUP_WORDS and _is_owner_noun(words[-1]) and "the" not in words[1:]
     return is_owner(text) or (is_group and is_owner(text.title()))
+
+
+def may_name_body(text: str) -> bool:
+    """Whether a few words are capitalised like the name of a body that no word list has: "Trading Standards"."""
+    words = text.split()
+    are_capitalised = all(word.isalpha() and word.istitle() for word in words)
+    return 1 < len(words) <= MAX_GROUP_WORDS and are_capitalised and words[0].lower() not in _TASK_WORDS
 
 
 def is_certain_owner(text: str) -> bool:

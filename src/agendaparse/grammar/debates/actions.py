@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
@@ -17,6 +18,7 @@ from agendaparse.grammar.debates.action_owners import (
     is_owner,
     is_remark,
     is_whole_entry,
+    may_name_body,
     owners_in,
 )
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
@@ -63,11 +65,15 @@ _FIELD = regex.compile(
 _UNDERTAKES = regex.compile(
     r"\s(?:(?:is|are|was|were|agreed|offered|undertook|(?:was|were)\s(?:asked|requested))\s)?(?:to|will|would|should)\b"
 )
+_RECIPIENT = r"clerk|county|district|councillors|members|residents|next"
 _SUBJECT = regex.compile(
     rf"""(?P<owner>.{{2,100}}?)
-    (?: {_UNDERTAKES.pattern} (?P<other>\s(?:be(?!\sthe\s)|the|an?|all)\s)?     # not "Volunteers to be found"
+    (?: (?P<verb>{_UNDERTAKES.pattern}) (?P<other>\s(?:be(?!\sthe\s)|the|an?|all)\s)?     # not "Volunteers to be found"
       | \s[-–—] | [-–—:]\s )""",
     regex.IX,
+)
+_DONE_BY_SOMEBODY = regex.compile(  # unlike "Annual Report to follow" and "Annual Report to members"
+    rf"\s(?!(?:follow(?!\sup)|go|come|remain|stay|include|appear|start|take\splace|{_RECIPIENT})\b)\p{{Ll}}"
 )
 _CLOSING_NOTE = regex.compile(  # "... to be invited (PB & CW)", "... (May 2031)", "... - Clerk"
     r"\s?[(\[](?i:(?:owner|lead|by)\s?:\s?)?(?P<note>[^()\[\]]{2,80})[)\]]\.?$|\s[-–—]\s(?P<note>[^-–—]{2,40}?)\.?$"
@@ -95,9 +101,14 @@ def owner_below(text: str) -> str | None:
     return owner if owner and not (_INFINITIVE.search(owner) or is_remark(owner)) else None
 
 
+def starts_with_field(line: str) -> bool:
+    """Whether a line starts with the label of an owner or a deadline: "Owner: Clerk"."""
+    return _FIELD.match(line) is not None
+
+
 def with_fields(action: ActionText, line: str) -> ActionText | None:
     """Complete an action from a line such as "Owner: Clerk. Due: 4 June"; None if it is no such line."""
-    if _FIELD.match(line) is None:
+    if not starts_with_field(line):
         return None
     labels = list(_FIELD.finditer(line))
     ends = [*(label.start() for label in labels[1:]), len(line)]
@@ -156,22 +167,51 @@ def column_actions(cell: str, beside: str, attending: Sequence[PersonText]) -> l
             )
             for one in entries
         ]
-    owners: list[str] = []
     tasks: list[ActionText] = []
-    due = None
-    for line in dict.fromkeys(cell.split("\n")):
+    gaps: list[list[_OwnerAndDue]] = [[]]  # the entries above the first task, and those below each task
+    for line in cell.split("\n"):
         if (entry := _owner_and_due(line, attending)) is not None:
-            if entry.owner:
-                owners.append(entry.owner)
-            due = entry.due or due
+            gaps[-1].append(entry)
         elif _is_task(split_deadline(line)[0]):
             tasks.append(_action(line, None, "", attending))
-    named = ", ".join(owners) or None
+            gaps.append([])
     if tasks:
-        return [task._replace(owner=task.owner or named, due=task.due or due) for task in tasks]
+        return list(dict.fromkeys(_with_entries(tasks, gaps, beside)))
+    named, due = _combined(gaps[0])
     named = named or _assigned_in(beside)
     is_open = any(map(is_open_status, cell.split("\n")))
     return [ActionText(beside, named, due)] if named or is_open else []
+
+
+def _with_entries(
+    tasks: Sequence[ActionText], gaps: Sequence[Sequence[_OwnerAndDue]], beside: str
+) -> Iterator[ActionText]:
+    """Give each task of a cell the owners and deadline below it, or the owners above it if the cell starts with one.
+
+    Owners that belong to no task of the cell own the paragraph beside it.
+    """
+    are_owners_above = _combined(gaps[0]).owner is not None and _combined(gaps[-1]).owner is None
+    others = [] if are_owners_above else list(gaps[0])
+    for task, (above, below) in zip(tasks, pairwise(gaps), strict=True):
+        entries = below
+        if are_owners_above:
+            entries = [*(entry for entry in above if entry.owner), *(entry for entry in below if not entry.owner)]
+        owner, due = _combined(entries)
+        if task.owner and owner and owner not in task.text:
+            others += entries
+            yield task
+        else:
+            yield task._replace(owner=task.owner or owner, due=task.due or due)
+    owner, due = _combined(others)
+    if owner is not None:
+        yield ActionText(beside, owner, due)
+
+
+def _combined(entries: Sequence[_OwnerAndDue]) -> _OwnerAndDue:
+    """Return all the owners of some entries, and their last deadline."""
+    owners = dict.fromkeys(entry.owner for entry in entries if entry.owner)
+    due = next((entry.due for entry in reversed(entries) if entry.due), None)
+    return _OwnerAndDue(", ".join(owners) or None, due)
 
 
 def assigns_task(paragraph: str, owner: str) -> bool:
@@ -200,7 +240,11 @@ def _assigned_in(paragraph: str) -> str | None:
 def _subject(task: str) -> str | None:
     """Return the owner that a task starts with: "Head of Parks to ...", "Ann will ...", "Cllr Ash - ..."."""
     match = _SUBJECT.match(task)
-    return match["owner"].strip() if match and not match["other"] and can_be_subject(match["owner"]) else None
+    if match is None or match["other"]:
+        return None
+    names = match["owner"].strip()
+    is_body = may_name_body(names) and match["verb"] and _DONE_BY_SOMEBODY.match(task, match.end())
+    return names if is_body or can_be_subject(names) else None
 
 
 def _action(text: str, owner: str | None, preceding: str, attending: Sequence[PersonText]) -> ActionText:

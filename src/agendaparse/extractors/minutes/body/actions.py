@@ -19,6 +19,7 @@ from agendaparse.grammar.debates.actions import (
     labelled_action,
     owner_below,
     starts_task,
+    starts_with_field,
     with_fields,
 )
 from agendaparse.grammar.debates.motions import has_move
@@ -58,6 +59,9 @@ def _with_labels(
     is_task = partial(starts_task, attending=attending)
     for block in blocks:
         texts = list(labelled_texts(block.text, is_task))
+        if label is not None and last_task is not None and not texts and starts_with_field(block.text):
+            yield block, above, texts  # it completes the task above, and the list continues
+            continue
         if label is not None and not texts and _is_under(label, last_task, block, attending):
             texts = [label._replace(text=block.text.lstrip("-– "))]
             last_task = block
