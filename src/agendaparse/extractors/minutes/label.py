@@ -14,6 +14,7 @@ from agendaparse.extractors.applications import (
 )
 from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.minutes.attendance import label_attendance
+from agendaparse.extractors.minutes.body.action_choice import ItemActions, choose_actions, find_item_actions
 from agendaparse.extractors.minutes.body.decisions import find_decisions
 from agendaparse.extractors.minutes.body.motion_blocks import find_motion_blocks, join_movers
 from agendaparse.extractors.minutes.body.paragraphs import footnotes_last, group_paragraphs
@@ -50,13 +51,18 @@ def label_minutes(
     council = name_of(outline.meeting.council)
     committee = name_of(outline.meeting.committee)
     powers = powers_of(council, committee, outline.preamble)
+    attendees = [entry.person for entry in outline.attendance.entries]
+    actions: list[tuple[OutlineItem, ItemActions]] = []
     for heading in outline.items:
         checkpoint()
         try:
             _label_item(heading, presiding, powers, ItemContext(council, committee, is_consultee=powers.consultee))
+            actions.append((heading, find_item_actions(heading.title, heading.body, attendees)))
         except Exception as error:  # a defect costs one item, which the extractor reports
             reraise_interruption(error)
             heading.failure = error
+    for (heading, _), chosen in zip(actions, choose_actions([found for _, found in actions]), strict=True):
+        heading.actions = chosen
     _assign_annex(outline, powers)
     _mark_exempt(outline.items)
     return outline

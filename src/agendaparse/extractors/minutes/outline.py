@@ -17,6 +17,7 @@ from agendaparse.extractors.minutes.block_roles import (
     starts_attendance,
 )
 from agendaparse.extractors.minutes.body.action_owners import attach_owners, is_owner_above
+from agendaparse.extractors.minutes.body.actions import PrintedAction
 from agendaparse.extractors.minutes.body.decisions import Decision
 from agendaparse.extractors.minutes.body.paragraphs import ItemParagraph
 from agendaparse.extractors.minutes.body.wrapped_lines import join_wrapped_lines, right_edge_of_prose
@@ -60,7 +61,7 @@ class OutlineItem:
         sources: The blocks of its heading.
         level: 0 for an item, 1 for a sub-item.
         body: The blocks under the heading.
-        paragraphs, decisions, motions, declarations, applications: What was found in `body`.
+        paragraphs, decisions, motions, declarations, applications, actions: What was found in `body`.
         context: What its sentences were judged against, to find the decisions without a cue.
         exempt: Whether the press and public were excluded from it.
         failure: The exception that stopped the labelling of its body, or None.
@@ -78,6 +79,7 @@ class OutlineItem:
     motions: list[Question] = field(default_factory=list)
     declarations: list[DeclaredInterest] = field(default_factory=list)
     applications: list[ApplicationText] = field(default_factory=list)
+    actions: list[PrintedAction] = field(default_factory=list)
     context: ItemContext = field(default_factory=ItemContext)
     exempt: bool = False
     failure: Exception | None = None

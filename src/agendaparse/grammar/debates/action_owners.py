@@ -24,15 +24,14 @@ from agendaparse.grammar.values import has_digits
 MAX_OWNER_WORDS = 8  # "Executive Director of Health, Housing and Adult Care"
 MAX_GROUP_WORDS = 4
 
-_OPEN_STATUS = regex.compile(
-    r"""
+OPEN_STATUS = r"""
       on[\s-]*going | open | pending | outstanding | in\s(?:progress|hand)
-    | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up""",
-    regex.IX,
-)
+    | c/f | carr(?:y|ied)\s(?:forward|over) | on\s(?:hold|(?:the\s)?agenda) | follow[\s-]up"""
+"""The words for a task that is still to be done, as a verbose pattern."""
+_OPEN_STATUS = regex.compile(OPEN_STATUS, regex.IX)
 _REMARK = regex.compile(
     rf"""
-      {_OPEN_STATUS.pattern} | complet(?:ed?|ion) | done | closed | tb[ac] | asap
+      {OPEN_STATUS} | complet(?:ed?|ion) | done | closed | tb[ac] | asap
     | (?:to\s(?:be\s)?)?noted? | (?:for\s)?info(?:rmation)?(?:\sonly)? | received | nfa | yes | {NOTHING}
     | {OUTCOME}(?:\sunanimously)?
     | resolved | deferred | granted | refused | withdrawn | support(?:ed)? | object(?:ed|ions?)?
@@ -43,7 +42,7 @@ _REMARK = regex.compile(
     """,
     regex.IX,
 )
-_STATUS_LAST = regex.compile(rf"\s(?:{_OPEN_STATUS.pattern}|asap)\.?$", regex.IX)  # "Clerk ongoing"
+_STATUS_LAST = regex.compile(rf"\s(?:{OPEN_STATUS}|asap)\.?$", regex.IX)  # "Clerk ongoing"
 _DESTINATION = regex.compile(r"(?:next\s)?agenda|website|notice\s?boards?", regex.IGNORECASE)  # "Clerk/Agenda"
 _BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
 _INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
@@ -84,7 +83,7 @@ def is_open_status(text: str) -> bool:
 
 def is_owner(text: str) -> bool:
     """Whether a text only names people, posts or bodies: "Clerk", "Ann Ash/BE", "Panel members"."""
-    parts = _parts(text)
+    parts = split_owners(text)
     if not parts or not _is_one_owner(parts[0]):
         return False
     has_remit = " of " in parts[0] or " for " in parts[0]  # "Head of Parks and Open Spaces"
@@ -107,7 +106,7 @@ def may_name_body(text: str) -> bool:
 
 def is_certain_owner(text: str) -> bool:
     """Whether initials, a title or a post show that a text names owners. "Hazel Moor" may be a place."""
-    return is_owner(text) and all(map(_is_certain, _parts(text)))
+    return is_owner(text) and all(map(_is_certain, split_owners(text)))
 
 
 def is_organisation(text: str) -> bool:
@@ -129,13 +128,14 @@ def owners_in(entry: str) -> str | None:
     entry = entry[1:-1] if entry.startswith("(") and entry.endswith(")") else entry.rstrip("?*:")
     if is_certain_owner(without_status := _STATUS_LAST.sub("", entry)):  # not "Repairs ongoing"
         entry = without_status.rstrip(" –-")
-    parts = _parts(entry)
+    parts = split_owners(entry)
     owners = [part for part in parts if not (is_remark(part) or _DESTINATION.fullmatch(part))]
     names = entry if owners == parts else ", ".join(owners)
     return names if is_owner(names) else None
 
 
-def _parts(text: str) -> list[str]:
+def split_owners(text: str) -> list[str]:
+    """Split a list of owners, without its notes in brackets."""
     parts = (part.strip() for part in _BETWEEN_OWNERS.split(_NOTE.sub("", text)))
     return [part for part in parts if any(map(str.isalnum, part))]
 

@@ -25,7 +25,7 @@ from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.voters import is_known
 from agendaparse.grammar.label_ends import COLON, LABEL_END
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
-from agendaparse.grammar.names.titles import CHAIR
+from agendaparse.grammar.names.titles import CHAIR, CLLRS
 from agendaparse.grammar.names.words import JOB_WORDS
 from agendaparse.grammar.reports.nil_values import is_nil_value
 from agendaparse.grammar.sentences import first_sentence, sentences
@@ -65,7 +65,7 @@ _FIELD = regex.compile(
 _UNDERTAKES = regex.compile(
     r"\s(?:(?:is|are|was|were|agreed|offered|undertook|(?:was|were)\s(?:asked|requested))\s)?(?:to|will|would|should)\b"
 )
-_RECIPIENT = r"clerk|county|district|councillors|members|residents|next"
+_RECIPIENT = rf"clerk|county|district|{CLLRS}|members|residents|next"
 _SUBJECT = regex.compile(
     rf"""(?P<owner>.{{2,100}}?)
     (?: (?P<verb>{_UNDERTAKES.pattern}) (?P<other>\s(?:be(?!\sthe\s)|the|an?|all)\s)?     # not "Volunteers to be found"
@@ -124,7 +124,7 @@ def with_fields(action: ActionText, line: str) -> ActionText | None:
 def labelled_action(labelled: LabelledText, above: str, attending: Sequence[PersonText]) -> ActionText | None:
     """Read the words after a label. If they only name an owner, the task is the text before them, or else `above`."""
     text = labelled.text
-    if not _says_something(text) or (text in FULL_MONTHS and not _attends(text, attending)):
+    if not _says_something(text) or (text in FULL_MONTHS and not attends(text, attending)):
         return None
     if labelled.is_plural and is_account(text):  # a review of earlier actions
         return None
@@ -143,7 +143,12 @@ def starts_task(text: str, attending: Sequence[PersonText]) -> bool:
 def is_account(text: str) -> bool:
     """Whether a text only says what has happened: "The bill was paid", but not "Ask if it was paid"."""
     clause = _SUBORDINATE_CLAUSE.sub("", first_sentence(text))
-    return _UNDERTAKES.search(text) is None and (is_narrative(clause) or _DONE.search(clause) is not None)
+    return _UNDERTAKES.search(text) is None and (is_narrative(clause) or is_done(clause))
+
+
+def is_done(task: str) -> bool:
+    """Whether a task is said to have been carried out: "Oil the gate - done"."""
+    return _DONE.search(_SUBORDINATE_CLAUSE.sub("", task)) is not None
 
 
 def is_assignment(text: str, attending: Sequence[PersonText]) -> bool:
@@ -212,6 +217,16 @@ def _combined(entries: Sequence[_OwnerAndDue]) -> _OwnerAndDue:
     owners = dict.fromkeys(entry.owner for entry in entries if entry.owner)
     due = next((entry.due for entry in reversed(entries) if entry.due), None)
     return _OwnerAndDue(", ".join(owners) or None, due)
+
+
+def row_action(task: str, owner: str, due: str, attending: Sequence[PersonText]) -> ActionText | None:
+    """Read the cells of a row in a table of actions. Without an owner or a deadline there, the task may name them."""
+    if not _says_something(task):
+        return None
+    entry = _owner_and_due(owner, attending) or _OwnerAndDue(owner if may_name_body(owner) else None, None)
+    stated = _task(task, entry.owner, attending)
+    deadline = due if any(map(str.isalnum, due)) and not is_nil_value(due) else None
+    return stated._replace(due=deadline or entry.due or stated.due)
 
 
 def assigns_task(paragraph: str, owner: str) -> bool:
@@ -285,7 +300,7 @@ def _note_owns(names: str, task: str, subject: str | None, attending: Sequence[P
     if not _are_people(names, attending):
         return False
     follows_name = _NAME_LAST.match(task) is not None
-    takes_part = _OWN_POST.search(names) is not None or _attends(names, attending)
+    takes_part = _OWN_POST.search(names) is not None or attends(names, attending)
     if subject is not None and _are_people(subject, attending):
         return takes_part and _is_body(subject, attending) and not (follows_name or names.isupper())
     if takes_part or names.isupper() or starts_with_person(names):
@@ -315,15 +330,16 @@ def _owner_and_due(entry: str, attending: Sequence[PersonText]) -> _OwnerAndDue 
 
 def _is_name(before: str, month: str, attending: Sequence[PersonText]) -> bool:
     """Whether a month is somebody's name: "Cllr May", "Jan", or "April" if she attends."""
-    if month not in FULL_MONTHS or _attends(month, attending):
+    if month not in FULL_MONTHS or attends(month, attending):
         return month.isalpha()
     return bool(before) and not is_whole_entry(before)
 
 
 def _are_people(text: str, attending: Sequence[PersonText]) -> bool:
     """Whether words name owners, and not a place or a firm."""
-    return is_certain_owner(text) or (is_owner(text) and _attends(text.partition(",")[0], attending))
+    return is_certain_owner(text) or (is_owner(text) and attends(text.partition(",")[0], attending))
 
 
-def _attends(name: str, attending: Sequence[PersonText]) -> bool:
+def attends(name: str, attending: Sequence[PersonText]) -> bool:
+    """Whether a name, or a first name alone, is that of somebody at the meeting."""
     return is_known(name, attending) or any(name in person.name.split() for person in attending)

@@ -10,7 +10,9 @@ from agendaparse.extractors.minutes.block_roles import RIGHT_MARGIN_START
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.grammar.debates.action_labels import LabelledText, labelled_texts
+from agendaparse.grammar.debates.action_notes import closing_owner, notes_in
 from agendaparse.grammar.debates.action_owners import owners_in
+from agendaparse.grammar.debates.action_tables import reviews_earlier_actions
 from agendaparse.grammar.debates.actions import (
     ActionText,
     column_actions,
@@ -47,6 +49,15 @@ def find_actions(body: Sequence[Block], attending: Sequence[PersonText]) -> list
         found += actions
         is_below_action = bool(actions)
     return found
+
+
+def find_unlabelled_actions(
+    title: str | None, body: Sequence[Block], attending: Sequence[PersonText]
+) -> list[PrintedAction]:
+    """Return the notes such as "Clerk to write" in a minute, unless it reviews earlier actions."""
+    if reviews_earlier_actions(title or ""):
+        return []
+    return [(action, [block]) for block in body if block.table is None for action in notes_in(block.text, attending)]
 
 
 def _with_labels(
@@ -137,6 +148,12 @@ def _joined(above: Block, block: Block) -> Block:
     return whole
 
 
+def _at_margin(block: Block) -> str | None:
+    """The text that a wide gap sets off at the right margin of a paragraph's last line."""
+    segments = block.lines[-1].segments if block.lines else ()
+    return segments[-1].text.strip() if len(segments) > 1 and segments[-1].box.x0 > RIGHT_MARGIN_START else None
+
+
 def _actions_at(
     block: Block, above: Block | None, labelled: Sequence[LabelledText], attending: Sequence[PersonText]
 ) -> Iterator[PrintedAction]:
@@ -147,6 +164,8 @@ def _actions_at(
     if column := block.attached(RoleName.ACTION):
         for action in column_actions("\n".join(one.text for one in column), block.text, attending):
             yield action, column if action.printed else [block, *column]
+    elif not labelled and (closed := closing_owner(block.text, _at_margin(block), attending)) is not None:
+        yield closed, [block]
     for action in filter(None, (labelled_action(one, above.text if above else "", attending) for one in labelled)):
         if above is not None and action.text == above.text:  # "Action: Clerk"
             yield action._replace(printed=None), [above, block]

@@ -25,7 +25,6 @@ from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumn
 from agendaparse.extractors.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
     TableLayout,
-    action_column,
     find_layout_tables,
     heading_boxes,
     is_action_header,
@@ -50,6 +49,7 @@ from agendaparse.extractors.minutes.headings.titles import ignore_reference_styl
 from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
 from agendaparse.grammar.debates.action_owners import is_owner
 from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
+from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.tables.headers import is_decision_log
@@ -164,14 +164,14 @@ def blocks_of_table(table: Table, layout: TableLayout | None = None) -> list[Blo
         layout: Its layout, if it is part of a larger table.
     """
     rows = [part for row in visual_rows(table) for part in split_at_numbers(row)]
-    layout = layout or TableLayout(action_column(table), names_items(rows))
+    layout = layout or TableLayout.of([table], titled=names_items(rows))
     has_header = layout.actions is not None
     return [block for row in rows if not (has_header and is_header_row(row)) for block in _read_row(row, layout, table)]
 
 
 def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Block]:
     """The blocks of one row, with its number as the label of the first and its action cell attached to them."""
-    cells = [cell for cell in row if cell.text and cell.column != layout.actions]
+    cells = [cell for cell in row if cell.text and not _holds_actions(cell, layout)]
     number = (
         cells.pop(0) if cells and len(cells[0].text) <= MAX_NUMBER_CHARS and parse_lone_number(cells[0].text) else None
     )
@@ -196,13 +196,18 @@ def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Bl
     return blocks
 
 
+def _holds_actions(cell: Cell, layout: TableLayout) -> bool:
+    """Whether a cell is in the column of actions. A decision in a column for both is part of the minute's text."""
+    return cell.column == layout.actions and not (layout.has_decisions and has_past_form(cell.text))
+
+
 def _standalone_number(cell: Cell) -> Block:
     return Block(label=cell.text, sources=tuple(cell.blocks), number=parse_lone_number(cell.text), position=HANGING)
 
 
 def _attach_actions(row: Sequence[Cell], cells: Sequence[Cell], blocks: Sequence[Block], layout: TableLayout) -> None:
     """Attach the action cell of a row to the blocks of the cells to its left."""
-    for action in (cell for cell in row if cell.text and cell.column == layout.actions and not is_action_header(cell)):
+    for action in (cell for cell in row if cell.text and _holds_actions(cell, layout) and not is_action_header(cell)):
         if count := sum(len(cell.blocks) for cell in cells if cell.column < action.column):
             _attach_by_height(blocks[:count], action)
 

@@ -98,7 +98,7 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         motions=extract_motions(heading.motions, decisions, ctx),
         resolutions=resolution_records(decisions, ctx),
         applications=extract_applications(heading.applications, ctx),
-        actions=read_actions(body, [one.person for one in outline.attendance.entries], ctx),
+        actions=read_actions(heading.actions, ctx),
         tables=read_tables(heading, outline.closing if heading is outline.items[-1] else (), ctx),
         where=cite([*heading.sources, *body], ctx),
     )

@@ -1,4 +1,4 @@
-"""The actions of a minute, from an action column or an "Action:" line."""
+"""The actions of a minute, with their citations."""
 
 from __future__ import annotations
 
@@ -7,18 +7,15 @@ from collections.abc import Sequence
 from agendaparse.document import Block
 from agendaparse.document.texts import sources_of
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.minutes.body.actions import find_actions
+from agendaparse.extractors.minutes.body.actions import PrintedAction
 from agendaparse.extractors.minutes.records.citations import cite
-from agendaparse.grammar.debates.actions import (
-    ActionText,
-)
-from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.debates.actions import ActionText
 from agendaparse.models import Action
 
 
-def read_actions(body: Sequence[Block], attending: Sequence[PersonText], ctx: Context) -> tuple[Action, ...]:
+def read_actions(actions: Sequence[PrintedAction], ctx: Context) -> tuple[Action, ...]:
     """Build the actions of a minute."""
-    return tuple(_record(action, blocks, ctx) for action, blocks in find_actions(body, attending))
+    return tuple(_record(action, blocks, ctx) for action, blocks in actions)
 
 
 def _record(action: ActionText, blocks: Sequence[Block], ctx: Context) -> Action:

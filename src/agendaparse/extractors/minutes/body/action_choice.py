@@ -1,0 +1,73 @@
+"""Choose among the actions in the text and tables of minutes, so that each task is listed once."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from agendaparse.document import Block
+from agendaparse.extractors.minutes.body.action_tables import TableActions, find_table_actions
+from agendaparse.extractors.minutes.body.actions import PrintedAction, find_actions, find_unlabelled_actions
+from agendaparse.grammar.debates.actions import ActionText
+from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.text import lower_case_words
+from agendaparse.runtime.deadline import checkpoint
+
+STEM_CHARS = 5  # words that start alike are the same: "circulate", "circulation"
+MIN_TOPIC_WORD_CHARS = 4
+REWORDED_SHARE = 0.5  # of the words of the shorter of two wordings of one task, which the other has too
+
+
+class ItemActions(NamedTuple):
+    """The actions of one minute, by how they are printed.
+
+    Attributes:
+        marked: Those with a label, or with an owner beside them.
+        rows: Those in a table of actions.
+        notes: Those like "Clerk to write". A minute that marks its actions has none, because they would be repeats.
+    """
+
+    marked: list[PrintedAction]
+    rows: TableActions
+    notes: list[PrintedAction]
+
+
+def find_item_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> ItemActions:
+    """Find the actions of one minute in every form."""
+    marked = find_actions(body, attending)
+    notes = [] if marked else find_unlabelled_actions(title, body, attending)
+    return ItemActions(marked, find_table_actions(title, body, attending), notes)
+
+
+def choose_actions(items: Sequence[ItemActions]) -> list[list[PrintedAction]]:
+    """Return the actions of each minute.
+
+    A table of new actions usually summarises the whole meeting, with what earlier meetings left open. It then replaces
+    the notes and the review of earlier actions. A marked action stays, because it is under the minute that assigned it.
+    """
+    has_summary = any(item.rows.new for item in items)
+    in_text = [item.marked if has_summary else item.marked or item.notes for item in items]
+    in_tables = [item.rows.new if has_summary else item.rows.earlier for item in items]
+    if not any(in_tables):
+        return in_text
+    unmatched = [_topic_words(action) for actions in in_text for action, _ in actions]
+    return [[*stated, *_without_repeats(rows, unmatched)] for stated, rows in zip(in_text, in_tables, strict=True)]
+
+
+def _without_repeats(rows: Sequence[PrintedAction], unmatched: list[set[str]]) -> list[PrintedAction]:
+    """Drop each row that rewords an action of the text, and remove the words of that action from `unmatched`."""
+    found = []
+    for action, blocks in rows:
+        checkpoint()
+        words = _topic_words(action)
+        shares = [len(words & other) / (min(len(words), len(other)) or 1) for other in unmatched]
+        if shares and max(shares) >= REWORDED_SHARE:
+            del unmatched[shares.index(max(shares))]
+        else:
+            found.append((action, blocks))
+    return found
+
+
+def _topic_words(action: ActionText) -> set[str]:
+    words = set(lower_case_words(action.text)).difference(lower_case_words(action.owner or ""))
+    return {word[:STEM_CHARS] for word in words if len(word) >= MIN_TOPIC_WORD_CHARS}

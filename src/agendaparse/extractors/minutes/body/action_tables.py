@@ -1,0 +1,160 @@
+"""Read the actions in a table of a minute that has columns for the task and its owner."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from agendaparse.document import Block, Cell
+from agendaparse.document.rows import visual_rows
+from agendaparse.extractors.minutes.body.action_owners import block_beside
+from agendaparse.extractors.minutes.body.actions import PrintedAction
+from agendaparse.grammar.debates.action_tables import (
+    ColumnKind,
+    column_kind,
+    is_closed,
+    is_still_open,
+    reviews_earlier_actions,
+)
+from agendaparse.grammar.debates.actions import row_action
+from agendaparse.grammar.names.parse import PersonText
+from agendaparse.grammar.values import has_digits
+from agendaparse.runtime.deadline import checkpoint
+from agendaparse.utils.grouping import group_consecutive
+
+MAX_TITLE_ROWS = 1  # above the header
+MAX_CAPTION_CHARS = 120
+COLUMN_EDGE_PT = 4.0  # by which a text may start to the left of its column
+
+
+class _Column(NamedTuple):
+    kind: ColumnKind | None
+    header: Cell
+
+
+class _Row(NamedTuple):
+    """The paragraphs of a row by the kind of their column, and whether a number shows that it is one action."""
+
+    blocks: Mapping[ColumnKind | None, Sequence[Block]]
+    is_numbered: bool
+
+    def of(self, kind: ColumnKind) -> Sequence[Block]:
+        return self.blocks.get(kind, ())
+
+
+class TableActions(NamedTuple):
+    """The rows that this meeting assigned, and those of earlier meetings that are still open."""
+
+    new: list[PrintedAction]
+    earlier: list[PrintedAction]
+
+
+def find_table_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> TableActions:
+    """Return the actions in the tables of a minute.
+
+    A table reviews earlier actions if its caption says so, or else the minute's title. If only a row that is already
+    done shows this, the rows without a status are new.
+    """
+    found = TableActions([], [])
+    for above, rows in _action_tables(body):
+        caption = above.text if above is not None and len(above.text) <= MAX_CAPTION_CHARS else ""
+        is_review = reviews_earlier_actions(caption if "action" in caption.lower() else title or "")
+        has_closed_row = any(is_closed(_text_of(row.of("status"))) for row in rows)
+        for action, status in (entry for row in rows for entry in _actions_in(row, attending)):
+            if not (is_review or (status and has_closed_row)):
+                found.new.append(action)
+            elif is_still_open(status):
+                found.earlier.append(action)
+    return found
+
+
+def _action_tables(body: Sequence[Block]) -> list[tuple[Block | None, list[_Row]]]:
+    """Return the block above each table of actions, and its rows, with those of the parts on later pages."""
+    tables: list[tuple[Block | None, list[_Row]]] = []
+    columns: list[_Column] = []
+    for above, block in zip([None, *body], body, strict=False):
+        if block.table is None:
+            columns = []
+            continue
+        rows = visual_rows(block.table)
+        header = next((at for at, row in enumerate(rows[: MAX_TITLE_ROWS + 1]) if _columns_of(row)), None)
+        if header is not None:
+            if not columns:
+                tables.append((rows[0][0].blocks[0] if header and rows[0] and rows[0][0].blocks else above, []))
+            columns = _columns_of(rows[header])
+            rows = rows[header + 1 :]
+        elif block.table.width != len(columns) or above is None or block.pages[:1] == above.pages[-1:]:
+            columns = []
+            continue
+        tables[-1][1].extend(_read_rows(rows, columns))
+    return tables
+
+
+def _columns_of(row: Sequence[Cell]) -> list[_Column]:
+    """Read a header; empty unless it is that of a table of actions."""
+    kinds = [column_kind(cell.text) for cell in row]
+    if "owner" not in kinds or "other_table" in kinds:
+        return []
+    if "task" not in kinds:  # "No | | Owner | Update"
+        before = kinds.index("owner") - 1
+        if before < 0 or row[before].text or "status" not in kinds:
+            return []
+        kinds[before] = "task"
+    return [_Column(kind, cell) for kind, cell in zip(kinds, row, strict=True)]
+
+
+def _read_rows(rows: Sequence[Sequence[Cell]], columns: Sequence[_Column]) -> Iterator[_Row]:
+    spanning: dict[int, Cell] = {}  # by column, the last owner or deadline that is merged with the cells below
+    for row in filter(None, rows):
+        merged = [cell for cell in spanning.values() if cell.row < row[0].row < cell.row + cell.rowspan]
+        blocks: dict[ColumnKind | None, list[Block]] = {}
+        for cell in (*merged, *row):
+            for block in cell.blocks:
+                kind = _kind_of(block, cell, columns)
+                blocks.setdefault(kind, []).append(block)
+                if cell.rowspan > 1 and kind in ("owner", "due"):
+                    spanning[cell.column] = cell
+        yield _Row(blocks, is_numbered=columns[0].kind is None and has_digits(row[0].text))
+
+
+def _kind_of(block: Block, cell: Cell, columns: Sequence[_Column]) -> ColumnKind | None:
+    """The kind of a paragraph's column. Where only the header has vertical rules, its position decides."""
+    if cell.colspan > 1 and block.lines:
+        left = block.lines[0].box.x0 + COLUMN_EDGE_PT
+        reached = [column for column in columns if column.header.box is not None and column.header.box.x0 <= left]
+    else:
+        reached = [column for column in columns if column.header.column <= cell.column]
+    if not reached or (cell.colspan >= len(columns) and len(cell.blocks) == 1):  # the heading of a group of rows
+        return None
+    return reached[-1].kind
+
+
+def _actions_in(row: _Row, attending: Sequence[PersonText]) -> Iterator[tuple[PrintedAction, str]]:
+    """Yield the action of a numbered row, or else one for each paragraph in the column of tasks, with its status."""
+    tasks = group_consecutive(row.of("task"), lambda task, block: row.is_numbered or _continues(task[-1], block))
+    for task in tasks:
+        checkpoint()
+        owner, due, status = (_beside(task, tasks, row.of(kind)) for kind in ("owner", "due", "status"))
+        action = row_action(_text_of(task), _text_of(owner), _text_of(due), attending)
+        if action is not None and column_kind(action.text) != "task":  # not the header again
+            yield (action, [*task, *owner, *due]), _text_of(status)
+
+
+def _continues(above: Block, block: Block) -> bool:
+    return block.text[:1].islower() or above.text.endswith(":") or (bool(block.bullet) and not above.bullet)
+
+
+def _beside(task: Sequence[Block], tasks: Sequence[Sequence[Block]], blocks: Sequence[Block]) -> Sequence[Block]:
+    """The paragraphs of another cell that belong to a task. If all are beside the first task, they are for each."""
+    starts = [other[0] for other in tasks]
+    if not all(block.lines for block in (*starts, *blocks)):
+        is_paired = len(blocks) == len(tasks)
+        return [block for block, start in zip(blocks, starts, strict=True) if start is task[0]] if is_paired else blocks
+    levels = [block_beside(starts, block.lines[0]) for block in blocks]
+    if all(level is starts[0] for level in levels):
+        return blocks
+    return [block for block, level in zip(blocks, levels, strict=True) if level is task[0]]
+
+
+def _text_of(blocks: Sequence[Block]) -> str:
+    return " ".join(block.text for block in blocks)

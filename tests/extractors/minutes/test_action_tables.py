@@ -1,0 +1,150 @@
+"""Actions in a table under a minute, and in a column with an unusual header."""
+
+import pytest
+
+import agendaparse
+from agendaparse.document import Table
+from tests.extractors.minutes.build import minutes_of, table
+from tests.readers.pdf.build import pdf_of
+
+OPENING = "**PRESENT: Cllrs Ann Ash and Bo Elm**\n**1. Apologies**\nThere were none."
+FILLER = "The harbour master has counted the boats at the east quay, and found that many berths are empty. " * 4
+OIL, PAY = ("AA", "Oil the gate", None), ("Clerk", "Pay the smith", None)
+
+
+def actions_of(*body, title="Repairs"):
+    items = minutes_of(OPENING, f"**2. {title}**\n{FILLER}", *body).items
+    return [(action.owner, action.text, action.due) for item in items for action in item.actions]
+
+
+@pytest.mark.parametrize(
+    "header",
+    [
+        ["Action", "Owner", "Due"],
+        ["What", "Who", "When"],
+        ["Task:", "Assigned to:", "Deadline:"],
+        ["Action required", "By whom?", "By when?"],
+        ["AGREED ACTIONS", "LEAD", "TARGET DATE"],
+    ],
+)
+def test_each_row_gives_a_task_its_owner_and_its_deadline(header):
+    rows = [["Oil the gate", "AA", "9 June"], ["Pay the smith", "Clerk", "-"], ["None", "", ""]]
+    assert actions_of(table(header, *rows)) == [("AA", "Oil the gate", "9 June"), PAY]
+
+
+@pytest.mark.parametrize(
+    "header", [["Who", "What", "Amount"], ["Lead", "Action", "RAG"], ["Where", "What", "When"], ["Who", "", "When"]]
+)
+def test_other_tables_give_no_actions(header):
+    assert actions_of(table(header, ["AA", "Oil for the gate", "4"])) == []
+
+
+def test_the_header_of_the_tasks_may_be_empty_or_under_a_title():
+    assert actions_of(table(["Ref", "", "Owner", "Update"], ["May.1", "Oil the gate", "AA", ""])) == [OIL]
+    assert actions_of(table(["Summary", ""], ["Who", "What"], ["AA", "Oil the gate"])) == [OIL]
+
+
+def test_a_row_without_an_owner_does_not_take_the_one_above():
+    rows = [["AA", "Oil the gate"], ["", "Buy nails"], ["", "Clerk to pay"], ["Fire Service", "Test the pump"]]
+    assert [owner for owner, _, _ in actions_of(table(["Who", "What"], *rows))] == ["AA", None, "Clerk", "Fire Service"]
+
+
+def test_a_merged_cell_owns_each_of_its_rows():
+    grid = table(["Who", "What"], ["AA", "Oil the gate"], ["", "Buy nails"], ["", "Paint it"])
+    grid.cells[2].rowspan = 2
+    del grid.cells[4]
+    assert [owner for owner, _, _ in actions_of(grid)] == ["AA", "AA", None]
+
+
+def test_a_heading_across_the_table_is_no_task():
+    grid = table(["Action", "Owner"], ["From the spring", ""], ["Oil the gate", "AA"])
+    grid.cells[2].colspan = 2
+    del grid.cells[3]
+    assert actions_of(grid) == [OIL]
+
+
+def test_each_paragraph_is_a_task_unless_the_row_has_a_number():
+    tasks = "Oil the\ngate\nPay the smith"
+    assert actions_of(table(["Who", "What"], ["AA\nClerk", tasks])) == [OIL, PAY]
+    assert actions_of(table(["Ref", "Who", "What"], ["May.1", "AA", tasks])) == [
+        ("AA", "Oil the gate Pay the smith", None)
+    ]
+
+
+@pytest.mark.parametrize(("page", "expected"), [(2, [OIL, PAY]), (1, [OIL])])
+def test_a_table_continues_on_the_next_page_without_its_header(page, expected):
+    first = Table(table(["Who", "What"], ["AA", "Oil the gate"]).cells, "source", pages=(1,))
+    second = Table(table(["Clerk", "Pay the smith"]).cells, "source", pages=(page,))
+    assert actions_of(first, second) == expected
+
+
+REVIEW = table(
+    ["Who", "What", "Status"],
+    ["AA", "Oil the gate", "Ongoing - no oil"],
+    ["BE", "Buy nails", "Done"],
+    ["BE", "Write to the club", "Letter sent"],
+    ["Clerk", "Pay the smith", ""],
+)
+
+
+def test_a_review_of_earlier_actions_gives_only_the_open_ones():
+    assert actions_of(REVIEW, title="Actions from the last meeting") == [OIL]
+    assert actions_of("Review of actions", REVIEW) == [OIL]
+
+
+def test_a_row_without_a_status_is_new_unless_the_table_is_called_a_review():
+    assert actions_of(REVIEW) == [PAY]
+
+
+def test_actions_that_are_carried_forward_need_no_status():
+    rows = table(["Who", "What"], ["AA", "Oil the gate"])
+    assert actions_of("Actions carried forward from the last meeting", rows) == [OIL]
+
+
+def test_a_summary_replaces_the_review_and_the_notes():
+    summary = table(["Who", "What"], ["AA", "Buy oil"])
+    found = actions_of("Review of actions", REVIEW, "**3. Gate**\nIt sticks. AA to see to it.\n**4. Summary**", summary)
+    assert found == [("AA", "Buy oil", None)]
+
+
+def test_a_summary_adds_only_what_the_text_does_not_mark():
+    summary = table(["Who", "What"], ["Ann Ash", "Order new hinges"], ["BE", "Order more hinges"], list(PAY[:2]))
+    found = actions_of("Action: AA to order hinges for the gate.\n**3. Summary**", summary)
+    assert [owner for owner, _, _ in found] == ["AA", "BE", "Clerk"]
+
+
+def test_position_decides_the_column_where_only_the_header_has_vertical_rules():
+    lines = [
+        (72, 760, "Minutes of the Harbour Committee held on 4 May 2031"),
+        (72, 735, "Present: Cllrs Ash and Elm"),
+        *((72, 710, "1. Apologies"), (72, 690, "There were none."), (72, 665, "2. Repairs")),
+        (72, 645, "The gate is broken."),
+        *((76, 606, "Who"), (156, 606, "What"), (406, 606, "When")),
+        *((76, 586, "Ann"), (156, 586, "Oil the gate"), (406, 586, "June")),
+        *((156, 556, "Buy nails"), (406, 556, "July")),
+        *((76, 526, "Clerk"), (156, 526, "Pay the smith")),
+    ]
+    text = "".join(f"BT /F1 10 Tf {left} {top} Td ({words}) Tj ET " for left, top, words in lines)
+    rules = "72 600 80 20 re 152 600 250 20 re 402 600 100 20 re 72 540 430 60 re 72 520 430 20 re S"
+    item = agendaparse.parse(pdf_of(text + rules), ocr=False).minutes[0].items[-1]
+    found = [(action.owner, action.text, action.due) for action in item.actions]
+    assert found == [("Ann", "Oil the gate", "June"), ("Ann", "Buy nails", "July"), PAY]
+
+
+def beside_minutes(header, *cells):
+    rows = [[f"{number}.", "**Gate**\nThe gate is broken.", cell] for number, cell in enumerate(cells, 1)]
+    return minutes_of("**PRESENT: Cllrs Ann Ash and Bo Elm**", table(["Item", "", header], *rows)).items
+
+
+@pytest.mark.parametrize(
+    "header", ["Action:", "Actions arising", "Action / Who", "Action to be taken", "Decision/Action", "By whom?"]
+)
+def test_the_header_of_a_column_of_actions_may_have_other_words(header):
+    items = beside_minutes(header, "AA", "Order hinges")
+    assert [action.text for item in items for action in item.actions] == ["The gate is broken.", "Order hinges"]
+
+
+def test_a_decision_in_a_column_for_both_stays_a_decision():
+    first, second = beside_minutes("Decisions and Actions", "RESOLVED to mend it", "Clerk")
+    assert ([decision.text for decision in first.resolutions], first.actions) == (["to mend it"], ())
+    assert [action.owner for action in second.actions] == ["Clerk"]
