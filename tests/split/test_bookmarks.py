@@ -25,3 +25,22 @@ def test_the_pages_outvote_bookmarks(bookmarked, ranges):
 
 def test_wrong_page_ranges_move_no_bookmark():
     assert (5, "Pond Dredging") in papers_of((2, 5, 8), {"1": (1, 4), "2": (5, 7), "3": (8, 9)})
+
+
+@pytest.mark.parametrize(
+    ("names", "items"),
+    [
+        (["Agenda", "1 Pond Dredging", "2 Hall Letting"], ["2", "3"]),
+        (["01 Agenda", "02 Report on the pond", "03 Quote for the hall"], ["2", "3"]),
+        (["01 Agenda", "02 Scan", "03 Hall Letting"], [None, "3"]),
+        (["00 Agenda", "02 Scan", "03 Hall Letting"], ["2", "3"]),
+        (["01 Agenda", "03 Scan", "04 Scan"], ["3", "4"]),
+        (["Agenda", "1 June scan", "2 Jun 2030 scan"], [None, None]),
+        (["Agenda", "1 Pier Repairs", "1a Pier Repairs"], ["1", "1"]),
+    ],
+)
+def test_the_number_of_a_file_is_not_that_of_its_item(names, items):
+    pages = [page(1, *AGENDA), page(2, *TEXT), page(3, *TEXT)]
+    outline = [(name, 0, number) for number, name in enumerate(names, 1)]
+    papers = split(document(*pages, outline=outline), {}, TITLES | {"4": "Mooring Fees"}).papers
+    assert [paper.agenda_item for paper in papers[1:]] == items

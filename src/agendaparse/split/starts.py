@@ -9,6 +9,8 @@ from typing import Literal
 
 from agendaparse.document import Block, DocumentLayout, OutlineEntry, PageLayout
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import LEAP_YEAR, find_dates
+from agendaparse.grammar.paper_marks import subject_words
 from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.text import fold
 from agendaparse.models.common import number_key
@@ -33,6 +35,7 @@ _ITEM_TITLE = regex.compile(
 _AGENDA_FILE = regex.compile(r"^(?:\d+\W+)?(?:public |draft )?agenda\b", regex.IGNORECASE)
 _PACK_TITLE = regex.compile(r"^\((?:public|private|members?)[ -]?pack\)|\bagenda\b", regex.IGNORECASE)
 MAX_FILE_NAME_WORDS = 8
+_LETTERS = "abcdefghij"  # after an item's number, for its further papers
 _REASONS = {
     "agenda": "the agenda's page range",
     "stamp": "the stamp of an agenda item",
@@ -119,16 +122,41 @@ def outline_starts(layout: DocumentLayout, titles: Mapping[str, str] | None = No
     top = [entry for entry in entries if entry.level == 0]
     if not top:
         return
-    known = {fold(title): item for item, title in (titles or {}).items()}
+    known = {fold(title) for title in (titles or {}).values()}
     if not _is_pack_outline(top, layout, known):
         return
-    yield from _bookmark_starts(entries, known, {number_key(item) for item in titles or ()})
+    yield from _bookmark_starts(entries, titles or {}, counts_files=_counts_files(top))
+
+
+def _counts_files(top: Sequence[OutlineEntry]) -> bool:
+    """Whether bookmarks are numbered 1, 2, 3 from the agenda on, which keeps files in order and names no items."""
+    matches = [_ITEM_TITLE.match(entry.title.strip()) for entry in top]
+    numbers = [match and _as_printed(match["number"]) for match in matches]
+    is_counted = numbers == [str(number) for number in range(1, len(top) + 1)]
+    return is_counted and _AGENDA_FILE.match(top[0].title.strip()) is not None
+
+
+def _item_and_title(bookmark: str, titles: Mapping[str, str], *, counts_files: bool) -> tuple[str | None, str]:
+    """The item of a bookmark, and its title without a number. The agenda's number for a title outranks the file's."""
+    match = _ITEM_TITLE.match(bookmark)
+    if match is None or any(date.start == 0 for date in find_dates(bookmark, default_year=LEAP_YEAR)):
+        return next((item for item, title in reversed(titles.items()) if fold(title) == fold(bookmark)), None), bookmark
+    number, title = match["number"], match["title"]
+    words = subject_words(title)
+    named = [item for item, listed in titles.items() if words and subject_words(listed) == words]
+    key = number_key(_as_printed(number) or "")
+    own = [listed for item, listed in titles.items() if number_key(item) in (key, key.rstrip(_LETTERS))]
+    fits_own = any(words & subject_words(listed) for listed in own)
+    if len(named) == 1 and (counts_files or not fits_own):
+        return named[0], title
+    return number if fits_own or not counts_files else None, title
 
 
 def _bookmark_starts(
-    entries: Sequence[OutlineEntry], known: Mapping[str, str], keys: Collection[str]
+    entries: Sequence[OutlineEntry], titles: Mapping[str, str], *, counts_files: bool
 ) -> Iterator[Start]:
-    """A start for each bookmark of the top two levels. `known` has the items by title, and `keys` their numbers."""
+    """A start for each bookmark of the top two levels. `titles` has the title of each agenda item."""
+    keys = {number_key(item) for item in titles}
     item: str | None = None
     for entry in entries:
         if entry.level > 1 or entry.page is None:
@@ -139,7 +167,7 @@ def _bookmark_starts(
         if child and match and heading_kind(match["title"]) not in (None, "topic"):
             continue  # "9. Background Documents" is a report's own bookmark
         if not child:
-            number, title = (match["number"], match["title"]) if match else (known.get(fold(title)), title)
+            number, title = _item_and_title(title, titles, counts_files=counts_files)
             child = number is not None and _belongs_to(number, item, keys)
             if not child:
                 item = _as_printed(number)
@@ -154,7 +182,7 @@ def _as_printed(number: str | None) -> str | None:
 def _belongs_to(number: str, item: str | None, keys: Collection[str]) -> bool:
     """Whether a lettered bookmark ("05a") is a further paper of the item before it, and no item itself."""
     key = number_key(number)
-    return item is not None and bool(keys) and key not in keys and key.rstrip("abcdefghij") == number_key(item)
+    return item is not None and bool(keys) and key not in keys and key.rstrip(_LETTERS) == number_key(item)
 
 
 def _is_pack_outline(top: Sequence[OutlineEntry], layout: DocumentLayout, known: Collection[str]) -> bool:
