@@ -11,7 +11,7 @@ from agendaparse.document import Block
 from agendaparse.extractors.common.front_lines import is_before_items
 from agendaparse.extractors.meeting.lines import FrontMatter
 from agendaparse.extractors.meeting.statements import FrontStatement, statements_of
-from agendaparse.extractors.meeting.years import dates_in_paper, with_likeliest_year
+from agendaparse.extractors.meeting.years import with_inferred_year
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import LEAP_YEAR, DateText, TimeText, find_dates
 from agendaparse.grammar.label_ends import LABEL_MARK
@@ -150,12 +150,10 @@ def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> lis
         return found
     if timed := [one for one in _of_running_heads(front) if _is_followed_by_time(one)]:
         return [replace(timed[0], weight=OF_MEETING)]  # the heading is repeated above the list of items
-    known: list[dt.date] = []
     for mention in _weighted_dates(front, default_year=LEAP_YEAR):
         if mention.date.year_from != "default" or (found and mention.weight < OF_MEETING):
             continue
-        known = known or list(dates_in_paper(front, properties))
-        date = with_likeliest_year(mention.date, known)
+        date = with_inferred_year(mention.date, front, properties)
         if date is not None:
             return [replace(mention, date=date)]
     return found or list(_of_running_heads(front))

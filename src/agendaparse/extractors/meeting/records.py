@@ -50,7 +50,7 @@ def note_date(mention: MeetingDate, ctx: Context) -> None:
     """Report a date that is printed without its year, or with the wrong weekday."""
     date = mention.date
     if date.year_from == "default":
-        message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper."
+        message = f"{date.raw} has no year; {date.date.year} was inferred from the other dates in the paper or file."
         ctx.add_diagnostic("date-year-inferred", message, mention.line)
     if date.weekday_mismatch:
         ctx.add_diagnostic("date-weekday-mismatch", f"{date.raw} is not a {date.weekday}.", mention.line)
