@@ -241,3 +241,13 @@ def test_a_bracket_in_the_name_of_an_object(tmp_path: Path) -> None:
         fsspec.filesystem("memory").pipe_file(f"{folder}/{name}", name.encode())
     assert contents(f"{folder}/a[1].pdf") == [("a[1].pdf", b"a[1].pdf")]
     assert contents(f"{folder}/") == [("a1.pdf", b"a1.pdf"), ("a[1].pdf", b"a[1].pdf")]
+
+
+def test_the_companion_files_of_macos_are_skipped(tmp_path):
+    members = dict.fromkeys(("a.pdf", "._a.pdf", "._b.zip", "__MACOSX/June/._c.pdf"), b"x")
+    folder = tmp_path / "papers"
+    for name, data in members.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_bytes(data)
+    for source in (folder, folder / "*.pdf", f"file://{folder}/*.pdf", zipped(tmp_path / "sent.zip", members)):
+        assert names(source) == ["a.pdf"]

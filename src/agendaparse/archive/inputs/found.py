@@ -118,9 +118,16 @@ def is_archive(source: str, seconds: float = DOWNLOAD_SECONDS) -> bool:
     return FORMAT.encode() in read_head(source, seconds)
 
 
+def is_mac_companion(path: str) -> bool:
+    """Whether a file is the "._minutes.pdf" in which macOS keeps the attributes of "minutes.pdf"."""
+    return clean_name(path).startswith("._")
+
+
 def is_hidden(path: str) -> bool:
     """Whether a file is hidden, or belongs to the operating system or an editor."""
     parts = path.lower().replace("\\", "/").split("/")
+    if is_mac_companion(path):
+        return True
     if parts[-1].endswith(_NEVER_HIDDEN):
         return False
     is_system_file = parts[-1] in _SYSTEM_FILES or parts[-1].endswith(_DOWNLOAD_MARK)

@@ -25,6 +25,7 @@ from agendaparse.archive.inputs.found import (
     failed_request,
     is_archive,
     is_hidden,
+    is_mac_companion,
     name_in,
     read_head,
     unless_working_file,
@@ -48,6 +49,8 @@ def find_remote(url: str) -> Iterator[FoundFile]:
         return
     for info in sorted(infos, key=lambda info: str(info["name"])):
         if info.get("type") == "directory" or info["name"].endswith("/"):  # a bucket marks a folder with such an object
+            continue
+        if is_mac_companion(info["name"]):
             continue
         location = str(filesystem.unstrip_protocol(info["name"]))
         size = info.get("size")

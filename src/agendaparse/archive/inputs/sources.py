@@ -31,6 +31,7 @@ from agendaparse.archive.inputs.found import (
     FoundFile,
     is_archive,
     is_hidden,
+    is_mac_companion,
     unless_working_file,
     unreadable_file,
 )
@@ -154,7 +155,7 @@ def _glob(pattern: str) -> Iterator[FoundFile]:
     if not paths:
         yield unreadable_file(pattern, "unreadable", f"Nothing matches {pattern!r}.")
     for path in paths:
-        if not os.path.isdir(path):
+        if not os.path.isdir(path) and not is_mac_companion(path):
             yield from _file(os.path.abspath(path))
 
 

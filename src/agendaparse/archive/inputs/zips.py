@@ -20,6 +20,7 @@ from agendaparse.archive.inputs.found import (
     clean_name,
     failed_request,
     is_hidden,
+    is_mac_companion,
     unless_working_file,
     unreadable_file,
 )
@@ -55,7 +56,7 @@ def _zip_members(archive: ZipFile, source: str, size: int | None) -> Iterator[Fo
     for key, member in sorted(entries.items()):
         name = member.filename
         location = f"zip://{key}::{source}"
-        if member.is_dir():
+        if member.is_dir() or is_mac_companion(name):
             continue
         if name.lower().endswith(ZIP):
             yield unreadable_file(
