@@ -435,3 +435,12 @@ def test_a_heading_that_starts_a_page_in_two_reports_is_text(heading: str, is_nu
 @pytest.mark.parametrize("head", [run("Harbour Plan", y=30, bold=True), run("Harbour Plan", y=66, size=9)])
 def test_the_head_of_left_pages_is_furniture(head: Run) -> None:
     assert [one.furniture[0].text for one in second_pages(head)] == ["Harbour Plan", "Harbour Plan"]
+
+
+@pytest.mark.parametrize(("stamp_y", "text_y"), [(20, 70), (825, 770)])
+def test_a_stamped_line_is_furniture_although_the_outermost_line_of_text_differs(stamp_y: int, text_y: int) -> None:
+    lines = ["the pier be let", "the lido be shut", "the pond be dredged"]
+    layouts = pages(*[[run("Signed copy AB-CD", y=stamp_y, in_xobject=True), run(line, y=text_y)] for line in lines])
+    for layout, line in zip(layouts, lines, strict=True):
+        assert [head.text for head in layout.furniture] == ["Signed copy AB-CD"]
+        assert line in " ".join(texts(layout))

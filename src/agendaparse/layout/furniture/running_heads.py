@@ -344,10 +344,10 @@ def _is_repeat(text: str, later: str, page_step: int) -> bool:
 
 
 def _rows_from_edge(strips: Sequence[MarginStrip]) -> Iterator[list[list[MarginStrip]]]:
-    """The lines at each edge of each page, from the outermost inwards."""
-    edges: dict[tuple[int, bool], dict[int, list[MarginStrip]]] = defaultdict(lambda: defaultdict(list))
+    """The lines at each edge of each page, from the outermost inwards. Stamped lines are numbered separately."""
+    edges: dict[tuple[int, bool, bool], dict[int, list[MarginStrip]]] = defaultdict(lambda: defaultdict(list))
     for strip in strips:
-        edges[strip.page, strip.at_top][strip.row].append(strip)
+        edges[strip.page, strip.at_top, strip.run.in_xobject][strip.row].append(strip)
     for rows in edges.values():
         yield [rows[row] for row in sorted(rows)]
 
