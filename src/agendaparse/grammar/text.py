@@ -118,7 +118,8 @@ def normalise(text: str) -> str:
 
     Returns:
         The text in NFC with ligatures expanded, soft hyphens and zero-width characters dropped, and every
-        run of white space as one space, none at the ends. Quotes, dashes and case stay as printed.
+        run of white space as one space, none at the ends. A typographic or non-breaking hyphen becomes "-", which
+        looks the same. Quotes, dashes and case stay as printed.
     """
     if text.isprintable() and (text.isascii() or _UNUSUAL_CHARACTER.search(text) is None):
         return " ".join(text.split()) if "  " in text else text.strip()
@@ -144,7 +145,7 @@ def join_surrogates(text: str) -> str:
 def _normalised(text: str) -> str:
     text = join_surrogates(text)
     text = _SOFT_AT_BREAK.sub("", text)
-    text = _DROPPED.sub("", text)
+    text = _DROPPED.sub("", text).replace("\u2010", "-").replace("\u2011", "-")
     text = _LIGATURE.sub(lambda match: LIGATURES[match.group()], text)
     text = _MISMAPPED_LIGATURES.sub(
         lambda match: MISMAPPED_LIGATURES[match.group()], unicodedata.normalize("NFC", text)

@@ -43,6 +43,9 @@ _TITLE_AT_END = regex.compile(  # searched from the end
     | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}}       # initials: "and Mrs. R."
     ) $"""
 )
+_NAME_AND_OFFICE = regex.compile(
+    rf"(?P<name>[^\s,]+(?:\s[^\s,]+){{1,4}})(?:,|\s[-–—])\s(?:\p{{Lu}}[\p{{L}}&]*\s){{0,4}}(?i:{OFFICE})(?<!s)\.?"
+)
 _SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
 _TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
 _NEXT_FIRST_NAME = regex.compile(r"\)(?:,|\sand)\s\p{Lu}\p{Ll}+$")  # "Ann Ash (Clerk) and Bo"
@@ -187,6 +190,8 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
         return not (_ROLE_BEFORE_NAME.match(below) and _ROLE_BEFORE_NAME.match(above))
     if surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
         return above.endswith((" and", " &"))
+    if _has_office_after_name(above):
+        return False
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
         return is_prose(above) or not is_titled(below)
     if ends_mid_phrase(above, Ending.NAME, Ending.OFFICE) and not above.endswith(","):  # a comma also ends an entry
@@ -194,6 +199,14 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
     if below[:1].islower() and not is_name_cell(below):
         return True
     return not above.endswith((".", ":", ":-")) if _is_prose_and_not_names(above) else None
+
+
+def _has_office_after_name(line: str) -> bool:
+    """Whether a line is a whole entry such as "Ann Ash, County Councillor", whose office is no title of the next."""
+    entry = _NAME_AND_OFFICE.fullmatch(line)
+    if entry is None or not is_name_cell(entry["name"]):
+        return False
+    return not any(person.office for person in people_listed(entry["name"]))  # "Cllr Ann Ash, Cllr" is a list
 
 
 def _is_prose_and_not_names(text: str) -> bool:

@@ -1,0 +1,51 @@
+"""Offices and hyphens in the names of a list."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.minutes.attendance.build import minutes_from_diagram
+
+PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm (Vice-Chair) and Cy Oak-Yew"
+
+
+def offices(*lines):
+    diagram = f"{PRESENT}\n\n#In attendance:\n" + "\n".join(lines)
+    return [(entry.person.name, entry.person.office) for entry in minutes_from_diagram(diagram).attendance[3:]]
+
+
+@pytest.mark.parametrize("separator", [", ", " - ", " – "])
+@pytest.mark.parametrize("office", ["District Councillor", "Councillor", "County Cllr"])
+def test_an_office_stays_with_the_name_that_it_follows(separator, office):
+    found = offices(f"Tom Reed{separator}{office}", f"Una Fir{separator}{office}", f"Mary Sedge{separator}Clerk")
+    assert [name for name, _ in found] == ["Tom Reed", "Una Fir", "Mary Sedge"]
+    assert found[0][1] == found[1][1]
+    assert found[2][1] is None
+
+
+def test_an_office_at_the_end_of_a_line_of_titled_names_is_the_next_persons():
+    found = offices("County Councillor Tom Reed, District Councillor", "Una Fir")
+    assert found == [("Tom Reed", "County Councillor"), ("Una Fir", "District Councillor")]
+
+
+def test_a_plural_office_at_the_end_of_a_line_is_that_of_the_names_below():
+    assert offices("Mary Sedge, Councillors", "Tom Reed and Una Fir")[1:] == [
+        ("Tom Reed", "Councillor"),
+        ("Una Fir", "Councillor"),
+    ]
+
+
+@pytest.mark.parametrize("hyphen", ["\u2010", "\u2011"])
+@pytest.mark.parametrize("form", ["text", "markdown", "html"])
+def test_a_typographic_hyphen_is_a_hyphen(hyphen, form):
+    lines = [
+        "Minutes of the meeting held on 7 May 2030",
+        PRESENT.replace("-", hyphen),
+        "1. Pier",
+        "RESOLVED to let it.",
+    ]
+    text = "".join(f"<p>{line}</p>" for line in lines) if form == "html" else "\n\n".join(lines)
+    attendance = agendaparse.parse(text.encode(), form=form).minutes[0].attendance
+    assert [(entry.person.name, entry.role) for entry in attendance[1:]] == [
+        ("Bo Elm", "vice_chair"),
+        ("Cy Oak-Yew", None),
+    ]
