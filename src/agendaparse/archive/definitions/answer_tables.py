@@ -102,7 +102,7 @@ PLAN_OUTCOMES: Final = define_record_table(
 
 PAYMENTS: Final = define_record_table(
     "payments",
-    "An amount paid, once even if several papers of its meeting list it. This is a view.",
+    "An amount paid, once even if several papers of its meeting, or the list for a year, have it. This is a view.",
     [
         ("pounds", DECIMAL, "The amount, with VAT if printed."),
         ("row_text", TEXT, "All cells of its row."),

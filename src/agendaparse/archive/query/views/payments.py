@@ -12,23 +12,24 @@ from agendaparse.archive.definitions.schema import RECORD_ID
 from agendaparse.archive.filters import is_in
 from agendaparse.archive.query.rows import Readers, Row, grouped
 from agendaparse.archive.query.views.gaps import Gaps
+from agendaparse.archive.query.views.repeated_payments import MAX_DELAY, without_repeats
+from agendaparse.grammar.tables.cheques import CHEQUE_HEADER
 from agendaparse.grammar.tables.money_columns import names_payees
 from agendaparse.grammar.tables.payees import PaymentCell, find_payees
 from agendaparse.grammar.tables.payments import has_money, money_in, orders_payment
 from agendaparse.matching.titles import terms_of, words_only
 
-MAX_DELAY = dt.timedelta(days=70)  # from a decision to pay until the list of payments that has it
-
 
 def payments(tables: Readers) -> Iterator[Row]:
-    """Yield each amount paid. One that the minutes repeat from the agenda or a report is cited from the minutes."""
+    """Yield each amount paid. One that is in the minutes and in another list is cited from the minutes."""
     gaps = Gaps(tables, "payments-unclaimed", "payments-total-mismatch")
     # What a report on an application lists, the applicant pays.
     on_applications = {row["record"] for row in tables["applications"].where(record_table="reports").rows("record")}
     cells = [row for row in tables["table_cells"].where(is_payment=True).rows() if row["record"] not in on_applications]
-    cells = list(_with_payees(tables, cells))
+    cells = _with_cheques(tables, list(_with_payees(tables, cells)))
     with_unlisted = _papers_with_unlisted_payments(tables, cells)
     cells.sort(key=lambda row: (row["record_table"] != "minutes", row["pack"]))
+    found: list[Row] = []
     for of_meeting in grouped(cells, lambda row: row["meeting_key"] or _paper(row)).values():
         kept: list[Row] = []
         for paper, listed in grouped(of_meeting, _paper).items():
@@ -36,7 +37,25 @@ def payments(tables: Readers) -> Iterator[Row]:
             # If a list is repeated without some rows, these may have been corrected or refused.
             is_doubtful = len(added) < len(listed) or paper in with_unlisted
             kept += [row | {"complete": not is_doubtful and not gaps.in_paper_of(row)} for row in added]
-        yield from kept
+        found += kept
+    papers = sorted(grouped(found, _paper).values(), key=lambda rows: _citation_order(rows[0]))
+    counted = {row["id"] for row in without_repeats(papers)}
+    yield from (row for row in found if row["id"] in counted)
+
+
+def _citation_order(payment: Row) -> tuple[bool, dt.date]:
+    """A payment that is listed twice is cited from minutes, and from the first meeting that has it."""
+    return payment["record_table"] != "minutes", payment["meeting_date"] or dt.date.max
+
+
+def _with_cheques(tables: Readers, paid: Sequence[Row]) -> list[Row]:
+    """Add the cell of each row that is in a column of cheque numbers."""
+    is_cheque = is_in("pack", {cell["pack"] for cell in paid}) & pc.match_substring_regex(
+        pc.field("header"), CHEQUE_HEADER
+    )
+    cells = tables["table_cells"].filter(is_cheque & ~pc.field("is_payment")).rows("id", "row", "text")
+    cheques = {(_table(cell), cell["row"]): cell["text"] for cell in cells}
+    return [amount | {"cheque": cheques.get((_table(amount), amount["row"]))} for amount in paid]
 
 
 def _papers_with_unlisted_payments(tables: Readers, paid: Sequence[Row]) -> set[str]:

@@ -1,0 +1,115 @@
+"""Find the payments that are listed again outside their own meeting, as in the list for a year."""
+
+from __future__ import annotations
+
+import datetime as dt
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+
+from agendaparse.archive.query.rows import Row
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.tables.cheques import labelled_cheques, serial_numbers
+from agendaparse.matching.titles import Terms, terms_of, words_only
+from agendaparse.models.values import end_date
+from agendaparse.utils.grouping import group_pairs
+
+MAX_DELAY = dt.timedelta(days=70)  # from a decision to pay until the list of payments that has it
+MIN_SUMMARY_SPAN = dt.timedelta(days=150)  # of a list that sums up several meetings, although it is a paper of one
+
+_GENERAL_WORDS = terms_of(
+    "ltd limited plc llp co uk son mr mrs ms miss cllr council service payment paid invoice vat "
+    "cheque chq ch bacs dd so online direct debit standing order"
+)
+_DAY = regex.compile(r"\d\w{0,3}[ ./-]\w{1,9}[ ./-]\d{2,4}")  # "7.5.30", "7th May 2030", "2030-05-07"
+
+
+@dataclass(eq=False)
+class _Payment:
+    """A row of `payments`, with what identifies it. `cheque` in the row is its cell under a header such as "Cheque"."""
+
+    row: Row
+
+    @cached_property
+    def cheques(self) -> frozenset[int]:
+        return serial_numbers(self.row["cheque"] or "") | labelled_cheques(self.row["row_text"])
+
+    @cached_property
+    def numbers(self) -> frozenset[int]:
+        return serial_numbers(self.row["row_text"])
+
+    @cached_property
+    def words(self) -> Terms:
+        """The words of its payee or, if that is not set apart, of its row."""
+        return words_only(terms_of(self.row["payee"] or self.row["row_text"])) - _GENERAL_WORDS
+
+    @cached_property
+    def printed_date(self) -> dt.date | None:
+        """The first cell that is a day. A date among other words may be that of what was paid for."""
+        cells = self.row["row_text"].split(" | ")
+        return next(filter(None, (end_date(cell) for cell in cells if _DAY.fullmatch(cell))), None)
+
+    @property
+    def date(self) -> dt.date | None:
+        return self.printed_date or self.row["meeting_date"]
+
+    def has_cheque_of(self, other: _Payment) -> bool:
+        """Whether both have one number, which at least one calls a cheque. An account's number recurs each month."""
+        if self.words & other.words:
+            return bool(self.cheques & other.numbers or other.cheques & self.numbers)
+        has_payees = self.row["payee"] and other.row["payee"]  # else one list may give only the purpose
+        return not has_payees and bool(self.cheques & other.cheques)
+
+
+def without_repeats(papers: Sequence[Sequence[Row]]) -> Iterator[Row]:
+    """Yield the payments of each paper, except those that an earlier paper has. Each is repeated once in a paper."""
+    earlier: dict[object, list[_Payment]] = {}
+    for rows in papers:
+        listed = [_Payment(row) for row in rows]
+        repeats = _repeats(listed, earlier)
+        for payment in listed:
+            if payment not in repeats:
+                earlier.setdefault(_key(payment), []).append(payment)
+                yield payment.row
+
+
+def _key(payment: _Payment) -> object:
+    return payment.row["council"], payment.row["pounds"]
+
+
+def _repeats(listed: Sequence[_Payment], earlier: dict[object, list[_Payment]]) -> set[_Payment]:
+    """The payments of a paper that have the amount and payee of an earlier one, and its cheque number or its date."""
+    repeats: set[_Payment] = set()
+    period = _period_summed_up(listed)
+    for key, equal in group_pairs((_key(payment), payment) for payment in listed).items():
+        pairs = [(new, old) for new in equal for old in earlier.get(key, ())]
+        by_cheque = [(new, old) for new, old in pairs if new.has_cheque_of(old)]
+        for new, old in [*by_cheque, *(_nearest_in(period, pairs) if period else ())]:
+            if new not in repeats and old not in repeats:
+                repeats.update((new, old))
+    return repeats
+
+
+def _period_summed_up(listed: Sequence[_Payment]) -> tuple[dt.date, dt.date] | None:
+    """The first and last date of a list that should have every payment between them; None for a meeting's own list."""
+    paper = listed[0].row
+    if paper["record_table"] == "minutes":
+        return None
+    dates = [payment.printed_date for payment in listed if payment.printed_date]
+    if not dates or (paper["meeting_date"] and max(dates) - min(dates) < MIN_SUMMARY_SPAN):
+        return None
+    return min(dates), max(dates)
+
+
+def _nearest_in(
+    period: tuple[dt.date, dt.date], pairs: Sequence[tuple[_Payment, _Payment]]
+) -> list[tuple[_Payment, _Payment]]:
+    """The pairs whose earlier payment is in a period, nearest in date first. Two cheques are two payments."""
+    first, last = period
+    gaps = {
+        (new, old): abs(new.printed_date - old.date)
+        for new, old in pairs
+        if new.printed_date and old.date and first <= old.date <= last
+        if new.words & old.words and not (new.cheques and old.cheques)
+    }
+    return sorted((pair for pair, gap in gaps.items() if gap <= MAX_DELAY), key=gaps.__getitem__)
