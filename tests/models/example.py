@@ -97,6 +97,7 @@ def minutes() -> m.Minutes:
         agenda_item="5a",
         group="EXEMPT ITEMS",
         exempt=True,
+        deferred=True,
         level=1,
         paragraphs=(m.MinuteParagraph(label="18.1", text="The Clerk spoke – at length.", where=HERE),),
         declarations=(
@@ -271,6 +272,8 @@ def pack() -> m.AgendaPack:
             contacts=(contact(),),
             signatories=(m.Signatory(name="R. Dale", role="Treasurer", where=HERE),),
             notices=("In the event of fire leave by the nearest door.",),
+            not_held="moved",
+            moved_to=dt.date(2031, 4, 8),
             where=HERE,
         ),
         membership=(m.Member(person=person("Hale"), role="chair", party="Independent", ward="Mill", where=HERE),),

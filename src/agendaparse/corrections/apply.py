@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import os
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
 from pathlib import Path
 from typing import Any
@@ -28,7 +28,8 @@ from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
 from agendaparse.errors import UsageError
-from agendaparse.models import AgendaPack, Correction, Diagnostic
+from agendaparse.matching.deferrals import reads_as_deferred
+from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.paths import expand_home
 
@@ -76,12 +77,14 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     verdicts = judge_all(result, changes)  # before any of them is applied
     items = [item for minutes in result["minutes"] for item in minutes["items"]]
     motions = [[(motion, dict(motion)) for motion in item["motions"]] for item in items]
+    deferrals = {id(item): reads_as_deferred(record) for item, record in _minute_items(result, pack)}
     applied = _apply_all(result, [verdict for verdict in verdicts if verdict.state in ("wrong", "otherwise")])
     notes = (_diagnostic(verdict) for verdict in verdicts if verdict.state != "wrong")
     _validated(result)  # before the corrected values are relied on
     written = {id(record): verdict.change.action for verdict, record in applied}
     for item, parsed in zip(items, motions, strict=True):
         follow_motions(item, parsed, written)
+    _follow_decisions(result, deferrals)
     corrected = _validated(result)
     fixed = _record_diagnostics(pack) - _record_diagnostics(corrected) if applied else set()
     update = {
@@ -89,6 +92,22 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         "corrections": (*pack.corrections, *(_correction_record(result, *one) for one in applied)),
     }
     return reassessed(corrected.model_copy(update=update))
+
+
+def _minute_items(result: Json, pack: AgendaPack) -> Iterator[tuple[Json, MinuteItem]]:
+    """Each minute as JSON and as a record."""
+    for dumped, minutes in zip(result["minutes"], pack.minutes, strict=True):
+        yield from zip(dumped.get("items", ()), minutes.items, strict=True)
+
+
+def _follow_decisions(result: Json, before: Mapping[int, bool]) -> None:
+    """Set `deferred` where the corrections change what a minute reads as. `before` has that by the minute's id."""
+    for item, record in _minute_items(result, _validated(result)):
+        is_deferred = reads_as_deferred(record)
+        if id(item) not in before:
+            item["deferred"] = is_deferred if record.deferred is None else record.deferred
+        elif is_deferred != before[id(item)]:
+            item["deferred"] = is_deferred
 
 
 def _validated(result: Json) -> AgendaPack:

@@ -28,7 +28,7 @@ MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a rela
 MIN_CUT_WORDS: Final = 5  # of a text that was cut short; fewer may start any sentence
 
 _CLASSIFICATIONS: Final = frozenset(
-    {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew"}
+    {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew", "deferred"}
 )
 
 

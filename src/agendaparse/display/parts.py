@@ -37,6 +37,7 @@ from agendaparse.display.wording import (
     contact_line,
     joined,
     long_date,
+    meeting_status,
     outcome_lines,
     titled,
 )
@@ -73,7 +74,7 @@ def meeting_lines(pack: AgendaPack) -> tuple[str, str]:
     clock = f"{time:%H:%M}" if time else None
     extra = "supplement" if getattr(meeting, "supplement", False) else None
     bodies = joined(dict.fromkeys((meeting.committee, meeting.council)))
-    return bodies, joined((meeting.date, clock, meeting.venue, extra))
+    return bodies, joined((pack.meeting and meeting_status(pack.meeting), meeting.date, clock, meeting.venue, extra))
 
 
 def describe_contents(pack: AgendaPack) -> str:
@@ -188,7 +189,7 @@ def _pack(pack: AgendaPack) -> DisplayPart:
     lines = (
         Line(describe_contents(pack)),
         Line(committee, "strong"),
-        Line(when_and_where, "faint"),
+        Line(when_and_where, "flagged" if pack.meeting and pack.meeting.not_held else "faint"),
         Line(describe_quality(pack.quality), "flagged" if is_flagged else "faint"),
     )
     return DisplayPart("", [*lines, *parts_of(pack)])
@@ -207,7 +208,8 @@ def _item_papers(papers: ItemPapers) -> DisplayPart:
 
 @part_of.register
 def _minute(item: MinuteItem) -> DisplayPart:
-    title = joined((f"Minute {item.number or ''}".strip(), item.title, item.exempt and "exempt", cited(item.where)))
+    marks = (item.exempt and "exempt", item.deferred and "deferred")
+    title = joined((f"Minute {item.number or ''}".strip(), item.title, *marks, cited(item.where)))
     return DisplayPart(
         title,
         [

@@ -71,8 +71,12 @@ def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
 
 def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
     """Minutes with what was declared, moved and decided in each."""
-    rows = [(item.number, item.title, list(outcome_lines(item)), cited(item.where)) for item in items]
+    rows = [(item.number, _minute_title(item), list(outcome_lines(item)), cited(item.where)) for item in items]
     return DisplayTable(("", "minute", "decisions", ""), rows)
+
+
+def _minute_title(item: MinuteItem) -> str | None:
+    return f"{item.title or ''} (deferred)".lstrip() if item.deferred else item.title
 
 
 def applications_table(applications: Sequence[Application], outcome_header: str) -> DisplayTable:

@@ -11,6 +11,7 @@ from agendaparse.models import (
     AttendanceStatus,
     Contact,
     Declaration,
+    Meeting,
     MinuteItem,
     Motion,
     Where,
@@ -74,6 +75,13 @@ def _motion_line(motion: Motion, text: str) -> str:
     text = shortened(text, MAX_MOTION_CHARS)
     head = f"{_MOTIONS.get(motion.kind, 'Procedural motion')}{f' ({movers})' if movers else ''}"
     return f"{head}: {', '.join(result) or 'no outcome recorded'}{f': {text}' if text else ''}"
+
+
+def meeting_status(meeting: Meeting) -> str | None:
+    """The words for a meeting that does not take place on its date, or None."""
+    if meeting.not_held == "moved":
+        return f"MOVED to {meeting.moved_to} from this date" if meeting.moved_to else "POSTPONED"
+    return meeting.not_held and "CANCELLED"
 
 
 def attendees(entries: Iterable[Attendance]) -> str:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import datetime as dt
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
@@ -11,24 +10,20 @@ from itertools import takewhile
 from typing import Literal
 
 from agendaparse.grammar.meetings.editions import (
-    DateChange,
     EditionMarks,
-    body_named,
-    date_change,
     edition_marks,
     is_addendum,
     is_decision_notice,
     marks_in_name,
 )
 from agendaparse.grammar.text import welsh_words
-from agendaparse.matching.titles import KINDS_OF_BODY, Terms, spaced_stem, terms_of
+from agendaparse.matching.titles import spaced_stem
 from agendaparse.models import AgendaPack, Minutes, RagTable, Report, Section, WorkPlan
 from agendaparse.models.navigation import SectionIndex
 from agendaparse.models.texts import texts_in
 
 OPENING_BLOCKS = 6  # of a report or minutes, in which it says which edition it is
 FRONT_BLOCKS = 20  # of a front sheet, before its first item
-MAX_NOTICE_BLOCKS = 20  # of a paper that only says that a meeting is cancelled or moved
 LANGUAGE_CHARS = 3000  # of a record, which show its language
 
 Kind = Literal["agenda", "minutes", "reports", "rag_tables", "work_plans", "sections"]
@@ -221,51 +216,3 @@ def opening_lines(pack: AgendaPack) -> list[str]:
 def _lines(section: Section | None, blocks: int) -> list[str]:
     texts = (section.watermark, *(block.full_text for block in section.blocks[:blocks])) if section else ()
     return [line for text in texts if text for line in text.split("\n")]
-
-
-def notice_in(pack: AgendaPack, name: str | None) -> str | None:
-    """Return the top of a file, after its name, if that says that a meeting was cancelled or moved."""
-    heading = pack.meeting or next(iter(pack.minutes), None)
-    if heading is None and not _may_be_notice(pack):
-        return None
-    lines = opening_lines(pack)
-    if heading and heading.committee:
-        own = terms_of(f"{heading.council or ''} {heading.committee}")
-        lines = [line for line in lines if not _is_about_other_body(line, own)]
-    if pack.meeting and name:
-        lines = _changes_in_name(name) + lines
-    text = "\n".join(lines)
-    change = date_change(text, heading.date if heading else None)
-    if not change or (isinstance(heading, Minutes) and _contradicts(heading, change)):
-        return None
-    return text
-
-
-def _may_be_notice(pack: AgendaPack) -> bool:
-    """Whether a file that names no meeting is short, and is no other kind of paper."""
-    if pack.reports or pack.work_plans:
-        return False
-    return sum(len(section.blocks) for section in pack.sections) <= MAX_NOTICE_BLOCKS
-
-
-def _changes_in_name(name: str) -> list[str]:
-    """The words of a file name that call a meeting off: "Cancelled" in "Agenda (Cancelled).pdf"."""
-    words = (word.strip("()-") for word in spaced_stem(name).split())
-    return [word for word in words if word.casefold() in ("cancelled", "postponed")]
-
-
-def _contradicts(minutes: Minutes, change: DateChange) -> bool:
-    """Whether minutes show that their meeting was held, and the change is not its move to that date."""
-    if minutes.date and change.moved_to == minutes.date:
-        return False
-    return bool(minutes.items or minutes.attendance)
-
-
-def _is_about_other_body(line: str, own: Terms) -> bool:
-    named = terms_of(body_named(line))
-    return not named.isdisjoint(KINDS_OF_BODY) and named.isdisjoint(own - {"committee"}) and named != {"committee"}
-
-
-def change_in(notice: str | None, own: dt.date | None) -> DateChange | None:
-    """Parse the result of `notice_in`, given the date of the file's own meeting."""
-    return date_change(notice, own) if notice else None

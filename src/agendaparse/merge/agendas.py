@@ -13,7 +13,9 @@ from agendaparse.models.common import Model
 R = TypeVar("R", bound=Model)
 
 # Fields in which the files of one meeting can differ without contradicting each other.
-_MAY_DIFFER = frozenset({"where", "supplement", "published", "notices", "contacts", "signatories", "kind"})
+_MAY_DIFFER = frozenset(
+    {"where", "supplement", "published", "notices", "contacts", "signatories", "kind", "not_held", "moved_to"}
+)
 
 
 def merged_meeting(packs: Sequence[AgendaPack], diagnostics: list[Diagnostic]) -> Meeting | None:

@@ -12,7 +12,8 @@ from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
 from agendaparse.matching.appendix_titles import AppendixTop, is_only_label, listed_titles
 from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, describe, find_copies
-from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order, change_in, notice_in
+from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order
+from agendaparse.matching.notices import change_in, notice_in, with_status
 from agendaparse.matching.papers import label_in
 from agendaparse.matching.titles import spaced_stem
 from agendaparse.merge.agendas import merge_diagnostic, merged_agenda, merged_meeting
@@ -76,7 +77,12 @@ def _merged(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> tupl
         parts=lead.pack.parts,
     )
     minutes = tuple(_resolved_minutes(merged, lead.pack.meeting))
-    return merged.model_copy(update={"minutes": minutes, "sections": _with_listed_titles(merged)}), ordered
+    update = {
+        "meeting": meeting and with_status(meeting, ordered, minutes),
+        "minutes": minutes,
+        "sections": _with_listed_titles(merged),
+    }
+    return merged.model_copy(update=update), ordered
 
 
 def _with_listed_titles(merged: AgendaPack) -> tuple[Section, ...]:

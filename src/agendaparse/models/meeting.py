@@ -14,6 +14,9 @@ from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""
 
+NotHeld = Literal["cancelled", "moved"]
+"""Why a meeting does not take place on its date. One that is postponed is `moved`, even without a new date."""
+
 
 class Meeting(Record, WithRecordTuples):
     """The meeting announced by the document."""
@@ -43,6 +46,11 @@ class Meeting(Record, WithRecordTuples):
     notices: tuple[str, ...] = Field(
         default=(), description="Standing notices, verbatim: fire drill, recording, public participation."
     )
+    not_held: NotHeld | None = Field(
+        default=None,
+        description="`cancelled` or `moved` if the paper says that the meeting does not take place on `date`.",
+    )
+    moved_to: dt.date | None = Field(default=None, description="The new date of a meeting that was moved, if printed.")
     where: Evidence = ()
 
 

@@ -173,6 +173,10 @@ class MinuteItem(MarkdownMixin, Record, WithRecordTuples):
     )
     actions: Records[Action] = Field(default=EMPTY, description="Actions assigned under it.")
     tables: Records[Table] = Field(default=EMPTY, description="Tables printed in it.")
+    deferred: bool | None = Field(
+        default=None,
+        description="True if the meeting put off the item itself. Null in results from before JSON 1.11.",
+    )
     where: Evidence = ()
 
     def _prepare_records(self) -> None:

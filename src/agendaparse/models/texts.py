@@ -6,7 +6,9 @@ from collections.abc import Iterator
 
 from pydantic import BaseModel
 
-_NOT_TEXT = frozenset({"schema_version", "source", "diagnostics", "where", "sections", "basis", "colours", "ratings"})
+_NOT_TEXT = frozenset(
+    {"schema_version", "source", "diagnostics", "where", "sections", "basis", "colours", "ratings", "not_held"}
+)
 
 
 def texts_in(value: object) -> Iterator[str]:

@@ -19,6 +19,7 @@ from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
 from agendaparse.extractors.work_plans.records import extract_work_plans
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.matching.notices import with_status
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
@@ -64,6 +65,18 @@ def with_front_sheet(pack: models.AgendaPack, labelled: LabelledPack, ctx: Conte
     sections = tuple(_section(paper, joins, ctx) for paper in labelled.papers if paper.kind == "front_sheet")
     meeting = pack.meeting or extract_meeting(labelled.front, ctx)
     return pack.model_copy(update={"meeting": meeting, "sections": sections})
+
+
+def with_meeting_status(pack: models.AgendaPack, labelled: LabelledPack, ctx: Context) -> models.AgendaPack:
+    """Set `not_held` and `moved_to` from the text above the agenda, even if the caller wants neither of those."""
+    if pack.meeting is None:
+        return pack
+    front = pack
+    if pack.parts is not None:
+        first = [paper for paper in labelled.papers if paper.kind != "blank"][:1]
+        sections = tuple(_section(paper, joins_among(labelled.text_blocks()), ctx) for paper in first)
+        front = pack.model_copy(update={"agenda": extract_agenda(labelled.agenda, ctx), "sections": sections})
+    return pack.model_copy(update={"meeting": with_status(pack.meeting, [front], pack.minutes)})
 
 
 def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Context) -> Iterator[models.Minutes]:

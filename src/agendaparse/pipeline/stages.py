@@ -15,11 +15,12 @@ from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.extractors.meeting import FrontSheet
+from agendaparse.matching.deferrals import with_deferrals
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
 from agendaparse.pipeline.check import check_readings, checked
-from agendaparse.pipeline.extract import extract_pack
+from agendaparse.pipeline.extract import extract_pack, with_meeting_status
 from agendaparse.pipeline.front import PackFront, front_sources, label_front
 from agendaparse.pipeline.kinds import resolve_kinds
 from agendaparse.pipeline.label import LabelledPack, LabelledReport, label_pack, label_reports
@@ -178,9 +179,11 @@ def read_papers(pack: SplitPack, earlier: LabelledPack | None = None) -> Stages:
 
 
 def check_pack(stages: Stages) -> Stages:
-    """Apply the profile's names and run the checks, which give the pack its quality."""
+    """Apply the profile's names, mark what was called off, and run the checks, which give the pack its quality."""
     ctx = context_of(stages.layout)
     pack = with_profile_names(stages.pack, ctx)
+    pack = ctx.guarded(with_meeting_status, pack, stages.labelled, ctx.fresh()) or pack
+    pack = ctx.guarded(with_deferrals, pack) or pack
     return stages._replace(pack=checked(pack, stages.labelled, ctx, is_excerpt=stages.layout.source.is_excerpt))
 
 

@@ -12,6 +12,7 @@ from agendaparse.archive.definitions.columns import (
     ITEM_EVIDENCE,
     ITEM_ID,
     MATTER_ID,
+    MORE_EVIDENCE,
     PERSON_ID,
     TEXT,
     TEXTS,
@@ -43,6 +44,7 @@ MINUTES_TABLES: Final = (
             ITEM_EVIDENCE,
             MATTER_ID,
         ],
+        added=[*MORE_EVIDENCE, ("deferred", BOOLEAN, "True if the item was put off; null if parsed before 0.13.")],
     ),
     define_record_table(
         "attendance",

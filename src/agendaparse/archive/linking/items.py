@@ -16,8 +16,7 @@ from agendaparse.archive.storage.folder import Store
 from agendaparse.archive.writing.collect import Row
 from agendaparse.archive.writing.urls import with_url
 from agendaparse.archive.writing.writer import LINKED_COLUMNS
-from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.meetings.nouns import MEETING_NOUN
+from agendaparse.matching.deferrals import are_deferred
 from agendaparse.matching.editions import MeetingFile
 from agendaparse.matching.evidence import url_of
 from agendaparse.matching.items import Item, Match
@@ -30,16 +29,6 @@ MIN_DECISION_WORDS = 12  # of one that breaks off, and has still said what was d
 
 _Identity = tuple[object, ...]
 _NAMING_EVIDENCE = frozenset({"link", "reference", "title", "listed"})
-_DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
-    rf"""(?ix) \b (?<! \b(?: an? | the | of | on | for | not | not\ be | not\ to )\  )
-      (?P<defers> defer(?:s|red)? | postpone[sd]? | adjourned | gohirio ) \b
-    | (?<! \b(?: which | whether\ [^.,;]{{1,60}} | deferral | deferment )\  )
-      (?: \b(?: be | is | are | was | were | {MEETING_NOUN} | members | (?:agreed|resolved)\ to
-              | and (?: \ to )? (?! \ adopt | \ refuse ) ) \  | (?: ^ | [).:;]\s ) (?: to\  )? )
-      (?: (?: hereby | (?!previous)\w+ly )\  )?
-      (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
-        | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
-)
 
 
 class ItemLink(NamedTuple):
@@ -233,7 +222,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "taken_with": item.taken_with and f"{meeting.id}|{item.taken_with.key}",
         "reports": len({report.title for report in item.reports}),
         "decided": any(map(_has_decision, item.minutes)),
-        "deferred": _is_deferred(item),
+        "deferred": are_deferred(item.minutes),
         "other_bodies": _other_bodies(item, name.committee),
         "page": where and where.page, "label": where and where.label, "bbox": where and where.bbox and list(where.bbox),
         **line_columns(first.where), "page_file": where and where.file,
@@ -248,18 +237,6 @@ def _reference(item: Item, reports: Sequence[Report]) -> str | None:
         (*applications, *(text for report in reports for text in (report.reference, report.title)))
     )
     return next(iter(found)) if len(found) == 1 else None
-
-
-def _is_deferred(item: Item) -> bool:
-    """Whether an item was put off. It was not if its decisions first settle it, and then put off something else."""
-    decisions = (one.text for minute in item.minutes for one in minute.resolutions)
-    if verb := next(filter(None, map(_DEFERS_OR_SETTLES.search, decisions)), None):
-        return bool(verb["defers"])
-    endings = (one.text for minute in item.minutes if not _has_cue(minute) for one in minute.paragraphs[-1:])
-    return any(verb["defers"] for text in endings for verb in _DEFERS_OR_SETTLES.finditer(text)) or any(
-        "deferred" in (*(one.outcome for one in minute.motions), *(one.outcome for one in minute.applications))
-        for minute in item.minutes
-    )
 
 
 def _is_cut_short(item: Item, shortened: Sequence[Diagnostic]) -> bool | None:
@@ -278,10 +255,6 @@ def _is_cut_short(item: Item, shortened: Sequence[Diagnostic]) -> bool | None:
 
 def _has_decision(minute: MinuteItem) -> bool:
     return bool(minute.resolutions) or any(motion.outcome == "carried" for motion in minute.motions)
-
-
-def _has_cue(minute: MinuteItem) -> bool:
-    return any(one.basis == "cue" for one in minute.resolutions)
 
 
 def _other_bodies(item: Item, committee: str | None) -> list[str]:

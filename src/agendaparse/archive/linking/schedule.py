@@ -19,7 +19,7 @@ from agendaparse.archive.storage.manifest import Catalogue
 from agendaparse.archive.storage.migrations import read_part
 from agendaparse.archive.writing.rows import with_column
 from agendaparse.grammar.meetings.editions import DateChange
-from agendaparse.matching.editions import change_in
+from agendaparse.matching.notices import change_in, precedence
 from agendaparse.matching.sittings import Outline, find_sittings, has_item_for, shared_business, start_of
 from agendaparse.matching.titles import KINDS_OF_BODY, terms_of
 from agendaparse.utils.grouping import group_pairs
@@ -166,8 +166,7 @@ class Schedule:
             for pack in file.replaces:
                 withdrawn_for[pack].update((subjects.get(file, place), place))
         changes = {}
-        # A notice that gives a new date says more than one that does not.
-        for file, change in sorted(notices.items(), key=lambda pair: (pair[1].moved_to or dt.date.min, pair[1].kind)):
+        for file, change in sorted(notices.items(), key=lambda pair: precedence(pair[1])):
             meeting = subjects[file]
             is_withdrawn = not withdrawn_for[file.row["pack"]].isdisjoint((meeting, places[file]))
             if meeting and meeting.key and meeting not in held and not is_withdrawn:

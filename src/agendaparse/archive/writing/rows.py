@@ -17,8 +17,8 @@ from agendaparse.archive.writing.collect import Row, RowNode
 from agendaparse.archive.writing.full_text import add_full_text
 from agendaparse.archive.writing.meeting_context import MeetingContext, context_of
 from agendaparse.archive.writing.rag_rows import add_rag_rows
-from agendaparse.matching.editions import notice_in
 from agendaparse.matching.interests import link_declarations
+from agendaparse.matching.notices import notice_in
 from agendaparse.matching.papers import appendix_heading
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.navigation import Paper, SectionIndex
@@ -123,8 +123,9 @@ def _add_meeting(paper: RowNode, pack: models.AgendaPack) -> RowNode:
         return paper if pack.minutes else replace(paper, context=_add_report_meeting(paper, paper.context, "meeting"))
     context = replace(paper.context, document_row=f"{paper.id}/meeting")
     node = paper.add(
-        "meetings", "meeting", meeting, context=context, source="agenda", items=len(pack.agenda), papers=[paper.pack]
-    )
+        "meetings", "meeting", meeting, context=context, source="agenda", items=len(pack.agenda), papers=[paper.pack],
+        not_held=None, moved_to=None,  # linking sets these, because another file may show that the meeting was held
+    )  # fmt: skip
     for index, notice in enumerate(meeting.notices):
         node.add_text("notice", notice, f"notices/{index}")
     node.add_contacts(meeting.contacts, "contact", "contacts")

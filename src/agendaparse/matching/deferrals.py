@@ -1,0 +1,97 @@
+"""Decide whether a meeting put off an item itself, and not something that came up under it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from agendaparse.grammar.debates.deferrals import defers_the_item, first_verb, mentions_deferral, starts_subjects
+from agendaparse.grammar.sentences import first_sentence
+from agendaparse.matching.titles import is_procedural, terms_of, words_only
+from agendaparse.models import AgendaPack, MinuteItem, Minutes, Resolution
+
+MAX_PARAGRAPHS_OF_ONE_MATTER = 2  # under a standing title such as "Correspondence": the matter and its decision
+
+
+def with_deferrals(pack: AgendaPack) -> AgendaPack:
+    """Set `deferred` on every minute of a pack."""
+    return pack.model_copy(update={"minutes": tuple(map(_with_deferrals, pack.minutes))}) if pack.minutes else pack
+
+
+def _with_deferrals(minutes: Minutes) -> Minutes:
+    items = tuple(item.model_copy(update={"deferred": reads_as_deferred(item)}) for item in minutes.items)
+    return minutes.model_copy(update={"items": items})
+
+
+def are_deferred(minutes: Sequence[MinuteItem]) -> bool:
+    """Whether an item was put off, given its minute and those of its parts: one was, and no other was decided.
+
+    The field `deferred` counts where a result has it, because the user may have corrected it.
+    """
+    others = [item for item in minutes if not (reads_as_deferred(item) if item.deferred is None else item.deferred)]
+    is_decided = any(decision.kind != "noted" for item in others for decision in item.resolutions)
+    return len(others) < len(minutes) and not is_decided
+
+
+def reads_as_deferred(item: MinuteItem) -> bool:
+    """Whether the records of a minute show that its business was put off. It was not if it was first settled."""
+    outcomes = {application.outcome for application in item.applications}
+    if len(item.applications) > 1 or outcomes - {None}:
+        return outcomes == {"deferred"}
+    decisions = [decision for decision in item.resolutions if decision.kind != "noted"]
+    if formal := [decision for decision in decisions if decision.basis != "narrative"]:
+        return _defers_formally(item, list(_clauses(formal)))
+    if any(motion.outcome == "deferred" for motion in item.motions):
+        return True
+    return _defers_in_narrative(item, decisions)
+
+
+def _clauses(decisions: Sequence[Resolution]) -> Iterator[str]:
+    """The text of each decision or, where it has clauses, its opening words and each clause that does not just note."""
+    for decision in decisions:
+        if not decision.clauses:
+            yield decision.text
+            continue
+        lead_in = decision.text.partition(decision.clauses[0].text)[0]
+        if first_verb(lead_in):
+            yield lead_in
+        yield from (clause.text for clause in decision.clauses if clause.kind != "noted")
+
+
+def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:
+    """Whether the first clause defers something, or a later one the item itself, before anything is settled."""
+    if not any(map(mentions_deferral, clauses)):
+        return False
+    for index, text in enumerate(clauses):
+        verb = first_verb(text)
+        if verb == "settles":
+            return False
+        if verb == "defers" and (index == 0 or defers_the_item(text)):
+            return not is_procedural(item.title) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
+    return False
+
+
+def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> bool:
+    """Whether the first decision, or else the last paragraph, puts off the item or what its title names.
+
+    Minutes also report that events and works were postponed, which defers no business.
+    """
+    if decisions:
+        text = decisions[0].text
+    elif item.paragraphs and not any(decision.basis == "cue" for decision in item.resolutions):
+        text = item.paragraphs[-1].text
+    else:
+        return False
+    if not mentions_deferral(text) or _has_several_subjects(item):
+        return False
+    if not decisions:
+        return defers_the_item(text)
+    names_title = bool(words_only(terms_of(item.title) & terms_of(text)))
+    return first_verb(text) == "defers" and (names_title or defers_the_item(text))
+
+
+def _has_several_subjects(item: MinuteItem) -> bool:
+    """Whether a minute lists several matters, or is an item such as "Matters Arising" under which some were taken."""
+    texts = [paragraph.text for paragraph in item.paragraphs]
+    if any(map(starts_subjects, texts)):
+        return True
+    return is_procedural(item.title) and not (len(texts) == 1 and defers_the_item(first_sentence(texts[0])))

@@ -1,0 +1,134 @@
+"""Whether a meeting put off an item itself."""
+
+import json
+
+import pytest
+
+import agendaparse
+from agendaparse import AgendaPack, Application, MinuteItem, Motion, Resolution
+from agendaparse.corrections import correct
+from agendaparse.matching.deferrals import are_deferred, reads_as_deferred
+from tests.archive.papers import minutes
+from tests.corrections.changes import change
+from tests.model_reader import samples
+
+DEFERRED = "RESOLVED that the item be deferred."
+
+
+def parsed(text, title="Pier Lease"):
+    paper = minutes((title, text))
+    return agendaparse.parse(paper.encode(), form="markdown")
+
+
+@pytest.mark.parametrize(
+    ("text", "is_deferred"),
+    [
+        (DEFERRED, True),
+        ("RESOLVED that the report be noted.\n\nRESOLVED to postpone the sale.", True),
+        ("RESOLVED that:\n\n(a) a survey be made; and\n\n(b) the decision be deferred until May.", True),
+        ("RESOLVED that:\n\n(a) a survey be made; and\n\n(b) the painting be deferred until May.", False),
+        ("RESOLVED that:\n\n(a) the lease be approved; and\n\n(b) the decision be deferred until May.", False),
+        ("RESOLVED that:\n\n(a) the report be noted; and\n\n(b) the sale be deferred until May.", True),
+        ("RESOLVED that the item be deferred so that:\n\n(a) a survey is made; and\n\n(b) we ask tenants.", True),
+        ("RESOLVED that the rent, deferred from March, be £40.", False),
+        ("RESOLVED that the rent, which had been deferred, be £40.", False),
+        ("RESOLVED that the meeting be adjourned for ten minutes.", False),
+        ("RESOLVED that it be noted that the regatta was postponed.", False),
+        ("Deferred to the next meeting.", True),
+        ("In the absence of the surveyor this will therefore be deferred until June.", True),
+        ("The Committee deferred a decision on this matter.", True),
+        ("The lease renewal was deferred to the next meeting.", True),
+        ("The new bench was deferred to the next meeting.", False),
+        ("RESOLVED to reject the request to defer.", False),
+        ("The regatta has been postponed until June.", False),
+        ("This item was deferred at the last meeting. Members asked about the rent.", False),
+        ("Councillor Ash asked whether this could wait, and it was deferred by the tenant.", False),
+        ("Gates – It was agreed to defer this item.\n\nRoof – The Clerk has written.", False),
+        ("a. The gates were mended. b. The roof leaks. Postponed until March.", False),
+    ],
+)
+def test_only_the_item_itself_counts(text, is_deferred):
+    assert [item.deferred for item in parsed(text).minutes[0].items if not item.level] == [False, is_deferred, False]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_deferred"),
+    [
+        ("This item was deferred.", True),
+        (DEFERRED, True),
+        ("A letter about the bench was read.\n\nThe matter was deferred.", False),
+        (f"A letter was read.\n\nAnother was about the bench.\n\n{DEFERRED}", False),
+    ],
+)
+def test_a_standing_item_is_not_deferred_with_one_of_its_matters(text, is_deferred):
+    assert parsed(text, "Correspondence").minutes[0].items[1].deferred is is_deferred
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "is_deferred"),
+    [
+        (["deferred"], True),
+        (["deferred", "deferred"], True),
+        (["deferred", "granted"], False),
+        (["deferred", None], False),
+    ],
+)
+def test_all_applications_must_be_deferred(outcomes, is_deferred):
+    item = MinuteItem(applications=[Application(outcome=outcome) for outcome in outcomes])
+    assert reads_as_deferred(item) is is_deferred
+
+
+def test_a_deferred_motion_defers_its_item():
+    assert reads_as_deferred(MinuteItem(motions=[Motion(outcome="deferred")]))
+
+
+def test_an_item_is_not_deferred_if_another_of_its_parts_was_decided():
+    part = MinuteItem(deferred=True)
+    assert are_deferred([MinuteItem(title="Seafront"), part])
+    assert not are_deferred([MinuteItem(resolutions=[Resolution(text="that it be let")]), part])
+
+
+def deferred_items(pack):
+    items = pack.to_frame("items")
+    return list(items[items.deferred].title)
+
+
+def test_older_json_does_not_say_but_its_archive_does():
+    stored = json.loads(parsed(DEFERRED).model_dump_json()) | {"schema_version": "1.10"}
+    for item in stored["minutes"][0]["items"]:
+        del item["deferred"]
+    pack = AgendaPack.model_validate(stored)
+    assert pack.minutes[0].items[1].deferred is None
+    assert deferred_items(pack) == ["Pier Lease"]
+
+
+def test_a_correction_of_the_field_reaches_the_archive():
+    pack = parsed(DEFERRED)
+    fix = change("correct", "minutes[0].items[1].deferred", read=True, value=False, record={"title": "Pier Lease"})
+    assert deferred_items(pack) == ["Pier Lease"]
+    assert deferred_items(correct(pack, [fix])) == []
+
+
+def test_the_field_follows_a_corrected_decision():
+    pack = parsed(DEFERRED)
+    decision = pack.minutes[0].items[1].resolutions[0]
+    path = "minutes[0].items[1].resolutions[0].text"
+    fix = change("correct", path, read=decision.text, value="that it be let.", record={"text": decision.text})
+    assert correct(pack, [fix]).minutes[0].items[1].deferred is False
+
+
+def test_the_field_follows_the_decision_that_a_model_read(tmp_path):
+    resolutions = [{"cue": "@The upshot", "text": "@that the sale be postponed."}]
+    items = [
+        *samples.MINUTES_ANSWER["items"],
+        {"number": "@4^4. Seafront", "title": "@Seafront", "resolutions": resolutions},
+    ]
+    text = f"{samples.MINUTES}\n## 4. Seafront\n\nThe upshot: that the sale be postponed.\n"
+    pack = samples.parse(text, samples.MINUTES_ANSWER | {"items": items}, tmp_path)
+    assert [item.deferred for item in pack.minutes[0].items] == [False, False, False, True]
+
+
+def test_the_displays_mark_a_deferred_item():
+    pack = parsed(DEFERRED)
+    assert "Pier Lease (deferred)" in pack._repr_html_()
+    assert "Pier Lease · deferred" in pack.minutes[0].items[1]._repr_html_()

@@ -1,0 +1,90 @@
+"""Whether a meeting was cancelled or moved, according to its own files."""
+
+import datetime as dt
+
+import pytest
+
+import agendaparse
+from agendaparse.corrections import correct
+from agendaparse.display.parts import meeting_lines
+from agendaparse.matching.notices import change_in, notice_in
+from tests.archive.papers import minutes
+from tests.corrections.changes import change
+
+LATER = dt.date(2030, 6, 11)
+CANCELLED = "THIS MEETING HAS BEEN CANCELLED"
+MOVED = "This meeting has been postponed to 11 June 2030."
+
+
+def agenda(notice="", date="4 June 2030"):
+    heading = f"Elmbury District Council\nCabinet, {date} at 7pm\n\n{notice}"
+    return f"{heading}\n\nAgenda\n1. Minutes\n2. Ferry\nThe meeting was cancelled.\n3. Pier Lease\n".encode()
+
+
+def status(pack):
+    return pack.meeting.not_held, pack.meeting.moved_to
+
+
+@pytest.mark.parametrize("parts", [None, ["meeting"]])
+@pytest.mark.parametrize(
+    ("notice", "expected"),
+    [
+        (CANCELLED, ("cancelled", None)),
+        (MOVED, ("moved", LATER)),
+        ("MEETING POSTPONED", ("moved", None)),
+        ("", (None, None)),
+        ("Rescheduled from 28 May 2030", (None, None)),
+        ("If the meeting is cancelled, members will be told.", (None, None)),
+        ("The meeting of the Audit Panel has been cancelled.", (None, None)),
+    ],
+)
+def test_the_top_of_the_agenda_decides(notice, expected, parts):
+    assert status(agendaparse.parse(agenda(notice), form="text", parts=parts)) == expected
+
+
+@pytest.mark.parametrize(
+    ("other", "date", "expected"),
+    [
+        (agenda(), 4, ("moved", LATER)),
+        (agenda(date="11 June 2030"), 11, (None, None)),
+        (minutes(("Pier Lease", "RESOLVED that it be let.")).encode(), 4, (None, None)),
+    ],
+    ids=["the first agenda", "the agenda for the new date", "minutes"],
+)
+def test_a_notice_applies_to_the_merged_meeting_only_if_that_was_not_held(other, date, expected):
+    pack = agendaparse.parse([agenda(MOVED), other], name=["a.txt", "b.md"])
+    assert (pack.meeting.date.day, status(pack)) == (date, expected)
+
+
+def test_a_separate_notice_cancels_the_merged_meeting():
+    notice = b"Please note that the meeting on 4 June 2030 has been cancelled."
+    assert status(agendaparse.parse([agenda(), notice], name=["a.txt", "b.txt"])) == ("cancelled", None)
+
+
+@pytest.mark.parametrize(
+    ("notice", "field", "value", "expected"),
+    [
+        (CANCELLED, "not_held", None, (None, None)),
+        ("", "not_held", "cancelled", ("cancelled", None)),
+        ("", "not_held", "moved", ("moved", None)),
+        (MOVED, "moved_to", "2030-07-02", ("moved", dt.date(2030, 7, 2))),
+    ],
+)
+def test_a_correction_reaches_the_archive(notice, field, value, expected):
+    pack = agendaparse.parse(agenda(notice), form="text")
+    read = pack.meeting.model_dump(mode="json")[field]
+    corrected = correct(pack, [change("correct", f"meeting.{field}", read=read, value=value, where=pack.meeting.where)])
+    notice = change_in(notice_in(corrected, None), corrected.meeting.date)
+    assert status(corrected) == expected
+    assert ((notice.kind, notice.moved_to) if notice else (None, None)) == expected
+    assert len(corrected.to_frame("meetings")) == (0 if value else 1)
+
+
+@pytest.mark.parametrize(
+    ("notice", "words"),
+    [(CANCELLED, "CANCELLED · 2030-06-04"), ("POSTPONED", "POSTPONED · 2030-06-04"), (MOVED, "MOVED to 2030-06-11")],
+)
+def test_the_displays_say_so(notice, words):
+    pack = agendaparse.parse(agenda(notice), form="text")
+    assert meeting_lines(pack)[1].startswith(words)
+    assert words in pack._repr_html_()
