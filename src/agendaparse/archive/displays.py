@@ -57,8 +57,10 @@ def _archive(archive: Archive) -> DisplayPart:
         meetings.setdefault((row["council"], row["committee"]), []).append(str(row["meeting_date"] or ""))
     rows = [(*name, str(len(set(dates))), min(dates), max(dates)) for name, dates in sorted(meetings.items(), key=str)]
     files = archive.tables["files"]
-    counts = Line(f"{len(files):,} files; {len(files.where(needs_review=True)):,} need review")
-    return DisplayPart("", [counts, DisplayTable(("council", "committee", "meetings", "first", "last"), rows)])
+    flagged = len(files.where(status="parsed", needs_review=True))
+    counts = Line(f"{len(files):,} {plural('file', len(files))}; {flagged:,} flagged when parsed")
+    note = Line("check() lists these, and also failed files and what is missing between meetings.", "faint")
+    return DisplayPart("", [counts, note, DisplayTable(("council", "committee", "meetings", "first", "last"), rows)])
 
 
 @view_of.register

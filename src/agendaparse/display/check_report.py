@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import re
 from collections import Counter
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
+from os.path import commonprefix
 
 from agendaparse.checks.profile_entries import describe_unmatched
 from agendaparse.checks.quality import seriousness, warnings_in
@@ -19,11 +21,16 @@ from agendaparse.utils.plurals import plural
 
 MAX_FINDINGS_SHOWN = 12  # of one group
 
-# These mean that records are lost. They come after errors, and before the other warnings.
+_ABSOLUTE_FOLDER = re.compile(r"(?:[/\\]|\w+:[/\\]++).+[/\\]")  # "/papers/", "C:\papers\", "s3://papers/"
+
+# These mean that records are lost, and are ordered by the usual size of the loss. They come after errors, and before
+# the other warnings.
 _LOST_RECORDS = (
-    "nothing-recognised", "items-unreadable", "nobody-present", "member-unlisted", "editions-conflict",
-    "minutes-missing", "minute-series-gap", "nothing-decided", "attendance-unaccounted", "decision-unclaimed",
-    "payments-unclaimed", "heading-unclaimed", "minute-number-gap", "motion-unclaimed", "vote-unclaimed",
+    "minutes-missing", "items-unreadable", "nothing-recognised", "editions-conflict",  # a whole paper
+    "minute-series-gap", "part-unclaimed", "unclaimed-text", "minute-number-gap", "heading-unclaimed",  # whole items
+    "nobody-present", "nothing-decided", "action-unclaimed", "application-unclaimed", "payments-unclaimed",  # a list
+    "member-unlisted", "attendance-unaccounted", "decision-unclaimed", "declaration-unclaimed", "motion-unclaimed",
+    "vote-unclaimed",
 )  # fmt: skip
 
 
@@ -83,11 +90,13 @@ class ReviewGroup(Result):
         council: The council, or None for papers that do not name one.
         reason: The most serious reason of each paper.
         papers: The papers, worst first.
+        folder: The folder that all papers of the report are in, which `examples` leaves out of their paths.
     """
 
     council: str | None
     reason: str
     papers: tuple[CheckedPaper, ...]
+    folder: str = ""
 
     @property
     def other_reasons(self) -> dict[str, int]:
@@ -99,9 +108,9 @@ class ReviewGroup(Result):
         """The place and the message of its first findings, or else of its worst paper's main warning."""
         worst = self.papers[0]
         found = [(paper, one) for paper in sorted(self.papers, key=lambda one: one.source) for one in paper.findings]
-        shown = [_example(paper, one) for paper, one in found[:MAX_FINDINGS_SHOWN]]
+        shown = [_example(paper, one, self.folder) for paper, one in found[:MAX_FINDINGS_SHOWN]]
         if all(one.code != self.reason for _, one in found):
-            shown.insert(0, _example(worst, next(iter(worst.warnings), None)))
+            shown.insert(0, _example(worst, next(iter(worst.warnings), None), self.folder))
         more = len(found) - MAX_FINDINGS_SHOWN
         if more > 0:
             shown.append(("", f"{more:,} more; the csv and json formats list them all."))
@@ -141,7 +150,8 @@ class CheckReport(Result):
         """The papers that need review, grouped by council and main reason. The most serious reason comes first."""
         grouped = group_by(self.needing_review, lambda paper: ((paper.council or "").casefold(), paper.reasons[0]))
         members = sorted(grouped.values(), key=lambda papers: (_worst_first(papers[0])[:2], -len(papers)))
-        groups = (ReviewGroup(papers[0].council, papers[0].reasons[0], tuple(papers)) for papers in members)
+        folder = _common_folder(self.needing_review)
+        groups = (ReviewGroup(papers[0].council, papers[0].reasons[0], tuple(papers), folder) for papers in members)
         return RecordTuple.of(ReviewGroup, groups)
 
     @property
@@ -155,6 +165,8 @@ class CheckReport(Result):
     def notes(self) -> list[str]:
         """Sentences on what the headline counts, and on what was not checked."""
         notes = _beyond_parsing(self.needing_review)
+        if folder := _common_folder(self.needing_review):
+            notes.insert(0, f"The files are in {folder}")
         if count := len(self.not_assessed):
             notes.append(f"Not assessed (stored by an earlier version, or read in part): {count:,}. Parse them again.")
         if count := sum(paper.lacks_vote_links for paper in self.papers):
@@ -192,6 +204,14 @@ def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:
     return [f"Flagged when parsed, which is what `batch` counts: {parsed:,}; {listed}."] if listed else []
 
 
+def _common_folder(papers: Sequence[CheckedPaper]) -> str:
+    """The absolute path or URL that all the papers are under, with its last separator; empty if there is none."""
+    files = [paper.source.rpartition("::")[2] for paper in papers]  # for a member, its zip file
+    start = commonprefix(files)  # noqa: RUF071 (these may be URLs, or paths of another system)
+    folder = _ABSOLUTE_FOLDER.match(start)
+    return folder[0] if folder else ""
+
+
 def _rank(code: str) -> tuple[int, int]:
     """A sort key: errors, then lost records, then the other warnings."""
     lost = _LOST_RECORDS.index(code) if code in _LOST_RECORDS else len(_LOST_RECORDS)
@@ -216,6 +236,8 @@ def _row(group: ReviewGroup) -> Sequence[Cell]:
     return f"{len(group.papers):,}", [Line(group.reason), *others], group.council, examples
 
 
-def _example(paper: CheckedPaper, warning: Diagnostic | None) -> tuple[str, str]:
+def _example(paper: CheckedPaper, warning: Diagnostic | None, folder: str) -> tuple[str, str]:
+    member, separator, file = paper.source.rpartition("::")
+    path = member + separator + file.removeprefix(folder)
     start = describe_start(warning.where) if warning else None
-    return f"{paper.source}, {start}" if start else paper.source, warning.message if warning else paper.error or ""
+    return f"{path}, {start}" if start else path, warning.message if warning else paper.error or ""

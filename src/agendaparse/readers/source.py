@@ -5,6 +5,7 @@ from __future__ import annotations
 import codecs
 import hashlib
 import os
+import re
 import stat
 from dataclasses import dataclass, field, replace
 from io import BufferedReader, BytesIO
@@ -48,6 +49,12 @@ _SIGNATURES: tuple[tuple[bytes, str], ...] = (
     (b"L\0\0\0\1\x14\2\0", "application/shortcut"),
     (b"BEGIN:VCALENDAR", "text/calendar"),
     (b"BEGIN:VCARD", "text/calendar"),
+)
+CLOUD_POINTER = "application/x-cloud-pointer"
+_CLOUD_POINTER = re.compile(
+    rb"""(?sx) bplist00 .{0,200} NSURLNameKey                                     # iCloud: ".Minutes.pdf.icloud"
+    | \{ (?= [^{}]{0,600} "doc_id" ) [^{}]{0,600} "resource_(?:key|id)"  # Google Drive: "Minutes.gdoc"
+    """
 )
 _MP4_BRANDS = ((b"heic", "image/heic"), (b"mif1", "image/heif"), (b"avif", "image/avif"), (b"M4A ", "audio/mp4"))
 _LINE_ENDING = regex.compile(r"\r\n?")  # Windows and classic Mac line endings
@@ -97,6 +104,8 @@ def identify(head: bytes) -> str:
     for signature, media_type in _SIGNATURES:
         if head.startswith(signature):
             return media_type
+    if _CLOUD_POINTER.match(head):
+        return CLOUD_POINTER
     if head.startswith(b"BM") and head[6:10] == bytes(4):
         return "image/bmp"
     if head[4:8] == b"ftyp":

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from agendaparse.errors import NotAPdfError
 from agendaparse.readers.containers import OFFICE, OTHER
-from agendaparse.readers.source import CODE, Source
+from agendaparse.readers.source import CLOUD_POINTER, CODE, Source
 
 _OPEN = "application/vnd.oasis.opendocument."
 _KINDS = {
@@ -22,6 +22,7 @@ _KINDS = {
     CODE: ("part of a web page", "is a script or a style sheet of a web page"),
     "text/calendar": ("card", "is a calendar entry or a contact card"),
     "application/shortcut": ("shortcut", "is a shortcut"),
+    CLOUD_POINTER: ("shortcut", "only points to a file in the cloud"),
     "application/zip": ("archive", None),
     "application/gzip": ("archive", None),
     "application/x-7z-compressed": ("archive", "is a 7-Zip archive"),
@@ -29,7 +30,8 @@ _KINDS = {
     OTHER: ("other file", "is an old Office file without text"),
 }
 _SAVE_AS_PDF = "Save it as a PDF, which keeps its tables and colours, and parse that."
-_PAPER_EXTENSIONS = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".md", ".txt")
+_DOWNLOAD = "Download the file from iCloud or Google Drive, and parse that."
+_PAPER_EXTENSIONS = (".pdf", ".docx", ".doc", ".rtf", ".odt", ".html", ".htm", ".md", ".txt", ".gdoc")
 _FAMILIES = {"image": "picture", "audio": "recording", "video": "recording"}
 
 
@@ -44,7 +46,10 @@ def unsupported_error(source: Source, kind: str) -> NotAPdfError:
     extension = kind.partition("/")[2].partition("+")[0]
     name, phrase = _KINDS.get(kind, (family or "other file", family and f"is a {family} (.{extension})"))
     remedy = _SAVE_AS_PDF if name in ("spreadsheet", "presentation") else None
+    if kind == CLOUD_POINTER:
+        remedy = _DOWNLOAD
     error = NotAPdfError.for_bytes(source.head, source.name or None, phrase, remedy=remedy)
-    if source.head and not source.name.lower().endswith(_PAPER_EXTENSIONS):  # otherwise it is a damaged paper
+    is_named_as_paper = source.name.lower().removesuffix(".icloud").endswith(_PAPER_EXTENSIONS)
+    if source.head and not is_named_as_paper:  # otherwise it is a damaged or missing paper
         error.kind = name
     return error

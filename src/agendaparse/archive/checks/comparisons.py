@@ -14,17 +14,16 @@ from typing import TYPE_CHECKING, Final
 
 import pyarrow.compute as pc
 
+from agendaparse.archive.checks.approvals import YEAR, Approval, find_approvals
 from agendaparse.archive.definitions.minutes_tables import MEMBER_STATUSES
 from agendaparse.archive.people import surname_of
 from agendaparse.archive.query.citations import lines_of_row
 from agendaparse.archive.query.rows import Row
 from agendaparse.checks.minutes import stems_and_counts
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.titles import ANY_TITLE
-from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import fold, folded_words
 from agendaparse.matching.titles import same_title
 from agendaparse.models import AgendaPack, Diagnostic, Where
@@ -38,14 +37,9 @@ if TYPE_CHECKING:
 MIN_REGULAR_MEETINGS = 2  # other meetings within a year that list a regular member
 MAX_TOP_CHARS = 2000  # before the first item; more than that is business whose headings were not found
 MAX_MISSING_NUMBERS = 300  # a longer jump is a new series
-MAX_APPROVAL_CHARS = 600  # at the start of an item; corrections to the minutes follow
 MAX_MISPRINT: Final = dt.timedelta(days=6)  # between the printed date of the last meeting and its real date
-YEAR: Final = dt.timedelta(days=365)
 
 _BEFORE_SURNAME: Final = rf"(?:^|[,;:&|]|\b(?:and|(?i:{ANY_TITLE})|\p{{L}}|%s)\b\.?)\s*"
-_APPROVED = regex.compile(r"\b(?:approv|confirm|sign|agree|accept|adopt|(?:true|correct|accurate)\b)", regex.IGNORECASE)
-_MINUTES = regex.compile(r"\bminutes?\b", regex.IGNORECASE)
-_END_OF_PHRASE = regex.compile(r"\n|\b(?:agreed|approved|signed|circulated) on\b", regex.IGNORECASE)
 
 
 @dataclass(eq=False)
@@ -197,45 +191,53 @@ def _top_of(meeting: _Meeting, load: Callable[[str], AgendaPack]) -> str:
     return "\n".join(map(fold, regex.split(r"[\n\t]", text)))
 
 
-def _accounted_for(archive: Archive) -> Callable[[_Meeting, dt.date], bool]:
-    """A test of whether a meeting's council may have minutes of a date, or a meeting on it that was not held.
+def _accounted_for(archive: Archive) -> Callable[[_Meeting, Approval], bool]:
+    """A test of whether the archive may have the minutes that a meeting approved, or a notice that there are none.
 
     A council that was inferred may be wrong, so it rules nothing out. A printed name may have more or fewer words.
     """
     files = archive.tables["files"].rows("pack", "council_from")
     certain = {row["pack"] for row in files if row["council_from"] in ("front", "user", "spelling")}
-    councils: dict[dt.date, set[str | None]] = defaultdict(set)
-    for row in archive.tables["all_meetings"].rows("pack", "source", "council", "meeting_date", "not_held"):
-        if row["source"] == "minutes" or row["not_held"]:
-            councils[row["meeting_date"]].add(row["council"] if row["pack"] in certain else None)
-    return lambda meeting, date: any(
-        not other or meeting.row["pack"] not in certain or same_title(other, meeting.row["council"])
-        for other in councils.get(date, ())
+    rows = archive.tables["all_meetings"].rows("pack", "source", "council", "committee", "meeting_date", "not_held")
+    by_date = group_by(
+        (row for row in rows if row["source"] == "minutes" or row["not_held"]), itemgetter("meeting_date")
+    )
+
+    def may_be_same_council(row: Row, other: Row) -> bool:
+        is_known = other["council"] and {row["pack"], other["pack"]} <= certain
+        return not is_known or same_title(other["council"], row["council"])
+
+    return lambda meeting, approval: any(
+        may_be_same_council(meeting.row, other) and approval.may_be_of(other["committee"])
+        for other in by_date.get(approval.date, ())
     )
 
 
 def _missing_minutes(
-    council: Sequence[_Meeting], accounted_for: Callable[[_Meeting, dt.date], bool]
+    council: Sequence[_Meeting], accounted_for: Callable[[_Meeting, Approval], bool]
 ) -> Iterator[_Finding]:
     """The approved minutes that the archive lacks, apart from those before its first."""
     for body in _grouped(council, "committee"):
         for before, meeting in zip((None, *body), body, strict=False):
-            approved = {date: row for row in meeting.minutes for date in _approved_dates(row, meeting.date)}
-            for date, row in sorted(approved.items()):
-                is_misprint = before is not None and before.date not in approved and _may_be(date, before.date)
-                if date > council[0].date and not accounted_for(meeting, date) and not is_misprint:
-                    message = f"The minutes of {date} were approved, but are not in the archive."
+            approvals = [(approval, row) for row in meeting.minutes for approval in find_approvals(row, meeting.row)]
+            dates = {approval.date for approval, _ in approvals}
+            for approval, row in _distinct(approvals):
+                date = approval.date
+                is_misprint = before is not None and before.date not in dates and _may_be(date, before.date)
+                if date > council[0].date and not accounted_for(meeting, approval) and not is_misprint:
+                    message = f"The minutes of {date} ({approval.committee}) were approved, but are not in the archive."
                     yield _finding(meeting, "minutes-missing", message, row)
 
 
-def _approved_dates(minute: Row, held: dt.date) -> Iterator[dt.date]:
-    """The dates of the earlier minutes that an item approves."""
-    text = f"{minute['title'] or ''}\n{minute['text'] or ''}"[:MAX_APPROVAL_CHARS]
-    for word in _MINUTES.finditer(text) if _APPROVED.search(text) else ():
-        phrase = _END_OF_PHRASE.split(first_sentence(text[word.start() :]))[0]
-        dates = find_dates(phrase, default_year=held.year)
-        earlier = [one.date for one in find_dates(phrase, default_year=held.year - 1) if one.year_from == "default"]
-        yield from (date for date in (*(one.date for one in dates), *earlier) if held - YEAR < date < held)
+def _distinct(approvals: Sequence[tuple[Approval, Row]]) -> list[tuple[Approval, Row]]:
+    """One approval for each date and body, by date. If an item gives a date twice, it may name the body only once."""
+    named = {(approval.date, row["id"]) for approval, row in approvals if approval.is_named}
+    distinct = {
+        (approval.date, approval.committee): (approval, row)
+        for approval, row in approvals
+        if approval.is_named or (approval.date, row["id"]) not in named
+    }
+    return [distinct[key] for key in sorted(distinct)]
 
 
 def _may_be(printed: dt.date, real: dt.date) -> bool:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from agendaparse.archive.checks.comparisons import compare_meetings
 from agendaparse.archive.query.stored_files import has_all_decisions, has_vote_links
 from agendaparse.display.check_report import CheckedPaper, with_findings
+from agendaparse.grammar import lazy_regex as regex
 
 if TYPE_CHECKING:
     from agendaparse.archive.reader import Archive
@@ -18,6 +19,11 @@ _FILE_COLUMNS = (
     "pack", "source", "status", "reason", "form", "message", "council", "needs_review", "review_reasons", "coverage",
     "version",
 )  # fmt: skip
+_CLOUD_POINTER = regex.compile(
+    r"""(?x) (?P<folder> (?:.*[/\\])?+ )
+    (?: \. (?P<stem>.+) \.\w+\.icloud | (?P<stem>.+) \.gdoc )  # ".May.pdf.icloud", "May.gdoc"
+    """
+)
 
 
 def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
@@ -26,7 +32,9 @@ def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
     deciding, minuted = (
         set(archive.tables[name].to_arrow("pack")["pack"].unique().to_pylist()) for name in ("resolutions", "minutes")
     )
-    for row in archive.tables["files"].rows(*_FILE_COLUMNS):
+    files = list(archive.tables["files"].rows(*_FILE_COLUMNS))
+    read = {row["source"].rpartition(".")[0] for row in files if row["status"] != "failed"}
+    for row in files:
         if row["status"] == "parsed":
             paper = replace(
                 _from_row(archive, row),
@@ -35,7 +43,15 @@ def check_papers(archive: Archive) -> Iterator[CheckedPaper]:
             )
             yield with_findings(paper, findings[row["pack"]])
         elif row["status"] == "failed" and not (row["reason"] == "not-a-pdf" and row["form"]):
+            if _pointer_target(row["source"]) in read:
+                continue  # it has been downloaded since
             yield CheckedPaper(row["source"], needs_review=True, reasons=(row["reason"],), error=row["message"] or "")
+
+
+def _pointer_target(source: str) -> str | None:
+    """The path, without its extension, of the file that a pointer to the cloud stands for; None for any other file."""
+    pointer = _CLOUD_POINTER.fullmatch(source)
+    return pointer["folder"] + pointer["stem"] if pointer else None
 
 
 def _from_row(archive: Archive, row: dict[str, Any]) -> CheckedPaper:

@@ -21,8 +21,8 @@ from agendaparse.readers.source import HEAD_SIZE, readable_name
 ZIP: Final = ".zip"
 ARCHIVE_DESCRIPTOR: Final = "archive.json"
 GLOB_CHARS: Final = frozenset("*?[")
-_NEVER_HIDDEN: Final = (".pdf", ZIP)
-"""Files with these extensions are read even if they are hidden."""
+_NEVER_HIDDEN: Final = (".pdf", ZIP, ".icloud")
+"""Files with these extensions are read even if they are hidden. The last stands for a file that is not downloaded."""
 _SYSTEM_FILES: Final = frozenset({"thumbs.db", "desktop.ini", "icon\r"})
 _DOWNLOAD_MARK: Final = "zone.identifier"  # a stream of each download on Windows, which is a file on other systems
 
