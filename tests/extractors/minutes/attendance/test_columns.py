@@ -188,3 +188,11 @@ def test_a_sentence_that_repeats_its_label_ends_at_the_next_label(words: str) ->
         "IN ATTENDANCE:|Councillor Fir.",
     )
     assert [(one.person.name, one.status) for one in people[2:]] == [("Yew", "apologies"), ("Fir", "also_present")]
+
+
+@pytest.mark.parametrize("title", ["Cllrs.", "Councillors"])
+def test_a_plural_title_is_for_the_names_in_every_column(title) -> None:
+    found = attendance_of("Present:", f"{title} Ann Ash (Chair)||Tom Reed|Mary Sedge", "Owen Pike")
+    assert sorted((entry.person.name, entry.status, entry.position) for entry in found) == [
+        (name, "present", None) for name in ("Ann Ash", "Mary Sedge", "Owen Pike", "Tom Reed")
+    ]

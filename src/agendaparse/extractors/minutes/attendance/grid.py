@@ -28,7 +28,14 @@ from agendaparse.grammar.names.cells import (
 )
 from agendaparse.grammar.names.columns import column_kind, column_kinds, is_column_header
 from agendaparse.grammar.names.job_titles import name_after_title
-from agendaparse.grammar.names.person import TITLED_NAME, is_job_title, name_shaped, parse_role, post_kind
+from agendaparse.grammar.names.person import (
+    TITLED_NAME,
+    is_job_title,
+    is_plural_office,
+    name_shaped,
+    parse_role,
+    post_kind,
+)
 from agendaparse.grammar.names.titles import ANY_TITLE, CLLR, COMMON_HONORIFIC, NOBLE_HONORIFIC
 
 MIN_STYLED_HEADINGS = 3  # bold or upper-case lines among plain names from which they are headings of groups
@@ -242,7 +249,7 @@ def _join_wrapped(rows: Sequence[ListRow], columns: Sequence[ListSpan]) -> list[
 
 def _is_post_beside(text: str, name: str) -> bool:
     """Whether a cell holds a post or a ward: it is no name, or lacks the title that the names on its left have."""
-    lacks_title = is_titled(name) and TITLED_NAME.match(text) is None and not _OFFICE_CELL.fullmatch(text)
+    lacks_title = _has_own_title(name) and TITLED_NAME.match(text) is None and not _OFFICE_CELL.fullmatch(text)
     return "(" not in text and (lacks_title or not is_name_cell(text))
 
 
@@ -298,7 +305,13 @@ def _is_titled_column(cells: Sequence[GridCell], column: int) -> bool:
     """Whether most of a column is titled names. A line with nothing beside it may be a note, and does not count."""
     shared_rows = {cell.row for cell in cells if cell.column != column}
     texts = [cell.span.text for cell in cells if cell.column == column and cell.row in shared_rows]
-    return 2 * sum(map(is_titled, texts)) > len(texts)
+    return 2 * sum(map(_has_own_title, texts)) > len(texts)
+
+
+def _has_own_title(text: str) -> bool:
+    """Whether a name has a title that is not also that of the names after it, as "Cllrs" is."""
+    titled = TITLED_NAME.match(text)
+    return is_titled(text) and not (titled and is_plural_office((titled["office"] or "").rstrip(".")))
 
 
 def _describes_names_before(column: Sequence[str]) -> bool:
