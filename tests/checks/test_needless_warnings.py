@@ -8,18 +8,20 @@ from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.minutes import check_minutes_outline
 from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.reports import check_report
-from agendaparse.checks.completeness.values import check_names
-from agendaparse.models import Minutes, Person, Report, SectionBlock
+from agendaparse.checks.completeness.values import check_bodies, check_names
+from agendaparse.models import Minutes, Person, Report, SectionBlock, Table
 
 
 def warnings(diagnostics):
     return [one.message for one in diagnostics if one.severity != "info"]
 
 
+def paragraphs(*lines):
+    return [SectionBlock(kind="paragraph", text=line) for line in lines]
+
+
 def report_warnings(*lines):
-    return warnings(
-        check_report(Report(title="Street Trees"), [SectionBlock(kind="paragraph", text=one) for one in lines])
-    )
+    return warnings(check_report(Report(title="Street Trees", agenda_item="4"), paragraphs(*lines)))
 
 
 @pytest.mark.parametrize(
@@ -48,7 +50,94 @@ def test_a_title_does_not_continue_with_the_number_of_its_paper(line, count):
     assert len(report_warnings("Street Trees", line)) == count
 
 
-@pytest.mark.parametrize(("notice", "flagged"), [("This meeting has been cancelled.", False), ("", True)])
+def test_a_title_that_a_form_repeats_does_not_continue_with_the_next_field():
+    assert report_warnings("Street Trees", "Name of policy:", "Street Trees", "Other Activities") == []
+
+
+@pytest.mark.parametrize(
+    ("title", "lines"),
+    [(None, ["Oaks 40"]), ("Soil Survey", ["Issued 18/06/2030"]), ("Soil Survey", ["Soil Survey", "Mill Fields"])],
+)
+def test_only_a_paper_for_a_meeting_needs_a_title_block(title, lines):
+    assert warnings(check_report(Report(title=title), paragraphs(*lines))) == []
+    assert len(warnings(check_report(Report(title=title), paragraphs(*lines, "wards affected: all")))) == 1
+
+
+@pytest.mark.parametrize(("rows", "count"), [(12, 0), (2, 1)])
+def test_a_row_of_a_long_list_names_no_committee(rows, count):
+    table = Table(columns=("No.", "Asset", "Place", "Year"), rows=(("1", "Notice Board", "Mill Lane", "2030"),) * rows)
+    assert len(warnings(check_report(Report(title="Assets"), [SectionBlock(kind="table", table=table)]))) == count
+
+
+@pytest.mark.parametrize(
+    ("title", "committee", "count"),
+    [("Harbour Board", "Cabinet", 0), ("Harbour Board", None, 1), ("Alderwick District Council", "Cabinet", 1)],
+)
+def test_a_committees_report_to_another_may_have_its_name_as_title(title, committee, count):
+    assert len(warnings(check_report(Report(title=title, committee=committee), ()))) == count
+
+
+def test_a_wrong_committee_gets_one_warning():
+    assert len(warnings(check_bodies("Held at the Hall", None, ()))) == 1
+
+
+@pytest.mark.parametrize(("fragments", "count"), [(2, 0), (6, 1)])
+def test_a_few_initials_are_no_prefix_of_the_minute_numbers(fragments, count):
+    items = [{"number": str(number), "title": "Pier", "paragraphs": [{"text": "Noted."}]} for number in range(6)]
+    minutes = Minutes.model_validate({"date": "2031-06-04", "committee": "Parks Committee", "items": items})
+    assert len(warnings(check_minutes_outline(minutes, paragraphs(*["AB/"] * fragments)))) == count
+
+
+@pytest.mark.parametrize(("below", "count"), [([], 0), (["met from reserves."], 1)])
+def test_a_decision_may_end_with_a_verb_if_nothing_follows(below, count):
+    text = "That the Clerk ask what the cost would be"
+    item = {"resolutions": [{"text": text}], "paragraphs": [{"text": line} for line in (text, *below)]}
+    assert len(warnings(check_decisions(Minutes.model_validate({"items": [item]}), ()))) == count
+
+
+@pytest.mark.parametrize(
+    ("line", "lacking"),
+    [
+        ("Minutes of the Parks Committee", ["members present"]),
+        ("Extract from the minutes of the Parks Committee", []),
+        ("Extract. Urgent business at the discretion of the Chair", []),
+        ("Extract. Ann Ash in the Chair", ["chair"]),
+    ],
+)
+def test_attendance_is_expected_only_where_it_is_printed(line, lacking):
+    minutes = Minutes.model_validate({"items": [{"title": "Pier"}], "where": [{"page": 1}]})
+    found = warnings(check_attendees(minutes, paragraphs(line, "Pier")))
+    assert [message.partition(": ")[2].partition(".")[0] for message in found] == lacking
+
+
+@pytest.mark.parametrize(
+    ("titles", "flagged"),
+    [
+        (("Green Spaces", "Amber Valley Link"), False),
+        (("Pier", "Quay\n\nSlip - Green\n\nMast - Amber\n\nBuoy - Green"), True),
+    ],
+)
+def test_colours_in_names_and_titles_are_no_lost_statuses(titles, flagged):
+    text = f"""Alderwick District Council
+Parks Committee
+4 June 2031 at 7.00 pm
+
+Membership:
+Chairman, Cllr. Green; Vice-Chairman, Cllr. Elm
+Cllrs. Ash, Amber Oak, Fir and Yew
+
+Agenda
+1. Minutes
+2. {titles[0]}
+3. {titles[1]}
+"""
+    assert ("table-unclaimed" in agendaparse.parse_text(text).quality.reasons) == flagged
+
+
+@pytest.mark.parametrize(
+    ("notice", "flagged"),
+    [("This meeting has been cancelled.", False), ("No documents are available for this meeting.", False), ("", True)],
+)
 def test_a_cancelled_meeting_needs_no_items(notice, flagged):
     text = f"""# Alderwick District Council
 ## Parks Committee

@@ -41,9 +41,15 @@ def test_a_gap_in_the_minutes_is_a_reason(old, new, reason):
 @pytest.mark.parametrize(
     ("start", "severity"),
     [
-        ("As the committee heard:", "warning"),
+        ("As the committee agreed:", "warning"),
+        ("Calendar of committee meetings.", "info"),
+        ("Final report of a study of birds.", "info"),
+        ("Agenda distribution list.", "info"),
+        ("Notes for the agenda.", "warning"),
+        ("We were agreed on this:", "info"),
+        pytest.param("A study for the committee." + " It rained." * 300 + " It was agreed.", "info", id="late"),
         ("Dear Ida,", "info"),
-        ("Appendix C: Rules\n\nAs the committee heard:", "info"),
+        ("Appendix C: Rules\n\nAs the committee agreed:", "info"),
         ("Appendix C: Risk register\n\n", "warning"),
     ],
 )

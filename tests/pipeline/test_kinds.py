@@ -263,3 +263,17 @@ def test_a_text_may_start_with_a_blank_page() -> None:
     notice = "This page is intentionally left blank"
     assert kinds_in(f"{notice}\n{MINUTES}") == ["blank", "minutes"]
     assert len(read(notice, agenda("3. Fees", pages=False)).agenda) == 3
+
+
+@pytest.mark.parametrize("kinds", [("other", "work_plan"), ("work_plan", "other")])
+@pytest.mark.parametrize(
+    ("header", "first", "count"), [("Member | Interest", "Ann Ash", 0), ("Meeting | Item", "4 June 2031", 1)]
+)
+def test_a_table_may_be_a_work_plan_only_if_it_would_give_one(
+    kinds: tuple[str, str], header: str, first: str, count: int
+) -> None:
+    paper = paper_of(f"| {header} |\n| {first} | Pier repairs |\n| {first} | Harbour fees |", kinds[0])
+    paper.kind_probabilities = dict(zip(kinds, (0.51, 0.49), strict=True))
+    ctx = context()
+    resolve_kinds([paper], ctx)
+    assert [note.code for note in ctx.diagnostics] == ["section-uncertain"] * count

@@ -98,6 +98,9 @@ class KindEvidence:
         best, other = self.choice.best, self.choice.runner_up
         if other is None or other.score < CLOSE_SCORE_RATIO * best.score or self._support(other.value) < BASE_SUPPORT:
             return None
+        kinds = {best.value, other.value}
+        if "work_plan" in kinds and kinds & ENCLOSURE_KINDS and not self.has_plan:
+            return None  # as a work plan, it would give no record
         is_expected = best.name == BY_STRUCTURE or other.name == BY_DEFAULT  # that reading is always close
         return None if is_expected else other.value
 

@@ -43,10 +43,12 @@ MIN_SIMILARITY_WITH_FIRST_NAME = 0.8  # one letter in five may differ if the fir
 NAMES_SHOWN = 6
 
 _CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or "Chairman of the Cricket Club"
-    rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s) ) (?: {CHAIR} | (?P<civic>{CIVIC_HEAD}) ) \b
+    rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s|(?-i:\p{{Ll}}+\sof\sthe\s)) )
+    (?: {CHAIR} | (?P<civic>{CIVIC_HEAD}) ) \b
     (?! \s of \s (?!the\s{OWN_BODY}) | \s \p{{Ll}}{{3,}} (?<=\bthe\s\w+\s(?-i:\p{{Ll}}+ed)) \b )"""
 )
 _TITLE_OR_LIST = regex.compile(rf"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|{CLLRS}|apolog)")
+_WITHOUT_ATTENDANCE = regex.compile(r"decision|\bextract|\bexcerpt")
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE
@@ -123,11 +125,11 @@ def _line_of(match: regex.Match[str] | None) -> str | None:
 
 
 def _should_list_members(minutes: Minutes, preamble: str) -> bool:
-    """Whether to expect an attendance list. A meeting's web page only links to it, and a decision notice has none."""
+    """Whether to expect an attendance list. A meeting's web page only links to it, and a notice or extract has none."""
     text = preamble.lower()
     is_web_page = any(map(is_meeting_page_heading, preamble.split("\n")))
     is_printed = any(citation.page for citation in minutes.where) and not is_web_page
-    return "present" in text or (is_printed and "decision" not in text[:TITLE_CHARS])
+    return "present" in text or (is_printed and not _WITHOUT_ATTENDANCE.search(text, 0, TITLE_CHARS))
 
 
 def _names_officers(preamble: str) -> bool:

@@ -23,6 +23,7 @@ from agendaparse.models import AgendaPack, Diagnostic, Section
 
 _CHAIR = regex.compile(rf"\({CHAIR}\)", regex.IGNORECASE)
 _MEMBERS = regex.compile(r"(?:committee\s)?member(?:s|ship)\b", regex.IGNORECASE)
+_NO_PAPERS = regex.compile(r"^No (?:documents|agenda items) are available")  # on the web page of a meeting
 _PAGE_RANGE = regex.compile(
     r"""
       \bpages?\ \d{1,4}\ ?(?:[-–]|to)\ ?\d{1,4}\b       # (Pages 5 - 12)
@@ -115,7 +116,7 @@ def _check_membership(pack: AgendaPack, sheet: Section, lines: list[str]) -> Ite
 def _check_agenda(pack: AgendaPack, sheet: Section, lines: list[str]) -> Iterator[Diagnostic]:
     date = pack.meeting.date if pack.meeting else None
     items = pack.agenda or _is_called_off([sheet.watermark or "", *lines[:TITLE_BLOCKS]], date)
-    yield from missing_fields("front sheet", {"items": items}, sheet.where)
+    yield from missing_fields("front sheet", {"items": items or first_line_with(_NO_PAPERS, lines)}, sheet.where)
     yield from lost_fields("front sheet", {"page ranges": _unused_range(pack, "\n".join(lines))}, sheet.where)
     yield from check_titles(pack.agenda)
     yield from check_headings(pack.agenda, sheet.blocks, "agenda")

@@ -49,7 +49,8 @@ def _check_number_prefix(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnosti
     fragments = Counter(block.text for block in blocks if block.text.endswith("/") and _is_prefix(block.text))
     numbered = [item for item in minutes.items if item.number]
     for prefix, count in fragments.most_common(1):
-        if count > 1 and numbered and not any(prefix in (item.number or "") for item in numbered):
+        is_usual = count > 1 and 2 * count >= len(numbered)  # unlike "AB/" in a column of owners
+        if is_usual and numbered and not any(prefix in (item.number or "") for item in numbered):
             first = numbered[0]
             yield implausible("minute number", first.number or "", f"may lack the prefix {prefix}", first.where)
 

@@ -17,18 +17,30 @@ from agendaparse.utils.plurals import plural
 
 MIN_WORDS = 40  # a shorter file, such as a placeholder, is not expected to hold records
 OPENING_WORDS = 50  # about a letterhead and a title
+FIRST_WORDS = 600  # about two pages, by which a meeting's paper has come to its business
 CLOSING_BLOCKS = 8  # the close of a meeting, and the signature, dates and notes under it
 MIN_PROCEEDINGS = 2  # a report may quote one decision
 
-_PAPER_WORD = regex.compile(
-    r"""\b(?: minutes? | agenda | report | decisions | decision\ notice | cofnodion | adroddiad  # a kind of paper
-            | present | apologies | resolved                                                     # a part of minutes
+_PAPER_WITH_RECORDS = regex.compile(
+    r"""\b(?: minutes | agenda(?!\ (?:item|distribution|deadline|despatch)) | decision\ notice | cofnodion
             | performance | risk\ register | (?:work|forward)\ (?:plan|programme)                # a table
     )\b""",
     regex.IGNORECASE | regex.VERBOSE,
 )
-_MEETING_WORD = regex.compile(
-    rf"\b(?: meeting | {COMMITTEE_OR_CABINET} | cyfarfod | pwyllgor )\b", regex.IGNORECASE | regex.VERBOSE
+_MEETING_WORD = regex.compile(  # a study, a calendar or a notice has these too
+    rf"""\b(?: meeting | {COMMITTEE_OR_CABINET} | cyfarfod | pwyllgor
+             | minute | agenda | report | decisions | adroddiad | present | apologies | resolved
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
+_BUSINESS = regex.compile(
+    r"""(?ix) \b(?:
+      apologies | present\ ?: | declarations?\ of\ interest | other\ business | ymddiheur     # the usual items
+    | resolved\ ?(?:that\b|:) | (?-i:RESOLVED) | seconded\ by | penderfyn                       # a decision
+    | (?:was|were|council|committee|members)\ (?:agreed|approved|resolved)\b
+    | recommendation\S{0,3}\ ?: | (?:is|are)\ (?:asked|recommended)\ to\b | argymhell            # a report
+    | purpose\ of\ (?:the\ |this\ )?report | report\ (?:of|to|by|author)\ ?(?::|the\ (?:director|head|chief|clerk))
+    )"""
 )
 _PROCEEDINGS_WORDS = ("carried", "seconde", "present", "meeting")
 _PROCEEDINGS = regex.compile(
@@ -72,7 +84,7 @@ def _follows_closed_minutes(before: Section, paper: Section) -> bool:
 def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
     """Report a file without records. It is only `info` unless it starts like a meeting's paper: a letter has none."""
     if words:
-        is_expected = len(words) >= MIN_WORDS and _promises_records(" ".join(words[:OPENING_WORDS]))
+        is_expected = len(words) >= MIN_WORDS and _promises_records(words)
         length = f"{len(words)} {plural('word', len(words))}"
         yield Diagnostic(
             code="nothing-recognised",
@@ -82,11 +94,14 @@ def _check_unrecognised(words: Sequence[str]) -> Iterator[Diagnostic]:
         )
 
 
-def _promises_records(opening: str) -> bool:
-    """Whether a file starts like a meeting's paper. An appendix, such as terms of reference, may just mention one."""
-    if _PAPER_WORD.search(opening):
+def _promises_records(words: Sequence[str]) -> bool:
+    """Whether a file calls itself a paper that has records, or mentions a meeting and has the wording of business."""
+    opening = " ".join(words[:OPENING_WORDS])
+    if _PAPER_WITH_RECORDS.search(opening):
         return True
-    return _MEETING_WORD.search(opening) is not None and not heads_appendix(opening)
+    if heads_appendix(opening) or not _MEETING_WORD.search(opening):
+        return False
+    return _BUSINESS.search(" ".join(words[:FIRST_WORDS])) is not None
 
 
 def _is_confirmed(section: Section) -> bool:

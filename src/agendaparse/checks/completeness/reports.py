@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise, permutations
 from string import ascii_lowercase
 
@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.applications import check_applications
 from agendaparse.checks.completeness.findings import implausible, lost_fields, missing_fields, quoted
 from agendaparse.checks.completeness.printed import Blocks, first_line_with, key_of, lines_of
 from agendaparse.checks.completeness.values import check_bodies, check_names, is_cut_short
+from agendaparse.diagnostics import Severity
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.nouns import BODY_NOUN, COMMITTEE, COMMITTEE_OR_CABINET
@@ -32,6 +33,8 @@ STATEMENT_NUMBER_SHARE = 0.3  # of the cells
 MAX_WORDS_BESIDE_DATE = 4  # a longer line is a sentence, whose date need not be that of the meeting
 FIELD_LINES = 4  # a label and its value, with the cells between them if their table was not recognised
 MAX_FIELD_CELLS = 6  # in a row of a title block; a wider table holds data
+MIN_DATA_COLUMNS = 4
+MIN_DATA_ROWS = 10
 MAX_LABEL_CHARS = 80  # at the start of a line
 
 _NEXT_LABELS = {*pairwise(ascii_lowercase), *pairwise("i ii iii iv v vi vii viii ix x".split())}
@@ -87,7 +90,11 @@ _COMMITTEE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_ADDRESSES_MEETING = regex.compile(
+    rf"(?i)\b(?:{COMMITTEE_OR_CABINET}|meeting|agenda|report to|key decision|wards?\b.{{0,12}}:|full council)"
+)
 _ONE_DECISION_TAKER = regex.compile(r"\b(?:delegated decision|decision (?:to be )?taken by)\b", regex.IGNORECASE)
+_COMMITTEE_AT_END = regex.compile(rf"(?i)\b{COMMITTEE}$")
 _AMOUNT = regex.compile(r"[-(£$€ ]{0,4}\d[\d,. ]{2,18}[)km]?")
 _MEMBERS_REPORT = regex.compile(r"report of the (?:leader|portfolio holder|cabinet member)\b", regex.IGNORECASE)
 _NOT_A_TITLE = regex.compile(
@@ -122,17 +129,22 @@ _NOT_IN_RECOMMENDATION = regex.compile(
 
 def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report fields that are printed but were not extracted, and implausible values."""
-    lines = list(lines_of(blocks))
+    lines = list(lines_of([block for block in blocks if not _is_list_of_data(block)]))
     is_statement = _is_statement(report, blocks)
-    yield from missing_fields("report", {"title": report.title}, report.where)
+    is_for_meeting = _is_for_meeting(report, lines)
+    severity: Severity = "warning" if is_for_meeting or report.recommendations else "info"
+    yield from missing_fields("report", {"title": report.title}, report.where, severity)
     if not is_statement:
         printed = _printed_fields(report, lines)
+        if not is_for_meeting:
+            printed["date"] = None  # any date that it prints is not that of a meeting
         yield from lost_fields("report", printed, report.where)
         usual = {"date": report.date, "committee": report.committee, "recommendations": report.recommendations}
         if not any((*usual.values(), *printed.values())):
             yield from missing_fields("report", usual, report.where, "info")
-    yield from _check_title(report, () if is_statement else blocks)  # a statement's second line is its period
-    yield from check_applications(report, lines)
+    has_title_block = is_for_meeting and not is_statement  # otherwise the next line is a subtitle or a period
+    yield from _check_title(report, blocks if has_title_block else ())
+    yield from check_applications(report, list(lines_of(blocks)))
     yield from check_bodies(report.committee, None, report.where)
     yield from check_names(report.contact_officers)
     for contact in report.contact_officers:
@@ -147,6 +159,19 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     papers = (*report.appendices, *(one.title for one in report.background_papers))
     if report.appendices and (entry := _entry_left_out(papers, blocks[-END_BLOCKS:])):
         yield from lost_fields("report", {"one of the listed papers": entry.full_text}, entry.where)
+
+
+def _is_list_of_data(block: SectionBlock) -> bool:
+    """Whether a block is a table with headed columns and many rows, none of which is a field of a title block."""
+    table = block.table
+    return table is not None and sum(map(bool, table.columns)) >= MIN_DATA_COLUMNS and len(table.rows) >= MIN_DATA_ROWS
+
+
+def _is_for_meeting(report: Report, lines: Sequence[str]) -> bool:
+    """Whether a paper is addressed to a meeting, unlike a study, a form or a list that was read as a report."""
+    if report.committee or report.date or report.agenda_item or report.applications:
+        return True
+    return any(_ADDRESSES_MEETING.search(line[:MAX_LABEL_CHARS]) for line in lines[:TITLE_BLOCK_LINES])
 
 
 def _is_statement(report: Report, blocks: Blocks) -> bool:
@@ -202,7 +227,7 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     title = report.title or ""
     is_long = len(title.split()) > MAX_TITLE_WORDS and not report.applications  # whose proposal is its title
     other = _NOT_A_TITLE.match(title)
-    is_other = other and not (other["body"] and title in report.header.values())  # a body may be a labelled subject
+    is_other = other and not (other["body"] and _is_about_body(report))
     if is_long or _LABEL_IN_TITLE.search(title):
         yield implausible("report title", title, "contains other parts of the title block", report.where)
     elif _MEMBERS_REPORT.match(title) and not report.recommendations:
@@ -213,6 +238,12 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
         yield implausible("report title", title, f"may continue with {quoted(line)}", report.where)
 
 
+def _is_about_body(report: Report) -> bool:
+    """Whether the body in a report's title is its subject: under a label, or a committee that reports to another."""
+    is_committee = _COMMITTEE_AT_END.search(report.title or "") is not None
+    return report.title in report.header.values() or (is_committee and report.committee is not None)
+
+
 def _next_title_line(report: Report, blocks: Blocks) -> str | None:
     """A short line under the title, in the same style, that no other field holds."""
     if any(application.site == report.title for application in report.applications):
@@ -221,11 +252,12 @@ def _next_title_line(report: Report, blocks: Blocks) -> str | None:
     headings = (part.heading for part in report.content)
     fields = (report.title, *report.header, *report.header.values(), report.author, report.committee, *headings)
     for block, below in pairwise(block for block in blocks[:TITLE_BLOCK_LINES] if block.text):
-        same_style = (below.kind, below.level, below.label) == (block.kind, block.level, None)
-        if same_style and len(below.text) in TITLE_LINE_CHARS and key_of(block.text).endswith(title):
+        if key_of(block.text).endswith(title):  # only where it is first printed: a form may repeat it in another field
+            same_style = (below.kind, below.level, below.label) == (block.kind, block.level, None)
             is_other = _NOT_TITLE_LINE.match(below.text) or _DATE.search(below.text)
-            if not is_other and key_of(below.text.removeprefix("By ")) not in key_of(" ".join(filter(None, fields))):
-                return below.text
+            is_held = key_of(below.text.removeprefix("By ")) in key_of(" ".join(filter(None, fields)))
+            is_next = same_style and len(below.text) in TITLE_LINE_CHARS and not (is_other or is_held)
+            return below.text if is_next else None
     return None
 
 

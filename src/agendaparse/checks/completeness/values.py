@@ -53,10 +53,10 @@ def check_bodies(committee: str | None, council: str | None, where: Evidence) ->
     for field, name in (("committee", committee), ("council", council)):
         if name and (len(name.split()) > MAX_BODY_WORDS or _NOT_IN_BODY_NAME.search(name)):
             yield implausible(field, name, "contains words that are not part of a name", where)
-    if committee and committee != council and not _BODY_WORD.search(committee):
-        why = "does not look like the name of a committee"  # but some are named by their subjects alone
-        names_subject = _SUBJECTS.search(committee) or names_function(committee)
-        yield implausible("committee", committee, why, where, "info" if names_subject else "warning")
+        elif field == "committee" and name and name != council and not _BODY_WORD.search(name):
+            why = "does not look like the name of a committee"  # but some are named by their subjects alone
+            names_subject = _SUBJECTS.search(name) or names_function(name)
+            yield implausible(field, name, why, where, "info" if names_subject else "warning")
 
 
 def is_cut_short(text: str) -> bool:

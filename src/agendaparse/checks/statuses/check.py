@@ -15,13 +15,22 @@ from agendaparse.checks.statuses.marks import BLANK, Form, PrintedLine, StatusMa
 from agendaparse.document import Block, Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.printed_tables import has_traffic_lights
+from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.tables.columns import names_rag
+from agendaparse.grammar.tables.status import RAG_NAME
+from agendaparse.grammar.text import folded_words
 from agendaparse.models import AgendaPack, RagRow
 from agendaparse.split import Paper
 
 if TYPE_CHECKING:
     from agendaparse.extractors.rag_tables.objections import Objection
+
+_STATUS_AFTER_TITLE = regex.compile(
+    rf"""(?x) (?: [–—:-]\  | [(\[] ) (?i:{RAG_NAME}) \W*$   # Pier works - Amber
+    | \p{{Ll}}\ (?:{RAG_NAME.upper()}) $                    # Pier works AMBER
+    """
+)
 
 
 def check_statuses(pack: AgendaPack, papers: Sequence[Paper], ctx: Context) -> None:
@@ -127,10 +136,29 @@ def _unexpected(lines: Sequence[PrintedLine], paper: Paper, pack: AgendaPack) ->
     if paper.kind == "work_plan":
         return []
     if paper.kind in ("minutes", "front_sheet"):
-        return [line for line in lines if _is_stated_grade(line.marks[0])]
+        return _without_names([line for line in lines if _is_stated_grade(line.marks[0])], pack)
     if any(table.agenda_item == paper.agenda_item for table in pack.rag_tables):
         lines = [line for line in lines if line.marks[0].form is not Form.SENTENCE]
     return _outside_work_plans(lines, pack)
+
+
+def _without_names(lines: Sequence[PrintedLine], pack: AgendaPack) -> list[PrintedLine]:
+    """The lines without those whose colours are in a name or a title: "Cllr Green", "Green Spaces Strategy"."""
+    if not lines:
+        return []
+    attendees = (entry.person for minutes in pack.minutes for entry in minutes.attendance)
+    people = (*(member.person for member in pack.membership), *attendees)
+    names = {person.name for person in people}
+    minuted = (item.title for minutes in pack.minutes for item in minutes.items if item.title)
+    names.update(title for title in (*(item.title for item in pack.agenda), *minuted) if " " in title)
+
+    def is_name(mark: StatusMark) -> bool:
+        text = mark.source.text
+        if mark.form is not Form.TERM or _STATUS_AFTER_TITLE.search(text):
+            return False
+        return any(name in text and mark.status in folded_words(name) for name in names)
+
+    return [line for line in lines if not all(map(is_name, line.marks))]
 
 
 def _outside_work_plans(lines: Sequence[PrintedLine], pack: AgendaPack) -> list[PrintedLine]:
