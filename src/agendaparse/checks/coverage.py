@@ -32,6 +32,7 @@ MAX_LABEL_WORDS = 2  # a longer label may include names
 MIN_COVERAGE, MIN_COVERAGE_WITH_NOTES = 0.5, 0.3
 MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
+MIN_PROSE_WORDS = 12  # in lower case, which a title or a list of names does not have
 QUOTED_WORDS = 8
 
 # Words that only say what a value is. In the result, the name of a field does that.
@@ -90,7 +91,8 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
     """Return the coverage of each paper, and add `unclaimed-text` for those with blocks that no record holds.
 
     It is a warning if the coverage of the paper, or of the whole pack, is low. A front sheet may be mostly notices for
-    the public, so there the lost text must also look like agenda items.
+    the public, so there the lost text must also look like agenda items. In minutes, a few paragraphs of prose are lost
+    business, however long the rest is.
     """
     index = RecordIndex(pack)
     measured = [(paper, *_measure(paper, index, roles)) for paper in papers]
@@ -106,8 +108,17 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
         is_serious = (lowers_pack or counted.is_low(paper.kind)) and (paper.kind not in FRONT_KINDS or _has_items(lost))
+        if paper.kind == "minutes" and coverage.unclaimed >= FEW_WORDS:
+            prose = [block for block in lost if _is_prose(block)]
+            if sum(block.word_count for block in prose) >= FEW_WORDS:
+                is_serious = True
+                lost = prose
         ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts, severity="warning" if is_serious else "info")
     return coverages
+
+
+def _is_prose(block: Block) -> bool:
+    return sum(map(str.islower, block.text.split())) >= MIN_PROSE_WORDS
 
 
 def _has_items(blocks: Sequence[Block]) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations, pairwise
 from typing import NamedTuple
 
+from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, with_blocks, without_ignored
 from agendaparse.checks.votes import check_votes
 from agendaparse.diagnostics import Severity
@@ -15,19 +16,25 @@ from agendaparse.grammar.names.attendees import surname
 from agendaparse.grammar.names.parse import same_person
 from agendaparse.grammar.names.words import HONORIFICS
 from agendaparse.grammar.values import parse_int
-from agendaparse.models import Attendance, Diagnostic, MinuteItem, Minutes, Section
+from agendaparse.models import Attendance, Diagnostic, Evidence, MinuteItem, Minutes, Section
 from agendaparse.utils.grouping import group_by
 
 _PRESENT = frozenset({"present", "also_present", "officer"})
 _ABSENT = frozenset({"apologies", "absent"})
 _DIGITS = regex.compile(r"\d+")
+_LEADING_ZEROS = regex.compile(r"(?<!\d)0+(?=\d)")
 _BETWEEN_DIGITS = regex.compile(r"(?<=\d)\W{1,3}(?=\d)")
 _POSSIBLE_ITEM_NUMBER = regex.compile(
     r"""(?mx) (?<= (?:^|\t) \s? (?:\S{0,12}[^\s\d])? ) \d+     # at the start of a line or cell: "24/056"
     | (?<!\d) \d+ (?= [.)]?\s\p{Lu}{2} | (?:[.)]|/\d\d)\s\p{Lu} )     # joined to the text above: "noted. 56. Finance"
     """
 )
+_NUMBERED_LINE = regex.compile(
+    r"(?P<number>(?:\p{Lu}{1,5}\.? )?[^\s\d]*+\d\S*?)[.:)]?\s+\p{Lu}"
+)  # "FC 24/056. Finance"
 MAX_MISSING = 20  # a longer jump is a new series
+MIN_SERIES = 3  # numbered items
+NUMBER_CHARS = 40  # at the start of a line, which hold a minute number and the start of its title
 MAX_SLIPS = 2  # people whom the writer may list as both present and absent
 MIN_ITEMS_AROUND_REPEAT = 8  # in so long a sequence, one repeated number is the writer's slip
 
@@ -40,12 +47,17 @@ def check_minutes(minutes: Sequence[Minutes], sections: Iterable[Section] = ()) 
         sections: The sections of their pack, whose text shows whether a missing minute number is printed.
 
     Returns:
-        `minute-number-gap`, `attendance-conflict` and those of `check_votes`, in printed order.
+        `minute-number-gap`, `heading-unclaimed`, `attendance-conflict` and those of `check_votes`, in printed order.
     """
     return [
         diagnostic
         for one, blocks in with_blocks(minutes, sections, "minutes")
-        for diagnostic in (*number_gaps(one, blocks), *attendance_conflicts(one), *check_votes(one))
+        for diagnostic in (
+            *number_gaps(one, blocks),
+            *_numbers_beyond(one, blocks),
+            *attendance_conflicts(one),
+            *check_votes(one),
+        )
     ]
 
 
@@ -63,8 +75,7 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
     It is a warning if an item may have been missed or invented, and `info` if the paper itself is misnumbered.
     """
     items = [item for item in minutes.items if not item.level]  # sub-items may count from 1 under each item
-    parts = stems_and_counts([item.number for item in items])
-    numbered = [_Numbered(item, *number) for item, number in zip(items, parts, strict=True) if number]
+    numbered = _numbered(items)
     times = Counter((entry.stem, entry.serial) for entry in numbered)
     are_references = 2 * len(numbered) < len(items)  # to reports, which the meeting need not take all or in order
     has_lone_repeat = _has_lone_repeat(numbered)
@@ -79,6 +90,48 @@ def number_gaps(minutes: Minutes, blocks: Blocks = ()) -> Iterator[Diagnostic]:
         is_as_printed = is_expected or _has_misprint(neighbours) or _is_printed_step(before, after, times, blocks)
         severity: Severity = "info" if is_as_printed else "warning"
         yield Diagnostic(code="minute-number-gap", severity=severity, message=message, where=after.item.where)
+
+
+def _numbered(items: Sequence[MinuteItem]) -> list[_Numbered]:
+    parts = stems_and_counts([item.number for item in items])
+    return [_Numbered(item, *number) for item, number in zip(items, parts, strict=True) if number]
+
+
+def _numbers_beyond(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report a line that continues the series above its first item or below its last, where no gap shows the loss.
+
+    Plain numbers are left out, because any list has them.
+    """
+    numbered = [entry for entry in _numbered([item for item in minutes.items if not item.level]) if entry.stem != "#"]
+    if len(numbered) < MIN_SERIES:
+        return
+    known = {_plain_number(item.number or "") for item in minutes.items}
+    lines = list(_numbered_lines(without_ignored(blocks)))
+    for end, step, inwards in ((numbered[0], -1, lines), (numbered[-1], 1, lines[::-1])):
+        wanted = _plain_number(end.stem.replace("#", str(end.serial + step)))
+        outermost = next((line for line in inwards if line.number == wanted or line.number in known), None)
+        if outermost and outermost.number not in known:
+            message = f"{quoted(outermost.text)} has the number next to minute {end.item.number}, but is not an item."
+            yield Diagnostic(code="heading-unclaimed", part="minutes", message=message, where=outermost.where[:1])
+
+
+class _NumberedLine(NamedTuple):
+    number: str
+    text: str
+    where: Evidence
+
+
+def _numbered_lines(blocks: Blocks) -> Iterator[_NumberedLine]:
+    for block in blocks:
+        for line in lines_of([block]):
+            text = f"{block.label} {line}" if block.label else line
+            if match := _NUMBERED_LINE.match(text, 0, NUMBER_CHARS):
+                yield _NumberedLine(_plain_number(match["number"]), text, block.where)
+
+
+def _plain_number(number: str) -> str:
+    """A number without leading zeros and final punctuation: "24/56" for "24/056."."""
+    return _LEADING_ZEROS.sub("", number.rstrip(".:)"))
 
 
 def _has_lone_repeat(numbered: Sequence[_Numbered]) -> bool:

@@ -17,7 +17,7 @@ _MOST_SERIOUS = (
     "outline-uncertain", "attendance-conflict", "motion-unclaimed", "vote-unclaimed", "vote-count-mismatch",
     "attendance-unaccounted", "unclaimed-text", "table-unclaimed", "value-implausible", "agenda-number-gap",
     "minute-number-gap", "field-missing", "application-unclaimed", "declaration-unclaimed",
-    "rag-summary-mismatch",
+    "action-unclaimed", "rag-summary-mismatch",
 )  # fmt: skip
 
 

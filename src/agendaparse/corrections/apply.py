@@ -10,8 +10,6 @@ from typing import Any
 
 from pydantic import ValidationError
 
-from agendaparse.checks.completeness import check_completeness
-from agendaparse.checks.minutes import check_minutes
 from agendaparse.checks.quality import reassessed
 from agendaparse.corrections.decisions import follow_motions
 from agendaparse.corrections.find import (
@@ -27,6 +25,7 @@ from agendaparse.corrections.find import (
 from agendaparse.corrections.reshaped import colours_for, width_of
 from agendaparse.corrections.saved import Change, Corrections, load_corrections
 from agendaparse.corrections.score import Verdict, as_text, judge, judge_all
+from agendaparse.corrections.warnings import remaining_diagnostics
 from agendaparse.errors import UsageError
 from agendaparse.matching.deferrals import reads_as_deferred
 from agendaparse.models import AgendaPack, Correction, Diagnostic, MinuteItem
@@ -86,9 +85,9 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
         follow_motions(item, parsed, written)
     _follow_decisions(result, deferrals)
     corrected = _validated(result)
-    fixed = _record_diagnostics(pack) - _record_diagnostics(corrected) if applied else set()
+    remaining = remaining_diagnostics(pack, corrected) if applied else pack.diagnostics
     update = {
-        "diagnostics": (*(one for one in pack.diagnostics if (one.code, one.message) not in fixed), *notes),
+        "diagnostics": (*remaining, *notes),
         "corrections": (*pack.corrections, *(_correction_record(result, *one) for one in applied)),
     }
     return reassessed(corrected.model_copy(update=update))
@@ -119,11 +118,6 @@ def _validated(result: Json) -> AgendaPack:
             f"A correction has an invalid value: {path_of(first['loc'])}: {first['msg']}.",
             remedy="Fix the value in the corrections file. `agendaparse schema` gives the type of each field.",
         ) from error
-
-
-def _record_diagnostics(pack: AgendaPack) -> set[tuple[str, str]]:
-    """The code and message of each diagnostic that follows from the records alone, which a correction can resolve."""
-    return {(one.code, one.message) for one in (*check_completeness(pack), *check_minutes(pack.minutes, pack.sections))}
 
 
 def _apply_all(result: Json, verdicts: list[Verdict]) -> list[tuple[Verdict, Json]]:

@@ -14,7 +14,7 @@ _CODES: dict[DiagnosticPart, str] = {
     "minutes": """attendance-conflict attendance-unaccounted attendance-uncertain declaration-unclaimed
         application-outcome-conflict application-unclaimed minute-items-empty minute-number-gap motion-outcome-conflict
         motion-unclaimed mover-not-present vote-count-mismatch vote-outcome-mismatch vote-unclaimed
-        voter-on-two-sides""",
+        voter-on-two-sides action-unclaimed""",
     "reports": "title-block-uncertain",
     "rag_tables": """direction-conflict rag-column-uncertain rag-summary-mismatch ref-repaired status-column-conflict
         status-conflict status-from-wrong-column status-missing table-not-rated table-unclaimed""",

@@ -7,9 +7,9 @@ ENTRIES = (
         "unclaimed-text",
         "info",
         "Some text is in no typed record, such as an agenda item, a minute or a report. It is a `warning` if that is "
-        "over 30 % of a set of minutes, or most of another paper or of the pack. A front sheet's notices are "
-        "only `info`.",
-        "Read it in `Section.blocks` or on the cited page. Report it as a bug if it should be a record.",
+        "100 words of prose or 30 % of a set of minutes, or most of another paper or of the pack. A front sheet's "
+        "notices are only `info`.",
+        "Read it in `Section.blocks` or on the cited page. If it is business, save a correction or use a model.",
     ),
     CatalogueEntry(
         "extractor-failed",
@@ -118,10 +118,16 @@ ENTRIES = (
         parts=("items",),
     ),
     CatalogueEntry(
+        "action-unclaimed",
+        "warning",
+        "Minutes have a table, column or list of actions, most of which were not extracted.",
+        "Read the cited place, whose text is in `Section.blocks`. Save the actions as corrections, or use a model.",
+    ),
+    CatalogueEntry(
         "declaration-unclaimed",
         "warning",
-        "A minute says that a councillor declared an interest, but no declaration was extracted from it.",
-        "Read the minute's `paragraphs`.",
+        "A minute says that somebody declared an interest, but no declaration was extracted from it.",
+        "Read the minute's `paragraphs`, and save the declaration as a correction.",
     ),
     CatalogueEntry(
         "application-unclaimed",

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+from agendaparse.checks.completeness.actions import check_actions
 from agendaparse.checks.completeness.applications import check_forms
 from agendaparse.checks.completeness.attendance import check_attendees
 from agendaparse.checks.completeness.decisions import check_decisions
@@ -40,6 +41,7 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
             check_attendees(minutes, blocks),
             check_decisions(minutes, blocks),
             check_motions(minutes, blocks),
+            check_actions(minutes, blocks),
             check_payments(minutes, blocks),
         )
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):

@@ -65,7 +65,8 @@ _THAT_CLAUSE = regex.compile(
 )
 _DECLARATION = regex.compile(
     rf"""
-    {ANY_CLLR}\.?\ \p{{Lu}}[^.]{{0,120}}?                                     # Councillor Brook
+    (?: {ANY_CLLR}\.?\ \p{{Lu}}[^.]{{0,120}}?                                 # Councillor Brook
+      | (?<!\b[Nn]o\ (?:\w+\ )?) \b(?!Having|S?[Hh]e\b|No)\p{{Lu}}\w{{1,30}}\ (?:also\ |again\ )? )  # Ann; AB
     \b(?:declared|disclosed)\ (?:an?|his|her|their)\ [\w ,-]{{0,40}}interest  # declared a personal interest
     """,
     regex.VERBOSE,
@@ -114,9 +115,11 @@ def _check_extents(item: MinuteItem, texts: Sequence[str], headings: Sequence[st
     """Report a resolution that appears to start or end in the wrong place."""
     for resolution in item.resolutions:
         text = resolution.text
-        if texts and texts[-1].endswith(text.replace("• ", "")[-COMPARED_CHARS:]):
+        ends_item = bool(texts) and texts[-1].endswith(text.replace("• ", "")[-COMPARED_CHARS:])
+        if ends_item:
             text = text.removesuffix(",")  # with nothing after it, a mistyped full stop
-        if is_cut_short(text) or text.endswith(_OPEN_ENDINGS):
+        is_open = text.endswith(_OPEN_ENDINGS) and not ends_item  # "to ask what the cost would be"
+        if is_cut_short(text) or is_open:
             yield implausible("resolution", resolution.text, "appears to be cut short", resolution.where)
         elif resolution.basis == "cue":
             other_headings = [heading for heading in headings if heading != item.title]
@@ -137,9 +140,8 @@ def _check_resolutions(item: MinuteItem, texts: Sequence[str], context: ItemCont
         lost = _lost_sentences(item, texts, context)
     if lost := [text for text in lost if not IGNORED_DECISIONS.find_added(text)]:
         what = f"a decision, “{shorten(lost[0], QUOTED_SENTENCE_CHARS, placeholder='…')}”"
-        diagnostic = unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found)
-        position = next(index for index, text in enumerate(texts) if lost[0] in text)
-        yield diagnostic.model_copy(update={"where": item.paragraphs[position].where})
+        where = next(paragraph.where for text, paragraph in zip(texts, item.paragraphs, strict=True) if lost[0] in text)
+        yield unclaimed("decision-unclaimed", item, what, max(cues, found + len(lost)), found, where)
 
 
 def _count_cues_of_motions(item: MinuteItem, texts: Sequence[str]) -> int:
@@ -247,9 +249,17 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[s
     """Report a declaration that gave no record, unless it recalls one that did: "Cllr Ash, having declared ..."."""
     if item.declarations or DECLARATIONS_TITLE.search(item.title or ""):  # `declarations` checks such an item
         return
-    printed = (one for text in texts if "interest" in text for one in _DECLARATION.findall(text))
-    if cues := sum("having" not in one or declarers.isdisjoint(folded_words(one)) for one in printed):
-        yield unclaimed("declaration-unclaimed", item, "a declaration of interest", cues, 0)
+    lost = [
+        (text[match.start() :], paragraph.where)
+        for text, paragraph in zip(texts, item.paragraphs, strict=True)
+        if "interest" in text
+        for match in _DECLARATION.finditer(text)
+        if "having" not in match[0] or declarers.isdisjoint(folded_words(match[0]))
+    ]
+    if lost:
+        wording, where = lost[0]
+        what = f"a declaration of interest, {quoted(wording)}"
+        yield unclaimed("declaration-unclaimed", item, what, len(lost), 0, where)
 
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:

@@ -45,8 +45,8 @@ def implausible(field: str, value: str, why: str, where: Evidence, severity: Sev
     return Diagnostic(code="value-implausible", severity=severity, message=message, where=where[:1])
 
 
-def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int) -> Diagnostic:
-    """A diagnostic for a minute that has more cues for something than records of it."""
+def unclaimed(code: str, item: MinuteItem, what: str, cues: int, found: int, where: Evidence = ()) -> Diagnostic:
+    """A diagnostic for a minute that has more cues for something than records of it. It cites `where`, or the item."""
     name = f"Minute {item.number}" if item.number else f"The minute {quoted(item.title or '')}"
     message = f"{name} seems to mention {what}, which was not extracted."
-    return Diagnostic(code=code, message=message, where=item.where, counts={"cues": cues, "found": found})
+    return Diagnostic(code=code, message=message, where=where or item.where, counts={"cues": cues, "found": found})

@@ -44,6 +44,7 @@ _STANDING_TITLE = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
+_OTHER_BUSINESS = regex.compile(r"(?i)(?:a\.?o\.?(?:c\.?)?b|any other (?:competent )?business)\W{0,2}")
 
 
 class _HeadingStyle(NamedTuple):
@@ -72,7 +73,7 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
     if missed := _missed_headings(items, without_ignored(blocks)):
         first = quoted(f"{missed[0].label or ''} {missed[0].text}")
         more = f" There are {len(missed)} such lines." if len(missed) > 1 else ""
-        is_likely = paper != "minutes" or any(block.label or block.text.isupper() for block in missed)
+        is_likely = paper != "minutes" or any(map(_is_likely_item, missed))
         yield Diagnostic(
             code="heading-unclaimed",
             severity="warning" if is_likely else "info",
@@ -80,6 +81,10 @@ def check_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks, pap
             where=missed[0].where,
             counts={"headings": len(missed)},
         )
+
+
+def _is_likely_item(block: SectionBlock) -> bool:
+    return bool(block.label or block.text.isupper() or _OTHER_BUSINESS.fullmatch(block.text))
 
 
 def _missed_headings(items: Sequence[AgendaItem | MinuteItem], blocks: Blocks) -> Blocks:
@@ -173,6 +178,8 @@ def _starts_with_case(block: SectionBlock) -> bool:
 
 
 def _is_standing_title(block: SectionBlock) -> bool:
+    if _OTHER_BUSINESS.fullmatch(block.text):  # alone on a line, it is a heading in any style
+        return not block.label
     is_heading = block.kind == "heading" or block.text.isupper()
     return is_heading and _STANDING_TITLE.fullmatch(block.text.rstrip(".")) is not None
 

@@ -1,0 +1,117 @@
+"""Check that a table, column or list of actions in minutes gave actions."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import takewhile
+from typing import NamedTuple
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.action_tables import (
+    MAX_HEADER_CHARS,
+    column_kind,
+    is_still_open,
+    reviews_earlier_actions,
+)
+from agendaparse.models import Diagnostic, Evidence, Minutes, SectionBlock, Table
+
+MIN_COLUMN_ENTRIES = 2  # a single text on the right may be a signature
+MIN_COLUMN_LEFT_PT = 330  # a column of actions is in the right half of the page
+HEADER_INDENT_PT = 40  # by which a centred header may start after its entries
+COMPARED_CHARS = 20  # at the start of an action
+
+_HEADING = regex.compile(
+    r"""(?ix) (?: \w+\ ?(?:and|&|/)\ ? | (?:new|agreed|summary\ of)\  )?     # Decisions and; Summary of
+    actions? (?: \ (?: points? | items | list | log | by | required | arising | agreed | to\ be\ taken ) )? \W*"""
+)
+_TASK_HEADER = regex.compile(r"(?i)\b(?:actions?|tasks?|what|to do)\b")
+_OWNER_HEADER = regex.compile(r"(?i)\b(?:whom?|by$|owner|lead|responsib|assigned)")
+_TASK = regex.compile(r"\b(?:to|will) \p{Ll}")
+_OWNER = regex.compile(r"(?:\p{Lu}{2,3}|Clerk|Cllr)\b")
+
+
+class _Entry(NamedTuple):
+    """A printed task or its owner."""
+
+    text: str
+    where: Evidence
+
+
+def check_actions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report a table, column or list with more than twice as many entries as the minutes have actions.
+
+    Numbers are compared, and not texts, because a summary may reword the actions that are printed under each item.
+    """
+    actions = [action for item in minutes.items for action in item.actions]
+    for entries in _printed_actions(without_ignored(blocks)):
+        if len(entries) > 2 * len(actions):
+            starts = [key_of(action.text)[:COMPARED_CHARS] for action in actions]
+            lost = (entry for entry in entries if not any(start in key_of(entry.text) for start in starts))
+            first = next(lost, entries[0])
+            yield Diagnostic(
+                code="action-unclaimed",
+                message=f"{quoted(first.text)} seems to be an action, which was not extracted. "
+                f"Its list has {len(entries)}, and the minutes gave {len(actions)}.",
+                where=first.where[:1],
+                counts={"cues": len(entries), "found": len(actions)},
+            )
+            return
+
+
+def _printed_actions(blocks: Blocks) -> Iterator[list[_Entry]]:
+    """The entries of each table, column and list of actions."""
+    has_column = False
+    for index, block in enumerate(blocks):
+        if block.table is not None:
+            caption = block.table.title or (blocks[index - 1].text if index else "")
+            rows = _rows_with_owners(block.table, is_review=reviews_earlier_actions(caption))
+            yield [_Entry(text, block.where) for text in rows]
+        elif len(block.text) <= MAX_HEADER_CHARS and _HEADING.fullmatch(block.text):
+            if _left(block) < MIN_COLUMN_LEFT_PT:
+                yield _list_below(blocks, index)
+            elif not has_column:  # its header may be repeated on each page
+                has_column = True
+                yield _column_below(block, blocks[index + 1 :])
+
+
+def _rows_with_owners(table: Table, *, is_review: bool) -> Iterator[str]:
+    """The tasks in a table that has columns for a task and its owner, except earlier ones that need nothing more."""
+    header, *rows = [row for row in (table.columns, *table.rows) if any(row)] or [()]
+    names = [name.strip(" :?") if len(name) <= MAX_HEADER_CHARS else "" for name in header]
+    owners = [column for column, name in enumerate(names) if _OWNER_HEADER.search(name)]
+    tasks = [column for column, name in enumerate(names) if _TASK_HEADER.search(name) and column not in owners]
+    if not (owners and tasks) or any(column_kind(name) == "other_table" for name in names):
+        return
+    statuses = [column for column, name in enumerate(names) if column_kind(name) == "status"]
+    for row in rows:
+        status = _longest(row, statuses)
+        is_new = not (status or is_review)
+        task = _longest(row, tasks) or _longest(row, owners)  # without vertical rules, a row may be in one cell
+        if (is_new or is_still_open(status)) and " " in task and task not in header:
+            yield task
+
+
+def _longest(row: Sequence[str], columns: Sequence[int]) -> str:
+    return max((cell for column, cell in enumerate(row) if column in columns), key=len, default="")
+
+
+def _list_below(blocks: Blocks, heading: int) -> list[_Entry]:
+    """The tasks directly below a heading such as "Action points"."""
+    below = (blocks[index] for index in range(heading + 1, len(blocks)))
+    tasks = takewhile(lambda block: block.kind != "heading" and _TASK.search(block.text), below)
+    return [_Entry(block.text, block.where) for block in tasks]
+
+
+def _column_below(header: SectionBlock, blocks: Blocks) -> list[_Entry]:
+    """The tasks or owners below the header of a column of actions. Many such columns are left empty."""
+    below = (block for block in blocks if _left(block) >= _left(header) - HEADER_INDENT_PT)
+    entries = [
+        _Entry(block.text, block.where) for block in below if _TASK.search(block.text) or _OWNER.match(block.text)
+    ]
+    return entries if len(entries) >= MIN_COLUMN_ENTRIES else []
+
+
+def _left(block: SectionBlock) -> float:
+    return block.where[0].bbox[0] if block.where and block.where[0].bbox else 0

@@ -1,0 +1,43 @@
+"""Which warnings remain after a pack is corrected."""
+
+from __future__ import annotations
+
+from agendaparse.checks.completeness import check_completeness
+from agendaparse.checks.coverage import FEW_WORDS, Coverage, RecordIndex
+from agendaparse.checks.minutes import check_minutes
+from agendaparse.checks.quality import sections_of
+from agendaparse.models import AgendaPack, Diagnostic
+
+
+def remaining_diagnostics(parsed: AgendaPack, corrected: AgendaPack) -> list[Diagnostic]:
+    """The diagnostics of a pack, without those that its corrections resolve.
+
+    A warning may quote only the first of several lost records. If that one is supplied, it quotes the next.
+    """
+    before = _from_records(parsed)
+    after = _from_records(corrected)
+    resolved = before.keys() - after.keys()
+    kept = [
+        diagnostic
+        for diagnostic in parsed.diagnostics
+        if (diagnostic.code, diagnostic.message) not in resolved and not _is_now_held(diagnostic, parsed, corrected)
+    ]
+    codes = {code for code, _ in resolved if code.endswith("-unclaimed")}
+    return kept + [diagnostic for key, diagnostic in after.items() if key not in before and diagnostic.code in codes]
+
+
+def _from_records(pack: AgendaPack) -> dict[tuple[str, str], Diagnostic]:
+    """The diagnostics that follow from the records alone, by code and message."""
+    found = (*check_completeness(pack), *check_minutes(pack.minutes, pack.sections))
+    return {(diagnostic.code, diagnostic.message): diagnostic for diagnostic in found}
+
+
+def _is_now_held(diagnostic: Diagnostic, parsed: AgendaPack, corrected: AgendaPack) -> bool:
+    """Whether a warning is about text in no record, and the corrections hold so much of it that little is left."""
+    if diagnostic.code != "unclaimed-text" or diagnostic.severity == "info" or "words" not in diagnostic.counts:
+        return False
+    sections = [parsed.sections[index] for index in sections_of(diagnostic, parsed.sections)]
+    lost = RecordIndex(parsed).lacks({block.text for section in sections for block in section.blocks})
+    gained = sum(len(text.split()) for text in lost - RecordIndex(corrected).lacks(lost))
+    left = Coverage(diagnostic.counts["words"], diagnostic.counts["unclaimed"] - gained)
+    return gained > 0 and left.unclaimed < FEW_WORDS and not left.is_low(sections[0].kind)
