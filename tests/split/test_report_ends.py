@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from agendaparse.document import Image, Style
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.split.report_ends import attachment_starts
 from tests.split.build import BOX, REPORT, block, page
 from tests.split.inner_papers import parse
@@ -69,6 +70,49 @@ def test_a_page_from_another_file_ends_a_report_that_attaches_something(followin
 )
 def test_a_report_goes_on_after_end_matter(following):
     assert starts(sheet(*REPORT, *ENDED), *following) == []
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (("Tide Study", "# Contact Officer: Di Fir"), []),
+        (("# Di Fir, Clerk", "# Background Papers", "None"), []),
+        (("# State of the Wall", "# Contact Officer: Di Fir"), [2]),
+        (("Author: Di Fir", PROSE), [2]),
+        (("Appendix A - Survey", "Appendix B - Map", PROSE), [2]),
+    ],
+)
+def test_end_matter_goes_on_in_any_typeface_unless_it_is_under_a_title(lines, expected):
+    assert starts(sheet(*REPORT, *ENDED), sheet(*lines, font="Georgia")) == expected
+
+
+def test_a_large_title_is_not_the_name_of_an_officer():
+    survey = sheet("# Tree Survey", "Contact Officer: Di Fir", font="Georgia", title_size=20)
+    assert starts(sheet(*REPORT, *ENDED), survey) == [2]
+
+
+def test_a_font_that_the_report_already_uses_is_not_another_typeface():
+    first = sheet(*REPORT, *ENDED)
+    first.items[0] = sheet(REPORT[0], font="TT2").items[0]
+    assert starts(first, sheet("Tide Study of the Harbour", font="TT2")) == []
+    assert starts(first, sheet("Tide Study of the Harbour", font="TT3")) == [2]
+
+
+@pytest.mark.parametrize(
+    ("lines", "expected"),
+    [
+        (("# Sam Rowan", "Harbour Office"), []),
+        (("# Director of Place", "Harbour Office"), []),
+        (("# Harbour Office", "Telephone: 01632 960002"), []),
+        (("Tide Study 2027", "Harbour Plan 2028"), []),
+        (("# State of the Wall",), [2]),
+        (("Sam Rowan", "Harbour Office", "The Quay", "Telephone: 01632 960002", "Ask for Sam."), []),
+        (("# Tree Survey", "They are sound."), [2]),
+        (("Sam Rowan", PROSE), [2]),
+    ],
+)
+def test_the_height_of_a_page_of_plain_text_is_no_evidence(lines, expected):
+    assert starts(sheet(*REPORT, *ENDED, font=GRID_FONT), sheet(*lines, font=GRID_FONT, height=60)) == expected
 
 
 def test_only_the_reports_own_page_numbers_and_head_continue_it():

@@ -9,22 +9,26 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import islice
 
-from agendaparse.document import Block, PageLayout
+from agendaparse.document import Block, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.paper_lines import END_HEADING
 from agendaparse.grammar.reports.appendices import read_appendix
+from agendaparse.grammar.reports.contact_labels import is_contact_line
 from agendaparse.grammar.reports.headings import CLOSING_SECTIONS, heading_kind, is_opening_heading
 from agendaparse.grammar.reports.label_features import opening_label
 from agendaparse.grammar.reports.label_words import CLOSING_FIELDS
 from agendaparse.grammar.reports.paper_lists import AFTER_LIST, refers_to_attachment
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import fold
+from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.split.page_runs import cut_pages
 from agendaparse.split.pages import continuity
 from agendaparse.split.pages.first_pages import (
     HEAD_BLOCKS,
     MIN_PROSE_WORDS,
     SHORT_WORDS,
+    has_prose,
     has_report_title_block,
     is_appendix,
 )
@@ -70,14 +74,14 @@ def _first_attached_page(pages: Sequence[PageLayout]) -> PageLayout | None:
 
 def _ends_in_end_matter(blocks: Sequence[Block], starts_in_it: bool) -> bool:
     """Whether the last section on a page is one such as "Background Papers"."""
-    has_prose = False
+    has_text = False
     for block in reversed(blocks):
         if _heads_end_matter(block):
-            return not has_prose or END_HEADING.fullmatch(block.text) is not None  # "Contact:" may be above the text
+            return not has_text or END_HEADING.fullmatch(block.text) is not None  # "Contact:" may be above the text
         if block.kind == "heading" and _heads_section(block.text):
             return False
-        has_prose = has_prose or block.word_count >= MIN_PROSE_WORDS
-    return starts_in_it and not has_prose
+        has_text = has_text or block.word_count >= MIN_PROSE_WORDS
+    return starts_in_it and not has_text
 
 
 def _heads_end_matter(block: Block) -> bool:
@@ -98,13 +102,13 @@ def _continues(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
     """Whether a page has more end matter, or the text of a report whose `first` page is a summary sheet."""
     if _is_numbered_on(page, before, first) or continuity.part_number_continues(before, page):
         return True
-    if is_signature(page):
+    if is_signature(page) or (_resumes_end_matter(page) and not has_display_title(page, before)):
         return True
-    if _typeface(page) != _typeface(first):
+    if has_other_typeface(page, first):
         return False
     if continuity.running_text(page) & continuity.running_text(before):
         return True
-    if continuity.starts_inside_text(page) and not _has_display_title(page, before):
+    if continuity.starts_inside_text(page) and not has_display_title(page, before):
         return True
     top = list(islice(blocks_in(page.items), TOP_BLOCKS))
     if any(_heads_end_matter(block) or _heads_section(block.text) or AFTER_LIST.match(block.text) for block in top[:1]):
@@ -112,6 +116,23 @@ def _continues(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
     title_block = {fold(text.rpartition(": ")[2]) for text in opening_texts(first)[:HEAD_BLOCKS]}
     repeats_title = any(fold(block.text.rpartition(": ")[2]) in title_block for block in top)
     return repeats_title and any(map(_heads_section, opening_texts(page)[:HEAD_BLOCKS]))
+
+
+def _resumes_end_matter(page: PageLayout) -> bool:
+    """Whether a page has a line such as "Contact Officer" at its top, with no title above it."""
+    for block in islice(blocks_in(page.items), TOP_BLOCKS):
+        if read_appendix(block.text) or opening_label(block.text) == "report_author":  # these also head a document
+            return False
+        if _heads_end_matter(block):
+            return True
+        if block.emphasised and not _is_officer(block):
+            return False
+    return False
+
+
+def _is_officer(block: Block) -> bool:
+    """Whether a line starts with a person's name, or is a post: "Ann Ash, Clerk", "Director of Place"."""
+    return is_person_name(block.text.partition(",")[0]) or line_kind(block.text) == "post"
 
 
 def _is_numbered_on(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
@@ -133,25 +154,40 @@ def _is_from_other_file(page: PageLayout, before: PageLayout) -> bool:
     """Whether a page has another size, typeface or numbering, or a title that was put on a new page."""
     if any(page.number in item.pages for item in before.items[-1:]):
         return False
+    if _typeface(page) == GRID_FONT:  # plain text has no typeface, and its pages are only as high as their lines
+        return _may_start_document(page)
     if page.landscape != before.landscape or continuity.paper_size_changes(before, page):
         return True
-    if _has_display_title(page, before) or continuity.own_number(page) == 1:
+    if has_display_title(page, before) or continuity.own_number(page) == 1:
         return True
     if continuity.own_number(before) is not None and continuity.own_number(page) is None:
         return True
     top = list(islice(blocks_in(page.items), TOP_BLOCKS))
     if top and is_person_name(top[0].text) and not any(item.text.endswith(".") for item in page.items):
         return False  # the officer who signs the report
-    if _typeface(page) != _typeface(before):
+    if has_other_typeface(page, before):
         return True
     has_title = any(block.emphasised for block in top) and top[0].label is None
     return (has_title or len(page.images) > len(before.images)) and _ends_early(before)
 
 
+def _may_start_document(page: PageLayout) -> bool:
+    """Whether a page has running text, a table or a title. The rest of a list or of the contact details has none."""
+    if has_prose(page):
+        return True
+    blocks = list(blocks_in(page.items))
+    starts_with_officer = any(map(_is_officer, blocks[:1]))  # or with a title that reads as a name: "Tree Survey"
+    if any(is_contact_line(block.text) for block in (blocks if starts_with_officer else blocks[:TOP_BLOCKS])):
+        return False
+    if any(isinstance(item, Table) or item.text.endswith(".") for item in page.items[1:]):
+        return True
+    return any(block.emphasised for block in blocks[:1]) and not starts_with_officer
+
+
 def _is_cover(page: PageLayout, before: PageLayout, first: PageLayout) -> bool:
     if _typeface(page) == _typeface(before) or _is_numbered_on(page, before, first):
         return False
-    return _has_display_title(page, before)
+    return has_display_title(page, before)
 
 
 def _resumes(first: PageLayout, later: Sequence[PageLayout]) -> bool:
@@ -163,7 +199,12 @@ def _typeface(page: PageLayout) -> str | None:
     return font[0] if font else None
 
 
-def _has_display_title(page: PageLayout, before: PageLayout) -> bool:
+def has_other_typeface(page: PageLayout, other: PageLayout) -> bool:
+    """Whether a page is mostly in a font that another does not use. A bold face may have a name of its own."""
+    return _typeface(page) != _typeface(other) and _typeface(page) not in continuity.font_families(other)
+
+
+def has_display_title(page: PageLayout, before: PageLayout) -> bool:
     """Whether a page starts with larger type than the text and the last heading of the page before."""
     font = continuity.body_font(before)
     sizes = (block.size for block in islice(blocks_in(page.items), TOP_BLOCKS))

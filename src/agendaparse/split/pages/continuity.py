@@ -48,6 +48,11 @@ def part_number_continues(before: PageLayout, page: PageLayout) -> bool:
     return following[0] == previous[0] + 1 and following[1] <= 1
 
 
+def starts_in_later_part(page: PageLayout) -> bool:
+    """Whether the page's first decimal paragraph number is one such as "2.7", with which no paper starts."""
+    return any(number[1] > 1 for number in _decimal_numbers(page)[:1])
+
+
 def starts_inside_text(page: PageLayout) -> bool:
     """Whether the page starts in the middle of a sentence, of a list or of the numbered paragraphs."""
     first = page.items[0] if page.items else None
@@ -110,8 +115,17 @@ def body_font(page: PageLayout) -> tuple[str, int] | None:
     for block in islice(blocks_in(page.items), STYLE_SAMPLE_BLOCKS):
         if block.style is not None:
             characters[block.style.font, block.size] += len(block.text)
-    families = (((_FONT_VARIANT.sub("", font).lower(), size), count) for (font, size), count in characters.items())
+    families = (((_family(font), size), count) for (font, size), count in characters.items())
     return commonest(families, default=None)
+
+
+def font_families(page: PageLayout) -> set[str]:
+    """The font family of each block of a page."""
+    return set(map(_family, {block.style.font for block in blocks_in(page.items) if block.style}))
+
+
+def _family(font: str) -> str:
+    return _FONT_VARIANT.sub("", font).lower()
 
 
 @cached_on_page
