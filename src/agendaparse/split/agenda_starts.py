@@ -12,8 +12,20 @@ from agendaparse.document.texts import opening_texts
 from agendaparse.grammar.text import fold
 from agendaparse.split.boundaries import papers_run_on
 from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
-from agendaparse.split.pages.continuity import page_number_continues, part_number_continues, starts_inside_text
-from agendaparse.split.pages.first_pages import has_prose, heads_item, is_appendix
+from agendaparse.split.pages.continuity import (
+    page_number_continues,
+    part_number_continues,
+    starts_in_later_part,
+    starts_inside_text,
+)
+from agendaparse.split.pages.first_pages import (
+    HEAD_BLOCKS,
+    TITLE_BLOCKS,
+    has_prose,
+    has_report_title_block,
+    heads_item,
+    is_appendix,
+)
 from agendaparse.split.pages.last_pages import (
     closes_minutes,
     is_overflow,
@@ -27,8 +39,13 @@ from agendaparse.split.starts import Start
 SHORT_TITLE_CHARS = 10  # a title this short ("Minutes", "Finance") is also a heading in other papers
 
 
-def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Mapping[str, str]) -> Iterator[Start]:
-    """The scored starts, each with the item that heads its page, and the further starts that the agenda shows."""
+def with_agenda(
+    scored: Sequence[Start], pages: Sequence[PageLayout], titles: Mapping[str, str], marked: Sequence[Start] = ()
+) -> Iterator[Start]:
+    """The scored starts, each with the item that heads its page, and the further starts that the agenda shows.
+
+    `marked` are the starts of the bookmarks, stamps and page ranges.
+    """
     items = {fold(title): item for item, title in titles.items() if len(title) > SHORT_TITLE_CHARS}
     at_top = {start.page: start for start in scored if not start.index}
     runs_on = papers_run_on(scored)
@@ -37,13 +54,14 @@ def with_agenda(scored: Sequence[Start], pages: Sequence[PageLayout], titles: Ma
     is_appended = False  # whether the open paper is an appendix, or follows a list of them
     appendix_titles: set[str] = set()
     minutes_end = cache(lambda: last_minutes_page(pages))
+    first_pages = cache(lambda: _first_pages([*scored, *marked], pages, items))
     for before, page in pairwise(pages):
         if not page.items:
             continue
         start = at_top.get(page.number)
         item = _item_heading(page, items)
         if start is None and not runs_on and _is_printed_break(page, before):
-            is_new_item = item not in (None, open_item)
+            is_new_item = item not in (None, open_item) and not _is_subheading(page, first_pages().get(item))
             is_new = is_new_item or (titles and _follows_end(page, before, appendix_titles, is_appended))
             if is_new and not _continues(page, before) and page.number > minutes_end():
                 start = Start(page.number, "context")
@@ -61,6 +79,30 @@ def _item_heading(page: PageLayout, items: Mapping[str, str]) -> str | None:
     if item is None or case_of(page) is None:
         return item
     return item if any("agenda" in text.casefold() for text in opening_texts(page)[:CASE_BLOCKS]) else None
+
+
+def _first_pages(starts: Sequence[Start], pages: Sequence[PageLayout], items: Mapping[str, str]) -> dict[str, int]:
+    """The first page of each item that a start names, or whose title is in the title block of a report."""
+    by_number = {page.number: page for page in pages}
+    found: dict[str, int] = {}
+    for start in sorted(starts, key=lambda start: start.place):
+        page = by_number[start.page]
+        if start.item:
+            found.setdefault(start.item, start.page)
+        elif not start.index and has_report_title_block(page):
+            values = [fold(text.rpartition(": ")[2]) for text in opening_texts(page)[:HEAD_BLOCKS]]
+            values += map(fold, opening_texts(page)[:TITLE_BLOCKS])
+            for title, item in items.items():
+                if any(value.startswith(title) for value in values):
+                    found.setdefault(item, start.page)
+    return found
+
+
+def _is_subheading(page: PageLayout, first_page: int | None) -> bool:
+    """Whether an item's title at the top of a page is only a subheading. The item's paper starts on `first_page`."""
+    if heads_item(page, {}) is not None:  # "Agenda Item 5"
+        return False
+    return first_page not in (None, page.number) or starts_in_later_part(page)
 
 
 def _is_printed_break(page: PageLayout, before: PageLayout) -> bool:

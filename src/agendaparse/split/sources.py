@@ -99,7 +99,7 @@ def find_starts(
         minutes = in_text if bookmarks == initial_bookmarks else _minutes_without_bookmark(layout, bookmarks)
         return [*marked, *minutes, *_appendices_without_bookmark(layout.pages, bookmarks)]
     first_marked = min((start.page for start in marked if start.page > 1), default=0)
-    found = with_agenda(in_text, layout.pages, titles)
+    found = with_agenda(in_text, layout.pages, titles, marked)
     starts = [*marked, *(start for start in found if not _is_page_of_agenda(start, first_marked, agenda_end))]
     return [*starts, *attachment_starts([page for page in layout.pages if page.number > agenda_end], starts)]
 
