@@ -83,7 +83,12 @@ def test_whole_minutes_and_a_work_plan_keep_their_records():
 
 @pytest.mark.parametrize(
     ("appendix", "title"),
-    [(STUDY, ENTRY), (HEADED, ENTRY), (f"# Appendix A: Survey of 2029\n{SENTENCE}", "Appendix A: Survey of 2029")],
+    [
+        (STUDY.replace("Future of the Lido", "State of the Timber"), ENTRY),
+        (f"# Future of the Lido\n{SENTENCE}", "Future of the Lido"),
+        (HEADED, ENTRY),
+        (f"# Appendix A: Survey of 2029\n{SENTENCE}", "Appendix A: Survey of 2029"),
+    ],
 )
 def test_an_appendix_without_a_full_heading_has_the_listed_title(appendix, title):
     assert [one.title for one in read(*pack(appendix)).sections if one.kind == "appendix"] == [title]
@@ -94,7 +99,9 @@ def test_an_appendix_without_a_full_heading_has_the_listed_title(appendix, title
     [
         (["Appendix B"], [1]),
         (["Map of the Harbour"], [1]),
-        (["Our Shore", ""], [0, 1]),
+        (["Our Timber", "Our Harbour"], [0, 1]),
+        (["", ""], [0, None]),
+        (["Appendix A", "Schedule"], [0, None]),
         (["Our Shore"], [None]),
         (["Harbour Map", "Our Shore"], [1, None]),
         (["Appendix A", "Appendix C"], [0, None]),
@@ -119,7 +126,8 @@ def test_an_entry_is_found_by_label_words_or_position(titles, expected):
         ("Author: Jo Fir\nWards: All", "", "report"),
         ("Lead officer: Jo Fir\nKey decision: No", "", "report"),
         ("Author: Jo Fir, Parks Manager", "", "appendix"),
-        ("Prepared by: Fir Associates", "The lido should be closed.", "appendix"),
+        ("Author: Jo Fir", "To close the lido.", "report"),
+        ("Prepared by: Parks and Leisure", "The lido should be closed.", "report"),
     ],
 )
 def test_an_officers_report_in_another_form_need_not_name_the_meeting(author, advice, kind):
@@ -127,6 +135,25 @@ def test_an_officers_report_in_another_form_need_not_name_the_meeting(author, ad
     if advice:
         second += f"\n**Recommendation**\n{advice}"
     assert [one.split()[0] for one in kinds(second)] == [kind]
+
+
+@pytest.mark.parametrize(
+    ("author", "end", "kind"),
+    [
+        ("Author: Jo Fir", "The study is at Appendix A.", "report"),
+        ("Prepared by: Parks and Leisure", "The study is at Appendix A.", "appendix"),
+        ("Prepared by: Parks and Leisure", LIST.replace("Timber", "Lido"), "appendix"),
+    ],
+)
+def test_a_paper_with_recommendations_is_attached_only_if_it_may_be_the_one_that_is_named(author, end, kind):
+    second = f"Title: Future of the Lido\n{author}\nDate: 1 July 2030\n**Introduction**\n{SENTENCE}"
+    assert [paper.split()[0] for paper in kinds(f"{second}\n**Recommendation**\nTo close it.", end=end)] == [kind]
+
+
+def test_words_that_the_entries_share_do_not_choose_between_them():
+    entries = ["A: Orlemoor District Harbour Safety Work Done", "B: Orlemoor District Harbour Safety Priorities"]
+    assert listed_titles(entries, [AppendixTop("Orlemoor District Harbour Safety")]) == [None]
+    assert listed_titles(entries, [AppendixTop("Orlemoor Harbour"), AppendixTop("Safety")]) == [None, None]
 
 
 def test_an_officers_report_with_the_listed_title_is_an_appendix():

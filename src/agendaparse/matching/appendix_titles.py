@@ -19,14 +19,14 @@ class AppendixTop(NamedTuple):
 
 
 def listed_titles(entries: Sequence[str], appendices: Sequence[AppendixTop]) -> list[str | None]:
-    """The entry of each appendix, found by its label, its words or its position; None where that is unclear."""
+    """The entry of each appendix, found by its label or its words; None where that is unclear."""
     listed = [listed_appendix(entry) for entry in entries]
     free = {at: one for at, one in enumerate(listed) if one.terms}
     found = [_named_entry(top, free) for top in appendices]
     is_in_order = all(entry in (None, at) for at, entry in enumerate(found))
     if is_in_order and len(entries) in (1, len(appendices)):  # a single appendix may be in several parts
         for at, top in enumerate(appendices):
-            if at in free and label_in(top.title) in (None, free[at].label):
+            if at in free and _fits_position(top, at, free):
                 found[at] = at
     return [None if entry is None or entry in found[:at] else entries[entry] for at, entry in enumerate(found)]
 
@@ -41,12 +41,42 @@ def describes(entry: Listed, terms: Terms) -> bool:
     return len(entry.terms & terms) > MIN_SHARED_TERMS * len(entry.terms)
 
 
+def _fits_position(top: AppendixTop, at: int, listed: dict[int, Listed]) -> bool:
+    """Whether an appendix has the label of the entry at its position, or a word that no other entry has.
+
+    The position alone is not enough, because a listed document may be published separately, or be cut in two. The
+    exception is a scan or a map without words directly behind the report.
+    """
+    entry = listed[at]
+    if label := label_in(top.title):
+        return label == entry.label
+    terms = _terms_at(top)
+    if not terms:
+        return at == 0
+    return not terms.isdisjoint(_own_terms(at, listed))
+
+
+def _own_terms(at: int, listed: dict[int, Listed]) -> Terms:
+    """The terms of an entry that no other entry has."""
+    return listed[at].terms.difference(*(other.terms for index, other in listed.items() if index != at))
+
+
+def _has_own_terms(terms: Terms, at: int, listed: dict[int, Listed]) -> bool:
+    """Whether some terms include most of those that tell an entry from the others, if it has any."""
+    own = _own_terms(at, listed)
+    return not own or len(own & terms) > len(own - terms)
+
+
+def _terms_at(top: AppendixTop) -> Terms:
+    return subject_of(" ".join([top.title, *top.lines]))
+
+
 def _named_entry(top: AppendixTop, listed: dict[int, Listed]) -> int | None:
     """The only entry that fits. A label with another subject is that of an appendix to an appendix."""
     label = label_in(top.title)
-    terms = subject_of(" ".join([top.title, *top.lines]))
+    terms = _terms_at(top)
     if label is None:
-        found = [at for at, entry in listed.items() if describes(entry, terms)]
+        found = [at for at, entry in listed.items() if describes(entry, terms) and _has_own_terms(terms, at, listed)]
     else:
         same = (at for at, entry in listed.items() if entry.label == label)
         found = [at for at in same if is_only_label(top.title) or listed[at].terms & terms]

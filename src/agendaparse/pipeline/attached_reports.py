@@ -14,6 +14,7 @@ from agendaparse.document import Table
 from agendaparse.extractors.common.context import Context
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.names.parse import is_person_name
 from agendaparse.grammar.names.posts import has_job_word
 from agendaparse.grammar.reports.appendices import cited_appendices, names_addendum
 from agendaparse.grammar.reports.labels import starts_with_report_of
@@ -167,9 +168,12 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
     is_addressed = own.title_block.author and own.title_block.committee
     if is_addressed and _has_same_form(own.title_block, report.title_block):
         return False
+    is_signed = own.title_block.author or own.contacts
+    if own.recommendations and is_signed and not own.title_block.committee and _is_unlisted(paper, own, report):
+        return False
     if own.recommendations and (own.title_block.author or own.title_block.committee):
         return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
-    if (own.title_block.author or own.contacts) and not is_awaited:
+    if is_signed and not is_awaited:
         return was_cut_off
     return was_cut_off or (is_in_item and expected > 0)
 
@@ -203,6 +207,8 @@ def _is_unaddressed_officer_report(report: ReportStructure) -> bool:
         return True
     if any(one.to or _ASKS_MEETING.match(one.lead_in or one.text) for one in report.recommendations):
         return True
+    if report.recommendations and is_person_name(block.author or ""):
+        return True
     is_sent = any(starts_with_report_of(label) or fold(label) == "from" for label in block.header)
     return (is_sent or bool(report.recommendations)) and has_job_word(block.author or "")
 
@@ -229,6 +235,13 @@ def _is_listed(paper: Paper, block: TitleBlock, cover: ReportStructure) -> bool:
     terms = subject_of(f"{block.title or ''} {paper.title or ''}")
     subject = subject_of(cover.title_block.title or "")
     return any(describes(entry, terms) and entry.terms - subject for entry in map(listed_appendix, cover.appendices))
+
+
+def _is_unlisted(paper: Paper, own: ReportStructure, cover: ReportStructure) -> bool:
+    """Whether a report lists its appendices by title, and a paper's title has no word of any of them."""
+    listed = [listed_appendix(entry).terms for entry in cover.appendices]
+    terms = subject_of(f"{own.title_block.title or ''} {paper.title or ''}")
+    return bool(listed) and all(entry and entry.isdisjoint(terms) for entry in listed)
 
 
 def _is_named_as_earlier(old: TitleBlock, new: TitleBlock, cover: _Cover) -> bool:
