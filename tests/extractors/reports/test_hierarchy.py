@@ -56,6 +56,11 @@ def test_an_implication_has_the_text_of_its_parts_but_not_of_the_next_officer():
     ("headings", "is_implication"),
     [
         ("# Savings / ## Libraries / ## Health / ## Resources / # Legal implications", False),
+        ("# Plans / ## Savings / ### Libraries / ### Health / ### Resources / # Legal implications", False),
+        ("# Savings / ## Health / ### Clinics / ## Resources / # Legal implications", False),
+        ("# Health / ## Clinics / # Resources / ## Desks / # Timetable / # Legal implications", False),
+        ("# Health / ## Clinics / # Resources / # Timetable", True),
+        ("# Legal implications / # Health / ## Clinics / # Resources", True),
         ("# Key issues / ## Libraries / ## Health / ## Resources", True),
         ("# Other matters / ## Health / ## Resources / # Legal implications", True),
         ("# Key issues / ## Libraries / ## Staffing implications / ## Resources / # Legal implications", True),
