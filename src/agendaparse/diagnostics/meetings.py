@@ -48,8 +48,9 @@ ENTRIES = (
         "warning",
         "The kind of a paper, or where it starts or ends, was decided on weak evidence. A paper with none of the "
         "structure of its likeliest kind is `other` and gives no record. It is only `info` if the choice is between "
-        "a report, an appendix and `other`.",
-        "Check the section's `kind` and first page against the document.",
+        "a report, an appendix and `other`. It is also given if two appendices seem to have run together.",
+        "Check the section's `kind` and first page against the document. To read a paper that is joined to another, "
+        "parse only its `pages`.",
         parts=("start", "kind"),
     ),
     CatalogueEntry(

@@ -37,6 +37,8 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerp
         ctx.guarded(check_statuses, pack, papers, ctx)
     if pack.sections and not is_excerpt:
         ctx.guarded(check_counted_pages, papers, ctx)
+    if pack.parts is None and not is_excerpt:
+        ctx.guarded(_check_appendices, labelled, ctx)
     found = [
         *(ctx.guarded(check_minutes, pack.minutes, pack.sections) or ()),
         *(ctx.guarded(check_completeness, pack, ctx.diagnostics) or ()),
@@ -45,6 +47,17 @@ def checked(pack: AgendaPack, labelled: LabelledPack, ctx: Context, *, is_excerp
         found += ctx.guarded(_check_front_parts, pack, labelled, ctx.fresh()) or ()
     diagnostics = (*pack.diagnostics, *ctx.diagnostics, *found)
     return with_quality(pack.model_copy(update={"diagnostics": diagnostics}), coverages or ())
+
+
+def _check_appendices(labelled: LabelledPack, ctx: Context) -> None:
+    """Check each report of a pack. Without a front sheet, the file is a report that was published alone."""
+    kinds = {paper.kind for paper in labelled.papers}
+    if "appendix" not in kinds or kinds.isdisjoint(FRONT_KINDS):
+        return
+    from agendaparse.checks.appendices import check_appendices  # slow to import
+
+    lists = [(report.paper, report.structure.appendices) for report in labelled.reports if report.part is report.paper]
+    check_appendices(labelled.papers, lists, ctx)
 
 
 def _check_front_parts(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> list[Diagnostic]:

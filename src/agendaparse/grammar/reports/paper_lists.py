@@ -61,6 +61,14 @@ AFTER_LIST = regex.compile(
 )
 _ENTRY = regex.compile(rf"(?i:{APPENDIX})\s\w{{1,3}}\b[\s–—:.-]++[\p{{Lu}}\d][^.]{{2,150}}\.?")
 _ATTACHMENT = regex.compile(rf"\b(?:{APPENDIX}|{APPENDICES}|attached|appended|enclosed)\b")
+_ELSEWHERE = regex.compile(
+    r"""\b(?:
+        exempt | confidential | restricted | not\ for\ publication | part\ (?:2|ii)   # Appendix B - Tenders (exempt)
+      | separate(?:ly)? | to\ follow | tabled | on\ request | members\W{0,2}\ room    # (circulated separately)
+      | online | website | https? | www | link                                       # (available online)
+    )\b""",
+    regex.IGNORECASE | regex.VERBOSE,
+)
 _STARTS = regex.compile(rf"(?=\b(?=\p{{Lu}}\p{{Ll}})(?i:{APPENDIX})\s+(?:\d{{1,2}}|[A-Z])\b\s*[-–:.])")
 
 
@@ -77,6 +85,11 @@ def refers_to_attachment(texts: Sequence[str]) -> bool:
             if not (NONE_LISTED.fullmatch(text) or NONE_LISTED.fullmatch(value)):
                 return True
     return False
+
+
+def is_published_elsewhere(text: str) -> bool:
+    """Whether a text about an appendix says that it is exempt, or is not printed in the pack."""
+    return _ELSEWHERE.search(text) is not None
 
 
 def attached_name(text: str) -> str | None:
