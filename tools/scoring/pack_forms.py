@@ -49,13 +49,13 @@ def add_runs(paragraph, text):
         paragraph.add_run(run).bold = True if index % 2 else None
 
 
-def add_table(document, rows):
-    for row, texts in zip(document.add_table(len(rows), len(rows[0])).rows, rows, strict=True):
+def add_table(document, rows, style):
+    for row, texts in zip(document.add_table(len(rows), len(rows[0]), style).rows, rows, strict=True):
         for cell, text in zip(row.cells, texts, strict=True):
             add_runs(cell.paragraphs[0], text)
 
 
-def as_word(texts):
+def as_word(texts, table_style=None):
     """Markdown texts as a Word file, with a page break between them."""
     document = docx.Document()
     for index, text in enumerate(texts):
@@ -65,7 +65,7 @@ def as_word(texts):
             if isinstance(block, str):
                 add_runs(document.add_heading(level=level) if level else document.add_paragraph(), block)
             else:
-                add_table(document, block)
+                add_table(document, block, table_style)
     result = io.BytesIO()
     document.save(result)
     return result.getvalue()
