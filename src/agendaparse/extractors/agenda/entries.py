@@ -33,6 +33,7 @@ from agendaparse.extractors.agenda.paragraphs import (
     text_left,
 )
 from agendaparse.extractors.agenda.typed_rows import with_typed_tables
+from agendaparse.extractors.common.rated_tables import is_rated
 from agendaparse.extractors.common.repair import can_take_number, with_number
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.meetings.agenda_words import ends_agenda, is_column_heading
@@ -40,8 +41,6 @@ from agendaparse.grammar.numbers.labels import Label
 from agendaparse.grammar.numbers.pages import find_page_range, without_page_range
 from agendaparse.grammar.numbers.references import find_reference
 from agendaparse.grammar.reports.contacts import find_details
-from agendaparse.grammar.tables.columns import column_role
-from agendaparse.grammar.tables.status import rag_grade
 from agendaparse.grammar.text import join_lines
 from agendaparse.grammar.values import parse_int
 from agendaparse.layout.block_builder import make_block
@@ -95,7 +94,7 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
             continue
         columns = _add_loose(found, loose, columns)
         loose = []
-        if _is_rated(item):
+        if is_rated(item):
             continue
         roles, header_rows = roles_of_columns(item)
         if header_rows:
@@ -109,16 +108,6 @@ def entries_of(items: Iterable[Item]) -> list[Block]:
     found = [_without_contact(_without_leader(_without_bullet(entry))) for entry in found]
     parts = [part for entry, below in pairwise([*found, None]) if entry for part in _split_entry(entry, below)]
     return _attach_loose_pages(_with_title_ends_joined(parts))
-
-
-def _is_rated(table: Table) -> bool:
-    """Whether most rows of a table have a RAG status, so that its numbers are not those of items."""
-    rated = [row for row in table.rows if any(len(cell.text) > 1 and rag_grade(cell.text) for cell in row[1:])]
-    if len(rated) < 2 or 2 * len(rated) <= len(table.rows):
-        return False
-    statuses = {cell.text for row in rated for cell in row[1:] if rag_grade(cell.text)}
-    has_status_column = any(column_role(cell.text) == "status" for cell in table.rows[0])
-    return has_status_column or len(statuses) > 1  # otherwise "Green" may be who presents the items
 
 
 def _with_page_column(known: LooseColumns | None, table: Table, roles: dict[int, str], row: int) -> LooseColumns | None:

@@ -228,11 +228,11 @@ def test_owners_after_several_items_belong_to_those_beside_them(numbers: tuple[s
     assert [[action.owner for action in item.actions] for item in items] == [["AA"], ["BE"], ["CO"]]
 
 
-@pytest.mark.parametrize(("number", "tables"), [("31/1{}", 0), ("1{}/31", 0), ("F1{}", 0), ("31.4.1{}", 0), ("1{}", 1)])
-def test_a_short_table_holds_the_first_minutes_if_the_text_continues_its_numbers(number: str, tables: int) -> None:
-    rows = [[number.format(n), f"**{title}**\nNone.", ""] for n, title in enumerate(CABINET_TITLES[:2])]
+@pytest.mark.parametrize("number", ["31/1{}", "1{}/31", "F1{}", "31.4.1{}"])
+def test_a_short_table_holds_the_first_minutes_if_the_text_continues_its_numbers(number: str) -> None:
+    rows = [[number.format(n), f"**{title}**\nNone.", ""] for n, title in enumerate(["Pond", "Trees"])]
     rest = [block(line) for title in CABINET_TITLES[2:] for line in (f"**{title}**", TEXT * 3)]
     rest[0].label = number.format(2)
     rest[2].label = number.format(3)
     blocks = flatten_minutes([table(["Minute", "Item", "Action"], *rows), *rest])
-    assert sum(found.table is not None for found in blocks) == tables
+    assert [found.label for found in blocks if found.label] == [number.format(n) for n in range(4)]

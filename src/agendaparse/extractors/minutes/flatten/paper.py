@@ -21,6 +21,7 @@ from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, un
 from agendaparse.extractors.minutes.body.action_owners import block_beside, block_naming
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
+from agendaparse.extractors.minutes.flatten.data_tables import holds_data, is_within_minute
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
 from agendaparse.extractors.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
@@ -46,11 +47,11 @@ from agendaparse.extractors.minutes.headings.minute_numbers import (
 )
 from agendaparse.extractors.minutes.headings.subheadings import is_label_within_item
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
-from agendaparse.extractors.minutes.payments import is_table_of_amounts, mark_payment_lines
+from agendaparse.extractors.minutes.payments import mark_payment_lines
 from agendaparse.grammar.debates.action_owners import is_owner
 from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.debates.predicates import has_past_form
-from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.grammar.tables.headers import is_decision_log
 from agendaparse.layout.tolerances import HEADING_SIZE_RATIO
@@ -85,9 +86,9 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
         yield from map(working_copy, blocks_in(items))
         return
     total = sum(len(block.text) for block in blocks_in(items)) or 1
-    layouts = find_layout_tables([table for table in tables if table.ruled], total)
+    layouts = find_layout_tables(items, total)
     frames = heading_boxes(tables, body) | tables_in_sequence(items, layouts)
-    is_notice = _is_notice(tables, total - _title_block_chars(items)) and not _is_within_minute(tables[0], items)
+    is_notice = _is_notice(tables, total - _title_block_chars(items)) and not _lists_outcomes(tables[0], items)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
     for item in items:
@@ -95,7 +96,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned" and not is_table_of_amounts(item)
+        borderless = not item.ruled and item.method != "aligned" and not holds_data(item)
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
@@ -127,18 +128,12 @@ def _is_notice(tables: Sequence[Table], total: int) -> bool:
     return bool(found) and sum(len(table.text) for table in parts) >= NOTICE_SHARE * total
 
 
-def _is_within_minute(table: Table, items: Sequence[Item]) -> bool:
-    """Whether a table of outcomes is under the last of several numbered titles, and does not continue their series."""
+def _lists_outcomes(table: Table, items: Sequence[Item]) -> bool:
+    """Whether a table of outcomes is a list within one minute, and not a decision notice."""
     columns = NoticeColumns.of(table)
     if columns is None or columns.numbered or "outcome" not in columns.captions[columns.decision].lower():
         return False
-    above = blocks_in(list(takewhile(lambda item: item is not table, items)))
-    titles = [number for block in above if not is_finished(block.text) and (number := parse_number(block.full_text))]
-    if len(titles) < 2 or step_between(titles[-2], titles[-1]) != 1:
-        return False
-    numbers = (parse_lone_number(row[0].text) or parse_number(row[0].text) for row in table.rows if row)
-    first = next(filter(None, numbers), None)
-    return first is None or step_between(titles[-1], first) != 1
+    return is_within_minute(table, items)
 
 
 def _title_block_chars(items: Sequence[Item]) -> int:

@@ -1,0 +1,68 @@
+"""Tell a table of data from one that lays out the minutes. Both may have a number at the start of each row."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from itertools import pairwise
+
+from agendaparse.document import Block, Item, Table
+from agendaparse.extractors.common.rated_tables import is_rated
+from agendaparse.extractors.minutes.payments import is_table_of_amounts
+from agendaparse.grammar.meetings.minutes_words import has_standing_words
+from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
+from agendaparse.grammar.numbers.labels import Label
+from agendaparse.grammar.sentences import is_finished
+
+MAX_STEP = 3  # from one minute's number to the next, since a clerk may skip a few
+MAX_TITLE_CHARS = 80
+MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
+
+
+def holds_data(table: Table) -> bool:
+    """Whether most rows of a table have an amount of money or a RAG status."""
+    return is_table_of_amounts(table) or is_rated(table)
+
+
+def count_up(numbers: Sequence[Label]) -> bool:
+    """Whether at least half of some numbers follow the last one of their shape, unlike dates or case references."""
+    last: dict[str, Label] = {}
+    following = 0
+    for number in numbers:
+        if number.shape in last and _follows(last[number.shape], number):
+            following += 1
+        last[number.shape] = number
+    return 2 * following >= len(numbers) - 1
+
+
+def _follows(before: Label, after: Label) -> bool:
+    step = step_between(before, after)
+    return step is not None and 0 < step <= MAX_STEP
+
+
+def is_within_minute(table: Table, items: Sequence[Item]) -> bool:
+    """Whether a table is under one of a series of numbered titles, and its own numbers do not continue that series.
+
+    The titles above a table of the usual business are an agenda, and not minutes.
+    """
+    index = next(index for index, item in enumerate(items) if item is table)
+    above = _title_numbers(items[:index])[-2:]
+    if not above or count_standing_rows(table) >= MIN_STANDING_ITEMS:
+        return False
+    around = [*above, *_title_numbers(items[index:])[:1]]
+    if not any(step_between(before, after) == 1 for before, after in pairwise(around)):
+        return False
+    numbers = (parse_lone_number(row[0].text) or parse_number(row[0].text) for row in table.rows if row)
+    first = next(filter(None, numbers), None)
+    return first is None or not _follows(above[-1], first)
+
+
+def _title_numbers(items: Sequence[Item]) -> list[Label]:
+    """The numbers of the blocks outside tables that are not sentences."""
+    titles = (item for item in items if isinstance(item, Block) and not is_finished(item.text))
+    return [number for title in titles if (number := parse_number(title.full_text))]
+
+
+def count_standing_rows(table: Table) -> int:
+    """How many rows start with the words of an item that most meetings have, perhaps after its number."""
+    starts = ([cell.blocks[0].text[:MAX_TITLE_CHARS] for cell in row[:2] if cell.blocks] for row in table.rows)
+    return sum(any(map(has_standing_words, texts)) for texts in starts)
