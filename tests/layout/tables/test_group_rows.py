@@ -1,0 +1,39 @@
+"""A row with words in its first cell only heads a group, in every format."""
+
+from dataclasses import replace
+
+import pytest
+
+from agendaparse.layout.tables.group_rows import with_group_rows
+from tests.extractors.rag_tables.builders import table
+from tests.same_words import FORMATS, parse_as
+
+HEADER = ["Ref", "Action", "Lead", "Status"]
+GROUP = ["Safe Moorings", "", "", ""]
+ACTION = ["HP 1", "Mend the pier", "Clerk", "Red"]
+
+
+@pytest.mark.parametrize("file_format", FORMATS)
+@pytest.mark.parametrize("ref", ["HP 1.{}", "{}", "HP-0{}", "HP/{}"])
+def test_a_plain_heading_is_no_action(file_format, ref):
+    rows = [[ref.format(n), "Mend the pier", "Clerk", status] for n, status in enumerate(["Red", "Green", "Amber"], 1)]
+    pack = parse_as(file_format, "Harbour Plan", [HEADER, GROUP, *rows[:2], ["Visitors", "", "", ""], rows[2]])
+    found = [(row.group, row.ref) for row in pack.rag_tables[0].rows]
+    assert found == [("Safe Moorings", rows[0][0]), ("Safe Moorings", rows[1][0]), ("Visitors", rows[2][0])]
+
+
+@pytest.mark.parametrize(
+    ("rows", "is_merged"),
+    [
+        ([HEADER, GROUP, ACTION], True),
+        ([["Ref", "Action", "<", "Status"], GROUP, ACTION], True),
+        ([HEADER, GROUP, ["HP 1", "Mend the pier", "<", "Red"]], False),
+        ([HEADER, ["HP 9", "", "", ""], ACTION], False),
+        ([HEADER, ["Safe Moorings", "", "", "#G"], ACTION], False),
+        ([["Service", "Budget", "Spent"], ["**Harbour**", "", ""], ["Pier", "40", "38"]], False),
+    ],
+    ids=["plain", "merged header", "merged body", "only a reference", "has a colour", "above figures"],
+)
+def test_which_rows_are_merged(rows, is_merged):
+    found = with_group_rows(replace(table(*rows), method="ruled"))
+    assert (len(found.rows[1]) == 1) == is_merged
