@@ -13,6 +13,7 @@ from agendaparse.layout.page_breaks import continues_paragraph
 from agendaparse.layout.tables.header_rows import count_header_rows
 from agendaparse.layout.tables.ruled import find_ruled_tables
 from agendaparse.layout.tables.stitch import stitch
+from tests.extractors.minutes.build import block
 from tests.layout.tables.build import BOLD, ROWS, XS, Canvas, texts_of
 
 HEADER = [["Ref", "Action", "Lead", "Status", "Comment"]]
@@ -312,3 +313,30 @@ def test_a_header_that_is_repeated_without_its_table_is_no_heading(text, kind, p
     table = spanning_table(1, ["Harbour"], ["Ref", "Measure", "Q1", "Q2", "Status"], ["1", "Berths", "4", "5", "Red"])
     table = replace(table, cells=[replace(cell, header=cell.row < 2) for cell in table.cells])
     assert len(stitch([table, Block(text=text, kind=kind, pages=(page,))])) == count
+
+
+SENTENCE = "That the deck of the pier be renewed."
+
+
+def form_row(number: int, page: int, label: str, *paragraphs: str) -> list[Cell]:
+    blocks = [block(text) for text in paragraphs]
+    return [Cell(number, 0, [block(label)] if label else [], page=page), Cell(number, 1, blocks, page=page)]
+
+
+@pytest.mark.parametrize(
+    ("first_label", "above", "below", "is_joined"),
+    [
+        ("Subject", [SENTENCE], ["The reserve will pay for it."], True),
+        ("Subject", ["Agreed:", "(a) Renew it."], ["(b) Paint it."], True),
+        ("", ["Agreed:", "(a) Renew it."], ["(b) Paint it."], True),
+        ("Subject", ["(a) Renew it."], ["(b) Paint it."], False),  # each clause has a row
+        ("Subject", ["Agreed:", "(a) Renew it."], ["(a) Paint it."], False),
+        ("Subject", [SENTENCE], ["Other Matters"], False),
+        ("", [SENTENCE], ["The reserve will pay for it."], False),  # other rows lack a first cell too
+    ],
+)
+def test_a_cell_that_a_page_cuts_after_a_full_stop(first_label, above, below, is_joined):
+    rows = [(1, "Ward", "Quay"), (1, first_label, "Pier"), (1, "Officer", "Clerk"), (1, "Decision", *above)]
+    cells = [cell for number, row in enumerate([*rows, (2, "", *below)]) for cell in form_row(number, *row)]
+    (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
+    assert (len(found.rows) == len(rows)) == is_joined

@@ -8,6 +8,7 @@ from dataclasses import replace
 from itertools import pairwise
 
 from agendaparse.document import Block, Cell, Table
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import is_finished
 from agendaparse.layout.page_breaks import continues_paragraph, join_blocks
 from agendaparse.layout.tables.columns import is_numeric
@@ -112,6 +113,7 @@ class _RowContent:
         counts = Counter([column for filled in complete for column in filled])
         self._usual = sorted(column for column, count in counts.items() if count >= USUAL_SHARE * len(complete))
         self._has_plain_headings = any(filled.keys() == {0} for filled in complete)
+        self._always_fills_first = all(0 in filled for filled in complete)
 
     def has_own_status(self, row: int, is_status: Callable[[str], bool]) -> bool:
         """Whether a row has a status under that of the record before, which may take several rows.
@@ -141,7 +143,8 @@ class _RowContent:
         """Whether the first row on a page continues the row before it.
 
         It must leave empty some usual columns that the row before fills, and fill none that the row before leaves
-        empty. Then either most usual columns are empty, or one of its cells continues a sentence.
+        empty. Then either most usual columns are empty, or one of its cells continues a sentence or a list, or
+        it is only more paragraphs in a table whose other rows all have a first cell.
         """
         above, below = self._filled[row - 1], self._filled[row]
         if self._heads_group(row) or not below.keys() <= above.keys():
@@ -156,7 +159,10 @@ class _RowContent:
             return True
         if row == 1 and all(cell.bold for cell in (*above.values(), *below.values())):
             return True  # the header row itself was cut
-        return any(_continues(above[column].text, cell.text) for column, cell in below.items())
+        halves = [(above[column], cell) for column, cell in below.items()]
+        if lacks_first and self._always_fills_first and len(halves) == 1 and all(map(_is_prose, halves[0])):
+            return True
+        return any(_continues(upper.text, lower.text) or _continues_list(upper, lower) for upper, lower in halves)
 
 
 def _is_inner_cell(cell: Cell) -> bool:
@@ -167,6 +173,16 @@ def _is_inner_cell(cell: Cell) -> bool:
 def _continues(above: str, below: str) -> bool:
     """Whether `below` starts in lower case, or `above` is a sentence without its full stop."""
     return below[:1].islower() or (len(above.split()) >= SENTENCE_WORDS and not is_finished(above))
+
+
+def _continues_list(above: Cell, below: Cell) -> bool:
+    """Whether `below` starts with the clause after the last one in `above`: "(b) ..." after "(a) ..."."""
+    last = next((block.label for block in reversed(above.blocks) if block.label), None)
+    return len(above.blocks) > 1 and is_next_label(last, below.blocks[0].label)
+
+
+def _is_prose(cell: Cell) -> bool:
+    return len(cell.text.split()) >= SENTENCE_WORDS and is_finished(cell.text)
 
 
 def moved(cell: Cell, row: int, column: int) -> Cell:
