@@ -65,3 +65,8 @@ def test_references_before_the_titles() -> None:
         ("1.1", "Hold a fair", "green"),
         ("1.2", "Let shops", "complete"),
     ]
+
+
+@pytest.mark.parametrize("word", ["New", "TBC", "n/a", "-"])
+def test_a_word_in_place_of_a_reference_is_kept(word: str) -> None:
+    assert repaired("HP 1", "HP 2", word, "HP 4", word) == ["HP 1", "HP 2", word, "HP 4", word]

@@ -98,5 +98,8 @@ def _in_usual_format(texts: Sequence[str]) -> list[_Ref | None]:
 def _only_possibility(text: str, expected: Sequence[_Ref]) -> _Ref | None:
     """The one reference expected by the neighbours that agrees with the text. A missing one needs both neighbours."""
     last_number = _DIGITS.findall(text)[-1:]
-    fitting = {ref for ref in expected if ref.number > 0 and last_number in ([], [str(ref.number)])}
+    if last_number:
+        fitting = {ref for ref in expected if ref.number > 0 and last_number == [str(ref.number)]}
+    else:  # "HP" is what remains of "HP 4", but "New" and "TBC" are printed in place of a reference
+        fitting = {ref for ref in expected if ref.number > 0 and text.casefold() in ref.prefix.casefold()}
     return fitting.pop() if len(fitting) == 1 and (text or len(expected) == 2) else None
