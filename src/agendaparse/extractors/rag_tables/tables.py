@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.rag_tables.continuation import TableParts, has_stated_status, with_insets_last
@@ -87,11 +87,12 @@ class _TableGroup:
     headings: list[Block]
     between: list[Block]  # the text since the table before
     parts: TableParts | None = None  # made when another table follows directly
+    later: list[_TableGroup] = field(default_factory=list)  # those parts, as tables of their own
 
 
 def find_tables(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> list[tuple[int, Found]]:
     """The RAG tables and the printed totals among the items that are not `in_cards`, each with its index."""
-    candidates = _candidates(items, key, in_cards)
+    candidates = [group for joined in _candidates(items, key, in_cards) for group in _separated(joined, key)]
     _rate_by_headings(candidates, key)
     joined = [group.parts.joined() if group.parts else group.table for group in candidates]
     wholes = [
@@ -118,6 +119,15 @@ def find_tables(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> l
         if isinstance(table, Totals) or not is_one_scale(table.structure.status, table.structure.columns)
     ]
     return rest if len(found) - len(rest) > 1 else found  # a table of bands for each criterion
+
+
+def _separated(group: _TableGroup, key: Key) -> list[_TableGroup]:
+    """A group, or each of its parts if a later one is a RAG table by itself but not when they are joined."""
+    if group.parts is None or not any(part.structure for part in group.later):
+        return [group]
+    if read_structure(group.parts.joined(), key) is not None:
+        return [group]
+    return [replace(group, parts=None), *group.later]
 
 
 def _rate_by_headings(candidates: Sequence[_TableGroup], key: Key) -> None:
@@ -197,7 +207,7 @@ def _candidates(items: Sequence[Item], key: Key, in_cards: Collection[int]) -> l
         else:
             new = _TableGroup(index, item, read_structure(item, key), headings, between)
             earlier = candidates[first_open:]
-            if not (earlier and _continue(earlier[-1], item, between, key)) and not _resume(earlier, new, key):
+            if not (earlier and _continue(earlier[-1], new, between, key)) and not _resume(earlier, new, key):
                 candidates.append(new)
         between = []
     return candidates
@@ -222,8 +232,9 @@ def _start_parts(table: Table, structure: RagStructure | None, key: Key) -> Tabl
     return TableParts(table, find_header(table), status, key) if status is not None else None
 
 
-def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], key: Key) -> bool:
+def _continue(candidate: _TableGroup, new: _TableGroup, between: Sequence[Block], key: Key) -> bool:
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
+    table = new.table
     if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
         between = [block for block in between if not _could_be_furniture(block)]
     if len(between) > 1 or not all(map(_may_head_group, between)):
@@ -231,7 +242,10 @@ def _continue(candidate: _TableGroup, table: Table, between: Sequence[Block], ke
     candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
     if candidate.parts is None or read_totals(table) or key_strip(table):
         return False
-    return candidate.parts.add(table, between[0] if between else None)
+    is_added = candidate.parts.add(table, between[0] if between else None)
+    if is_added:
+        candidate.later.append(new)
+    return is_added
 
 
 def _resume(candidates: Sequence[_TableGroup], new: _TableGroup, key: Key) -> bool:
@@ -244,7 +258,7 @@ def _resume(candidates: Sequence[_TableGroup], new: _TableGroup, key: Key) -> bo
     last = next((group for group in reversed(candidates[-MAX_INTERRUPTIONS:]) if group.structure is not None), None)
     if last is None or last.headings is not new.headings or len(table.rows) < 2:
         return False
-    return table.width == last.table.width and _continue(last, table, [], key)
+    return table.width == last.table.width and _continue(last, new, [], key)
 
 
 def _could_be_furniture(block: Block) -> bool:
