@@ -8,7 +8,7 @@ from itertools import dropwhile
 from operator import itemgetter
 
 from agendaparse.document import Block
-from agendaparse.extractors.common.front_lines import is_before_items
+from agendaparse.extractors.common.front_lines import is_before_items, wraps_in_cell
 from agendaparse.extractors.common.known_bodies import find_known_venue
 from agendaparse.extractors.meeting.dates import MEETING_WORDS, PUBLISHED, MeetingDate
 from agendaparse.extractors.meeting.lines import FrontMatter, is_directly_below, join_line_texts
@@ -268,6 +268,7 @@ def _near_date(front: FrontMatter, mention: MeetingDate) -> Iterator[list[Block]
     if len(mention.text) < MAX_VENUE_CHARS and (place := _beside_date(line.text)):
         yield [replace(line, text=place)]
     yield _lines_from(front, front.below(line))
+    yield _lines_from(front, _below_paragraph(front, line))
     above = next((one for one in front.before_items if front.below(one) is line), None)
     if above is not None and (place := _place_on(above)):
         yield [replace(above, text=place)]
@@ -275,12 +276,21 @@ def _near_date(front: FrontMatter, mention: MeetingDate) -> Iterator[list[Block]
         yield _lines_from(front, beside)
 
 
+def _below_paragraph(front: FrontMatter, line: Block) -> Block | None:
+    """The line under the rest of a line that wraps in its cell."""
+    below = front.below(line)
+    while below is not None and wraps_in_cell(line, below):
+        line = below
+        below = front.below(line)
+    return below
+
+
 def _lines_from(front: FrontMatter, line: Block | None) -> list[Block]:
     while line is not None and _is_only_time(line.text):
         line = front.below(line)
     found: list[Block] = []
     while line is not None and len(found) < MAX_LINES and is_before_items(line):
-        continues = bool(found) and (found[-1].text.endswith(",") or _cuts_postcode(found[-1].text, line.text))
+        continues = bool(found) and _is_cut(found[-1], line)
         place = line.text if continues and not _is_other_text(line.text) else _place_on(line)
         if place is None:
             break
@@ -291,6 +301,11 @@ def _lines_from(front: FrontMatter, line: Block | None) -> list[Block]:
 
 def _is_only_time(text: str) -> bool:
     return len(text) < MAX_TIME_LINE_CHARS and bool(find_meeting_times(text)) and _beside_date(text) is None
+
+
+def _is_cut(above: Block, line: Block) -> bool:
+    """Whether the line of an address is unfinished, so that the next one need not name a place."""
+    return above.text.endswith(",") or _cuts_postcode(above.text, line.text) or wraps_in_cell(above, line)
 
 
 def _cuts_postcode(above: str, below: str) -> bool:

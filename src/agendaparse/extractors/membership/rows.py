@@ -11,6 +11,7 @@ from dataclasses import replace
 from agendaparse.document import Block
 from agendaparse.document.rows import TextCell, grid_cells, group_into_rows, in_one_column, is_next_row
 from agendaparse.document.source_lines import source_lines_of
+from agendaparse.extractors.common.front_lines import wraps_in_cell
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.membership import fields_as_entries, read_list_label
 from agendaparse.grammar.dates import starts_with_date
@@ -158,9 +159,16 @@ def _breaks_name(above: TextCell, segment: TextCell) -> bool:
     if ends_in_initial and " " not in after[0].strip(" .,"):
         return True
     if len(before) == 1:
-        return _fills_cell(above, segment) and " " not in segment.text
+        is_cut = _lacks_surname(above.text) and wraps_in_cell(above.block, segment.block)
+        return (is_cut and _is_part_of_name(after[0])) or (_fills_cell(above, segment) and " " not in segment.text)
     has_fragment = _is_part_of_name(before[-1]) or _is_part_of_name(after[0])
     return has_fragment and bool(parse_people(above.text, listed=True)) and " " in before[-2].strip()
+
+
+def _lacks_surname(text: str) -> bool:
+    """Whether a text is one word of a name, after any titles: "Councillor Edith"."""
+    people = parse_people(text, listed=True)
+    return " " not in (people[0].name if people else text)
 
 
 def _is_part_of_name(entry: str) -> bool:
