@@ -132,17 +132,17 @@ def _read_details(listed: ListedItem, ctx: Context) -> _Details:
 
 
 def _read_loose_contact(under: Sequence[Block], details: _Details, ctx: Context) -> int:
-    """Read a contact that a converter left in paragraphs of its own: a name, then a number or an address.
+    """Read a contact in paragraphs of its own: a name, then a number or an address.
 
     Returns:
         The number of paragraphs it takes up; 0 if there is none here.
     """
     entry = under[0]
-    if entry.lines or entry.label is not None:
+    if entry.label is not None:
         return 0
     text = without_page_range(entry.text)
     blocks = [replace(entry, text=text)]
-    if len(under) > 1 and not under[1].lines and is_name(text) and is_contact_line(under[1].text):
+    if len(under) > 1 and is_name(text) and is_contact_line(under[1].text):
         blocks.append(under[1])
     contacts = read_contacts(blocks, ctx) if find_details(blocks[-1].text) else []
     name = contacts[0].name if len(contacts) == 1 else None
