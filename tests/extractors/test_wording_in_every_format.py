@@ -35,6 +35,7 @@ def test_a_plain_heading_ends_the_section_above(file_format, lines):
         (f"List of Appendices {APPENDIX}", [APPENDIX]),
         (f"APPENDICES {APPENDIX}", [APPENDIX]),
         ("Appendices None.", []),
+        ("Background Papers.\n\nNone", []),
         ("Background papers Not applicable", []),
     ],
 )
