@@ -88,3 +88,21 @@ def test_the_displays_say_so(notice, words):
     pack = agendaparse.parse(agenda(notice), form="text")
     assert meeting_lines(pack)[1].startswith(words)
     assert words in pack._repr_html_()
+
+
+@pytest.mark.parametrize("parts", [None, ["meeting"]])
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (
+            "Elmbury District Council\nCabinet\n4 June 2030 at 7pm\n\nThis meeting has been cancelled.",
+            ("cancelled", None),
+        ),
+        (f"Elmbury District Council\nCabinet\n4 June 2030 at 7pm\n\n{MOVED}", ("moved", LATER)),
+        ("The meeting on 4 June 2030 has been cancelled.", None),
+        ("Elmbury District Council\nCabinet\n4 June 2030 at 7pm\n\nThe ferry has been cancelled.", None),
+    ],
+)
+def test_a_notice_without_an_agenda_has_the_meeting_that_it_names_in_full(text, expected, parts):
+    pack = agendaparse.parse(text.encode(), form="text", parts=parts)
+    assert (pack.meeting and status(pack)) == expected

@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Document, Table
+from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.agenda.records import extract_agenda
 from agendaparse.extractors.agenda.records.documents import with_documents
 from agendaparse.extractors.common.context import Context
@@ -19,12 +20,14 @@ from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
 from agendaparse.extractors.work_plans.records import extract_work_plans
 from agendaparse.grammar.numbers.references import find_reference
-from agendaparse.matching.notices import with_status
+from agendaparse.matching.notices import change_in, notice_in, with_status
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.common import number_key
 from agendaparse.models.pack import PartName
+from agendaparse.pipeline.front import label_front
 from agendaparse.pipeline.label import LabelledPack, LabelledReport
 from agendaparse.pipeline.later_packs import later_meetings
+from agendaparse.pipeline.parts import ALL_PARTS
 from agendaparse.split import Paper, revise_papers
 from agendaparse.split.cases import has_case
 
@@ -69,14 +72,26 @@ def with_front_sheet(pack: models.AgendaPack, labelled: LabelledPack, ctx: Conte
 
 def with_meeting_status(pack: models.AgendaPack, labelled: LabelledPack, ctx: Context) -> models.AgendaPack:
     """Set `not_held` and `moved_to` from the text above the agenda, even if the caller wants neither of those."""
-    if pack.meeting is None:
+    papers = [paper for paper in labelled.papers if paper.kind != "blank"]
+    is_lone_paper = [paper.kind for paper in papers] == ["other"] and "meeting" in (pack.parts or ALL_PARTS)
+    if pack.meeting is None and not is_lone_paper:
         return pack
     front = pack
     if pack.parts is not None:
-        first = [paper for paper in labelled.papers if paper.kind != "blank"][:1]
-        sections = tuple(_section(paper, joins_among(labelled.text_blocks()), ctx) for paper in first)
+        sections = tuple(_section(paper, joins_among(labelled.text_blocks()), ctx) for paper in papers[:1])
         front = pack.model_copy(update={"agenda": extract_agenda(labelled.agenda, ctx), "sections": sections})
-    return pack.model_copy(update={"meeting": with_status(pack.meeting, [front], pack.minutes)})
+    meeting = pack.meeting or _meeting_of_notice(front, papers[0], ctx)
+    return pack.model_copy(update={"meeting": meeting and with_status(meeting, [front], pack.minutes)})
+
+
+def _meeting_of_notice(pack: models.AgendaPack, paper: Paper, ctx: Context) -> models.Meeting | None:
+    """The meeting that a paper without an agenda calls off, if it names that in full."""
+    change = change_in(notice_in(pack, None), None)
+    if change is None or change.date is None:
+        return None
+    front = label_front([replace(paper, kind="front_sheet")], Agenda(), ctx)
+    meeting = resolve_meeting(extract_meeting(front.sheet, ctx))
+    return meeting if meeting and meeting.council and meeting.committee and meeting.date == change.date else None
 
 
 def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Context) -> Iterator[models.Minutes]:

@@ -168,9 +168,8 @@ def test_the_reports_of_a_moved_meeting_reach_the_item_that_decided_them(query, 
 def test_a_cancelled_meeting_is_not_counted(query, committee, held):
     rows = query({"/agenda.md": agenda("Pier Lease"), "/notice.md": NOTICE.format(committee, "cancelled")})
     assert rows("select id from meetings") == held
-    assert set(rows("select not_held from all_meetings") + rows("select not_held from items")) == {
-        None if held else "cancelled"
-    }
+    own = rows("select not_held from all_meetings where committee = 'Cabinet'")
+    assert set(own + rows("select not_held from items")) == {None if held else "cancelled"}
     assert rows("select distinct meeting_key, meeting from agenda_items") == [(JUNE_4, JUNE_4 if held else None)]
 
 
