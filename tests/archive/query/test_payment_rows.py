@@ -60,3 +60,23 @@ def test_a_payment_on_two_lines_has_the_payee_of_the_first(above, row, payee, ro
     table = Table(title="Payments", rows=[line.split("|") for line in ("Oak Ltd|Gate|£1.25", above, row)])
     last = frame_of("payments", Minutes(items=[MinuteItem(tables=[table])]))[["payee", "row_text"]].iloc[-1]
     assert last.fillna("").tolist() == [payee, row_text]
+
+
+@pytest.mark.parametrize(
+    ("cells", "payee"),
+    [
+        (("Village Hall", "Hire"), "Village Hall"),
+        (("Elm Water", "Supply"), "Elm Water"),
+        (("Elm Water Ltd Supply to the allotments", ""), "Elm Water Ltd"),
+        (("Village Hall roof", ""), None),
+        (("Bus Shelter", "Repairs"), None),
+    ],
+)
+def test_a_name_that_other_lists_have_as_a_payee_is_one(cells, payee):
+    headed = Table(
+        title="Payments", columns=("Payee", "Amount"), rows=[("Village Hall", "£5.00"), ("Elm Water Ltd", "£6.00")]
+    )
+    plain = Table(title="Payments", rows=[(*cells, "£7.00"), ("Wreath", "Donation", "£8.00")])
+    paper = minutes(JUNE).model_copy(update={"items": (MinuteItem(title="Finance", tables=[headed, plain]),)})
+    frame = frame_of("payments", paper)
+    assert list(frame[frame.pounds == 7].payee.fillna("")) == [payee or ""]

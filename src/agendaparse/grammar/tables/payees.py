@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.names.titles import COMMON_HONORIFIC, PAYEE_CLLR
 from agendaparse.grammar.tables.payments import names_purpose
+from agendaparse.grammar.text import fold
 
 MIN_CERTAIN_NAMES = 2  # that show a column without a header to be that of the payees
 MAX_NAME_CHARS = 80
@@ -47,6 +48,7 @@ _PERSON = regex.compile(
 )
 _ABBREVIATION_AND_WORD = regex.compile(rf"(?x) (?: \p{{Lu}} (?: \.\ ? | \  ) ){{2,3}} {_SURNAME}")  # "I.T. Support"
 _COMPANY = regex.compile(r"(?i)\b(?:ltd|limited|plc|llp|cyf|(?:&|and) (?:sons?|co))\.?$")
+_COMPANY_FIRST = regex.compile(r"(?:\S+ ){1,6}?(?i:ltd|limited|plc|llp)\b")
 _ORGANISATION = regex.compile(  # a kind of body or firm. Unlike "Fencing", none is also a thing that is paid for
     r"^(?:HMRC|Inland Revenue)$"
     r"| (?:Air Ambulance|Associations?|Club|Contract(?:ing|ors)|Council|Legion|PCC|Society|Trust)$"
@@ -71,6 +73,22 @@ def find_payees(rows: Sequence[Sequence[PaymentCell]]) -> list[str | None]:
             column = min(columns)
             return [_text_in(row, column) for row in rows]
     return _names_at_start(rows)
+
+
+def payee_key(name: str) -> str:
+    """Return a payee's name in the form for comparing, without "Ltd"."""
+    return fold(_COMPANY.sub("", name))
+
+
+def known_payee(row: Sequence[PaymentCell], known: Container[str]) -> str | None:
+    """Return the words that a row starts with, if other rows show that they are a payee. `known` has `payee_key`s.
+
+    They must fill their cell or end in "Ltd", because "Village Hall" may be paid, but not for "Village Hall roof".
+    """
+    text = next(iter(_details(row)), "")
+    company = _COMPANY_FIRST.match(text)
+    name = company[0] if company else text
+    return name if name and payee_key(name) in known else None
 
 
 def _names_at_start(rows: Sequence[Sequence[PaymentCell]]) -> list[str | None]:

@@ -15,9 +15,10 @@ from agendaparse.archive.query.views.gaps import Gaps
 from agendaparse.archive.query.views.repeated_payments import MAX_DELAY, without_repeats
 from agendaparse.grammar.tables.cheques import CHEQUE_HEADER
 from agendaparse.grammar.tables.money_columns import names_payees
-from agendaparse.grammar.tables.payees import PaymentCell, find_payees
+from agendaparse.grammar.tables.payees import PaymentCell, find_payees, known_payee, payee_key
 from agendaparse.grammar.tables.payments import has_money, money_in, orders_payment
 from agendaparse.matching.titles import terms_of, words_only
+from agendaparse.utils.grouping import group_pairs
 
 
 def payments(tables: Readers) -> Iterator[Row]:
@@ -84,6 +85,7 @@ def _with_payees(tables: Readers, paid: Sequence[Row]) -> Iterator[Row]:
     has_words = is_in("pack", {cell["pack"] for cell in paid}) & pc.field("number").is_null()
     words = tables["table_cells"].filter(has_words).rows("id", "row", "column", "header", "text", "row_text")
     by_row = grouped(words, lambda cell: (_table(cell), cell["row"]))
+    read: list[tuple[Row, list[PaymentCell], str | None]] = []
     for table, amounts in grouped(paid, _table).items():
         first_lines = []
         for amount in amounts:
@@ -92,7 +94,11 @@ def _with_payees(tables: Readers, paid: Sequence[Row]) -> Iterator[Row]:
                 amount["row_text"] = f"{above[0]['row_text']} {amount['row_text']}"
                 line = above
             first_lines.append([PaymentCell(cell["column"], cell["header"] or "", cell["text"]) for cell in line])
-        yield from (amount | {"payee": payee} for amount, payee in zip(amounts, find_payees(first_lines), strict=True))
+        read += zip(amounts, first_lines, find_payees(first_lines), strict=True)
+    known = group_pairs((amount["council"], payee_key(payee)) for amount, _, payee in read if payee)
+    by_council = {council: set(keys) for council, keys in known.items() if council}
+    for amount, cells, payee in read:
+        yield amount | {"payee": payee or known_payee(cells, by_council.get(amount["council"], ()))}
 
 
 def _is_second_line(line: Sequence[Row], above: Sequence[Row]) -> bool:
