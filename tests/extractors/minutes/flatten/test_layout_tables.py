@@ -236,3 +236,10 @@ def test_a_short_table_holds_the_first_minutes_if_the_text_continues_its_numbers
     rest[2].label = number.format(3)
     blocks = flatten_minutes([table(["Minute", "Item", "Action"], *rows), *rest])
     assert [found.label for found in blocks if found.label] == [number.format(n) for n in range(4)]
+
+
+def test_an_owner_belongs_to_the_part_of_a_row_on_its_page() -> None:
+    texts = [Block(text="The hedge is overgrown.", pages=(1,)), Block(text="The pond is full.", pages=(2,))]
+    cells = [Cell(0, 0, [Block(text="1.")]), Cell(0, 1, texts), Cell(0, 2, [Block(text="AA", pages=(1,))])]
+    found = blocks_of_table(Table(cells, "ruled"), TableLayout(actions=2))
+    assert [len(paragraph.attached(RoleName.ACTION)) for paragraph in found] == [1, 0]

@@ -213,7 +213,9 @@ def _attach_by_height(blocks: Sequence[Block], cell: Cell) -> None:
     if not owners:
         text = separate_lines(cell)
         lines = text.split("\n")
+        pages = {page for block in cell.blocks for page in block.pages}
+        beside = [block for block in blocks if not pages.isdisjoint(block.pages)] or blocks  # a row may run overleaf
         for entry in lines if all(map(is_owner, lines)) else [text]:
-            block_naming(blocks, entry).attach(RoleName.ACTION, Block(text=entry, sources=tuple(cell.blocks)))
+            block_naming(beside, entry).attach(RoleName.ACTION, Block(text=entry, sources=tuple(cell.blocks)))
     for line, owner in owners:
         block_beside(blocks, line).attach(RoleName.ACTION, Block(text=owner, sources=tuple(cell.blocks)))
