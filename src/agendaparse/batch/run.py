@@ -293,6 +293,8 @@ class BatchRun:
         return replace(self._setup, may_stop_ocr=job.id not in self._known.whole)
 
     def _show_ocr(self, jobs: Iterable[Job]) -> None:
+        if not hasattr(self._progress, "show_ocr"):  # a caller's own reporter need not derive from `Progress`
+            return
         sources = {job.id: job.source for job in jobs}
         self._progress.show_ocr({sources[one.file]: one.progress for one in latest_heartbeats() if one.file in sources})
 
