@@ -6,9 +6,11 @@ import os
 import threading
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import nullcontext
 from importlib import import_module
 from typing import Any, Protocol
 
+from agendaparse.batch.ray_settings import loopback_only, ray_address
 from agendaparse.batch.supervisor import close_supervisors, interrupt_supervisors
 from agendaparse.errors import UsageError
 from agendaparse.utils.extras import how_to_install
@@ -105,18 +107,20 @@ class Ray:
     """A Ray cluster."""
 
     def __init__(self, cluster: str | None, workers: int) -> None:
-        """Connect to the cluster at `cluster`, or start a local one with `workers` workers if that is None."""
-        try:
-            ray: Any = import_module("ray")
-        except ImportError as error:
-            raise UsageError("Ray is not installed.", remedy=how_to_install("ray")) from error
-        self._ray = ray
+        """Connect to the cluster at `cluster` or `RAY_ADDRESS`, or start a local one with `workers` workers."""
+        address = ray_address(cluster)
+        options = {} if address else {"num_cpus": workers, "include_dashboard": False}
         os.environ.setdefault("RAY_USAGE_STATS_ENABLED", "0")  # no telemetry unless the user opts in
-        local_options = {"num_cpus": workers, "include_dashboard": False}
-        try:
-            ray.init(address=cluster, log_to_driver=False, **({} if cluster else local_options))
-        except (ConnectionError, ValueError) as error:
-            raise UsageError(f"There is no Ray cluster at {cluster!r}: {error}.") from error
+        with nullcontext() if address else loopback_only():
+            try:
+                ray: Any = import_module("ray")
+            except ImportError as error:
+                raise UsageError("Ray is not installed.", remedy=how_to_install("ray")) from error
+            try:
+                ray.init(address=cluster, log_to_driver=False, **options)
+            except (ConnectionError, ValueError) as error:
+                raise UsageError(f"There is no Ray cluster at {address!r}: {error}.") from error
+        self._ray = ray
         self.width = max(1, int(ray.cluster_resources().get("CPU", 1)))
         self._call = ray.remote(max_retries=3)(_call)
 

@@ -62,7 +62,12 @@ def batch(
         str | None, typer.Option("--council", metavar="NAME", help="The council, for papers that do not name one.")
     ] = None,
     engine: Annotated[
-        Literal["local", "dask", "ray"], typer.Option("--engine", help="Parse locally, or with Dask or Ray.")
+        Literal["local", "dask", "ray"],
+        typer.Option(
+            "--engine",
+            help="Parse locally, or with Dask or Ray. "
+            "As a local Ray cluster starts, Ray asks cloud providers' metadata addresses where it runs.",
+        ),
     ] = "local",
     cluster: Annotated[
         str | None, typer.Option("--cluster", metavar="ADDRESS", help="A running Dask or Ray cluster.")
