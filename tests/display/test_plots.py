@@ -171,3 +171,41 @@ def test_a_kernel_shows_each_plot_once(monkeypatch: pytest.MonkeyPatch) -> None:
     notebook = nbclient.execute(nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, pictures))))
     shown = {cell.source: sum("image/png" in one.get("data", ()) for one in cell.outputs) for cell in notebook.cells}
     assert shown == pictures
+
+
+@pytest.fixture
+def pyplot():
+    pyplot = pytest.importorskip("matplotlib.pyplot")
+    pyplot.switch_backend("agg")
+    pyplot.close("all")
+    yield pyplot
+    pyplot.close("all")
+
+
+BERTHS = RagRow(title="Berths let", history=[RagPeriod(period="Q1", actual="91%", status="green")])
+
+
+@pytest.mark.parametrize("has_display", [False, True])
+@pytest.mark.parametrize("plot", [PLOTS["bars"], PLOTS["timeline"], TABLES[0].plot, lambda: plot_indicator(BERTHS)])
+def test_a_programs_own_figure_stays_current(pyplot, monkeypatch, plot, has_display):
+    monkeypatch.setattr("agendaparse.display.drawing._has_display", lambda: has_display)
+    own = pyplot.subplot()
+    pyplot.figure()
+    pyplot.sca(own)
+    plot()
+    assert pyplot.gca() is own
+
+
+def test_with_a_display_the_latest_plot_is_current_and_stays_open(pyplot, monkeypatch, tmp_path):
+    monkeypatch.setattr("agendaparse.display.drawing._has_display", lambda: True)
+    TABLES[0].plot()
+    latest = TABLES[0].plot()
+    latest.savefig(tmp_path / "plot.svg")
+    assert (pyplot.gca(), len(pyplot.get_fignums())) == (latest, 2)
+
+
+def test_the_next_chart_is_not_drawn_on_a_saved_plot(pyplot, tmp_path):
+    axes = TABLES[0].plot()
+    axes.savefig(tmp_path / "plot.svg")
+    pyplot.plot([3, 1, 2])
+    assert not axes.lines

@@ -25,6 +25,10 @@ class Drawing(Axes):
         """Save the whole figure; see `matplotlib.figure.Figure.savefig`."""
         target = expand_home(fname) if isinstance(fname, str | os.PathLike) else fname
         self._own_figure.savefig(target, **kwargs)
+        if self._own_figure.canvas.manager is not None and not _has_display():
+            from matplotlib import pyplot
+
+            pyplot.close(self._own_figure)  # or the program's next chart would be drawn on it
 
     def _repr_png_(self) -> tuple[bytes, dict[str, int]]:
         file, figure = BytesIO(), self._own_figure
@@ -57,13 +61,21 @@ def _uses_pyplot() -> bool:
     return "matplotlib.pyplot" in sys.modules or (ipython is not None and hasattr(ipython.get_ipython(), "kernel"))
 
 
+def _has_display() -> bool:
+    return matplotlib.get_backend().lower() not in FILE_BACKENDS
+
+
 def _new_figure(width: float, height: float) -> Figure:
-    """A figure, which is pyplot's current one if the caller uses pyplot."""
+    """A figure. If the caller uses pyplot, it is the current one, unless the caller has a figure of its own open."""
     if not _uses_pyplot():
         return Figure(figsize=(width, height), layout="constrained")
     from matplotlib import pyplot
 
-    if matplotlib.get_backend().lower() not in FILE_BACKENDS:
-        return pyplot.figure(figsize=(width, height), layout="constrained")
-    pyplot.close(__name__)  # without a display, nothing else would close the previous figure
-    return pyplot.figure(__name__, figsize=(width, height), layout="constrained")
+    label = None if _has_display() else __name__
+    if label:
+        pyplot.close(label)  # without a display, nothing else would close the previous figure
+    current = pyplot.gcf() if pyplot.get_fignums() else None
+    figure = pyplot.figure(label, figsize=(width, height), layout="constrained")
+    if current is not None and not any(isinstance(axes, Drawing) for axes in current.axes):
+        pyplot.figure(current)
+    return figure
