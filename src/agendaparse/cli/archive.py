@@ -163,7 +163,7 @@ def _check_chosen_name(path: Path, form: str) -> None:
         raise SourceError.for_writing(path, error) from error
     if is_taken:
         raise UsageError(
-            f"{str(path)!r} exists and is not an earlier export, so nothing was written.",
+            f"{str(path)!r} exists and is not an earlier export, or has been changed since, so nothing was written.",
             remedy="Name the output file with -o. A file that you name is replaced.",
         )
 

@@ -2,6 +2,7 @@
 
 A folder of CSV files has a hidden list of their checksums, so a file that was edited since counts as the user's.
 Without the list, an export can be recognised but an edit cannot, so such files are kept as backups.
+A database has its checksum in `user_version`. Without one, only an addition to its schema can be recognised.
 """
 
 from __future__ import annotations
@@ -11,6 +12,7 @@ import hashlib
 import re
 import sqlite3
 import zipfile
+import zlib
 from contextlib import closing
 from pathlib import Path
 from typing import Final
@@ -26,6 +28,9 @@ _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which
 _SHEET_LIST_BYTES: Final = 1 << 20
 _PACK_OF_ROW: Final = re.compile(rb'^"[^"\n]*","([0-9a-f]{64})"', re.MULTILINE)
 _DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
+_JOURNAL_SUFFIXES: Final = ("-wal", "-shm", "-journal")
+_FULL_TEXT_TABLE: Final = re.compile(r"\w+_fts(?:_(?:config|data|docsize|idx))?")  # "minutes_fts", "minutes_fts_idx"
+_SCHEMA: Final = "select type, name, tbl_name, sql from sqlite_master where name not glob 'sqlite_*' order by name"
 
 
 def write_checksums(folder: Path, names: list[str]) -> None:
@@ -80,14 +85,48 @@ def is_exported_file(path: Path, form: str) -> bool:
     return (b'"schema_version"' if form == "jsonl" else b'"heading_path"') in first_record
 
 
+def journals_of(database: Path) -> list[Path]:
+    """The files that SQLite has beside a database while a program uses it, and leaves if that is killed."""
+    paths = (database.with_name(database.name + suffix) for suffix in _JOURNAL_SUFFIXES)
+    return [path for path in paths if path.exists()]
+
+
+def database_checksum(database: sqlite3.Connection) -> int:
+    """A checksum of the schema and the rows that fits `user_version`. It is never 0, which stands for none."""
+    schema = database.execute(_SCHEMA).fetchall()
+    checksum = zlib.crc32(ascii(schema).encode())
+    for kind, name, *_ in schema:
+        if kind == "table" and (name in TABLES or name == "packs"):
+            for row in database.execute(f'select * from "{name}"'):
+                checksum = zlib.crc32(ascii(row).encode(), checksum)
+    return (checksum >> 1) or 1
+
+
 def _is_exported_database(path: Path) -> bool:
-    # An immutable database is read without locks or journals, so nothing is created beside it.
-    uri = f"file:{quote(bytes(path), safe='')}?immutable=1"
+    # An immutable database is read without creating anything beside it, but also without the changes in its journals.
+    mode = "mode=ro" if journals_of(path) else "immutable=1"
     try:
-        with closing(sqlite3.connect(uri, uri=True)) as database:
-            return _DATABASE_TABLES.issubset(name for (name,) in database.execute("select name from sqlite_master"))
+        with closing(sqlite3.connect(f"file:{quote(bytes(path), safe='')}?{mode}", uri=True)) as database:
+            (recorded,) = database.execute("pragma user_version").fetchone()
+            return recorded == database_checksum(database) if recorded else _has_exported_schema(database)
     except sqlite3.DatabaseError:
         return False
+
+
+def _has_exported_schema(database: sqlite3.Connection) -> bool:
+    """Whether a database has the main tables of an export, and no table, column, index, view or trigger of its own."""
+    schema = database.execute(_SCHEMA).fetchall()
+    for kind, name, table, _ in schema:
+        columns = {column for (column,) in database.execute("select name from pragma_table_info(?)", [table])}
+        if kind == "index":
+            is_exported = name in {f"{table}_{column}" for column in columns}
+        elif name in TABLES:
+            is_exported = columns.issubset(TABLES[name].names)
+        else:
+            is_exported = name == "packs" or _FULL_TEXT_TABLE.fullmatch(name) is not None
+        if kind not in ("table", "index") or not is_exported:
+            return False
+    return _DATABASE_TABLES.issubset(name for _, name, *_ in schema)
 
 
 def _is_exported_workbook(path: Path) -> bool:

@@ -13,6 +13,7 @@ import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
+from agendaparse.archive.export.ownership import database_checksum, journals_of
 from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import flat
 from agendaparse.errors import SourceError
@@ -56,7 +57,7 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
         The database and `NAME.metadata.json`. If the user has their own file of that name, it is kept and not listed.
 
     Raises:
-        SourceError: A file cannot be written.
+        SourceError: A file cannot be written, or a program is using the journal of the database.
     """
     try:
         return _write_database(rowset, target)
@@ -65,7 +66,19 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
 
 
 def _write_database(rowset: Rowset, target: Path) -> list[Path]:
-    with atomic_write(target) as temporary, closing(sqlite3.connect(temporary, isolation_level=None)) as db:
+    with atomic_write(target) as temporary:
+        _fill_database(rowset, temporary)
+        _remove_journals(target)
+    metadata = target.with_name(f"{target.stem}.metadata.json")
+    if metadata.exists() and not _is_generated(metadata):
+        return [target]
+    with atomic_write(metadata) as temporary:
+        temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
+    return [target, metadata]
+
+
+def _fill_database(rowset: Rowset, temporary: Path) -> None:
+    with closing(sqlite3.connect(temporary, isolation_level=None)) as db:
         db.execute("pragma journal_mode = off")  # the temporary file is discarded on failure
         db.execute("pragma synchronous = off")
         db.execute("begin")
@@ -83,12 +96,32 @@ def _write_database(rowset: Rowset, target: Path) -> list[Path]:
                 db.execute(statement)
         db.execute("commit")
         db.execute("analyze")
-    metadata = target.with_name(f"{target.stem}.metadata.json")
-    if metadata.exists() and not _is_generated(metadata):
-        return [target]
-    with atomic_write(metadata) as temporary:
-        temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
-    return [target, metadata]
+        db.execute(f"pragma user_version = {database_checksum(db)}")
+
+
+def _remove_journals(target: Path) -> None:
+    """Remove the journals of the database that will be replaced, because SQLite would apply them to the new one.
+
+    Raises:
+        SourceError: A program is still using them.
+    """
+    journals = journals_of(target)
+    if journals and target.is_file():
+        try:
+            with closing(sqlite3.connect(target, timeout=0, isolation_level=None)) as db:
+                # This completes the old database from its journals, so it is sound even if it is not replaced.
+                db.execute("pragma journal_mode = delete")
+                db.execute("begin exclusive")
+        except sqlite3.DatabaseError as error:
+            if error.sqlite_errorname.startswith("SQLITE_BUSY"):
+                raise SourceError(
+                    f"{str(target)!r} is open in a program, so nothing was written.",
+                    remedy="Close the database there, or export to another file.",
+                ) from error
+            if isinstance(error, sqlite3.OperationalError):  # otherwise the file is no database, or is damaged
+                raise
+    for journal in journals:
+        journal.unlink(missing_ok=True)
 
 
 def _is_generated(path: Path) -> bool:

@@ -1,0 +1,101 @@
+"""An export over a database leaves a sound file, and a database with the user's work is not taken for an export."""
+
+import shutil
+import sqlite3
+from contextlib import closing
+
+import pytest
+
+import agendaparse
+from agendaparse.archive.export.ownership import is_exported_file, journals_of
+
+MINUTES = "# Minutes of the Pier Committee held on 7 May 2031\n\n## 1. {}\n\nRESOLVED that it be let."
+ADDITIONS = [
+    "create table notes (note text)",
+    "create view titles as select title from minutes",
+    "create view notes_fts as select title from minutes",
+    "create index by_title on minutes (title)",
+    "create trigger keep before delete on minutes begin select 1; end",
+    "alter table minutes add column checked_by text",
+]
+EDIT = "update minutes set title = 'Hut'"
+
+
+@pytest.fixture(scope="module")
+def pack():
+    return agendaparse.parse_text(MINUTES.format("Slipway"))
+
+
+@pytest.fixture(scope="module")
+def exported(tmp_path_factory):
+    return agendaparse.parse_text(MINUTES.format("Kiosk")).export(tmp_path_factory.mktemp("first") / "out.sqlite")[0]
+
+
+@pytest.fixture
+def path(exported, tmp_path):
+    return shutil.copyfile(exported, tmp_path / "out.sqlite")
+
+
+def connect(path, script=""):
+    database = sqlite3.connect(path, isolation_level=None)
+    for statement in filter(None, script.split("\n")):
+        database.execute(statement)
+    return closing(database)
+
+
+def titles(path):
+    with connect(path) as database:
+        assert database.execute("pragma integrity_check").fetchall() == [("ok",)]
+        return [title for (title,) in database.execute("select title from minutes")]
+
+
+@pytest.mark.parametrize("change", [*ADDITIONS, EDIT, "delete from resolutions", "update packs set name = 'May'"])
+def test_a_changed_database_is_the_users(path, change):
+    with connect(path, change):
+        pass
+    assert not is_exported_file(path, "sqlite")
+
+
+@pytest.mark.parametrize("change", ADDITIONS)
+def test_an_addition_is_recognised_in_an_export_without_a_checksum(path, change):
+    with connect(path, "pragma user_version = 0") as database:
+        assert is_exported_file(path, "sqlite")
+        database.execute(change)
+    assert not is_exported_file(path, "sqlite")
+
+
+def test_maintenance_is_no_change_but_a_table_that_is_only_in_the_log_is(path):
+    with connect(path, "vacuum\nanalyze\npragma journal_mode = wal\nselect count(*) from minutes") as database:
+        assert is_exported_file(path, "sqlite")
+        database.execute(ADDITIONS[0])
+        assert not is_exported_file(path, "sqlite")
+
+
+WRITERS = [f"pragma journal_mode = wal\n{EDIT}", f"pragma synchronous = off\nbegin\n{EDIT}"]
+
+
+@pytest.mark.parametrize("script", WRITERS, ids=["wal", "journal"])
+@pytest.mark.parametrize("old_file", ["kept", "deleted", "overwritten"])
+def test_the_journals_of_a_killed_program_do_not_reach_the_new_database(pack, path, tmp_path_factory, script, old_file):
+    folder = tmp_path_factory.mktemp("killed")
+    with connect(path, script):
+        assert journals_of(path)
+        shutil.copytree(path.parent, folder, dirs_exist_ok=True)
+    target = folder / path.name
+    if old_file == "deleted":
+        target.unlink()
+    elif old_file == "overwritten":
+        target.write_text("not a database\n" * 20)
+    pack.export(target)
+    assert not journals_of(target)
+    assert titles(target) == ["Slipway"]
+
+
+@pytest.mark.parametrize("script", WRITERS, ids=["wal", "journal"])
+def test_a_database_that_is_in_use_is_not_replaced(pack, path, script):
+    with connect(path, script) as database:
+        with pytest.raises(agendaparse.SourceError, match="is open in a program"):
+            pack.export(path)
+        database.commit()
+    assert titles(path) == ["Hut"]
+    assert list(path.parent.iterdir()) == [path]
