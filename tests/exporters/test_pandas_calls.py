@@ -5,6 +5,7 @@ An empty column hides the type of its cells, so the rows of an archive's tables 
 
 import datetime as dt
 import io
+import json
 import pickle
 import sqlite3
 from contextlib import closing
@@ -127,3 +128,17 @@ def test_the_sums_of_a_decision_are_a_tuple_that_sqlite_stores_as_json(monkeypat
     with closing(sqlite3.connect(":memory:")) as database:
         frame.to_sql("saved", database)
         assert database.execute("select pounds from saved").fetchall() == [("[1.5, 1.5, 1.5, 1.5]",), (None,)]
+
+
+@pytest.mark.parametrize("name", ["decisions", "rag_rows", "resolutions"])
+def test_sqlite_gets_the_lists_of_an_archives_plain_frame_as_json(monkeypatch, name):
+    monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
+    reader = TableReader(name, load_catalogue(MemoryStore()))
+    frame = reader.to_frame()
+    lists = [field.name for field in reader.about.schema if pa.types.is_nested(field.type)]
+    with closing(sqlite3.connect(":memory:")) as database:
+        frame[lists].iloc[::-1].to_sql("saved", con=database, index=False)
+        empty, full = database.execute("select * from saved")
+    assert list(map(json.loads, full)) == json.loads(json.dumps([reader.rows()[0][column] for column in lists]))
+    assert set(empty) == {None}
+    assert list(frame.dtypes) == [pd.ArrowDtype(kind) for kind in reader.about.schema.types]

@@ -84,11 +84,9 @@ def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame
 def frame_of(table: pa.Table, **options: object) -> pd.DataFrame:
     """Convert a table with the options of `pyarrow.Table.to_pandas`."""
     frame = table.to_pandas(**options)
-    if TIMESTAMP not in table.schema.types:
-        return frame
-    from agendaparse.display.zoned_frame import ZonedFrame  # imports pandas
+    from agendaparse.display.zoned_frame import ZonedFrame, is_nested  # imports pandas
 
-    return ZonedFrame(frame)
+    return ZonedFrame(frame) if TIMESTAMP in table.schema.types or any(map(is_nested, frame.dtypes)) else frame
 
 
 def first_rows(reader: TableReader, count: int) -> pa.Table:
