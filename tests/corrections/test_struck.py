@@ -90,3 +90,30 @@ def test_a_record_that_replaces_a_deleted_one_is_kept(parsed):
     pack = pack_with({"resolutions": [{"text": parsed}]})
     corrected = correct(pack, [added, strike("items[0].resolutions[0]", POND)])
     assert [one.text for one in corrected.minutes[0].decisions()] == [right["text"]]
+
+
+BARN = {"reference": "35/0071/F", "site": "2 Weir Road, Orle", "proposal": "Conversion of a barn to a dwelling"}
+
+
+@pytest.mark.parametrize(
+    ("saved", "left", "expected"),
+    [
+        (BARN, 0, []),
+        (BARN | {"proposal": BARN["proposal"] + " 35/0080"}, 1, ["unplaced"]),
+        (BARN | {"proposal": BARN["proposal"] + " 35/0080/F The Old Forge, Mill Lane, a porch"}, 1, ["unplaced"]),
+        ({"reference": BARN["reference"], "site": BARN["site"]}, 0, ["outdated"]),
+        (BARN | {"outcome_raw": "No objection"}, 1, ["unplaced"]),
+    ],
+)
+def test_an_application_that_has_been_repaired_is_not_deleted_silently(saved, left, expected):
+    corrected = correct(
+        pack_with({"applications": [BARN | at(9)]}), [strike("items[0].applications[0]", saved | at(9))]
+    )
+    assert (len(corrected.minutes[0].items[0].applications), codes(corrected)) == (left, expected)
+
+
+def test_a_record_with_slightly_other_words_is_deleted_with_a_warning():
+    saved = {"text": "The Clerk to have the pond cleaned before the fair in May. Cllr Elm"}
+    pack = pack_with({"actions": [{"text": saved["text"].removesuffix(" Cllr Elm")}]})
+    corrected = correct(pack, [strike("items[0].actions[0]", saved)])
+    assert (corrected.minutes[0].items[0].actions, codes(corrected)) == ((), ["outdated"])

@@ -17,9 +17,13 @@ Steps = tuple[str | int, ...]
 MIN_SIMILARITY = 0.8  # the share of words that two versions of one record have in common
 MIN_OVERLAP = 0.8  # intersection over union of two boxes
 MIN_RESIZED_WORDS = 3  # that the longer and the shorter reading of a record share
+MIN_RESIZED_HEADING_WORDS = 2  # the same for an item or a section, whose heading may be short
 
 _STEP = re.compile(r"([a-z_]\w*)|\[(\d+)\]")
-_PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$")  # where and how a value is printed
+_PROVENANCE_FIELD = re.compile(r"^where$|raw$|^motion_index$|^basis$|^level$")  # where and how a value is printed
+_CLASSIFICATIONS = frozenset(
+    {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew", "deferred"}
+)
 _WORDING_FIELDS = ("text", "title", "interest", "person")
 _CLAUSE_LABEL = re.compile(r"(?:^|(?<=[.:;)] )|(?<=[;,] and ))\(?(?:\d{1,2}|[a-z]|[ivx]+)[.)](?= )")  # "; (b) that"
 
@@ -40,6 +44,11 @@ class Found:
     def is_positioned(self) -> bool:
         """Whether it has a box on a page."""
         return any(place.get("bbox") for place in self.where)
+
+    @property
+    def printed(self) -> Json:
+        """Its fields, without those that say how the parser classified it."""
+        return {name: value for name, value in self.record.items() if name not in _CLASSIFICATIONS}
 
 
 def steps_of(path: str) -> Steps:
@@ -104,15 +113,16 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
     return min((one for share, one in similar if share == best), key=lambda one: _distance(one, sought))
 
 
-def _distance(one: Found, other: Found) -> tuple[list[bool], Steps]:
-    return [ours != theirs for ours, theirs in zip(one.steps, other.steps, strict=False)], one.steps
+def _distance(found: Found, other: Found) -> tuple[list[bool], bool, Steps]:
+    differences = [ours != theirs for ours, theirs in zip(found.steps, other.steps, strict=False)]
+    return differences, found.record.get("level") != other.record.get("level"), found.steps
 
 
 def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> Found | None:
     """The record whose field was corrected, whatever value the field has now.
 
     It is identified by all its fields, else by a longer or shorter reading of them, else by its other fields, else by
-    its position. The last three must match exactly one record.
+    its position, else by its printed words. The last four must match exactly one record.
     """
     if len(known) == 1 and not any(isinstance(step, int) for step in sought.steps):
         return known[0]  # there is only one meeting
@@ -125,7 +135,13 @@ def find_record(known: list[Found], sought: Found, field: Steps, value: Any) -> 
         _only(found for found in nearby if is_resized(sought.record, found.record))
         or _only(found for found in nearby if similarity(rest, found.record) == 1.0)
         or _only(found for found in nearby if _is_in_same_box(found, sought, rest))
+        or _only(found for found in nearby if is_nearby(found, sought) and _is_reclassified(found, sought))
     )
+
+
+def _is_reclassified(found: Found, sought: Found) -> bool:
+    """Whether a record differs from the saved one only in how it is classified, such as a member's role."""
+    return similarity(sought.printed, found.record) == 1.0
 
 
 def _only(matches: Iterable[Found]) -> Found | None:
@@ -159,7 +175,8 @@ def is_resized(record: Json, other: Json) -> bool:
     """
     fields = {name: value for name, value in record.items() if not is_empty(value) and not is_provenance(name)}
     pairs = {name: (list(words_of(value)), list(words_of(other.get(name), value))) for name, value in fields.items()}
-    if sum(min(map(len, pair)) for pair in pairs.values()) < MIN_RESIZED_WORDS:
+    least = MIN_RESIZED_HEADING_WORDS if "level" in record else MIN_RESIZED_WORDS
+    if sum(min(map(len, pair)) for pair in pairs.values()) < least:
         return False
     if not all(max(pairs.values(), key=lambda pair: len(pair[0]))):
         return False

@@ -15,8 +15,6 @@ from agendaparse.corrections.find import (
     Json,
     Steps,
     find_same,
-    is_empty,
-    is_provenance,
     is_resized,
     one_contains_other,
     path_of,
@@ -41,6 +39,11 @@ _CONTENT: Final = ("recommendations", "items", "rows", "entries")
 def paper_of(steps: Steps) -> Steps:
     """The path of a record's paper, such as ("reports", 2). It is empty for a record of the front sheet."""
     return steps[:2] if steps and steps[0] in _IDENTITY else ()
+
+
+def is_paper_list(path: str) -> bool:
+    """Whether a path is that of a pack's reports, minutes, RAG tables or work plans."""
+    return path in _IDENTITY
 
 
 def with_current_path(result: Json, change: Change) -> Change:
@@ -158,7 +161,7 @@ def was_joined(found: Found, sought: Found) -> bool:
 
 def find_added_paper(result: Json, change: Change) -> Found | None:
     """The report, minutes or table that the user added, if the parser now finds it."""
-    if change.action != "add" or change.path not in _IDENTITY or not isinstance(change.value, dict):
+    if change.action != "add" or not is_paper_list(change.path) or not isinstance(change.value, dict):
         return None
     added = Found((change.path, 0), change.value)
     same = [paper for paper in records_like(result, added.steps) if _is_same_paper(paper, added)]
@@ -186,22 +189,3 @@ def _pages_in(value: Any) -> list[int]:
     if isinstance(value, dict):
         return [value["page"]] if isinstance(value.get("page"), int) else _pages_in(list(value.values()))
     return [page for child in value for page in _pages_in(child)] if isinstance(value, list) else []
-
-
-def for_found_paper(change: Change, paper: Found) -> list[Change]:
-    """Rewrite the addition of a paper that is now found, as a correction of each field that differs."""
-    assert isinstance(change.value, dict)
-    record = {name: value for name, value in paper.record.items() if isinstance(value, str)}
-    saved = {"action": "correct", "record": record, "where": paper.where, "within": ()}
-    return [
-        Change.model_validate(saved | {"path": path_of((*paper.steps, name)), "value": value})
-        for name, value in change.value.items()
-        if name in paper.record and not (is_empty(value) or is_provenance(name) or _has(paper.record[name], value))
-    ]
-
-
-def _has(parsed: Any, added: Any) -> bool:
-    """Whether a parsed field has the words of an added one. A list may have more, and divide them differently."""
-    if isinstance(added, list | dict):
-        return set(words_of(added)) <= set(words_of(parsed))
-    return list(words_of(added)) == list(words_of(parsed))

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+from collections import Counter
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
+from agendaparse.corrections.added import find_added_record, for_found_record, has_other_reference
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
@@ -26,7 +28,7 @@ from agendaparse.corrections.find import (
 )
 from agendaparse.corrections.papers import (
     find_added_paper,
-    for_found_paper,
+    is_paper_list,
     may_be_another,
     may_be_in_another_paper,
     on_saved_page,
@@ -71,7 +73,7 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     """Compare a result with all the corrections of its paper.
 
     A record that is struck out does not count as one that was added, however alike they are. A correction of a
-    record that is now several has a verdict for each, and an added paper that is now found has one for each field
+    record that is now several has a verdict for each, and an added record that is now found has one for each field
     that differs.
     """
     current = [with_current_path(result, change) for change in changes]
@@ -86,6 +88,7 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
         _missing(result, one.change) if one.change.action == "add" and is_struck(one.found) else one for one in verdicts
     ]
     verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
+    verdicts = _with_additions_found(result, verdicts)
     reviewed = {one.found.steps for one in verdicts if one.found}
     return [
         replace(verdict, replaces=tuple(one for one in _repeated(result, verdict) if one.steps not in reviewed))
@@ -111,7 +114,46 @@ def _with_lost_judged_again(result: Json, verdicts: list[Verdict]) -> list[Verdi
 
 def _for_fields(result: Json, verdict: Verdict) -> list[Verdict]:
     paper = find_added_paper(result, verdict.change) if verdict.state == "right" else None
-    return [judge(result, change) for change in for_found_paper(verdict.change, paper)] if paper else []
+    return [judge(result, change) for change in for_found_record(verdict.change, paper)] if paper else []
+
+
+def _with_additions_found(result: Json, verdicts: list[Verdict]) -> list[Verdict]:
+    """Turn each addition that the parser now finds into corrections of the fields that the user typed differently.
+
+    A record that another correction changes or matches is not the added one, as when the user divided it in two.
+    """
+    parsed = [_parsed_addition(result, verdict) for verdict in verdicts]
+    claims = Counter(found.steps for found in parsed if found)
+    for verdict, found in zip(verdicts, parsed, strict=True):
+        if verdict.found and not found and (verdict.change.action != "add" or verdict.state == "right"):
+            claims[verdict.found.steps] += 1
+    struck = {verdict.found.steps for verdict in verdicts if verdict.found and verdict.change.action == "strike"}
+    judged = []
+    for verdict, found in zip(verdicts, parsed, strict=True):
+        if found is None or claims[found.steps] > 1 or any(found.steps[: len(steps)] == steps for steps in struck):
+            judged.append(verdict)
+            continue
+        fields = [_judge_found_field(change, found) for change in for_found_record(verdict.change, found)]
+        judged += fields or [Verdict(verdict.change, "right", found)]
+    return judged
+
+
+def _parsed_addition(result: Json, verdict: Verdict) -> Found | None:
+    """The record below a paper that an addition describes, if the parser now finds it."""
+    change = verdict.change
+    if change.action != "add" or verdict.found is None or not isinstance(change.value, dict):
+        return None
+    if is_paper_list(change.path):
+        return None
+    if verdict.state == "right":
+        return find_added_record([verdict.found], Found(verdict.found.steps, change.value))
+    steps = (*verdict.found.steps, *steps_of(change.path)[-1:], 0)
+    return find_added_record(records_like(result, steps), Found(steps, change.value))
+
+
+def _judge_found_field(change: Change, found: Found) -> Verdict:
+    now = value_at(found.record, split_path(change.path)[1])
+    return Verdict(change, _state(now, change), found, now)
 
 
 def _for_parts(result: Json, change: Change) -> list[Change]:
@@ -192,6 +234,7 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
     known, added = _candidates(result, (*steps, 0), change.value)
     if len(steps) > 1 and missing.found and not added.is_positioned:  # another paper may only have the same words
         known = [other for other in known if paper_of(other.steps) == paper_of(steps)]
+    known = [other for other in known if not has_other_reference(other, added)]
     found = (
         find_added_paper(result, change)
         or find_same(known, added)

@@ -12,7 +12,6 @@ from agendaparse.corrections.find import (
     MIN_OVERLAP,
     MIN_SIMILARITY,
     Found,
-    Json,
     find_same,
     is_nearby,
     is_resized,
@@ -27,9 +26,7 @@ Match = Literal["same", "changed", "uncertain", "gone"]
 MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
 MIN_CUT_WORDS: Final = 5  # of a text that was cut short; fewer may start any sentence
 
-_CLASSIFICATIONS: Final = frozenset(
-    {"kind", "outcome", "status", "previous_status", "ratings", "role", "direction", "withdrew", "deferred"}
-)
+_APPLICATION_FIELDS: Final = ("reference", "site", "proposal")
 
 
 def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]:
@@ -41,14 +38,35 @@ def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]
     """
     known = [one for one in known if not _names_another_person(one, sought)]
     nearby = [one for one in known if is_nearby(one, sought)]
-    if same := find_same(nearby, sought):
-        return "same", same
-    changed = [one for one in nearby if _is_changed(one, sought)]
+    same = find_same(nearby, sought)
+    changed = [same] if same else [one for one in nearby if _is_changed(one, sought)]
+    if any(_may_be_repaired(found, sought) for found in changed):
+        return "uncertain", None
+    if same:
+        return "same" if _is_unchanged(same, sought) else "changed", same
     moved = [one for one in known if _has_moved(one, sought)]
     candidates = changed or [one for one in moved if not _are_positioned(one, sought)]
     if len(candidates) == 1:
         return "changed", candidates[0]
     return "uncertain" if candidates or moved or any(_is_related(one, sought) for one in nearby) else "gone", None
+
+
+def _may_be_repaired(found: Found, sought: Found) -> bool:
+    """Whether a struck application now has other words.
+
+    Users delete an application that has taken words from its neighbour, although the application itself is real.
+    """
+    if "applications" not in sought.steps:
+        return False
+    saved = [name for name in (*_APPLICATION_FIELDS, "outcome_raw") if sought.record.get(name)]
+    return any(list(words_of(found.record.get(name))) != list(words_of(sought.record[name])) for name in saved)
+
+
+def _is_unchanged(found: Found, sought: Found) -> bool:
+    """Whether a record has exactly the saved words and, if it is an application, no main field that it lacked."""
+    main_fields = _APPLICATION_FIELDS if "applications" in sought.steps else ()
+    has_gained = any(found.record.get(name) and not sought.record.get(name) for name in main_fields)
+    return not has_gained and similarity(sought.record, found.record) == 1.0
 
 
 def _names_another_person(one: Found, sought: Found) -> bool:
@@ -59,7 +77,7 @@ def _names_another_person(one: Found, sought: Found) -> bool:
 
 def _is_changed(one: Found, sought: Found) -> bool:
     """Whether a nearby record has the same printed words, or related ones in the same box."""
-    if similarity(_printed(sought), one.record) >= MIN_SIMILARITY or _is_completed(one, sought):
+    if similarity(sought.printed, one.record) >= MIN_SIMILARITY or _is_completed(one, sought):
         return True
     same_box = overlap(one.where, sought.where) >= MIN_OVERLAP
     return same_box and _name(one) == _name(sought) and _is_related(one, sought)
@@ -81,22 +99,18 @@ def _has_moved(one: Found, sought: Found) -> bool:
     """Whether a record elsewhere has the same printed words. Positions rule out those in other lists."""
     if _are_positioned(one, sought) and one.steps[:-1] != sought.steps[:-1]:
         return False
-    return similarity(_printed(sought) or sought.record, one.record) >= MIN_SIMILARITY
+    return similarity(sought.printed or sought.record, one.record) >= MIN_SIMILARITY
 
 
 def _is_related(one: Found, sought: Found) -> bool:
     """Whether one record could be a part of the other. Without words to compare, it could."""
-    saved = _printed(sought)
+    saved = sought.printed
     ours, theirs = set(words_of(saved)), set(words_of(one.record, saved))
     return len(ours & theirs) >= MIN_SHARED_WORDS * min(len(ours), len(theirs))
 
 
 def _are_positioned(*records: Found) -> bool:
     return all(found.is_positioned for found in records)
-
-
-def _printed(found: Found) -> Json:
-    return {name: value for name, value in found.record.items() if name not in _CLASSIFICATIONS}
 
 
 def _name(found: Found) -> set[str]:
