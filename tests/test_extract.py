@@ -5,7 +5,9 @@ import io
 import pickle
 import textwrap
 import warnings
+from contextlib import nullcontext
 
+import pikepdf
 import pytest
 
 import agendaparse
@@ -16,6 +18,7 @@ from agendaparse.pipeline.parts import FIRST_PAGES, GROWTH, MAX_SHORT_PAGES
 from agendaparse.pipeline.single_part import warnings_about
 from tests.conftest import FIXTURES
 from tests.corpus import parsed
+from tests.readers.pdf.build import pdf_of
 from tests.split.joining import front, pdf
 
 pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
@@ -262,3 +265,84 @@ def test_a_long_front_sheet_is_read_to_its_end():
     sheet, *papers = papers_of(60, *titles)
     pages = [sheet[:8], *(sheet[first : first + 3] for first in range(8, len(sheet), 3))]
     assert pages_read("agenda", *pages, *papers) == FIRST_PAGES * GROWTH
+
+
+def with_last_page(papers, last):
+    file = io.BytesIO()
+    with pikepdf.open(io.BytesIO(pdf(*papers))) as document, pikepdf.open(io.BytesIO(last)) as added:
+        document.pages.extend(added.pages)
+        document.save(file)
+    return file.getvalue()
+
+
+def picture(pixels):
+    file = io.BytesIO()
+    pytest.importorskip("PIL.Image").new("L", (pixels, pixels), 200).save(file, "PDF")
+    return file.getvalue()
+
+
+def overlaid(lines, page):
+    file = io.BytesIO()
+    with pikepdf.open(io.BytesIO(pdf(lines))) as document, pikepdf.open(io.BytesIO(page)) as under:
+        document.pages[0].add_underlay(under.pages[0])
+        document.save(file)
+    return file.getvalue()
+
+
+LAST_PAGES = {
+    "scan": (lambda: picture(800), True),
+    "stamped scan": (lambda: overlaid(["Page 51"], picture(800)), True),
+    "outlined letters": (lambda: pdf_of("".join(f"{3 * n} 700 2 8 re f " for n in range(150))), True),
+    "logo": (lambda: overlaid(["Appendix B"], picture(100)), False),
+    "text and a photograph": (lambda: overlaid(["The stalls are let by the week."] * 5, picture(800)), False),
+}
+
+
+@pytest.mark.parametrize("name", LAST_PAGES)
+def test_a_scan_behind_the_listed_papers_may_be_a_supplement(name):
+    last_page, is_scan = LAST_PAGES[name]
+    data = with_last_page(papers_of(MAX_SHORT_PAGES + 1, "Market Fees (Pages 1 - 50)"), last_page())
+    with pytest.warns(AgendaParseWarning, match="1 later page .* supplementary .*52") if is_scan else nullcontext():
+        assert len(extract_agenda(data)) == 2
+
+
+FORWARD_PLAN = [
+    "# Forward Plan of Key Decisions",
+    "Members of the Cabinet: Councillors Ann Ash (Leader), Bo Elm and Cy Oak",
+    "Decision: Ferry Fares",
+    "Decision maker: Cabinet",
+    "Date of decision: 2 July 2035",
+]
+
+
+@pytest.fixture
+def ocr_pages(monkeypatch):
+    """The pages that would be read by OCR."""
+    pages = []
+
+    def record(document, read, *_, **__):
+        pages.extend(page.number for page in read if page.mostly_images)
+        return []
+
+    monkeypatch.setattr("agendaparse.readers.pdf._read_scans", record)
+    monkeypatch.setattr("agendaparse.readers.pdf.ocr_missing", lambda: None)
+    return pages
+
+
+def pack_without_members(*more):
+    return with_last_page([front("Apologies", "Market Fees"), *papers_of(MAX_SHORT_PAGES)[1:], *more], picture(800))
+
+
+def test_later_scans_are_not_read_for_members_unless_ocr_is_required(ocr_pages):
+    data = pack_without_members()
+    with pytest.warns(AgendaParseWarning, match="1 later page .* a list of members"):
+        assert extract_membership(data) == ()
+    assert ocr_pages == []
+    with pytest.warns(AgendaParseWarning, match="no-text-layer"):
+        extract_membership(data, ocr=True)
+    assert ocr_pages == [MAX_SHORT_PAGES + 1]
+
+
+def test_the_members_in_a_later_forward_plan_are_found_without_ocr(ocr_pages):
+    members = extract_membership(pack_without_members(FORWARD_PLAN))
+    assert ([member.person.name for member in members], ocr_pages) == (["Ann Ash", "Bo Elm", "Cy Oak"], [])

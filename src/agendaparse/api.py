@@ -20,6 +20,7 @@ from agendaparse.pipeline.model_options import ModelOptions, reader_of
 from agendaparse.pipeline.parts import (
     FRONT_PARTS,
     MAX_SHORT_PAGES,
+    LongPdf,
     checked_parts,
     extract_front,
     only_parts,
@@ -250,22 +251,31 @@ class FileParser:
         return with_corrections(pack, self.corrections)
 
     def _parse_front(
-        self, pdf: Source, lay_out_pages: Callable[[range], DocumentLayout], *, is_merged: bool
+        self, pdf: Source, lay_out_pages: Callable[..., DocumentLayout], *, is_merged: bool
     ) -> AgendaPack | None:
         """Parse only the first pages of a PDF, or return None if what the caller wants needs all of them."""
         if self.expected is None:
             return parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
-        from agendaparse.readers.pdf.skimming import may_have_page, peek_page_count  # slow to import
+        from agendaparse.readers.pdf.skimming import peek_page_count, skim_pages  # slow to import
 
         if self.expected not in FRONT_PARTS or peek_page_count(pdf, self.password) <= MAX_SHORT_PAGES:
             return None
-        return extract_front(lay_out_pages, gather, partial(may_have_page, pdf, self.password), self.expected)
+        without_ocr = partial(lay_out_pages, None, skip_ocr=True) if self.ocr == "auto" else None
+        long_pdf = LongPdf(lay_out_pages, partial(skim_pages, pdf, self.password), without_ocr)
+        return extract_front(long_pdf, gather, self.expected)
 
     def _lay_out(
-        self, opened: Source, table_reader: TableReader | None, progress: Progress | None, pages: range | None
+        self,
+        opened: Source,
+        table_reader: TableReader | None,
+        progress: Progress | None,
+        pages: range | None,
+        *,
+        skip_ocr: bool = False,
     ) -> DocumentLayout:
+        ocr = False if skip_ocr else self.ocr
         document = read(
-            opened, password=self.password, engine=self.engine, ocr=self.ocr, pages=pages, progress=progress,
+            opened, password=self.password, engine=self.engine, ocr=ocr, pages=pages, progress=progress,
             form=self.form,
         )  # fmt: skip
         if self.pages is not None:

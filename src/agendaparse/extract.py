@@ -62,7 +62,8 @@ def extract_membership(
 ) -> RecordTuple[Member]:
     """Return the members of the committee with their roles, as in `AgendaPack.membership`.
 
-    Of a PDF with more than 50 pages, only the front is read if that has the members.
+    Of a PDF with more than 50 pages, only the front is read if that has the members. If it has only the agenda, the
+    later pages are read without OCR, unless `ocr` is True.
 
     Args:
         source: A path, bytes, a binary file or a list of them, as for `parse`.

@@ -68,7 +68,7 @@ ENTRIES = (
         "pages-skipped",
         "info",
         "Only the requested pages were read. Missing papers or pages, and wrong page ranges, are not reported.",
-        "Parse without `pages` to read and check the whole file.",
+        "Use `parse` without `pages` to read and check the whole file.",
     ),
     CatalogueEntry(
         "pages-out-of-count",

@@ -7,14 +7,20 @@ parsed, and the parts are selected at the end.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import get_args
+from typing import TYPE_CHECKING, NamedTuple, get_args
 
 from agendaparse.document import DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supplement_heading
+from agendaparse.models import Diagnostic, Where
+from agendaparse.models.diagnostic import DiagnosticPart
 from agendaparse.models.pack import AgendaPack, PartName
 from agendaparse.split import front_paper, initial_starts
+from agendaparse.utils.plurals import plural
+
+if TYPE_CHECKING:
+    from agendaparse.readers.pdf.skimming import SkimmedPage
 
 ALL_PARTS: tuple[PartName, ...] = get_args(PartName)
 FRONT_PARTS: frozenset[PartName] = frozenset({"agenda", "membership", "meeting"})
@@ -23,8 +29,21 @@ GROWTH = 4  # factor by which more pages are read while the front sheet has not 
 PAGES_BEYOND = 2  # pages after the front sheet that must be read too, to distinguish stamps from running heads
 MAX_SHORT_PAGES = 50  # the `extract_` functions read such a pack whole, for the checks that need its papers
 
-PageSearch = Callable[[range, Callable[[str], bool]], bool]
-"""Says whether the raw text of any of some PDF pages passes a test."""
+_MAY_BE_IN_SCAN: dict[DiagnosticPart, str] = {"agenda": "a supplementary agenda", "membership": "a list of members"}
+
+
+class LongPdf(NamedTuple):
+    """The ways to read a part of a long PDF.
+
+    Attributes:
+        lay_out_pages: Reads and lays out some pages.
+        skim: Returns the raw text of some pages, or None if any is damaged.
+        lay_out_without_ocr: Reads and lays out all pages, but no scans. None if the caller chose for or against OCR.
+    """
+
+    lay_out_pages: Callable[[range], DocumentLayout]
+    skim: Callable[[range], list[SkimmedPage] | None]
+    lay_out_without_ocr: Callable[[], DocumentLayout] | None
 
 
 def checked_parts(parts: Iterable[str] | None) -> tuple[PartName, ...] | None:
@@ -78,32 +97,33 @@ def parse_front(
     return None if _needs_later_pages(pack) else pack.model_copy(update={"quality": None})  # unread pages may be wrong
 
 
-def extract_front(
-    lay_out_pages: Callable[[range], DocumentLayout],
-    gather: Callable[[DocumentLayout], AgendaPack],
-    search: PageSearch,
-    part: PartName,
-) -> AgendaPack | None:
+def extract_front(pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack], part: PartName) -> AgendaPack | None:
     """Parse the first pages of a long PDF for an `extract_` function, or return None if they do not settle its part.
 
     Unlike `parse_front`, this fills every part, because the sections show what each warning concerns.
     """
     for count in (FIRST_PAGES, FIRST_PAGES * GROWTH):
-        layout = lay_out_pages(range(1, count + 1))
+        layout = pdf.lay_out_pages(range(1, count + 1))
         front = front_paper(layout, initial_starts(layout))
         if front is None:
             return None
         if front.last_page + PAGES_BEYOND <= count:
             layout.source.is_excerpt = True
             pack = gather(layout)
-            if not getattr(pack, part) or (pack.meeting and pack.meeting.supplement):  # the main agenda may follow
+            if pack.meeting and pack.meeting.supplement:  # the main agenda may follow
                 return None
-            return None if part == "agenda" and _may_have_supplement(pack, front.last_page, search) else pack
+            if part == "membership" and pack.membership:
+                return pack
+            if not pack.agenda:
+                return None
+            if part == "membership":
+                return _with_later_members(pack, count, pdf, gather)
+            return _unless_supplemented(pack, front.last_page, pdf)
     return None
 
 
-def _may_have_supplement(pack: AgendaPack, front_pages: int, search: PageSearch) -> bool:
-    """Whether another agenda of the same meeting may be bound behind the listed papers, and so add items."""
+def _unless_supplemented(pack: AgendaPack, front_pages: int, pdf: LongPdf) -> AgendaPack | None:
+    """The pack, or None if another agenda of the meeting may be bound behind the listed papers, and so add items."""
     day = pack.meeting.date if pack.meeting else None
 
     def is_agenda_of_meeting(text: str) -> bool:
@@ -113,7 +133,38 @@ def _may_have_supplement(pack: AgendaPack, front_pages: int, search: PageSearch)
     total = pack.source.page_count or 0
     last_listed = max((item.pages.last for item in pack.agenda if item.pages), default=0)
     passed = last_listed if front_pages < last_listed <= total else front_pages
-    return search(range(passed + 1, total + 1), is_agenda_of_meeting)
+    later = pdf.skim(range(passed + 1, total + 1))
+    if later is None or any(is_agenda_of_meeting(page.text) for page in later):
+        return None
+    return _with_unread_scans(pack, later, "agenda")
+
+
+def _with_later_members(
+    pack: AgendaPack, pages_read: int, pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack]
+) -> AgendaPack | None:
+    """Add the members that a later paper, such as a forward plan, lists. Few do, so OCR is not worth its time."""
+    if pdf.lay_out_without_ocr is None:
+        return None
+    typed = gather(pdf.lay_out_without_ocr())
+    if typed.membership:
+        about_members = tuple(diagnostic for diagnostic in typed.diagnostics if diagnostic.part == "membership")
+        return typed.model_copy(update={"diagnostics": about_members})
+    later = pdf.skim(range(pages_read + 1, (pack.source.page_count or 0) + 1))
+    return None if later is None else _with_unread_scans(pack, later, "membership")
+
+
+def _with_unread_scans(pack: AgendaPack, skimmed: Iterable[SkimmedPage], part: DiagnosticPart) -> AgendaPack:
+    """Warn if some of the pages that were searched for a part have no text to search."""
+    scans = [page.number for page in skimmed if page.may_be_scan]
+    if not scans:
+        return pack
+    message = (
+        f"OCR was not run on {len(scans):,} later {plural('page', len(scans))} without text, so "
+        f"{_MAY_BE_IN_SCAN[part]} there would be missed. `parse` reads every page."
+    )
+    where = (Where(page=scans[0]),)
+    warning = Diagnostic(code="pages-skipped", severity="warning", message=message, part=part, where=where)
+    return pack.model_copy(update={"diagnostics": (*pack.diagnostics, warning)})
 
 
 def _lay_out_front(lay_out_pages: Callable[[range], DocumentLayout]) -> DocumentLayout:

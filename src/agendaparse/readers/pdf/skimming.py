@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+import ctypes
+import math
 from contextlib import closing
+from itertools import islice
+from typing import NamedTuple
 
 import pypdfium2
+import pypdfium2.raw as pdfium
 
+from agendaparse.document.source import MIN_OUTLINED_GLYPHS
 from agendaparse.errors import DamagedError
 from agendaparse.readers.pdf.guard import Guard
 from agendaparse.readers.pdf.lock import pdfium_lock
@@ -14,6 +19,17 @@ from agendaparse.readers.pdf.opening import encodable_password, open_structure, 
 from agendaparse.readers.pdf.rendering import count_pages
 from agendaparse.readers.source import Source
 from agendaparse.runtime.deadline import checkpoint
+
+MAX_STAMP_WORDS = 20  # that a publishing system types over a scan: "Agenda Item 7", "Page 16"
+MIN_SCAN_PIXELS = 400_000  # an A4 page at 72 dpi has 500,000, and most logos far fewer
+
+
+class SkimmedPage(NamedTuple):
+    """A PDF page's number and raw text, and whether it may have words that only OCR can read."""
+
+    number: int
+    text: str
+    may_be_scan: bool
 
 
 def peek_page_count(source: Source, password: str | None) -> int:
@@ -25,24 +41,42 @@ def peek_page_count(source: Source, password: str | None) -> int:
         return 0
 
 
-def may_have_page(source: Source, password: str | None, numbers: range, matches: Callable[[str], bool]) -> bool:
-    """Whether the raw text of any of some PDF pages passes a test. Also True if damage leaves that unknown."""
+def skim_pages(source: Source, password: str | None, numbers: range) -> list[SkimmedPage] | None:
+    """The raw text of some PDF pages; None if any of them is damaged."""
     password = encodable_password(password)
     structure = open_structure(source, password, [])
     if structure is None:
-        return True
+        return None
+    pages = []
     with structure, opened(source, password, structure, []) as document:
         for number, (_, is_refused) in zip(numbers, Guard(structure).check_pages(numbers), strict=False):
             checkpoint()
-            text = None if is_refused else _raw_text(document, number)
-            if text is None or matches(text):
-                return True
-    return False
+            page = None if is_refused else _skim(document, number)
+            if page is None:
+                return None
+            pages.append(page)
+    return pages
 
 
-def _raw_text(document: pypdfium2.PdfDocument, number: int) -> str | None:
+def _skim(document: pypdfium2.PdfDocument, number: int) -> SkimmedPage | None:
     try:
         with pdfium_lock(), closing(document[number - 1]) as page, closing(page.get_textpage()) as characters:
-            return str(characters.get_text_range())
+            text = str(characters.get_text_range())
+            return SkimmedPage(number, text, len(text.split()) <= MAX_STAMP_WORDS and _is_drawn(page))
     except pypdfium2.PdfiumError:
         return None
+
+
+def _is_drawn(page: pypdfium2.PdfPage) -> bool:
+    """Whether a page has a picture with enough pixels for a page of text, or enough shapes for outlined letters."""
+    pixels = sum(math.prod(_pixel_size(image)) for image in page.get_objects([pdfium.FPDF_PAGEOBJ_IMAGE]))
+    if pixels >= MIN_SCAN_PIXELS:
+        return True
+    shapes = islice(page.get_objects([pdfium.FPDF_PAGEOBJ_PATH]), MIN_OUTLINED_GLYPHS)
+    return len(list(shapes)) == MIN_OUTLINED_GLYPHS
+
+
+def _pixel_size(image: pypdfium2.PdfObject) -> tuple[int, int]:
+    width, height = ctypes.c_uint(), ctypes.c_uint()
+    pdfium.FPDFImageObj_GetImagePixelSize(image, width, height)
+    return width.value, height.value
