@@ -12,6 +12,7 @@ LONG = BARN | {"proposal": "Conversion of a barn to a dwelling, with a new roof,
 UNNUMBERED = BARN | {"reference": None}
 DRAINS = {"text": "The Clerk to write to the county council about the drains.", "owner": "Town Clerk"}
 MOTION = {"kind": "original", "text": "That the pier be let for a year at the present rent."}
+LET = {"kind": "original", "text": "Let the pier"}
 ANN = {"person": {"name": "Ann Hale"}, "status": "present"}
 
 
@@ -85,6 +86,7 @@ def test_a_person_is_listed_once_under_a_shorter_name():
         (ACTIONS, [DRAINS], {"text": "Write about drains", "owner": "Cllr Elm"}),
         (ACTIONS, [DRAINS], {"text": "Write"}),
         (ACTIONS, [DRAINS | at(9)], {"text": "Write about drains"} | at(90)),
+        (MOTIONS, [MOTION | {"seconder": {"name": "Ash"}}], LET | {"seconder": {"name": "Elm"}}),
         (MOTIONS, [MOTION], {"kind": "amendment", "text": "Let the pier for a year"}),
         (RECOMMENDATIONS, [{"text": "That the pier be not let this year."}], {"text": "Let the pier"}),
         (ATTENDANCE, [ANN], {"person": {"name": "Hale"}, "status": "apologies"}),
@@ -114,3 +116,10 @@ GATE, BENCH = {"text": "Mend the gate"}, {"text": "Paint the bench"}
 def test_a_part_of_a_record_that_the_user_divided_is_added(other, texts):
     corrected = correct(pack_with(ACTIONS, [BOTH]), [other, addition(ACTIONS, BENCH)])
     assert [{"text": action["text"]} for action in listed(corrected, ACTIONS)] == [*texts, BENCH]
+
+
+def test_a_like_record_of_another_item_is_not_overwritten():
+    items = [ITEM, {"title": "Lease", "motions": [MOTION]}]
+    pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": items}]})
+    corrected = correct(pack, [addition(MOTIONS, MOTION | {"outcome": "lost"})])
+    assert corrected.minutes[0].items[1] == pack.minutes[0].items[1]

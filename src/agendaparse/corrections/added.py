@@ -19,7 +19,7 @@ MIN_WORDING_TERMS: Final = 2  # that identify a record without a number; "Planni
 _HAVE_OWN_RULES: Final = ("resolutions", "declarations")
 _NUMBERS: Final = ("reference", "ref", "number", "label")
 _WORDINGS: Final = ("site", "proposal", "title", "heading", "text")
-_PEOPLE: Final = (("person", "name"), ("name",), ("proposer", "name"))
+_PEOPLE: Final = (("person", "name"), ("name",), ("proposer", "name"), ("seconder", "name"))
 _NEGATIONS: Final = frozenset({"no", "not"})
 
 

@@ -145,10 +145,12 @@ def _parsed_addition(result: Json, verdict: Verdict) -> Found | None:
         return None
     if is_paper_list(change.path):
         return None
-    if verdict.state == "right":
-        return find_added_record([verdict.found], Found(verdict.found.steps, change.value))
-    steps = (*verdict.found.steps, *steps_of(change.path)[-1:], 0)
-    return find_added_record(records_like(result, steps), Found(steps, change.value))
+    is_matched = verdict.state == "right"
+    parent = _missing(result, change).found if is_matched else verdict.found
+    if parent is None:
+        return None
+    steps = (*parent.steps, *steps_of(change.path)[-1:], 0)
+    return find_added_record([verdict.found] if is_matched else records_like(result, steps), Found(steps, change.value))
 
 
 def _judge_found_field(change: Change, found: Found) -> Verdict:

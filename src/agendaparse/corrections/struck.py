@@ -26,7 +26,7 @@ Match = Literal["same", "changed", "uncertain", "gone"]
 MIN_SHARED_WORDS: Final = 0.5  # share of the shorter record's words that a related record has too
 MIN_CUT_WORDS: Final = 5  # of a text that was cut short; fewer may start any sentence
 
-_APPLICATION_FIELDS: Final = ("reference", "site", "proposal")
+_APPLICATION_FIELDS: Final = ("reference", "site", "proposal", "outcome_raw")
 
 
 def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]:
@@ -58,7 +58,7 @@ def _may_be_repaired(found: Found, sought: Found) -> bool:
     """
     if "applications" not in sought.steps:
         return False
-    saved = [name for name in (*_APPLICATION_FIELDS, "outcome_raw") if sought.record.get(name)]
+    saved = [name for name in _APPLICATION_FIELDS if sought.record.get(name)]
     return any(list(words_of(found.record.get(name))) != list(words_of(sought.record[name])) for name in saved)
 
 
