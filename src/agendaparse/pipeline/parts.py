@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple, get_args
 
+from agendaparse.diagnostics.parts import DiagnosticPart
 from agendaparse.document import DocumentLayout
 from agendaparse.errors import UsageError
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.agenda_words import is_agenda_heading, is_supplement_heading
 from agendaparse.models import Diagnostic, Where
-from agendaparse.models.diagnostic import DiagnosticPart
 from agendaparse.models.pack import AgendaPack, PartName
 from agendaparse.split import front_paper, initial_starts
 from agendaparse.utils.plurals import plural
