@@ -205,9 +205,9 @@ def test_an_export_deletes_the_drafts_of_a_killed_one_but_not_of_a_running_one(r
 def test_a_database_is_recognised_by_its_tables_wherever_they_are_stored(tmp_path):
     path = tmp_path / "50% of #1.sqlite"
     with closing(sqlite3.connect(path)) as database:
-        database.executescript("create table files as select zeroblob(100000); create table packs (id)")
+        database.executescript("create table files as select zeroblob(100000) as id; create table packs (id)")
         assert not is_exported_file(path, "sqlite")
-        database.execute(f"create table agenda_items ({'long_name' * 1000})")
+        database.execute(f"create table agenda_items (id /* {'a comment' * 1000} */)")
     assert is_exported_file(path, "sqlite")
 
 
