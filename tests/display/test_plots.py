@@ -86,7 +86,7 @@ def test_a_pack_or_a_single_table_can_be_plotted() -> None:
 
 
 def test_other_arguments_get_a_message_that_says_what_is_needed() -> None:
-    with pytest.raises(UsageError, match="needs a pack or RAG tables, not Report"):
+    with pytest.raises(UsageError, match="needs an archive, a pack or RAG tables, not Report"):
         plot_rag_bars(example_pack().reports)
     with pytest.raises(UsageError, match="needs a date for each RAG table"):
         plot_status_timeline(TABLES[0])

@@ -95,7 +95,7 @@ def test_a_plot_counts_an_indicator_in_the_longer_table(shorter):
     axes = plot_rag_bars(pack_of(OVERVIEW, shorter, RagTable(title="Empty")))
     assert [label.get_text() for label in axes.get_yticklabels()] == ["Pier", "Empty"]
     assert {bars.get_label(): sum(bars.datavalues) for bars in axes.containers} == {"red": 1, "green": 2}
-    assert axes.get_xlabel() == "rows (1 printed twice, counted once)"
+    assert axes.get_xlabel() == "number of items (1 printed twice, counted once)"
 
 
 def test_a_timeline_has_one_line_for_an_indicator():

@@ -20,7 +20,7 @@ from agendaparse.archive.reader import Archive
 from agendaparse.display.columns import one_line
 from agendaparse.display.results import fields_view, parts_view
 from agendaparse.display.view import Content, DisplayPart, DisplayTable, Line, shortened, status_cell
-from agendaparse.display.wording import ATTENDED, decision_label, joined, page_name
+from agendaparse.display.wording import ATTENDED, decision_label, in_pounds, joined, page_name
 from agendaparse.models.rag import RagStatus
 from agendaparse.utils.plurals import plural
 
@@ -28,7 +28,7 @@ PREVIEW_ROWS = 10  # of a table
 PREVIEW_COLUMNS = 5  # besides `_ALWAYS_SHOWN`
 PREVIEW_CHARS = 160  # of a cell
 MAX_EVENT_CHARS = 1000
-_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "page", "first_line")
+_ALWAYS_SHOWN = ("payee", "meeting_date", "committee", "file", "page", "first_line")
 
 
 @singledispatch
@@ -81,10 +81,22 @@ def _table(table: TableReader) -> DisplayPart:
     content = (name for name in first.column_names if not name.endswith("needs_review"))
     filled = [name for name in content if first[name].null_count < len(first)]
     names = [name for index, name in enumerate(filled) if index < PREVIEW_COLUMNS or name in _ALWAYS_SHOWN]
-    rows = [[shortened(one_line(row[name]), PREVIEW_CHARS) for name in names] for row in first.to_pylist()]
+    rows = [[_preview_cell(name, row[name]) for name in names] for row in first.to_pylist()]
     shown = f"{len(rows)} of {total:,} {plural('row', total)} and {len(names)} of {len(table.columns)} columns"
     note = Line(f"Showing {shown}; to_frame() has them all.", "faint")
     return DisplayPart(title, [DisplayTable(tuple(names), rows), note, all_columns])
+
+
+def _preview_cell(column: str, value: Any) -> str:
+    """A value in a few words. Of several sums only the first is shown, so that their column stays narrow."""
+    if column == "pounds" and isinstance(value, float):
+        return in_pounds(value)
+    if column == "pounds" and value:
+        first, *others = value
+        return f"{in_pounds(first)} and {len(others)} more" if others else in_pounds(first)
+    if isinstance(value, float):
+        return f"{value:.12g}"
+    return shortened(one_line(value), PREVIEW_CHARS)
 
 
 def _person_row(person: ArchivedPerson) -> Sequence[str | None]:

@@ -11,6 +11,7 @@ from typing import Any
 import matplotlib
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
+from matplotlib.text import Text
 
 from agendaparse.utils.paths import expand_home
 
@@ -20,6 +21,16 @@ FILE_BACKENDS = ("agg", "cairo", "pdf", "pgf", "ps", "svg", "template")  # these
 
 class Drawing(Axes):
     """Axes with a figure of their own, which can be saved and displayed like a figure."""
+
+    _title_pad: float | None = None
+
+    def set_title(
+        self, label: str, fontdict: Any = None, loc: Any = None, pad: float | None = None, **kwargs: Any
+    ) -> Text:
+        """Set the title; see `matplotlib.axes.Axes.set_title`. It keeps the last `pad`, to clear the legend."""
+        if pad is not None:
+            self._title_pad = pad
+        return super().set_title(label, fontdict, loc, self._title_pad, **kwargs)
 
     def savefig(self, fname: Any, **kwargs: Any) -> None:
         """Save the whole figure; see `matplotlib.figure.Figure.savefig`."""

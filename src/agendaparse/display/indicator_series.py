@@ -5,8 +5,10 @@ from __future__ import annotations
 import datetime as dt
 import math
 from collections import Counter
-from typing import NamedTuple, cast
+from typing import Any, NamedTuple, cast
 
+from agendaparse.display.plot_captions import date_label
+from agendaparse.display.wording import cited, joined
 from agendaparse.errors import UsageError
 from agendaparse.models import Quantity, RagRow, RagStatus
 from agendaparse.models.values import same_unit
@@ -30,6 +32,7 @@ class IndicatorSeries(NamedTuple):
     statuses: list[RagStatus | None]
     actuals: list[float]
     targets: list[float]
+    source: str
 
 
 def indicator_series(indicator: object) -> IndicatorSeries:
@@ -47,7 +50,7 @@ def indicator_series(indicator: object) -> IndicatorSeries:
     if len(dates) == len(points):
         points.sort(key=lambda point: cast(dt.date, point.date))
         positions = [date.toordinal() for date in dates]
-        labels = [f"{date.day} {date:%b %Y}" for date in dates]
+        labels = [date_label(date) for date in dates]
     else:
         positions = list(range(len(points)))
         labels = [point.period or str(point.date or "undated") for point in points]
@@ -59,7 +62,15 @@ def indicator_series(indicator: object) -> IndicatorSeries:
         statuses=[point.status for point in points],
         actuals=[_number(point.actual, unit) for point in points],
         targets=[_number(point.target, unit) for point in points],
+        source=_source(indicator),
     )
+
+
+def _source(indicator: Any) -> str:
+    """The page of a row, or the body that a history was reported to."""
+    is_row = isinstance(indicator, RagRow)
+    source = cited(indicator.where) if is_row else joined((indicator.committee, indicator.council))
+    return f"Source: {source}" if source else ""
 
 
 def _points(indicator: object) -> list[_Point]:

@@ -11,9 +11,10 @@ import textwrap
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import filterfalse, groupby
 from operator import itemgetter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 from agendaparse.display.indicator_series import indicator_series
+from agendaparse.display.plot_captions import bars_title, date_label, paper_label, source_of, subject_of
 from agendaparse.display.status import COLOURS, DARK, repeats_note, status_word
 from agendaparse.errors import UsageError
 from agendaparse.matching.indicators import ReportedRow, identify
@@ -24,6 +25,7 @@ from agendaparse.models.rag import RagStatus
 from agendaparse.utils.arguments import checks_types
 from agendaparse.utils.extras import how_to_install
 from agendaparse.utils.grouping import group_by
+from agendaparse.utils.plurals import plural
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
@@ -31,17 +33,30 @@ if TYPE_CHECKING:
 HATCHES: dict[RagStatus | None, str] = {"missing": "///", None: "...", "not_started": "", "amber": "", "red": ""}
 GROUPING_FIELDS = ("group", "lead", "partners", "due", "direction", "status", "previous_status", "ref", "title")
 MAX_LEGEND_COLUMNS = 5  # statuses
+MIN_WIDTH_INCHES = 7.5  # of a timeline, so that its legend fits
 MAX_WIDTH_INCHES = 12.0  # of a timeline
 MAX_LABEL_CHARS = 38  # of a table's or row's name
 MAX_TITLE_CHARS = 80  # in a line above a plot
+MAX_CENTRED_CHARS = 56  # in a line above bars, whose names may take a third of the width
 MAX_DATE_LABELS = 12
 LINE_COLOUR = "#555555"
 MIN_LABELLED_SHARE = 0.035  # of the longest bar; a shorter segment has no space for its number
+CAPTIONS_INCHES = 0.5  # the height of the title and the source together
+LEGEND_LINE_POINTS = 15
+TITLE_GAP_POINTS = 14  # besides the lines of the legend, which is between the title and the plot
+
+
+@runtime_checkable
+class PackCollection(Protocol):
+    """An `Archive`, whose package imports this one."""
+
+    def packs(self) -> Iterable[AgendaPack]:
+        """Load every pack."""
 
 
 @checks_types("tables")
 def plot_rag_bars(
-    tables: AgendaPack | RagTable | Iterable[RagTable],
+    tables: AgendaPack | RagTable | Iterable[RagTable] | PackCollection,
     ax: Axes | None = None,
     *,
     share: bool = False,
@@ -52,7 +67,8 @@ def plot_rag_bars(
     An indicator that is printed twice, in a summary and in detail, is counted once.
 
     Args:
-        tables: A pack, one RAG table, or several, which are drawn from the top in this order.
+        tables: A pack, one RAG table, or several, which are drawn from the top in this order. An archive gets a bar
+            for each paper that has RAG tables, oldest first; with `by`, only the last of these papers is drawn.
         ax: The axes to draw on; a new figure if None.
         share: Give all bars the same length, so that they show proportions.
         by: A field of the rows, such as "group" or "lead", or a printed column. Each of its values gets a bar,
@@ -65,48 +81,45 @@ def plot_rag_bars(
         ImportError: matplotlib is not installed.
         UsageError: Something other than RAG tables was given, or the rows have no such field or column.
     """
-    tables, repeats = _counted_once(_rag_tables(tables))
+    papers: list[AgendaPack] = []
+    if isinstance(tables, PackCollection):
+        papers = _papers_with_tables(tables)
+        printed = _rag_tables(papers if by is None else papers[-1:])
+    else:
+        printed = _rag_tables(tables)
+    source = source_of(printed)
+    if papers and by is None:
+        tables, repeats = _joined_by_paper(papers)
+    else:
+        tables, repeats = _counted_once(printed)
     if by is not None:
         tables = _regrouped(tables, by)
+        if len(papers) > 1:
+            source += f" (the last of {len(papers):,} papers with RAG tables)"
     axes = _axes(ax, 1.1 + 0.45 * max(len(tables), 1))
-    positions = range(len(tables))
-    left = [0.0] * len(tables)
-    for status in COLOURS:
-        widths = [_width(table, status, share) for table in tables]
-        if not any(widths):
-            continue
-        axes.barh(positions, widths, left=left, label=status_word(status), **_bar_style(status))
-        for position, width in enumerate(widths):
-            number = tables[position].counts().get(status, 0)
-            if number and width >= MIN_LABELLED_SHARE * _longest(tables, share):
-                text_colour = "white" if status in DARK else "black"
-                background = {"facecolor": "white", "edgecolor": "none", "pad": 0.8} if HATCHES.get(status) else None
-                middle = left[position] + width / 2
-                axes.text(
-                    middle,
-                    position,
-                    str(number),
-                    ha="center",
-                    va="center",
-                    color=text_colour,
-                    fontsize=9,
-                    bbox=background,
-                )
-            left[position] += width
-    axes.set_yticks(list(positions), [_on_two_lines(table.title or "untitled") for table in tables], parse_math=False)
+    _draw_bars(axes, tables, share)
+    names = [_on_two_lines(table.title or "untitled") for table in tables]
+    axes.set_yticks(range(len(tables)), names, parse_math=False)
     axes.invert_yaxis()
-    axes.set_xlabel(("share of rows" if share else "rows") + repeats_note(repeats))
+    axes.set_xlabel(f"{'share' if share else 'number'} of {subject_of(printed)}{repeats_note(repeats)}")
     axes.set_xlim(0, _longest(tables, share))
-    if not share:
+    if share:
+        axes.xaxis.set_major_formatter("{x:.0%}")
+    else:
         axes.locator_params(axis="x", integer=True)
     _hide_frame(axes)
-    _legend(axes)
+    _add_legend_and_title(axes, bars_title(printed, by))
+    if ax is None:
+        _add_source(axes, source)
     return axes
 
 
 @checks_types("history")
 def plot_status_timeline(
-    history: Mapping[datetime.date, RagTable] | Iterable[tuple[datetime.date, RagTable] | AgendaPack] | AgendaPack,
+    history: Mapping[datetime.date, RagTable]
+    | Iterable[tuple[datetime.date, RagTable] | AgendaPack]
+    | AgendaPack
+    | PackCollection,
     ax: Axes | None = None,
 ) -> Axes:
     """Draw the status of each row of a table from one meeting to the next.
@@ -114,8 +127,8 @@ def plot_status_timeline(
     Rows are matched as in `Archive.rag_history`, so one that is renumbered or slightly reworded keeps its line.
 
     Args:
-        history: Packs, or the table of each meeting by the meeting's date, in any order. All tables of a pack
-            or of one date are drawn in one column.
+        history: An archive, packs, or the table of each meeting by the meeting's date, in any order. All tables of a
+            pack or of one date are drawn in one column. An archive's undated papers are left out, and the plot says so.
         ax: The axes to draw on; a new figure if None.
 
     Returns:
@@ -125,7 +138,14 @@ def plot_status_timeline(
         ImportError: matplotlib is not installed.
         UsageError: A table has no date, or a pack has no meeting date.
     """
-    by_date = groupby(sorted(_dated_tables(history), key=itemgetter(0)), key=itemgetter(0))
+    note = ""
+    if isinstance(history, PackCollection):
+        papers = _papers_with_tables(history)
+        history = dated_papers = [paper for paper in papers if meeting_date(paper)]
+        if undated := len(papers) - len(dated_papers):
+            note = f"{undated:,} undated {plural('paper', undated)} left out"
+    dated = sorted(_dated_tables(history), key=itemgetter(0))
+    by_date = groupby(dated, key=itemgetter(0))
     pairs, repeats = [], []
     for date, dated_tables in by_date:
         tables, left_out = _counted_once([table for _, table in dated_tables])
@@ -138,7 +158,8 @@ def plot_status_timeline(
     for (_, table), keys in zip(pairs, identities, strict=True):
         for row, key in zip(table.rows, keys, strict=True):
             names.setdefault(key, " ".join(filter(None, (row.ref, row.title))))
-    axes = _axes(ax, 1.4 + 0.3 * max(len(names), 1), min(4.5 + 0.7 * len(pairs), MAX_WIDTH_INCHES))
+    width = min(max(4.5 + 0.7 * len(pairs), MIN_WIDTH_INCHES), MAX_WIDTH_INCHES)
+    axes = _axes(ax, 1.4 + 0.3 * max(len(names), 1), width)
     positions = {identity: position for position, identity in enumerate(names)}
     seen: set[RagStatus | None] = set()
     for column, (_, table) in enumerate(pairs):
@@ -148,12 +169,15 @@ def plot_status_timeline(
             position = positions[key]
             axes.barh([position], [0.9], left=[column - 0.45], height=0.8, label=label, **_bar_style(row.status))
     axes.set_yticks(list(positions.values()), [_shortened(name) for name in names.values()], parse_math=False)
-    axes.set_xticks(range(len(pairs)), [f"{day.day} {day:%b %Y}" for day, _ in pairs], rotation=35, ha="right")
-    axes.set_xlabel(repeats_note(repeats).strip())
+    axes.set_xticks(range(len(pairs)), [date_label(day) for day, _ in pairs], rotation=35, ha="right")
+    axes.set_xlabel((note + repeats_note(repeats)).strip())
     axes.set_xlim(-0.5, max(len(pairs), 1) - 0.5)
     axes.invert_yaxis()
     _hide_frame(axes)
-    _legend(axes)
+    printed = [table for _, table in dated if table.rows]
+    _add_legend_and_title(axes, f"Status of {subject_of(printed)} at each meeting")
+    if ax is None:
+        _add_source(axes, source_of(printed))
     return axes
 
 
@@ -191,6 +215,8 @@ def plot_indicator(indicator: object, ax: Axes | None = None) -> Axes:
     axes.grid(axis="y", alpha=0.3)
     axes.legend(loc="upper left", bbox_to_anchor=(1.0, 1.0), frameon=False, fontsize=9)
     _hide_frame(axes)
+    if ax is None:
+        _add_source(axes, series.source)
     return axes
 
 
@@ -206,11 +232,27 @@ def _rag_tables(given: object) -> list[RagTable]:
     for entry in _entries(given):
         if not isinstance(entry, AgendaPack | RagTable):
             raise UsageError(
-                f"plot_rag_bars needs a pack or RAG tables, not {type(entry).__name__}.",
+                f"plot_rag_bars needs an archive, a pack or RAG tables, not {type(entry).__name__}.",
                 remedy="Call plot_rag_bars(pack) or plot_rag_bars(pack.rag_tables[0]).",
             )
         tables.extend(entry.rag_tables if isinstance(entry, AgendaPack) else [entry])
     return tables
+
+
+def _papers_with_tables(archive: PackCollection) -> list[AgendaPack]:
+    """The packs of an archive that have RAG tables: the undated ones, and then the others from the oldest."""
+    papers = [pack for pack in archive.packs() if pack.rag_tables]
+    return sorted(papers, key=lambda pack: (meeting_date(pack) or datetime.date.min, pack.source.name or ""))
+
+
+def _joined_by_paper(papers: Sequence[AgendaPack]) -> tuple[list[RagTable], list[list[RowIndex]]]:
+    """A table of all the indicators of each paper, and the further rows of each repeated indicator."""
+    joined, repeats = [], []
+    for paper in papers:
+        tables, left_out = _counted_once(paper.rag_tables)
+        joined.append(RagTable(title=paper_label(paper), rows=tuple(row for table in tables for row in table.rows)))
+        repeats += left_out
+    return joined, repeats
 
 
 def _counted_once(tables: Sequence[RagTable]) -> tuple[list[RagTable], list[list[RowIndex]]]:
@@ -258,7 +300,7 @@ def _dated_tables(given: object) -> list[tuple[datetime.date, RagTable]]:
 
 
 def _axes(ax: Axes | None, height: float, width: float = 8.0) -> Axes:
-    """The caller's axes, or new ones of this size in inches."""
+    """The caller's axes, or new ones of this size in inches, with more height for the captions."""
     if ax is not None:
         if not hasattr(ax, "barh"):
             raise UsageError(f"The argument 'ax' cannot be a {type(ax).__name__}.", remedy="Give one matplotlib Axes.")
@@ -267,7 +309,34 @@ def _axes(ax: Axes | None, height: float, width: float = 8.0) -> Axes:
         from agendaparse.display.drawing import new_drawing
     except ImportError as error:
         raise ImportError(f"Plots need matplotlib. {how_to_install('plots')}") from error
-    return new_drawing(width, height)
+    return new_drawing(width, height + CAPTIONS_INCHES)
+
+
+def _draw_bars(axes: Axes, tables: Sequence[RagTable], share: bool) -> None:
+    positions = range(len(tables))
+    left = [0.0] * len(tables)
+    for status in COLOURS:
+        widths = [_width(table, status, share) for table in tables]
+        if not any(widths):
+            continue
+        axes.barh(positions, widths, left=left, label=status_word(status), **_bar_style(status))
+        for position, width in enumerate(widths):
+            number = tables[position].counts().get(status, 0)
+            if number and width >= MIN_LABELLED_SHARE * _longest(tables, share):
+                text_colour = "white" if status in DARK else "black"
+                background = {"facecolor": "white", "edgecolor": "none", "pad": 0.8} if HATCHES.get(status) else None
+                middle = left[position] + width / 2
+                axes.text(
+                    middle,
+                    position,
+                    str(number),
+                    ha="center",
+                    va="center",
+                    color=text_colour,
+                    fontsize=9,
+                    bbox=background,
+                )
+            left[position] += width
 
 
 def _width(table: RagTable, status: RagStatus | None, share: bool) -> float:
@@ -283,23 +352,33 @@ def _bar_style(status: RagStatus | None) -> dict[str, Any]:
     return {"color": COLOURS[status], "edgecolor": LINE_COLOUR, "linewidth": 0.5, "hatch": HATCHES.get(status, "")}
 
 
-def _legend(axes: Axes) -> None:
-    """The statuses drawn, in the order of `COLOURS`, and then the caller's own labels; at most five in a line."""
+def _add_legend_and_title(axes: Axes, title: str) -> None:
+    """List the statuses drawn, in the order of `COLOURS`, and then the caller's own labels. Its own title stays."""
     handles, labels = axes.get_legend_handles_labels()
     order = [status_word(status) for status in COLOURS] + labels
     pairs = sorted(zip(labels, handles, strict=True), key=lambda pair: order.index(pair[0]))
+    lines = math.ceil(len(pairs) / MAX_LEGEND_COLUMNS)
+    if not any(axes.get_title(side) for side in ("left", "center", "right")):
+        pad = TITLE_GAP_POINTS + lines * LEGEND_LINE_POINTS
+        axes.set_title(_on_two_lines(title, MAX_CENTRED_CHARS), pad=pad, fontsize=11, parse_math=False)
     if pairs:
         names, patches = zip(*pairs, strict=True)
-        lines = -(-len(pairs) // MAX_LEGEND_COLUMNS)
         axes.legend(
             patches,
             names,
             ncols=-(-len(pairs) // lines),
             loc="lower center",
-            bbox_to_anchor=(0.4, 1.0),
+            bbox_to_anchor=(0.5, 1.0),
             frameon=False,
             fontsize=9,
         )
+
+
+def _add_source(axes: Axes, source: str) -> None:
+    """Write the source in the bottom left corner of the figure."""
+    if source:
+        text = _on_two_lines(source, MAX_TITLE_CHARS)
+        axes.figure.supxlabel(text, x=0.01, ha="left", fontsize=8, color=LINE_COLOUR, parse_math=False)
 
 
 def _hide_frame(axes: Axes) -> None:
@@ -308,8 +387,8 @@ def _hide_frame(axes: Axes) -> None:
     axes.tick_params(axis="y", length=0)
 
 
-def _on_two_lines(text: str) -> str:
-    return textwrap.fill(text, MAX_LABEL_CHARS, max_lines=2, placeholder="…")
+def _on_two_lines(text: str, width: int = MAX_LABEL_CHARS) -> str:
+    return textwrap.fill(text, width, max_lines=2, placeholder="…")
 
 
 def _shortened(text: str) -> str:

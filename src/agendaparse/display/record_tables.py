@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
-from agendaparse.display.columns import one_line
-from agendaparse.display.status import ARROWS
+from agendaparse.display.status import ARROWS, status_word
 from agendaparse.display.view import DisplayTable, Line, shortened, status_cell
 from agendaparse.display.wording import (
     attendee,
@@ -33,6 +33,9 @@ from agendaparse.models import (
     TextChunk,
 )
 from agendaparse.models.common import line_span
+
+_EXAMPLE = re.compile(r"[(\[]?\b(?:e\.g\b|eg\b|for example\b)", re.IGNORECASE)  # "Score (e.g. 3x2=6)"
+_COLUMN_NUMBER = re.compile(r" \(column \d+\)$")  # which makes a repeated header unique
 
 
 def table_of(records: Sequence[object]) -> DisplayTable | None:
@@ -128,12 +131,27 @@ def rag_rows_table(rows: Sequence[RagRow]) -> DisplayTable:
     """Rows of a RAG table under the headings of their groups, each with its ratings and commentary below its title."""
     cells = [
         (row.ref, status_cell(row.status), ARROWS[row.direction],
-         [Line(row.title or ""), Line(one_line(row.ratings)), Line(shortened(row.commentary), "faint")],
+         [Line(row.title or ""), Line(_ratings_line(row)), Line(shortened(row.commentary), "faint")],
          row.actual, row.target, row.lead, row.due, cited(row.where))
         for row in rows
     ]  # fmt: skip
     heading = ("", "status", "", "action or measure", "actual", "target", "lead", "due", "")
     return DisplayTable(heading, cells, groups=[row.group for row in rows])
+
+
+def _ratings_line(row: RagRow) -> str:
+    """A row's ratings under short names, or under their whole headers where the short names would be equal."""
+    names = [_short_header(header) for header in row.ratings]
+    return "; ".join(
+        f"{name if names.count(name) == 1 else header}: {status_word(status)}"
+        for name, (header, status) in zip(names, row.ratings.items(), strict=True)
+    )
+
+
+def _short_header(header: str) -> str:
+    """A header without its example and its column's number."""
+    name = _COLUMN_NUMBER.sub("", header)
+    return _EXAMPLE.split(name)[0].rstrip(" ,:;-–") or name
 
 
 def paragraphs_table(paragraphs: Sequence[MinuteParagraph]) -> DisplayTable:

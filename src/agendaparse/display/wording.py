@@ -114,6 +114,12 @@ def long_date(date: dt.date | None) -> str:
     return f"{date:%A} {date.day} {date:%B %Y}" if date else ""
 
 
+def in_pounds(amount: float) -> str:
+    """A sum of money: "£1,000", "£27.50" or "-£5"."""
+    sign = "-" if amount < 0 else ""
+    return f"{sign}£{abs(amount):,.2f}".removesuffix(".00")
+
+
 def joined(parts: Iterable[object]) -> str:
     """Join the values that are not empty into one line."""
     return " · ".join(str(part) for part in parts if part)

@@ -117,7 +117,7 @@ def _candidates(tables: Sequence[RagTable]) -> Iterator[tuple[float, _ComparedRo
             if words:
                 statuses[words] = row.status
                 candidate = _ComparedRow((number, index), row, table.columns, words, statuses)
-                groups[pack, table.agenda_item, date, row.status].append(candidate)
+                groups[pack.sha256, pack.is_later_pack, table.agenda_item, date, row.status].append(candidate)
     for group in groups.values():
         if group[0].position[0] == group[-1].position[0]:  # all are in one table
             continue

@@ -12,12 +12,26 @@ TABLES_OF_PACK: Final = frozenset(
     paragraphs payments people rag_rows recommendations resolutions votes""".split()
 )
 """The tables that sound like fields of a pack. The full list cannot be imported without pyarrow."""
+_RECORDS_OF_TABLE: Final = {
+    "agenda_items": "pack.agenda",
+    "members": "pack.membership",
+    "attendance": "pack.minutes[0].attendance",
+    "rag_rows": "pack.rag_tables[0].rows",
+    "recommendations": "pack.reports[0].recommendations",
+    **{name: f"pack.minutes[0].items[0].{name}" for name in ("actions", "declarations", "motions", "resolutions")},
+}
 
 
 def no_attribute(owner: object, name: str, call: str | None) -> AttributeError:
     """The usual error for a missing attribute, followed by the call to use if there is one."""
     message = f"{type(owner).__name__!r} object has no attribute {name!r}"
     return AttributeError(f"{message}. Use {call}" if call else message, name=name, obj=owner)
+
+
+def call_for_table(name: str) -> str:
+    """The call to use if a pack was asked for one of `TABLES_OF_PACK`."""
+    frame = f'pack.to_frame("{name}", tidy=True)'
+    return f"{_RECORDS_OF_TABLE[name]}, or {frame} for a data frame" if name in _RECORDS_OF_TABLE else frame
 
 
 def call_for_list(kind: type | None, name: str) -> str | None:

@@ -14,7 +14,7 @@ from agendaparse.models.chunk import MAX_CHARS, TextChunk
 from agendaparse.models.common import MarkdownMixin, same_number
 from agendaparse.models.correction import Correction
 from agendaparse.models.diagnostic import Diagnostic
-from agendaparse.models.guesses import TABLES_OF_PACK, no_attribute
+from agendaparse.models.guesses import TABLES_OF_PACK, call_for_table, no_attribute
 from agendaparse.models.lists import DEFAULT_SEARCH_LIMIT, EMPTY, RecordList, Records, RecordTuple, WithRecordTuples
 from agendaparse.models.meeting import Meeting, Member
 from agendaparse.models.minutes import Minutes
@@ -120,15 +120,15 @@ class AgendaPack(MarkdownMixin, WithRecordTuples):
         def __getattr__(self, name: str) -> object:
             """For the name of a table, raise an error that names the call to use."""
             if name in TABLES_OF_PACK:
-                raise no_attribute(self, name, f'pack.to_frame("{name}", tidy=True)')
+                raise no_attribute(self, name, call_for_table(name))
             return super().__getattr__(name)
 
     def _prepare_records(self) -> None:
         super()._prepare_records()
         if not self.rag_tables:
             return
-        own = ParentPack(self.source.sha256, navigation.meeting_date(self))
-        later = ParentPack(self.source.sha256, is_later_pack=True)
+        own = ParentPack(self.source.sha256, navigation.meeting_date(self), file=self.source.name)
+        later = ParentPack(self.source.sha256, is_later_pack=True, file=self.source.name)
         sections = navigation.SectionIndex(self)
         tables = (with_parent(table, later if sections.is_in_later_pack(table) else own) for table in self.rag_tables)
         object.__setattr__(self, "rag_tables", RecordTuple(tables))

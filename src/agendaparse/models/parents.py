@@ -24,11 +24,12 @@ class ParentMinute(NamedTuple):
 
 
 class ParentPack(NamedTuple):
-    """The pack that a RAG table is in, and the date of its meeting or report."""
+    """The pack that a RAG table is in, the date of its meeting or report, and the name of its file."""
 
     sha256: str | None = None
     date: dt.date | None = None
     is_later_pack: bool = False
+    file: str | None = None
 
 
 class WithParent(Model):

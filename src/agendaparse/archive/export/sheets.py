@@ -17,6 +17,7 @@ from agendaparse.archive.export.worksheet import LINK_COLOUR, SheetColumn, Style
 from agendaparse.archive.query.row_names import RowNames, lookups_of
 from agendaparse.display.cells import safe_cell
 from agendaparse.display.status import CELL_FILLS
+from agendaparse.display.wording import in_pounds
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.numbers.amounts import decimal_places, has_own_scale
 from agendaparse.grammar.tables.figures import FigureColumn, read_figures
@@ -32,6 +33,7 @@ MAX_NUMBER_DIGITS: Final = 15
 """Excel rounds a longer number."""
 MIN_COLUMN_CHARS: Final = 7
 
+_BATCH_ROWS: Final = 10_000  # that are converted to cells together
 _MAIN_SHEETS: Final = {
     "members": "Who is on the committee",
     "agenda_items": "What is on the agenda",
@@ -92,9 +94,10 @@ def _contents_row(summary: _Summary) -> list[Any]:
 def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_sheet: int) -> _Summary:
     """Write an archive table on as many sheets as it needs. It is read twice, because widths come before rows."""
     names = RowNames(rowset.reader(table.name), lookups_of(table))
+    stored = _in_date_order(pa.Table.from_batches(rowset.batches(table.name), table.schema))
 
     def batches() -> Iterator[pa.Table]:
-        return (names.added_to(pa.Table.from_batches([batch])) for batch in rowset.batches(table.name))
+        return (names.added_to(pa.Table.from_batches([batch])) for batch in stored.to_batches(_BATCH_ROWS))
 
     columns = sheet_columns(table, batches())
     rows = (row for batch in batches() for row in _rows_of_cells(table, batch, columns))
@@ -108,6 +111,16 @@ def _write_table(book: Any, rowset: Rowset, table: ArchiveTable, data_rows_per_s
             written += 1
         sheet.finish()
     return _Summary(table.name, written, truncated, table.meaning)
+
+
+def _in_date_order(rows: pa.Table) -> pa.Table:
+    """Sort the rows of several papers by the dates of their meetings, with undated rows last.
+
+    The sort is stable, so a meeting's rows stay in printed order. So do all the rows of a single pack.
+    """
+    if "meeting_date" not in rows.column_names or len(rows["pack"].unique()) < 2:
+        return rows
+    return rows.sort_by("meeting_date")
 
 
 def _rows_of_cells(table: ArchiveTable, batch: pa.Table, columns: Sequence[SheetColumn]) -> Iterator[tuple[Any, ...]]:
@@ -185,7 +198,7 @@ def _pounds_cell(sums: Sequence[float]) -> Styled | str | None:
     """One sum as a number, and several as text."""
     if len(sums) == 1:
         return Styled(sums[0], Style(number_format='"£"#,##0.00' if sums[0] % 1 else '"£"#,##0'))
-    return "; ".join(f"£{pounds:,.2f}".removesuffix(".00") for pounds in sums) or None
+    return "; ".join(map(in_pounds, sums)) or None
 
 
 def _filled(cell: Any, fill: str | None) -> Any:

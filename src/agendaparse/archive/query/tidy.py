@@ -90,13 +90,16 @@ def frame_of(table: pa.Table, **options: object) -> pd.DataFrame:
 
 
 def first_rows(reader: TableReader, count: int) -> pa.Table:
-    """Read only the first rows of a table, with its own columns as in its tidy frame."""
+    """Read only the first rows of a table, with its own columns as in its tidy frame, and their file."""
 
     def read(stored: list[str]) -> pa.Table:
         with reader.catalogue.store.expecting_files():
             return reader.dataset.head(count, columns=stored, filter=reader.condition)
 
-    return _readable_table(reader, _tidy_columns(reader.about), read)
+    names = _tidy_columns(reader.about)
+    if "file" in _lookups(reader.about):
+        names.append("file")
+    return _readable_table(reader, names, read)
 
 
 def _readable_table(reader: TableReader, names: Sequence[str], read: Callable[[list[str]], pa.Table]) -> pa.Table:
