@@ -33,7 +33,12 @@ def lost_actions(blocks, *actions):
         ([table("No|Task agreed|Person assigned", "1|Mend the stile|AA", "2|Oil the gate|BE")], "Mend the stile", 2),
         ([table("Action by|Action", "Ann Ash and Bo Elm|Oil it", "Action by|Action by")], "Oil it", 1),
         ([table("Who|What", "Ann Mend the stile|", "Bo|")], "Ann Mend the stile", 1),
-        ([table("Action|Who|Status", "Mend the stile|AA|Done", "Oil the gate|BE|Ongoing")], "Oil the gate", 1),
+        ([table("Action|Who|Status", "Mend the stile|AA|Asked for a price", "Oil the gate|BE|")], "Oil the gate", 1),
+        (
+            [line("Action list"), table("Action|Who|Update", "Mend the stile|AA|Now done", "Oil the gate|BE|No oil")],
+            "Oil the gate",
+            1,
+        ),
         ([line("Action points"), line("Clerk to write."), line("It rained."), line("AA to go.")], "Clerk to write.", 1),
         ([line("Actions"), line("Clerk to write."), line("Plan to dig", kind="heading")], "Clerk to write.", 1),
         ([line("Action", 500), line("We agreed to dig."), line("Clerk", 490), line("Ann to ask", 490)], "Clerk", 2),
@@ -52,7 +57,7 @@ def test_actions_that_were_not_read_are_quoted_and_cited(blocks, first, count):
         [table("Application|Action", "Mill Farm|No comment made")],
         [table("Allotment|Owner", "Plot 4|Ann Ash")],
         [table("What|Who|Amount", "New gate|Fences Ltd|£40")],
-        [line("Actions from the last meeting"), table("Action|Who", "Mend the stile|AA")],
+        [line("Actions from the last meeting"), *[table("Action|Who", "Mend the stile|AA")] * 2],
         [line("Action", 500), line("We agreed to dig."), line("£40.00", 490), line("Cllr Ash, Chair", 490)],
         [line("Action plan for the park"), line("It is to be printed.")],
     ],
@@ -66,6 +71,12 @@ def test_a_summary_may_reword_the_actions_that_were_read():
     assert lost_actions(summary, "AA to see to the stile", "BE to see to the gate") == []
     (warning,) = lost_actions(summary, "Mend the stile")
     assert warning.message.startswith("“Oil the gate”")
+
+
+def test_an_action_in_a_column_may_take_two_blocks():
+    column = [line("Action", 500), *(line(text, 490) for text in ("AA", "AA to dig", "BE", "BE to sow"))]
+    assert lost_actions(column, "AA to dig", "BE to sow") == []
+    assert len(lost_actions(column, "AA to dig")) == 1
 
 
 @pytest.mark.parametrize(

@@ -11,6 +11,7 @@ from functools import lru_cache
 from itertools import filterfalse
 from typing import NamedTuple
 
+from agendaparse.diagnostics import Severity
 from agendaparse.document import Block, Role, RoleName
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.source_roles import SourceRoles
@@ -101,24 +102,24 @@ def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles
     for (paper, coverage, lost), counted in zip(measured, coverages, strict=True):
         if not lost:
             continue
-        start = " ".join(max(lost, key=lambda block: block.word_count).text.split()[:QUOTED_WORDS])
+        business = _lost_business(lost) if paper.kind == "minutes" else []
+        quoted = business[0] if business else max(lost, key=lambda block: block.word_count)
+        start = " ".join(quoted.text.split()[:QUOTED_WORDS])
         noun = "paper" if paper.kind == "other" else paper.kind.replace("_", " ")
         name = f"{noun} {paper.title!r}" if paper.title else noun
         message = f"{coverage.unclaimed} words of the {name} are in no typed record: “{start} …”"
         counts = {"unclaimed": coverage.unclaimed, "words": coverage.words}
         lowers_pack = is_pack_low and counted.unclaimed > (1 - MIN_COVERAGE) * counted.words
         is_serious = (lowers_pack or counted.is_low(paper.kind)) and (paper.kind not in FRONT_KINDS or _has_items(lost))
-        if paper.kind == "minutes" and coverage.unclaimed >= FEW_WORDS:
-            prose = [block for block in lost if _is_prose(block)]
-            if sum(block.word_count for block in prose) >= FEW_WORDS:
-                is_serious = True
-                lost = prose
-        ctx.add_diagnostic("unclaimed-text", message, lost, counts=counts, severity="warning" if is_serious else "info")
+        severity: Severity = "warning" if is_serious or business else "info"
+        ctx.add_diagnostic("unclaimed-text", message, business or lost, counts=counts, severity=severity)
     return coverages
 
 
-def _is_prose(block: Block) -> bool:
-    return sum(map(str.islower, block.text.split())) >= MIN_PROSE_WORDS
+def _lost_business(lost: Sequence[Block]) -> list[Block]:
+    """The paragraphs of prose among some lost blocks; none if they have only a few words."""
+    prose = [block for block in lost if sum(map(str.islower, block.text.split())) >= MIN_PROSE_WORDS]
+    return prose if sum(block.word_count for block in prose) >= FEW_WORDS else []
 
 
 def _has_items(blocks: Sequence[Block]) -> bool:

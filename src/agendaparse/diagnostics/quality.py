@@ -120,7 +120,7 @@ ENTRIES = (
     CatalogueEntry(
         "action-unclaimed",
         "warning",
-        "Minutes have a table, column or list of actions, most of which were not extracted.",
+        "Minutes have a table, column or list of actions, several of which were not extracted.",
         "Read the cited place, whose text is in `Section.blocks`. Save the actions as corrections, or use a model.",
     ),
     CatalogueEntry(

@@ -3,20 +3,18 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
+from itertools import chain, takewhile
 from typing import NamedTuple
 
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.action_tables import (
-    MAX_HEADER_CHARS,
-    column_kind,
-    is_still_open,
-    reviews_earlier_actions,
-)
+from agendaparse.grammar.debates.action_tables import MAX_HEADER_CHARS, column_kind, reviews_earlier_actions
+from agendaparse.grammar.text import contains_any
 from agendaparse.models import Diagnostic, Evidence, Minutes, SectionBlock, Table
 
+SPARE_ROWS = 1  # of a table, which may be a remark or the rest of the row above
+BLOCKS_PER_ACTION = 2  # at most, in a column or list
 MIN_COLUMN_ENTRIES = 2  # a single text on the right may be a signature
 MIN_COLUMN_LEFT_PT = 330  # a column of actions is in the right half of the page
 HEADER_INDENT_PT = 40  # by which a centred header may start after its entries
@@ -24,10 +22,12 @@ COMPARED_CHARS = 20  # at the start of an action
 
 _HEADING = regex.compile(
     r"""(?ix) (?: \w+\ ?(?:and|&|/)\ ? | (?:new|agreed|summary\ of)\  )?     # Decisions and; Summary of
-    actions? (?: \ (?: points? | items | list | log | by | required | arising | agreed | to\ be\ taken ) )? \W*"""
+    actions? (?: \ (?: points? | items | list | log | summary | by | required | arising | agreed
+                      | to\ be\ taken ) ){0,2} \W*"""
 )
 _TASK_HEADER = regex.compile(r"(?i)\b(?:actions?|tasks?|what|to do)\b")
 _OWNER_HEADER = regex.compile(r"(?i)\b(?:whom?|by$|owner|lead|responsib|assigned)")
+_DONE = regex.compile(r"(?i)\b(?:completed?|done|closed|actioned)\b")
 _TASK = regex.compile(r"\b(?:to|will) \p{Ll}")
 _OWNER = regex.compile(r"(?:\p{Lu}{2,3}|Clerk|Cllr)\b")
 
@@ -40,35 +40,44 @@ class _Entry(NamedTuple):
 
 
 def check_actions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
-    """Report a table, column or list with more than twice as many entries as the minutes have actions.
+    """Report a table, column or list that has clearly more entries than the minutes have actions.
 
     Numbers are compared, and not texts, because a summary may reword the actions that are printed under each item.
     """
     actions = [action for item in minutes.items for action in item.actions]
-    for entries in _printed_actions(without_ignored(blocks)):
-        if len(entries) > 2 * len(actions):
-            starts = [key_of(action.text)[:COMPARED_CHARS] for action in actions]
-            lost = (entry for entry in entries if not any(start in key_of(entry.text) for start in starts))
-            first = next(lost, entries[0])
-            yield Diagnostic(
-                code="action-unclaimed",
-                message=f"{quoted(first.text)} seems to be an action, which was not extracted. "
-                f"Its list has {len(entries)}, and the minutes gave {len(actions)}.",
-                where=first.where[:1],
-                counts={"cues": len(entries), "found": len(actions)},
-            )
-            return
+    blocks = without_ignored(blocks)
+    found = len(actions)
+    allowance = SPARE_ROWS if actions else 0
+    tables = (rows for rows in _tables(blocks) if len(rows) > found + allowance)
+    others = (entries for entries in _columns_and_lists(blocks) if len(entries) > BLOCKS_PER_ACTION * found)
+    if entries := next(chain(tables, others), None):
+        starts = [key_of(action.text)[:COMPARED_CHARS] for action in actions]
+        first = next((entry for entry in entries if not contains_any(key_of(entry.text), starts)), entries[0])
+        yield Diagnostic(
+            code="action-unclaimed",
+            message=f"{quoted(first.text)} seems to be an action, which was not extracted. "
+            f"Its list has {len(entries)}, and the minutes gave {found}.",
+            where=first.where[:1],
+            counts={"cues": len(entries), "found": found},
+        )
 
 
-def _printed_actions(blocks: Blocks) -> Iterator[list[_Entry]]:
-    """The entries of each table, column and list of actions."""
+def _tables(blocks: Blocks) -> Iterator[list[_Entry]]:
+    """The open tasks of each table of actions, unless it reviews those of an earlier meeting."""
+    above = ""
+    for block in blocks:
+        if block.table is None:
+            above = block.text
+        elif not reviews_earlier_actions(caption := block.table.title or above):
+            is_summary = _HEADING.fullmatch(caption) is not None
+            yield [_Entry(task, block.where) for task in _open_tasks(block.table, is_summary=is_summary)]
+
+
+def _columns_and_lists(blocks: Blocks) -> Iterator[list[_Entry]]:
+    """The entries below each heading such as "Action": a list if it is on the left, and a column if on the right."""
     has_column = False
     for index, block in enumerate(blocks):
-        if block.table is not None:
-            caption = block.table.title or (blocks[index - 1].text if index else "")
-            rows = _rows_with_owners(block.table, is_review=reviews_earlier_actions(caption))
-            yield [_Entry(text, block.where) for text in rows]
-        elif len(block.text) <= MAX_HEADER_CHARS and _HEADING.fullmatch(block.text):
+        if len(block.text) <= MAX_HEADER_CHARS and _HEADING.fullmatch(block.text):
             if _left(block) < MIN_COLUMN_LEFT_PT:
                 yield _list_below(blocks, index)
             elif not has_column:  # its header may be repeated on each page
@@ -76,8 +85,11 @@ def _printed_actions(blocks: Blocks) -> Iterator[list[_Entry]]:
                 yield _column_below(block, blocks[index + 1 :])
 
 
-def _rows_with_owners(table: Table, *, is_review: bool) -> Iterator[str]:
-    """The tasks in a table that has columns for a task and its owner, except earlier ones that need nothing more."""
+def _open_tasks(table: Table, *, is_summary: bool) -> Iterator[str]:
+    """The tasks in a table that has columns for a task and its owner.
+
+    A row with an update is from an earlier meeting. It counts only in a summary of what is still to be done.
+    """
     header, *rows = [row for row in (table.columns, *table.rows) if any(row)] or [()]
     names = [name.strip(" :?") if len(name) <= MAX_HEADER_CHARS else "" for name in header]
     owners = [column for column, name in enumerate(names) if _OWNER_HEADER.search(name)]
@@ -87,9 +99,9 @@ def _rows_with_owners(table: Table, *, is_review: bool) -> Iterator[str]:
     statuses = [column for column, name in enumerate(names) if column_kind(name) == "status"]
     for row in rows:
         status = _longest(row, statuses)
-        is_new = not (status or is_review)
+        is_open = not status or (is_summary and not _DONE.search(status))
         task = _longest(row, tasks) or _longest(row, owners)  # without vertical rules, a row may be in one cell
-        if (is_new or is_still_open(status)) and " " in task and task not in header:
+        if is_open and " " in task and task not in header:
             yield task
 
 
