@@ -65,6 +65,6 @@ def test_a_plain_heading_between_two_tables_of_actions(file_format):
     header = ["Raised", "Action", "Deadline", "Progress"]
     waiting = [["04/03/2031", "Mend the pier", "July 2031", note] for note in ("On track", "Priced", "With the mason")]
     done = [["08/01/2031", action, "March 2031", "Complete"] for action in ("Paint", "Count berths", "Test the crane")]
-    pack = parse_as(file_format, "Harbour Board action log", [header, *waiting], "Finished work", [header, *done])
+    pack = parse_as(file_format, "Harbour Board action log", [header, *waiting], "Done in 2031", [header, *done])
     statuses = [row.status for table in pack.rag_tables for row in table.rows]
     assert statuses == ["green", None, None, "complete", "complete", "complete"]

@@ -49,3 +49,12 @@ def test_scorecards(tmp_path, body):
 def test_work_plans(tmp_path, body):
     (plan,) = parsed(tmp_path, "Housing Scrutiny Work Programme", body).work_plans
     assert [entry.items for entry in plan.entries] == [("Damp and mould", "Rents"), ("Voids",)]
+
+
+@pytest.mark.parametrize(
+    ("between", "sizes"),
+    [("Later work", [2, 1]), ("Exton Borough Council", [3]), ("Scorecard 2031", [3]), ("Street services", [3])],
+)
+def test_a_plain_line_above_a_repeated_header_is_a_title_or_a_page_header(tmp_path, between, sizes):
+    body = f"Street services\n\n{HEADER}{LAMPS}{BINS}\n{between}\n\n{HEADER}{RENTS}"
+    assert [len(table.rows) for table in parsed(tmp_path, "Performance Report", body).rag_tables] == sizes

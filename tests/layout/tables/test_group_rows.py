@@ -37,3 +37,30 @@ def test_a_plain_heading_is_no_action(file_format, ref):
 def test_which_rows_are_merged(rows, is_merged):
     found = with_group_rows(replace(table(*rows), method="ruled"))
     assert (len(found.rows[1]) == 1) == is_merged
+
+
+@pytest.mark.parametrize("file_format", FORMATS)
+@pytest.mark.parametrize(
+    ("headers", "first"),
+    [
+        (["Ref", "Action", "Status"], "Moorings"),
+        (["Action", "Lead", "Due", "Status"], "Moorings"),
+        (HEADER, "1. Moorings"),
+    ],
+    ids=["three columns", "no references", "numbered heading"],
+)
+def test_other_tables_with_plain_headings(file_format, headers, first):
+    pier = {"Ref": "1.1", "Action": "Mend the pier", "Lead": "Clerk", "Due": "May 2031", "Status": "Red"}
+    guide = pier | {"Ref": "2.1", "Action": "Print a guide", "Status": "Green"}
+    rows = [
+        [row.get(name, "") for name in headers] for row in ({headers[0]: first}, pier, {headers[0]: "Visitors"}, guide)
+    ]
+    found = parse_as(file_format, "Harbour Plan", [headers, *rows]).rag_tables[0].rows
+    assert [(row.group, row.title) for row in found] == [(first, "Mend the pier"), ("Visitors", "Print a guide")]
+
+
+def test_a_plain_title_is_an_action_where_headings_are_bold():
+    rows = [["**Moorings**", "", "", ""], ["Mend the pier", "Clerk", "May 2031", "Red"], ["Count Berths", "", "", ""]]
+    last = ["Print a guide", "Clerk", "May 2031", "Green"]
+    pack = parse_as("pdf", "Harbour Plan", [["Action", "Lead", "Due", "Status"], *rows, last])
+    assert [row.title for row in pack.rag_tables[0].rows] == ["Mend the pier", "Count Berths", "Print a guide"]

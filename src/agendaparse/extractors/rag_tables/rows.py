@@ -304,16 +304,19 @@ def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list
 def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[ColumnRole, int]) -> list[BodyRow]:
     """Interpret rows without a status at the top of a page, or in a converted table, which has no rules or fills.
 
-    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
+    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group,
+    in any format, unless the table has a style for its headings.
     """
     values = [fields[role] for role in ("status", "actual", "target") if role in fields]
     resolved: list[BodyRow] = []
     group: str | None = None
+    has_styled_groups = any(row.group for row in rows)
     for row in rows:
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
-        is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
+        is_converted = all(cell.box is None for cell in row.own)
+        is_partial = filled.keys().isdisjoint(values) and (is_converted or not has_styled_groups)
         is_unnamed = bool(resolved) and not row.text(fields.get("ref")) and _is_remainder(row.text(title))
-        if (is_unnamed and is_partial) or (resolved and _overflows(row, resolved[-1], fields)):
+        if (is_unnamed and is_partial and is_converted) or (resolved and _overflows(row, resolved[-1], fields)):
             _extend(resolved[-1], filled, row.own)
         elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
             group = next(iter(filled.values())).text

@@ -16,6 +16,7 @@ from agendaparse.extractors.rag_tables.status_counts import Totals, read_totals
 from agendaparse.extractors.rag_tables.structure import RagStructure, read_structure, structure_with_status
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
+from agendaparse.grammar.furniture.titles import mentions_issuer
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.numbers.pages import STAMP_WORDS
 from agendaparse.grammar.reports.headings import heading_kind
@@ -236,7 +237,9 @@ def _continue(candidate: _TableGroup, new: _TableGroup, between: Sequence[Block]
     """Append a table to the one before it if at most a group heading separates them and their columns agree."""
     table = new.table
     if table.method == "source" and len(between) <= MAX_FURNITURE_BLOCKS:
-        between = [block for block in between if not _could_be_furniture(block)]
+        has_header = any(map(names_columns, table.rows[:1]))
+        if not (has_header and len(between) == 1 and _is_plain_title(between[0], candidate)):
+            between = [block for block in between if not _could_be_furniture(block)]
     if len(between) > 1 or not all(map(_may_head_group, between)):
         return False
     candidate.parts = candidate.parts or _start_parts(candidate.table, candidate.structure, key)
@@ -264,6 +267,12 @@ def _resume(candidates: Sequence[_TableGroup], new: _TableGroup, key: Key) -> bo
 def _could_be_furniture(block: Block) -> bool:
     """Whether a block may be a header or footer that a converter left in the text: a short, plain phrase."""
     return block.word_count <= MAX_FURNITURE_WORDS and not block.text.endswith((".", ":")) and not is_heading(block)
+
+
+def _is_plain_title(block: Block, candidate: _TableGroup) -> bool:
+    """Whether a phrase is unlike a page header: it has no number, names no body, and was not above an earlier part."""
+    earlier = (other.text for group in (candidate, *candidate.later) for other in (*group.between, *group.headings))
+    return not (any(map(str.isdigit, block.text)) or mentions_issuer(block.text) or block.text in earlier)
 
 
 def _may_head_group(block: Block) -> bool:

@@ -28,6 +28,7 @@ DATA = {
     "one date": (["03.05.31"] * 4, SUBJECTS),
     "case references": (["WB/41207", "WB/30118/002", "WB/41355/001", "WB/41390"], SUBJECTS),
     "references with types": (["31/0412/FUL", "31/0413/LBC", "31/0414/HOU", "31/0415/TPO"], SUBJECTS),
+    "numbered applications": (NUMBERS, ["31/0412/FUL", "31/0413/LBC", "31/0414/HOU", "31/0415/TPO"], SUBJECTS),
     "cheques": (["701", "702", "703", "704"], SUBJECTS, ["£80.00", "£12.50", "£300.00", "£45.10"]),
     "statuses": (["H1", "H2", "H3", "H4"], SUBJECTS, ["Green", "Red", "Amber", "Green"]),
 }

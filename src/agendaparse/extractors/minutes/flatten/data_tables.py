@@ -8,6 +8,7 @@ from itertools import pairwise
 from agendaparse.document import Block, Item, Table
 from agendaparse.extractors.common.rated_tables import is_rated
 from agendaparse.extractors.minutes.payments import is_table_of_amounts
+from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.meetings.minutes_words import has_standing_words
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number, parse_number, step_between
 from agendaparse.grammar.numbers.labels import Label
@@ -19,8 +20,18 @@ MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 
 
 def holds_data(table: Table) -> bool:
-    """Whether most rows of a table have an amount of money or a RAG status."""
-    return is_table_of_amounts(table) or is_rated(table)
+    """Whether most rows of a table have an amount of money, a RAG status or the number of a planning application."""
+    return is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
+
+
+def _lists_applications(table: Table) -> bool:
+    """Whether most rows have a cell that is only a reference such as "31/0412/FUL", after their own number."""
+    listed = sum(any(_is_application_number(cell.text) for cell in row[1:]) for row in table.rows)
+    return listed > 1 and 2 * listed > len(table.rows)
+
+
+def _is_application_number(text: str) -> bool:
+    return " " not in text and any(found.is_planning for found in find_references(text))
 
 
 def count_up(numbers: Sequence[Label]) -> bool:
