@@ -15,6 +15,7 @@ from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.outcome_words import DEFEATED
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
 from agendaparse.grammar.debates.predicates import SPEECH_VERB, Predicate, find_predicates, has_past_form, is_dated
+from agendaparse.grammar.debates.refusals import as_granted
 from agendaparse.grammar.meetings.nouns import COMMITTEE_NOUNS, MEETING_NOUN
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.titles import ANY_CLLR, PRESIDER
@@ -167,9 +168,9 @@ _NEXT_POINT = regex.compile(
 _COMMON_WORD = regex.compile(rf"\m(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
     """above abstained abstention abstentions accept accepted action adopted against agree agreed agreement although
-    approve approved being carried contained councillors declared duly favour from hands majority meeting
+    approve approved being carried contained councillors declared declined down duly favour from hands majority meeting
     members motion moved passed present proposal proposals proposed proposer recommendation recommendations
-    report seconded seconder show suggestion taken that then these they this unanimous unanimously vote voted
+    report seconded seconder show suggestion taken turned that then these they this unanimous unanimously vote voted
     votes voting were which with within after following some discussion discussed second""".split()
 )
 _GENERIC_BODIES = frozenset((*COMMITTEE_NOUNS, "sub", "meeting", "full", "and"))
@@ -292,22 +293,26 @@ def find_decision_sentences(text: str, context: ItemContext) -> Iterator[Decisio
 
 
 def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
-    """Yield each verb of deciding in a paragraph, as printed, with the evidence that it gives or the objection."""
+    """Yield each verb of deciding in a paragraph, with the evidence that it gives or the objection.
+
+    The verb is as printed, except that the refusal of a request is judged as "approved".
+    """
     for start, sentence in statements(text):
         yield from _verdicts(text, start, sentence, context)
 
 
 def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
-    for one in find_predicates(sentence, past_only=True):
-        verdict = _evidence(one, sentence, context)
-        before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
+    before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
+    granted = as_granted(sentence, before)
+    for one in find_predicates(granted, past_only=True):
+        verdict = _evidence(one, granted, context)
         if isinstance(verdict, Evidence) and (
-            _is_elsewhere(one, sentence, before)
+            _is_elsewhere(one, granted, before)
             or _is_opposition_of_others(one, before, context)
             or context.is_subordinate(one.body or "")
         ):
             verdict = Evidence.DOUBTFUL
-        yield sentence[one.start : one.end], verdict
+        yield granted[one.start : one.end], verdict
 
 
 def _is_opposition_of_others(verb: Predicate, before: str, context: ItemContext) -> bool:

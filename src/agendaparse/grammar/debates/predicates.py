@@ -229,7 +229,7 @@ def find_predicates(sentence: str, *, past_only: bool = False) -> tuple[Predicat
 @lru_cache(maxsize=2048)
 def has_past_form(text: str) -> bool:
     """Return whether a text has the past tense or participle of a verb of deciding."""
-    return not _PAST_FORMS.keys().isdisjoint(_WORD.findall(text.lower()))
+    return not _PAST_FORMS.keys().isdisjoint(_WORD.findall(text.lower())) or "turned down" in text
 
 
 def starts_with_past_form(text: str) -> bool:

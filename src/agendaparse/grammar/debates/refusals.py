@@ -1,0 +1,39 @@
+"""A request that is turned down, which is a decision in the same forms as one that is granted."""
+
+from __future__ import annotations
+
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.sentences import last_sentence
+
+_REFUSAL = regex.compile(
+    r"""\b(?:
+      declined (?!\sto\b)                                           # not "declined to comment"
+    | turned\sdown
+    | not\s(?:agreed|approved|granted|supported|accepted) (?!\s(?:to|that|yet|until)\b)
+    )\b""",
+    regex.IX,
+)
+_REQUEST = regex.compile(r"(?i)\b(?:request\w*|ask(?:ed|ing)\sfor|donations?|grants?|invitation|quot(?:e|ation)s?)\b")
+_OWN_REQUEST = regex.compile(  # which another body turned down
+    r"""\b(?: we | our | (?:council|committee|clerk)['’]s
+      | (?:council|committee|clerk)\s(?:had\s)?(?:applied|asked|requested)
+      | (?:request|application|bid)\s(?:made\s)?to\s(?:the\s)?(?-i:\p{Lu}) )""",
+    regex.IX,
+)
+
+
+def as_granted(sentence: str, before: str) -> str:
+    """Reword the refusal of somebody's request as its approval, so that the rules for approvals can judge it.
+
+    Any other sentence is returned as it is.
+
+    Args:
+        sentence: A sentence such as "The request was declined" or "The choir asked for £40 - not agreed".
+        before: The text before it in its paragraph, whose last sentence may state the request.
+    """
+    if _REFUSAL.search(sentence) is None:
+        return sentence
+    request = f"{last_sentence(before)} {sentence}"
+    if _REQUEST.search(request) is None or _OWN_REQUEST.search(request) is not None:
+        return sentence
+    return _REFUSAL.sub("approved", sentence)
