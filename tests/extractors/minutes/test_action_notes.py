@@ -33,6 +33,7 @@ def test_a_note_has_its_deadline():
         "Members asked the Clerk to write to the club.",
         "Thanks from Ann to everyone.",
         "Cllr Ash went to see it.",
+        "Cllr Ash Fare to meeting - £4",
         "Highways to resurface the lane in June.",
         "HCC to resurface the lane in June.",
         "Clerk to the Council",
@@ -56,12 +57,19 @@ def test_a_note_without_an_object_includes_what_it_refers_to():
     assert actions_of("BE to buy oil. AA to pay.") == [("BE", "BE to buy oil."), ("AA", "AA to pay.")]
 
 
+@pytest.mark.parametrize("note", ["Clerk to report to Highways.", "Clerk to check on this by June."])
+def test_a_note_may_refer_to_the_sentence_before_it(note):
+    assert actions_of(f"It rained. The gate sticks. {note}") == [("Clerk", f"The gate sticks. {note}")]
+
+
 def test_a_note_does_not_repeat_a_labelled_action():
     assert actions_of("Clerk to write to the club.\nAction: Write a letter.") == [(None, "Write a letter.")]
 
 
 def test_initials_after_a_paragraph_own_it_if_it_gives_them_a_task():
     assert actions_of("It sticks. AA would oil it. AA/BE") == [("AA/BE", "It sticks. AA would oil it.")]
+    assert actions_of("It sticks\nin winter. AA would oil it. AA") == [("AA", "It sticks in winter. AA would oil it.")]
+    assert len(actions_of("Action: AA to oil it. AA")) == 1
     assert actions_of("It sticks. AA had oiled it. BE") == []
     assert actions_of("It sticks. HCC would oil it. HCC") == []
 

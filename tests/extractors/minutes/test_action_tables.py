@@ -92,8 +92,24 @@ def test_a_review_of_earlier_actions_gives_only_the_open_ones():
     assert actions_of("Review of actions", REVIEW) == [OIL]
 
 
-def test_a_row_without_a_status_is_new_unless_the_table_is_called_a_review():
-    assert actions_of(REVIEW) == [PAY]
+def test_any_other_table_gives_the_rows_that_are_not_done_or_rated():
+    assert actions_of(REVIEW) == [OIL, ("BE", "Write to the club", None), PAY]
+    assert actions_of(table(["Action", "Lead", "Status"], ["Oil the gate", "AA", "Amber"])) == []
+
+
+def test_a_table_of_actions_needs_no_borders():
+    assert actions_of(table(["Who", "What"], ["AA", "Oil the gate"], ruled=False)) == [OIL]
+
+
+def test_minutes_in_a_borderless_table_are_not_a_list_of_actions():
+    rows = [["1.", "**Apologies**\nThere were none.", ""], ["2.", f"**Gate**\n{FILLER}", "AA"]]
+    minutes = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", "Action", "Who"], *rows, ruled=False))
+    assert not any(item.tables for item in minutes.items)
+
+
+@pytest.mark.parametrize(("cell", "owner"), [("AA\nBE\nAA", "AA, BE"), ("Deputy\nClerk", "Deputy Clerk")])
+def test_a_cell_may_have_several_owners(cell, owner):
+    assert actions_of(table(["Who", "What"], [cell, "Oil the gate"])) == [(owner, "Oil the gate", None)]
 
 
 def test_actions_that_are_carried_forward_need_no_status():

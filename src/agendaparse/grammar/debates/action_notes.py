@@ -9,23 +9,31 @@ from agendaparse.grammar.debates.action_deadlines import deadline_in
 from agendaparse.grammar.debates.action_owners import is_certain_owner, is_owner, split_owners
 from agendaparse.grammar.debates.action_tables import reviews_earlier_actions
 from agendaparse.grammar.debates.actions import ActionText, assigns_task, attends, is_done
+from agendaparse.grammar.debates.decision_sentences import statements
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS
 from agendaparse.grammar.names.words import HONORARY
-from agendaparse.grammar.sentences import sentences
 
 _MAY_HAVE_NOTE = regex.compile(r"(?:\b\p{Lu}[\p{L}'’]*+|clerk)\sto\s\p{Ll}")
 _NOTE = regex.compile(
     r"""
     (?: ^ | (?<=[;:]\s|\s[-–—]\s) )
     (?P<owner> \p{Lu}[^;:–—]{1,60}? ) \sto\s
-    (?P<verb> \p{Ll}[\p{Ll}-]++ )""",
+    (?P<verb> \p{Ll}[\p{Ll}-]++ ) (?<!\p{Ll}{4}ing)          # not "Cllr Ash Fare to meeting"
+    """,
     regex.VERBOSE,
 )
 _NOT_A_TASK = frozenset("a an all be her his its remain stay continue replace serve the their".split())
 """Words after "to" in "Clerk to the Council", "Chair to be elected" and "Cllr Ash to remain on the panel"."""
-_NO_OBJECT = regex.compile(r"(?:\s(?:up|back|this|these|it|them|accordingly|further)){0,2}\W*+")
+_REFERS_BACK = regex.compile(
+    r"""
+      (?:\s(?:up|back|accordingly|further))?\W*+$                  # Clerk to follow up.
+    | (?:\s\p{Ll}++){0,2}\s(?:this|these|it|them|him)\b           # Clerk to check on this
+    | \s(?:to|with)(?:\s\p{Lu}[\p{L}.]*+,?){1,4}\W*+$               # Clerk to report to Highways.
+    """,
+    regex.VERBOSE,
+)
 _OWN_POST = regex.compile(
     rf"""(?:the\s)? (?:(?:parish|town|deputy|assistant|vice)[\s-])? (?:clerk|rfo|{HONORARY}|{CHAIR})
     | all(?:\s(?:{CLLRS}|members))?""",
@@ -40,14 +48,14 @@ def notes_in(paragraph: str, attending: Sequence[PersonText]) -> Iterator[Action
     if " to " not in paragraph or _MAY_HAVE_NOTE.search(paragraph) is None:
         return
     context = 0  # where the text starts that a note such as "Clerk to chase" refers to
-    for start, sentence in sentences(paragraph):
+    for start, sentence in statements(paragraph):
         following = start
         for match in _NOTE.finditer(sentence, overlapped=True):
             if reviews_earlier_actions(sentence[: match.start()]):
                 return
             task = sentence[match.start() :].strip()
             if match["verb"] not in _NOT_A_TASK and _take_part(match["owner"], attending) and not is_done(task):
-                if _NO_OBJECT.fullmatch(sentence, match.end()):
+                if _REFERS_BACK.match(sentence, match.end()):
                     task = paragraph[start if match.start() else context : start + len(sentence)].strip()
                 yield ActionText(task, match["owner"], deadline_in(sentence[match.start() :]), task)
                 following = start + len(sentence)

@@ -45,7 +45,7 @@ _EARLIER_ACTIONS = regex.compile(
 )
 _CARRIED_FORWARD = regex.compile(r"(?i)\b(?:brought|carried)\sforward\b|\boutstanding\b")
 _STARTS_OPEN = regex.compile(rf"(?:{OPEN_STATUS}|new|not\s(?:yet|started|done)|no\supdate|agenda\sitem)\b", regex.IX)
-_STARTS_CLOSED = regex.compile(r"(?i)(?:completed?|done|closed|actioned|green)\b")
+_STARTS_CLOSED = regex.compile(r"(?i)(?:action\s)?(?:completed?|done|closed|actioned|red|amber|green)\b")
 
 
 def column_kind(header: str) -> ColumnKind | None:
@@ -76,7 +76,7 @@ def is_still_open(status: str) -> bool:
 
 
 def is_closed(status: str) -> bool:
-    """Whether the status of an action says that it needs nothing more: "Done 4 June"."""
+    """Whether the status of an action says that it is done, or rates it as in a plan: "Done 4 June", "Red"."""
     return _STARTS_CLOSED.match(status) is not None
 
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
-from agendaparse.document import Block, Cell
+from agendaparse.document import Block, Cell, Table
 from agendaparse.document.rows import visual_rows
 from agendaparse.extractors.minutes.body.action_owners import block_beside
 from agendaparse.extractors.minutes.body.actions import PrintedAction
+from agendaparse.grammar.debates.action_owners import is_whole_entry
 from agendaparse.grammar.debates.action_tables import (
     ColumnKind,
     column_kind,
@@ -50,22 +51,22 @@ class TableActions(NamedTuple):
 
 
 def find_table_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> TableActions:
-    """Return the actions in the tables of a minute.
-
-    A table reviews earlier actions if its caption says so, or else the minute's title. If only a row that is already
-    done shows this, the rows without a status are new.
-    """
+    """Return the actions in the tables of a minute. The caption or the title shows a review of earlier ones."""
     found = TableActions([], [])
     for above, rows in _action_tables(body):
         caption = above.text if above is not None and len(above.text) <= MAX_CAPTION_CHARS else ""
         is_review = reviews_earlier_actions(caption if "action" in caption.lower() else title or "")
-        has_closed_row = any(is_closed(_text_of(row.of("status"))) for row in rows)
         for action, status in (entry for row in rows for entry in _actions_in(row, attending)):
-            if not (is_review or (status and has_closed_row)):
-                found.new.append(action)
-            elif is_still_open(status):
+            if is_review and is_still_open(status):
                 found.earlier.append(action)
+            elif not is_review and not is_closed(status):
+                found.new.append(action)
     return found
+
+
+def lists_actions(table: Table) -> bool:
+    """Whether a table has the header of a list of actions."""
+    return any(map(_columns_of, table.rows[: MAX_TITLE_ROWS + 1]))
 
 
 def _action_tables(body: Sequence[Block]) -> list[tuple[Block | None, list[_Row]]]:
@@ -135,7 +136,7 @@ def _actions_in(row: _Row, attending: Sequence[PersonText]) -> Iterator[tuple[Pr
     for task in tasks:
         checkpoint()
         owner, due, status = (_beside(task, tasks, row.of(kind)) for kind in ("owner", "due", "status"))
-        action = row_action(_text_of(task), _text_of(owner), _text_of(due), attending)
+        action = row_action(_text_of(task), _owners_of(owner), _text_of(due), attending)
         if action is not None and column_kind(action.text) != "task":  # not the header again
             yield (action, [*task, *owner, *due]), _text_of(status)
 
@@ -154,6 +155,12 @@ def _beside(task: Sequence[Block], tasks: Sequence[Sequence[Block]], blocks: Seq
     if all(level is starts[0] for level in levels):
         return blocks
     return [block for block, level in zip(blocks, levels, strict=True) if level is task[0]]
+
+
+def _owners_of(blocks: Sequence[Block]) -> str:
+    """Join the paragraphs of a cell of owners. Each is an owner, unless a name wraps."""
+    lines = list(dict.fromkeys(block.text for block in blocks))
+    return (", " if all(map(is_whole_entry, lines[:-1])) else " ").join(lines)
 
 
 def _text_of(blocks: Sequence[Block]) -> str:

@@ -38,7 +38,8 @@ PrintedAction = tuple[ActionText, Sequence[Block]]
 
 def find_actions(body: Sequence[Block], attending: Sequence[PersonText]) -> list[PrintedAction]:
     """Return the actions in printed order."""
-    blocks = list(join_consecutive([one for one in body if one.table is None], _continues, _joined))
+    paragraphs = [_with_closing_owner(block, attending) for block in body if block.table is None]
+    blocks = join_consecutive(paragraphs, _continues, _joined)
     found: list[PrintedAction] = []
     is_below_action = False
     for (block, above, labelled), who in zip(_with_labels(blocks, attending), _who_column(blocks), strict=True):
@@ -148,6 +149,18 @@ def _joined(above: Block, block: Block) -> Block:
     return whole
 
 
+def _with_closing_owner(block: Block, attending: Sequence[PersonText]) -> Block:
+    """Treat the owners that end a paragraph as an entry beside it, unless it has an entry or a label."""
+    action = closing_owner(block.text, _at_margin(block), attending)
+    if action is None or action.owner is None or block.attached(RoleName.ACTION):
+        return block
+    if any(labelled_texts(block.text, partial(starts_task, attending=attending))):
+        return block
+    paragraph = Block(text=action.text, label=block.label, sources=block.sources, indent=block.indent)
+    paragraph.attach(RoleName.ACTION, Block(text=action.owner, sources=block.sources))
+    return paragraph
+
+
 def _at_margin(block: Block) -> str | None:
     """The text that a wide gap sets off at the right margin of a paragraph's last line."""
     segments = block.lines[-1].segments if block.lines else ()
@@ -164,8 +177,6 @@ def _actions_at(
     if column := block.attached(RoleName.ACTION):
         for action in column_actions("\n".join(one.text for one in column), block.text, attending):
             yield action, column if action.printed else [block, *column]
-    elif not labelled and (closed := closing_owner(block.text, _at_margin(block), attending)) is not None:
-        yield closed, [block]
     for action in filter(None, (labelled_action(one, above.text if above else "", attending) for one in labelled)):
         if above is not None and action.text == above.text:  # "Action: Clerk"
             yield action._replace(printed=None), [above, block]

@@ -19,12 +19,14 @@ from agendaparse.extractors.common.repair import (
 )
 from agendaparse.extractors.minutes.blocks import cues_in, pair, table_block, unlabel_title, working_copy
 from agendaparse.extractors.minutes.body.action_owners import block_beside, block_naming
+from agendaparse.extractors.minutes.body.action_tables import lists_actions
 from agendaparse.extractors.minutes.body.motion_blocks import frames_motion
 from agendaparse.extractors.minutes.flatten.body_emphasis import clear_body_emphasis
 from agendaparse.extractors.minutes.flatten.data_tables import holds_data, is_within_minute
 from agendaparse.extractors.minutes.flatten.decision_notices import NoticeColumns, has_forms, read_form, read_motions
 from agendaparse.extractors.minutes.flatten.layout_tables import (
     MAX_NUMBER_CHARS,
+    MIN_TEXT_SHARE,
     TableLayout,
     find_layout_tables,
     heading_boxes,
@@ -96,7 +98,7 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned" and not holds_data(item)
+        borderless = not item.ruled and item.method != "aligned" and not _stays_table(item, total)
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
@@ -108,6 +110,11 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
         else:
             yield from _resolutions_in(item)
             yield table_block(item)
+
+
+def _stays_table(table: Table, total: int) -> bool:
+    """Whether a table holds data or actions. A list of actions that is much of the paper is the minutes."""
+    return holds_data(table) or (lists_actions(table) and len(table.text) < MIN_TEXT_SHARE * total)
 
 
 def _resolutions_in(table: Table) -> Iterator[Block]:
