@@ -37,7 +37,7 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
     unheaded = sum(
         len(item.paragraphs)
         for item in outline.items
-        if not item.sources and id(item.body[0]) not in outline.scores.ignored
+        if not (item.sources or item.is_opening) and id(item.body[0]) not in outline.scores.ignored
     )
     if unheaded >= (1 if found else MIN_UNHEADED_PARAGRAPHS):
         message = "No headings were found for most of the business of the minutes, so it is returned as one item."

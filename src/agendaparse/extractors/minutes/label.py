@@ -21,6 +21,7 @@ from agendaparse.extractors.minutes.body.paragraphs import footnotes_last, group
 from agendaparse.extractors.minutes.debate import label_debate
 from agendaparse.extractors.minutes.debate.presiding import Presiding
 from agendaparse.extractors.minutes.declarations import label_declarations
+from agendaparse.extractors.minutes.opening_business import add_opening_business
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem, find_outline
 from agendaparse.extractors.minutes.title_block import find_minutes_heading
 from agendaparse.extractors.minutes.uncued import all_decisions
@@ -51,6 +52,7 @@ def label_minutes(
     council = name_of(outline.meeting.council)
     committee = name_of(outline.meeting.committee)
     powers = powers_of(council, committee, outline.preamble)
+    add_opening_business(outline)
     attendees = [entry.person for entry in outline.attendance.entries]
     actions: list[tuple[OutlineItem, ItemActions]] = []
     for heading in outline.items:

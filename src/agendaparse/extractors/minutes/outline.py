@@ -64,6 +64,7 @@ class OutlineItem:
         paragraphs, decisions, motions, declarations, applications, actions: What was found in `body`.
         context: What its sentences were judged against, to find the decisions without a cue.
         exempt: Whether the press and public were excluded from it.
+        is_opening: Whether it is the business above the first heading, in minutes whose headings were found.
         failure: The exception that stopped the labelling of its body, or None.
     """
 
@@ -82,6 +83,7 @@ class OutlineItem:
     actions: list[PrintedAction] = field(default_factory=list)
     context: ItemContext = field(default_factory=ItemContext)
     exempt: bool = False
+    is_opening: bool = False
     failure: Exception | None = None
 
 

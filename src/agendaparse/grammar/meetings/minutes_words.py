@@ -49,6 +49,11 @@ _STANDING_ITEMS = re.compile(  # in lower case, for which `re` is three times as
     re.VERBOSE,
 )
 
+OTHER_BUSINESS_TITLE: regex.Pattern[str] = regex.compile(
+    r"(?:a\.?\s?o\.?\s?(?:c\.?\s?)?b|any\sother\s(?:competent\s)?business)[.:]?", regex.IGNORECASE
+)
+"""The whole title of the item for other business: "AOB", "A.O.C.B."."""
+
 GROUP_HEADING: regex.Pattern[str] = regex.compile(
     r"""
       (?:(?:un)?restricted|exempt|confidential|open|closed|public|private|part\s+(?:[12AB]|I{1,2}|one|two))\s*

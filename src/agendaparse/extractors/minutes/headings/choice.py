@@ -27,7 +27,7 @@ from agendaparse.extractors.minutes.headings.plain_outlines import with_plain_ou
 from agendaparse.extractors.minutes.headings.profile import apply_listed_headings, with_examples
 from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
-from agendaparse.grammar.meetings.minutes_words import OPENING_TITLE, has_standing_words
+from agendaparse.grammar.meetings.minutes_words import OPENING_TITLE, OTHER_BUSINESS_TITLE, has_standing_words
 from agendaparse.grammar.numbers.references import find_reference
 
 POSSIBLE = LIKELY / 2  # the probability that is enough where the place of a title supports it
@@ -89,6 +89,7 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     business = Business([] if is_listed else blocks)
     candidates = [] if is_listed else find_candidates(blocks, business)
     chance = with_plain_outline(blocks, candidates, _with_exclusions(candidates, score(candidates)), business)
+    chance = _with_other_business(blocks, chance)
     chance = with_examples(blocks, candidates, chance) | dict.fromkeys(stated, 1.0)
     found = _with_numbers(blocks, _without_quantities(blocks, _choose(candidates, chance)))
     groups = _group_headings(blocks, candidates, found) - stated.keys()
@@ -247,6 +248,24 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
             found[one.index] = 1.0 if is_between_text else chance[one.index]
         if found[one.index] >= LIKELY:
             above = one
+    return found
+
+
+def _with_other_business(blocks: Sequence[Block], chance: Mapping[int, float]) -> dict[int, float]:
+    """Make certain a line that is only "AOB", if it is between an item and its own text.
+
+    It often has no number or emphasis, as it was not on the agenda. Under "AOB and next meeting" it is a subheading.
+    """
+    found = dict(chance)
+    above: Block | None = None
+    for index in sorted(chance):
+        block = blocks[index]
+        if above is not None and block.label is None and OTHER_BUSINESS_TITLE.fullmatch(block.text):
+            has_text = index + 1 < len(blocks) and chance.get(index + 1, 0.0) < LIKELY
+            if has_text and not OTHER_BUSINESS_TITLE.match(above.text):
+                found[index] = 1.0
+        if found[index] >= LIKELY:
+            above = block
     return found
 
 

@@ -53,7 +53,8 @@ def read_closing(outline: Outline, date: dt.date | None) -> Closing:
     found = _times([*outline.closing, *last, *_titled(outline, NEXT_MEETING), *_titled(outline, _CLOSING_TITLE)])
     ending = [block.text for block in (*last, *outline.closing)]
     found.concluded = found.concluded or time_above_signature(ending)
-    opening = [*outline.preamble, *(block for item in outline.items[:1] for block in item.body[:FIRST_BLOCKS])]
+    first = next((at for at, item in enumerate(outline.items) if item.sources), 0)  # with a heading
+    opening = [*outline.preamble, *(block for item in outline.items[: first + 1] for block in item.body[:FIRST_BLOCKS])]
     found.commenced = found.commenced or next(filter(None, (start_time(block.text) for block in opening)), None)
     dates = (next_meeting_date(text, date) for text in _about_next_meeting(outline, body[:-LAST_BLOCKS], ending))
     found.next_meeting = next(filter(None, dates), None)
