@@ -60,6 +60,7 @@ def test_names_in_the_header_row_of_a_table():
     assert summary(pack.minutes[0]) == expected("present: Box / Elm / Fir / Moss / Oak / Yew")
 
 
+@pytest.mark.crashes
 def test_a_defect_in_the_attendance_loses_nothing_else(monkeypatch):
     monkeypatch.setattr("agendaparse.extractors.minutes.attendance.label.apply_elections", lambda *_: 1 / 0)
     pack = parse(PRESENT)
