@@ -140,7 +140,8 @@ def _item_and_title(bookmark: str, titles: Mapping[str, str], *, counts_files: b
     """The item of a bookmark, and its title without a number. The agenda's number for a title outranks the file's."""
     match = _ITEM_TITLE.match(bookmark)
     if match is None or any(date.start == 0 for date in find_dates(bookmark, default_year=LEAP_YEAR)):
-        return next((item for item, title in reversed(titles.items()) if fold(title) == fold(bookmark)), None), bookmark
+        by_title = {fold(title): item for item, title in titles.items()}
+        return by_title.get(fold(bookmark)), bookmark
     number, title = match["number"], match["title"]
     words = subject_words(title)
     named = [item for item, listed in titles.items() if words and subject_words(listed) == words]
