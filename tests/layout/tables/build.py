@@ -1,11 +1,13 @@
-"""Minimal pages with rules, fills and text."""
+"""Minimal pages with rules, fills, text and tags."""
 
 from __future__ import annotations
 
+from collections import defaultdict
 from collections.abc import Sequence
 from itertools import pairwise
 
-from agendaparse.document import Box, Page, Run, Shape, Style, Table
+from agendaparse.document import Box, Page, Run, Shape, Style, Table, Tag
+from agendaparse.layout.tables.tagged import TaggedTables
 
 PLAIN = Style("Helvetica", 10.0, False, False, 0)
 BOLD = Style("Helvetica-Bold", 10.0, True, False, 0)
@@ -56,6 +58,43 @@ class Canvas:
                     if line:
                         self.write(x + 5, top + 13 + 12 * i, line)
         return self
+
+
+class Tagger:
+    """Builds a structure tree whose cells refer to marked content."""
+
+    def __init__(self, *canvases: Canvas) -> None:
+        self.canvases = {canvas.page.number: canvas for canvas in canvases}
+        self.next = 0
+
+    def cell(self, words: str = "", x: float = 0, y: float = 0, page: int = 1, role: str = "TD", **spans: int) -> Tag:
+        cell = Tag(role, **spans)
+        if words:
+            cell.children.append(Tag("P", [self.write(words, x, y, page)]))
+        return cell
+
+    def write(self, words: str, x: float, y: float, page: int = 1) -> tuple[int, int]:
+        self.next += 1
+        self.canvases[page].write(x, y, words, mcid=self.next)
+        return page, self.next
+
+    def table(self, rows=ROWS, xs=XS, ys=YS, page: int = 1) -> Tag:
+        return Tag(
+            "Table",
+            [
+                Tag("TR", [self.cell(words, x + 5, y + 15, page) for words, x in zip(row, xs, strict=False)])
+                for row, y in zip(rows, ys, strict=False)
+            ],
+        )
+
+    def reader(self, roots=()) -> TaggedTables:
+        marked = defaultdict(list)
+        for number, canvas in self.canvases.items():
+            for run in canvas.page.runs:
+                if run.mcid is not None:
+                    marked[number, run.mcid].append(run)
+        pages = {number: canvas.page for number, canvas in self.canvases.items()}
+        return TaggedTables(lambda leaf: marked.get(leaf, []), pages, roots)
 
 
 def texts_of(table: Table) -> list[list[str]]:

@@ -21,7 +21,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.lines import text_of
 from agendaparse.layout.plain_text import is_on_grid
-from agendaparse.layout.tables.columns import Interval, is_numeric
+from agendaparse.layout.tables.columns import Interval, is_figure, is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 _CURRENCY = frozenset("£$€")
@@ -194,7 +194,7 @@ def chunk_lines(lines: Sequence[Line], size: float | None = None) -> list[ChunkR
 
 
 def _pdf_chunks(line: Line, char_width: float) -> Iterator[Chunk]:
-    """The segments of a line, split further beside numbers, whose columns can be very close together."""
+    """The segments of a line, split further beside numbers and after dates, whose columns can be very close."""
     for segment in line.segments:
         runs = segment.runs
         cuts = [n for n, (left, right) in enumerate(pairwise(runs), 1) if _are_two_cells(left, right)]
@@ -210,7 +210,7 @@ def _are_apart(left: Run, right: Run) -> bool:
 
 def _are_two_cells(left: Run, right: Run) -> bool:
     has_gap = _are_apart(left, right) or right.text.strip() in _CURRENCY
-    return has_gap and (is_numeric(left.text) or is_numeric(right.text))
+    return has_gap and (is_figure(left.text) or is_numeric(right.text))
 
 
 def _attach_currency_signs(chunks: Iterable[Chunk]) -> list[Chunk]:

@@ -33,10 +33,12 @@ from agendaparse.layout.aligned_tables.tolerances import (
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.tables.cells import FoundTable
 from agendaparse.layout.tables.columns import Interval, merge_intervals
+from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_ROWS = 3
 MAX_CELL_WORDS = 14  # running text has more
 MAX_HEADER_LINES = 12
+MAX_LINES_TO_HEADER = 3  # from the first row; the others are headings
 PAGE_NUMBER_SHARE = 0.8  # of the numbers are whole numbers, in a table of contents
 
 _DIGIT = regex.compile(r"\d")
@@ -63,6 +65,7 @@ def find_numeric_tables(lines: Sequence[Line]) -> list[FoundTable]:
 
 def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> FoundTable:
     """The table of some rows of numbers, with its header taken from the lines before them."""
+    numbers = _widened_to_headers(numbers, before, body)
     above = before[len(before) - _count_lines_above(before, _split_amounts(body[0], numbers), numbers) :]
     over_numbers = (n for n, row in enumerate(above, 1) if any(_overlapped(chunk, numbers) for chunk in row.chunks))
     header_lines = max(over_numbers, default=0)
@@ -72,6 +75,29 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
     found.table.method, found.table.ruled = "aligned", False
     return found
+
+
+def _widened_to_headers(
+    numbers: Sequence[Interval], before: Sequence[ChunkRow], body: Sequence[ChunkRow]
+) -> Sequence[Interval]:
+    """The columns of numbers, each extended to a header on its left if that gives all of them one.
+
+    A spreadsheet aligns words on the left and numbers on the right, so a short header may be above none of its numbers.
+    """
+    header = next((row for row in reversed(before[-MAX_LINES_TO_HEADER:]) if len(row.chunks) > 1), None)
+    if header is None or len(header.chunks) < MIN_HEADERS:
+        return numbers
+    filled = [chunk for row in body if len(row.chunks) > 1 for chunk in row.chunks]
+    widened = []
+    for start, end in numbers:
+        if not any(_overlapped(chunk, [(start, end)]) for chunk in header.chunks):
+            free_from = max((chunk.end for chunk in filled if chunk.start < start), default=0.0)
+            beside = [chunk.start for chunk in header.chunks if free_from < chunk.start < start]
+            if not beside:
+                return numbers
+            start = beside[-1]
+        widened.append((start, end))
+    return widened
 
 
 def _empty_columns(header: ChunkRow, body: Sequence[ChunkRow], numbers: Sequence[Interval]) -> list[Interval]:

@@ -23,12 +23,29 @@ _NUMERIC = re.compile(
         | [-–—] | n/?a | nil                                # in place of a number""",
     re.IGNORECASE | re.VERBOSE,
 )
+_SHORT_DATE = re.compile(
+    r"""  \d\d? [/.-] \d\d? [/.-] \d\d(?:\d\d)?             # 03/04/2031
+        | (?:\d\d?-)? [A-Z][a-z]{2} - \d\d(?:\d\d)?         # 03-Apr-31  Apr-31
+        | \d\d? - [A-Z][a-z]{2}                             # 03-Apr""",
+    re.VERBOSE,
+)
+_YEAR_OR_SCALE = re.compile(r"20\d\d|[£$€]\s?000")
 
 
 @lru_cache(maxsize=2048)  # the same figures recur
 def is_numeric(text: str) -> bool:
     """Whether a text is a number, an amount of money, a percentage, or a placeholder for one."""
     return _NUMERIC.fullmatch(text.strip()) is not None
+
+
+def is_figure(text: str) -> bool:
+    """Whether a text is a number or a short date, which a spreadsheet aligns on the right."""
+    return is_numeric(text) or _SHORT_DATE.fullmatch(text.strip()) is not None
+
+
+def is_amount(text: str) -> bool:
+    """Whether a text is a number of several digits, and not a year or "£000", which may be a header."""
+    return is_numeric(text) and sum(map(str.isdecimal, text)) > 1 and not _YEAR_OR_SCALE.fullmatch(text.strip())
 
 
 def runs_by_line(runs: Iterable[Run]) -> list[list[Run]]:

@@ -161,7 +161,8 @@ def _connected_components(horizontal: list[Edge], vertical: list[Edge]) -> list[
 
 def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[Edge]) -> RuledGrid | None:
     """Make a grid of connected edges and add its missing outer borders; None if they enclose nothing."""
-    drawn_xs, drawn_ys = _positions(vertical), _positions(horizontal)
+    drawn_xs = distinct_positions(edge.at for edge in vertical)
+    drawn_ys = distinct_positions(edge.at for edge in horizontal)
     left, right = _extent(horizontal, drawn_xs)
     top, bottom = _extent(vertical, drawn_ys)
     xs, ys = _with_borders(drawn_xs, left, right), _with_borders(drawn_ys, top, bottom)
@@ -177,13 +178,13 @@ def _make_grid(shapes: Sequence[Shape], horizontal: list[Edge], vertical: list[E
     return RuledGrid(shapes, xs, ys, horizontal, vertical, is_open(xs[0]), is_open(xs[-1]), ruled)
 
 
-def _positions(edges: list[Edge]) -> list[float]:
-    """The distinct positions of sorted edges."""
-    positions: list[float] = []
-    for edge in edges:
-        if not positions or edge.at - positions[-1] > SNAP:
-            positions.append(edge.at)
-    return positions
+def distinct_positions(positions: Iterable[float]) -> list[float]:
+    """Sorted positions of lines, without those that are nearly the same as the one before."""
+    distinct: list[float] = []
+    for position in positions:
+        if not distinct or position - distinct[-1] > SNAP:
+            distinct.append(position)
+    return distinct
 
 
 def _extent(edges: list[Edge], crossing: list[float]) -> tuple[float, float]:

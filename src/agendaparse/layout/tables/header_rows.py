@@ -11,6 +11,7 @@ from agendaparse.layout.tables.columns import is_numeric
 from agendaparse.utils.grouping import group_consecutive
 
 MAX_HEADER_ROWS = 4
+MIN_HEADERS = 3  # texts in a row that names columns, unlike a title or a field with its label
 IDENTICAL_SHARE = 0.4  # of the columns of a repeated header; the others may have lost their first lines
 
 

@@ -11,6 +11,7 @@ from agendaparse.layout.tables.cells import SIDEWAYS, FoundTable, fill_grid, wit
 from agendaparse.layout.tables.edges import SNAP, Edge
 from agendaparse.layout.tables.grid import MAX_ROW_HEIGHT, GridCache, RuledGrid, could_be_table
 from agendaparse.layout.tables.horizontal_rules import find_horizontally_ruled_tables
+from agendaparse.layout.tables.joined_grids import join_grids
 from agendaparse.layout.tables.subdivide import subdivided, with_continued_columns, with_continued_rows
 from agendaparse.layout.tables.tolerances import CELL_OVERHANG, MIN_SINGLE_CELL_EMS
 
@@ -34,7 +35,7 @@ def find_ruled_tables(
     if taken:
         grids = [grid for grid in grids if not _is_inside(grid.box.mid_x, grid.box.mid_y, taken)]
         rules = [rule for rule in rules if not _is_inside((rule.start + rule.end) / 2, rule.at, taken)]
-    grids = _without_bands(grids)
+    grids = join_grids(_without_bands(grids), runs)
     strips = [grid for grid in grids if _is_strip(grid, rules)]
     closed = (grid for grid in grids if not _is_strip(grid, rules) and could_be_table(grid))
     continued = (with_continued_rows(with_continued_columns(grid, runs), runs) for grid in closed)

@@ -22,6 +22,10 @@ MIN_RULE_LENGTH = 150.0  # underlines are shorter
 RULE_TO_LINE_EMS = 2.2  # from the first or last rule to the middle of a row outside it
 LINE_STEP_EMS = 1.6  # between the lines of such a row
 
+# Joining the grids of one page
+MAX_SPACER_WIDTH = 20.0  # of an empty column without borders
+MAX_BLANK_ROWS_HEIGHT = 60.0  # of the blank rows and headings between two parts of a table
+
 # Joining across pages
 EDGE_TOLERANCE = 4.0  # between the same column's edges on two pages
 MAX_GUTTER = 45.0  # by which text is shifted on alternate pages, for binding

@@ -149,9 +149,10 @@ def _title_in_table(page: PageLayout, blocks: Sequence[Block]) -> str | None:
 
 
 def _title_row(table: Table) -> str | None:
-    """The text of a first row that is one cell across all the columns."""
+    """The text of a first row that is one cell across all the columns, or across several if it is bold."""
     cells = filled_cells(table.rows[0])
-    text = cells[0].text if len(cells) == 1 and cells[0].colspan == table.width > 1 else ""
+    spans = len(cells) == 1 and cells[0].colspan > 1 and (cells[0].colspan == table.width or cells[0].bold)
+    text = cells[0].text if spans else ""
     return text if 0 < text.count(" ") < MAX_TITLE_WORDS and _may_be_title(text) else None
 
 

@@ -1,0 +1,66 @@
+"""Split a table of figures at a second header. A sheet may have receipts and then payments, in the same gridlines."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise
+
+from agendaparse.document import Box, Cell, Table
+from agendaparse.layout.tables.columns import is_amount, is_numeric
+from agendaparse.layout.tables.cut_rows import moved
+from agendaparse.layout.tables.header_rows import MIN_HEADERS
+
+_Row = Sequence[Cell]  # its cells with text
+
+
+def split_at_headers(table: Table) -> list[Table]:
+    """The tables that are printed one below another in a table's columns; usually only the table itself."""
+    if table.width < MIN_HEADERS:
+        return [table]
+    starts = _starts([[cell for cell in row if cell.text] for row in table.rows])
+    if not starts or any(cell.row < start < cell.row + cell.rowspan for start in starts for cell in table.cells):
+        return [table]
+    return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
+
+
+def _starts(rows: Sequence[_Row]) -> list[int]:
+    """The first row of each later table. It has other headers than the table above, after a title or a blank row."""
+    header = next((row for row in rows if len(row) >= MIN_HEADERS), [])
+    if not _is_header(header):
+        return []
+    starts = []
+    for index in range(header[0].row + 2, len(rows) - 1):
+        row = rows[index]
+        if len(rows[index - 1]) > 1 or not _is_header(row) or not _heads_amounts(row, rows[index + 1]):
+            continue
+        has_body = any(is_amount(cell.text) for above in rows[header[0].row : index] for cell in above)
+        if has_body and _names(row) != _names(header):
+            starts.append(index - len(rows[index - 1]))
+            header = row
+    return starts
+
+
+def _is_header(row: _Row) -> bool:
+    """Whether a row is several bold texts without figures. A row of units ("£") is too short in letters."""
+    if len(row) < MIN_HEADERS or not all(cell.bold and not is_numeric(cell.text) for cell in row):
+        return False
+    return sum(cell.text[0].isalpha() for cell in row) >= MIN_HEADERS
+
+
+def _heads_amounts(header: _Row, below: _Row) -> bool:
+    """Whether a row names every column of the next, which has an amount."""
+    named = {cell.column for cell in header}
+    return all(cell.column in named for cell in below[1:]) and any(is_amount(cell.text) for cell in below)
+
+
+def _names(header: _Row) -> dict[int, str]:
+    """The headers after the first column, where a repeated header may have the name of a group."""
+    return {cell.column: cell.text for cell in header if cell.column}
+
+
+def _part(table: Table, start: int, end: int) -> Table:
+    cells = [moved(cell, cell.row - start, cell.column) for cell in table.cells if start <= cell.row < end]
+    pages = tuple(dict.fromkeys(cell.page for cell in cells))
+    boxes = [cell.box for cell in cells if cell.box is not None and cell.page == pages[0]]
+    return replace(table, cells=cells, pages=pages, box=Box.around(boxes) if boxes else None)
