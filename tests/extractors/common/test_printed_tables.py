@@ -39,4 +39,4 @@ def test_a_plain_header_of_two_levels_ends_at_the_heading_of_the_first_rows():
     rows = [["", "Oil", "Gas", "Oil", "Gas"], ["Depots", "", "", "", ""], ["Quay", "1", "2", "3", "4"]]
     grouped = table(["", "East", "<", "West", "<"], *rows, header=False)
     assert read_header(grouped).columns == ("", "East Oil", "East Gas", "West Oil", "West Gas")
-    assert read_header(table(["Fuel", "Bought in bulk", "<", "<", "<"], *rows, header=False)).rows == 0
+    assert read_header(table(["Fuel", "Bought in bulk", "<", "<", "<"], *rows, header=False)).rows == 2

@@ -36,7 +36,10 @@ class PageMatch:
         """The index of a cell's drawn cell, from its text or else from its row and column."""
         index = self.regions.get((cell.row, cell.column))
         if index is None and cell.row in self.rows and cell.column in self.columns:
-            return self.grid.region_indices[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
+            index = self.grid.region_indices[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
+            region = self.grid.regions[index]
+            if region.rowspan > cell.rowspan and region.colspan > cell.colspan:
+                return None  # an area without borders, which may hold a chart
         return index
 
     def printed_column(self, cell: TaggedCell) -> int | None:
