@@ -119,6 +119,8 @@ def _objection_to_colours(
     status: RagColumn, others: Sequence[RagColumn], columns: Sequence[RagColumn], rows: Sequence[BodyRow]
 ) -> Objection | None:
     """Why colours that no header or word calls a status may only tell categories apart."""
+    if status.variety == 1 and not status.header and len(status.cells) == len(rows) and any(c.header for c in others):
+        return Objection.HIGHLIGHTS  # a shaded margin for notes
     is_palette = _has_other_colours(status, others) or _follows_groups(status, others, rows)
     if is_palette or _holds_group_codes(status) or _is_about_members(status, columns):
         return Objection.CATEGORIES

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -25,21 +26,23 @@ class PageMatch:
         regions: The index of the drawn cell of each tagged cell with text, by row and column.
         rows: The drawn row of each tagged row.
         columns: The drawn column of each tagged column.
+        middles: The drawn column under the middle of each tagged column's text.
     """
 
     grid: RuledGrid
     regions: dict[tuple[int, int], int] = field(default_factory=dict)
     rows: dict[int, int] = field(default_factory=dict)
     columns: dict[int, int] = field(default_factory=dict)
+    middles: dict[int, int] = field(default_factory=dict)
 
     def region_of(self, cell: TaggedCell) -> int | None:
         """The index of a cell's drawn cell, from its text or else from its row and column."""
         index = self.regions.get((cell.row, cell.column))
         if index is None and cell.row in self.rows and cell.column in self.columns:
-            index = self.grid.region_indices[self.rows[cell.row] * self.grid.columns + self.columns[cell.column]]
-            region = self.grid.regions[index]
-            if region.rowspan > cell.rowspan and region.colspan > cell.colspan:
-                return None  # an area without borders, which may hold a chart
+            drawn = self.columns[cell.column]
+            if cell.is_added:  # a header may share one drawn cell with its neighbours, above fills that do not
+                drawn = self.middles.get(cell.column, drawn)
+            return self.grid.region_indices[self.rows[cell.row] * self.grid.columns + drawn]
         return index
 
     def printed_column(self, cell: TaggedCell) -> int | None:
@@ -161,7 +164,8 @@ def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[RuledGri
     match = PageMatch(grid)
     rows: dict[int, list[int]] = defaultdict(list)
     columns: dict[int, list[int]] = defaultdict(list)
-    for cell, index in zip(cells, indexes, strict=True):
+    middles: dict[int, float] = {}
+    for cell, index, (x, _) in zip(cells, indexes, centres, strict=True):
         if index is None:
             continue
         match.regions[cell.row, cell.column] = index
@@ -169,8 +173,10 @@ def _match_page(cells: Sequence[TaggedCell], page: int, grids: Sequence[RuledGri
             rows[cell.row].append(grid.regions[index].row)
         if cell.colspan == 1:
             columns[cell.column].append(grid.regions[index].column)
+            middles[cell.column] = x
     match.rows = {row: _commonest(drawn) for row, drawn in rows.items()}
     match.columns = {column: _commonest(drawn) for column, drawn in columns.items()}
+    match.middles = {column: bisect(grid.xs, x) - 1 for column, x in middles.items()}
     return match
 
 

@@ -24,6 +24,12 @@ def split_at_headers(table: Table) -> list[Table]:
     return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
 
 
+def starts_with_title_and_header(table: Table) -> bool:
+    """Whether a table's first row is one text, and its second names the columns."""
+    rows = [[cell for cell in row if cell.text] for row in table.rows[:2]]
+    return len(rows) == 2 and len(rows[0]) == 1 and _is_header(rows[1])
+
+
 def _starts(rows: Sequence[_Row]) -> list[int]:
     """The first row of each later table. It has other headers than the table above, after a title or a blank row."""
     header = next((row for row in rows if len(row) >= MIN_HEADERS), [])
