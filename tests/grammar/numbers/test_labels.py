@@ -184,3 +184,8 @@ def test_any_line_is_read_without_error(line: str) -> None:
 )  # fmt: skip
 def test_the_next_label_has_the_same_punctuation(before: str, after: str | None, want: bool) -> None:
     assert is_next_label(before, after) is want
+
+
+def test_a_height_is_a_label_only_if_it_continues_a_list() -> None:
+    assert parse_label("12.15m AOD at the ridge") is None
+    assert parse_label("12.15m Allotments", parse_label("12.15l Footpaths")) is not None

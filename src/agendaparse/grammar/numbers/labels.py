@@ -334,7 +334,9 @@ def _is_date_or_quantity(line: str, end: int) -> bool:
 
 
 def _may_be_text(label: Label, token: regex.Match[str]) -> bool:
-    """Whether a label may also be a year, an initial ("J. Ash") or an abbreviation ("p. 12", "c. 1900")."""
+    """Whether a label may also be a year, an initial ("J. Ash"), an abbreviation ("p. 12") or a height ("12.15m")."""
+    if label.kind == "decimal" and label.value.endswith("m"):
+        return True
     if label.kind not in _LETTERED or label.style != "." or len(label.value) > 1:
         return _is_year(label)
     rest = token.string[token.end() :]
