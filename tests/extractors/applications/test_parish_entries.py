@@ -71,4 +71,4 @@ def test_an_entry_without_details_does_not_take_the_next(start):
 )
 def test_a_number_at_the_end_of_an_entry_outranks_one_in_an_aside(entry, references):
     pack = agendaparse.parse(f"{TOP}{entry}".replace("\n", "\n\n").encode())
-    assert [found.reference for found in pack.minutes[0].items[-1].applications] == references
+    assert [found.reference for found in pack.minutes[0].items[-1].applications if found.reference] == references

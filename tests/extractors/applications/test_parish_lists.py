@@ -138,7 +138,7 @@ def test_the_outcome_in_a_heading_ends_with_its_list(between):
     assert comments("**Applications refused**", PORCH, between, GARAGE)[-1] is None
 
 
-@pytest.mark.parametrize("heading", ["Applications refused", "**Applications granted or refused**"])
+@pytest.mark.parametrize("heading", ["Applications refused last year", "**Applications granted or refused**"])
 def test_a_plain_or_undecided_heading_is_not_carried_down_its_list(heading):
     assert comments(heading, PORCH, GARAGE)[-1] is None
 

@@ -82,7 +82,7 @@ from agendaparse.grammar.applications.subjects import is_address, split_subject
         ("Ground Source Heat Pump", None, "Ground Source Heat Pump"),
         ("Plot A - Porch", "Plot A", "Porch"),
         ("4 Mill Lane - Porch - all in favour", "4 Mill Lane", "Porch"),
-        ("4 Mill Lane - Beech tree - fell", "4 Mill Lane", "Beech tree"),
+        ("4 Mill Lane - Beech tree - fell", "4 Mill Lane", "Beech tree - fell"),
         ("4 Mill Lane; dropped kerb", "4 Mill Lane", "dropped kerb"),
         ("Erection of a porch; land at Hill Farm", "land at Hill Farm", "Erection of a porch"),
         ("Erection of a Garage, Store, Workshop", None, "Erection of a Garage, Store, Workshop"),

@@ -125,7 +125,9 @@ class Draft:
         return bool(self.references) and self.lines[self.lines_above].decision == decision
 
     def _may_be_detail(self, line: FieldLine) -> bool:
-        if len(self.lines) - self.lines_above > HEADING_LINES or (self.site and self.proposal):
+        if len(self.lines) - self.lines_above > HEADING_LINES:
+            return False
+        if self.site and self.proposal and not self._awaits_address(line):
             return False
         if line.decision is not None and not self.is_listed_in(line.decision):
             return False
@@ -137,6 +139,12 @@ class Draft:
         if _APPLIED_FOR.match(opening, len("The ")):  # "The proposal sought permission for ..." is read as a remark
             return False
         return not NARRATIVE.search(opening) or (starts_proposal(line.text) and not passes_motion(opening))
+
+    def _awaits_address(self, line: FieldLine) -> bool:
+        """Whether a line is an address directly below a heading whose supposed site is only a name."""
+        if address_score(self.site or "") or len(self.remarks) > self.remarks_above:
+            return False
+        return is_address(line.text) and split_subject(line.text).proposal is None
 
     def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
         """Take a site, a proposal and any decision after them from a heading; return whether it had any of these."""
@@ -201,6 +209,10 @@ class Draft:
                 site = address  # what is beside the number is only a note: "(Amended Plans)"
         if site is None and proposal and self.proposal and self.references:
             site = address_in(proposal)
+        if site and proposal is None and "site" not in self.labelled:
+            structure, _, address = site.partition(" at ")
+            if names_structure(structure) and address_score(address):  # "Garage at 4 Mill Lane", and no other works
+                return Subject(address, structure)
         return Subject(site, proposal)
 
     def _applied_for(self, line: FieldLine) -> str | None:

@@ -34,11 +34,13 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.references import ApplicationNumber
 from agendaparse.grammar.applications.subjects import (
     address_score,
+    describes_building_works,
     is_address,
     names_street,
     starts_proposal,
     starts_site,
 )
+from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.sentences import first_sentence
 
 _DASH = regex.compile(r" [-–—] ")
@@ -142,7 +144,10 @@ def _continues_discussion(line: FieldLine, *, is_list: bool) -> bool:
     """Whether a line below several remarks is another. Only a label, or in a list an entry's start, ends them."""
     if line.field is not None:
         return False
-    return not (is_list and (_marker(line) or starts_proposal(line.text) or address_score(first_sentence(line.text))))
+    if not is_list:
+        return True
+    opening = first_sentence(line.text)
+    return not (_marker(line) or starts_proposal(line.text) or address_score(opening) or names_building_works(opening))
 
 
 def _introduced(
@@ -257,10 +262,10 @@ def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool
         return "site" in part.details and (seen.remarks > 0 or part.details >= SUBJECT)
     if part.details >= SUBJECT:
         text = part.line.text
-        site = read_subject(text, named=False).site or ""
+        site, proposal = (value or "" for value in read_subject(text, named=False))
         # Below a reference, "Loss of parking at 6 Mill Lane" is a reason for the comment.
         may_be_reason = bool(seen.numbers) and not (starts_proposal(text) or text.startswith(site))
-        return address_score(site) > 1 and not may_be_reason
+        return (address_score(site) > 1 or describes_building_works(proposal)) and not may_be_reason
     if below is None or "proposal" not in seen.details or classify(below, []).details != SUBJECT - part.details:
         return False
     address = part.line if "site" in part.details else below

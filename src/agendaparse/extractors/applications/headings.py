@@ -52,6 +52,7 @@ _REMARK = regex.compile(
         | (?:it\ was|this\ application|the\ (?:application|council|committee|(?:parish|town)\ council))
           \ (?:\w+ly\ )?(?:\w+ed|objects|supports|recommends|ha[sd]\ no)\b
         | (?:it|this\ application|the\ application)\ was\b | resolved\b | recommend
+        | proposed\ (?:by\ )?(?-i:\p{Lu})[\w. ]{1,30},?\ seconded\b
     ) | \s*[-–—.]\s*(?=(?:permission|consent|permit|refus(?:e|al)|approv(?:e|al)|pending|noted)
                      (?:\ with\ conditions)?\W*$)
       | \s+(?=be\ (?:approved|granted|refused|deferred)\b)""",

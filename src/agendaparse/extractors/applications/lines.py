@@ -2,15 +2,23 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Table
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.comments import read_comment
 from agendaparse.grammar.applications.labels import Field, field_of, split_labelled
 from agendaparse.grammar.applications.references import SERIAL_DIGITS, find_references
-from agendaparse.grammar.applications.subjects import address_score, starts_proposal, starts_site
+from agendaparse.grammar.applications.subjects import (
+    address_score,
+    is_address,
+    split_subject,
+    starts_proposal,
+    starts_site,
+)
 from agendaparse.grammar.line_breaks import ends_mid_phrase
 from agendaparse.grammar.numbers.amounts import read_amount
 from agendaparse.grammar.tables.money_columns import names_payees
@@ -22,12 +30,17 @@ _BEFORE_REFERENCE = regex.compile(r"(?:\b(?:under|applications?|permission|no|nu
 _ITEM_LETTER = regex.compile(r"^\p{Ll} (?=[\p{Lu}\d])")  # "b Land at Mill Lane", without a stop or bracket
 _LONG_SERIAL = regex.compile(r"\d{5}")  # "E/31412"; no minute has so high a number
 _NEXT_ENTRY = regex.compile(
-    r"""(?<=\p{L}{4}\.|\b(?i:received|note|only):)[ ] # the end of a sentence or a run-in heading, but not "No."
+    r"""(?<= \p{L}{4}\. | \b(?i:received|note|only|required|were):   # the end of a sentence or a run-in heading
+           | \b(?i:noted|consideration|decision):?
+           | (?:[-–]\ |\ (?=\p{Lu}))(?i:(?:no\ )?(?:objections?|comments?)|object|support|approved|refused|granted)
+        )[ ]
         (?:[\d.]{2,8}\ |•\ |(?:\(?\w{1,3}\)|[ivx]{1,4}\.)\ (?:\p{L}+\ \p{L}+\ [-–]\ )?)?  # "2.2", "(b) For comment -"
         (?=(?P<number>[A-Z\d]{1,10}/\S{3,30})(?:,\ (?!which)|\ \W{0,2}[\p{Lu}\d]))  # not "31/0412/F was refused" """,
     regex.VERBOSE,
 )
+_UNKNOWN_LABEL = regex.compile(r"\p{Lu}\p{Ll}+(?: \p{L}+){0,2}: ")
 MIN_STACKED_LABELS = 3  # two in a row are more often an empty field and the next
+MIN_SCHEDULE_COLUMNS = 3  # for the reference, the site and the proposal
 MAX_ROW_LINES = 8  # from a column header to the text below it
 MAX_REFERENCE_CELL_CHARS = 60
 EDGE_TOLERANCE = 4.0  # points
@@ -44,6 +57,7 @@ class FieldLine(NamedTuple):
         emphasised: Whether it is styled as a heading, or starts a row of a table.
         decision: The index of the resolution that it belongs to, or None.
         continued: The sources of any later lines that were joined to it.
+        heads_list: Whether it is a verdict that its position shows to be for the entries below it.
     """
 
     text: str
@@ -52,6 +66,7 @@ class FieldLine(NamedTuple):
     emphasised: bool = False
     decision: int | None = None
     continued: tuple[Block | Cell, ...] = ()
+    heads_list: bool = False
 
 
 def block_lines(block: Block, text: str | None = None) -> Iterator[FieldLine]:
@@ -108,14 +123,21 @@ def _numbered_entries(text: str) -> Iterator[str]:
         if any(reference.certain for reference in find_references(match["number"])):
             yield text[start : match.start()]
             start = match.end()
-    yield text[start:]
+    lead_in, _, last = text[start:].rpartition(": ")
+    if "the following" in lead_in.lower() and " " not in last and find_references(last):
+        yield f"{lead_in}:"  # layout joined the first reference to the introduction of its list
+        yield last
+    else:
+        yield text[start:]
 
 
 def table_lines(table: Table) -> Iterator[FieldLine]:
     """The lines of a schedule with a row for each application, or of a form with a label beside each value."""
     if table.rows and names_payees([cell.text for cell in table.rows[0]]):
         return
-    for cells, columns in _rows_with_columns(table):
+    rows = list(_rows_with_columns(table))
+    inferred = {} if any(columns for _, columns in rows) else _columns_by_content([cells for cells, _ in rows])
+    for cells, columns in rows:
         first = max(filter(_reference_in, cells), key=_has_certain_reference, default=None)
         if first is not None and not _has_certain_reference(first) and columns.get(first.column) != "reference":
             if not columns and any(read_amount(cell.text) and has_money(cell.text) for cell in cells):
@@ -125,6 +147,7 @@ def table_lines(table: Table) -> Iterator[FieldLine]:
         if first is not None and (columns or not any(field_of(cell.text) for cell in cells)):
             yield FieldLine(_reference_in(first) or "", "reference", first, emphasised=True)
             cells.remove(first)
+            columns = columns or _plain_columns(cells, inferred)
         for cell in cells:
             if columns.get(cell.column) == "proposal" and "site" not in columns.values():
                 yield from _proposal_and_site(cell)
@@ -151,6 +174,31 @@ def _rows_with_columns(table: Table) -> Iterator[tuple[list[Cell], dict[int, Fie
         yield cells, columns
 
 
+def _columns_by_content(rows: Sequence[Sequence[Cell]]) -> dict[int, Field]:
+    """The columns of sites and of proposals in a schedule without a header; empty unless both are clear."""
+    wide = (row for row in rows if len(row) >= MIN_SCHEDULE_COLUMNS)
+    numbered = [row for row in wide if any(_reference_in(cell) and _has_certain_reference(cell) for cell in row)]
+    sites: Counter[int] = Counter()
+    proposals: Counter[int] = Counter()
+    for cell in (cell for row in numbered for cell in row if not _reference_in(cell)):
+        if any(field for field, _ in split_labelled(cell.text)):
+            return {}  # a form
+        site, proposal = split_subject(cell.text)
+        if proposal is None and is_address(site or ""):
+            sites[cell.column] += 1
+        elif proposal and not address_score(site or ""):
+            proposals[cell.column] += 1
+    if len(sites) != 1 or len(proposals) != 1 or sites.keys() == proposals.keys() or 2 * sites.total() < len(numbered):
+        return {}
+    return {next(iter(sites)): "site", next(iter(proposals)): "proposal"}
+
+
+def _plain_columns(cells: Sequence[Cell], columns: dict[int, Field]) -> dict[int, Field]:
+    """The columns, unless a row has more than a value in one of them: a clerk may type a comment below it."""
+    plain = {cell.column for cell in cells if len(cell.blocks) == 1 and read_comment(cell.text) is None}
+    return columns if plain.issuperset(columns) else {}
+
+
 def _has_certain_reference(cell: Cell) -> bool:
     return any(number.certain for number in find_references(cell.text))
 
@@ -169,6 +217,11 @@ def _proposal_and_site(cell: Cell) -> Iterator[FieldLine]:
     else:
         yield FieldLine(join_lines(texts[:start]), "proposal", cell)
         yield FieldLine(join_lines(texts[start:]), "site", cell)
+
+
+def is_schedule(table: Table) -> bool:
+    """Whether a table lists applications, by its header or by what its columns hold."""
+    return bool(schedule_columns(table) or _columns_by_content(table.rows))
 
 
 def schedule_columns(table: Table) -> dict[int, Field]:
@@ -197,7 +250,20 @@ def with_values(lines: Iterable[FieldLine]) -> list[FieldLine]:
         lambda label, line: label.field and not label.text and line.field is None,
         lambda label, line: line._replace(field=label.field),
     )
-    return [line for line in joined if line.text]
+    return list(_with_unknown_labels([line for line in joined if line.text]))
+
+
+def _with_unknown_labels(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
+    """Read "Scheme: Erection of a porch" as a proposal if it is next to a labelled site, so "Scheme" is no house."""
+    for index, line in enumerate(lines):
+        beside = {other.field for other in lines[max(index - 1, 0) : index + 2]}
+        is_in_form = line.field is None and "site" in beside and "proposal" not in beside
+        label = _UNKNOWN_LABEL.match(line.text) if is_in_form else None
+        if label and not (starts_proposal(line.text) or address_score(label[0])):
+            value = line.text[label.end() :]
+            yield line._replace(text=value, field="proposal") if starts_proposal(value) else line
+        else:
+            yield line
 
 
 def _without_stacked_labels(lines: list[FieldLine]) -> Iterator[FieldLine]:

@@ -8,10 +8,18 @@ from itertools import filterfalse, pairwise, zip_longest
 from agendaparse.extractors.applications.entries import Entry
 from agendaparse.extractors.applications.headings import HEADS_LIST, heading_references, is_prose, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
+from agendaparse.extractors.applications.order import SUBJECT
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.comments import NOTIFIED_OUTCOMES, read_comment, starts_terms
 from agendaparse.grammar.applications.outcomes import read_outcome
-from agendaparse.grammar.applications.subjects import split_subject, starts_proposal
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import (
+    describes_building_works,
+    is_address,
+    split_subject,
+    starts_proposal,
+)
+from agendaparse.grammar.applications.works import names_building_works
 
 _THE_FOLLOWING = r"""
     [^.\d]{0,60} (?<!\b(?:subject\ to|with|noting)\ ) \bthe\ following
@@ -35,6 +43,19 @@ _DECIDED_LIST = regex.compile(
         (?:\ by(?:\ (?!and\b|or\b)\p{{L}}+){{1,6}})? :?""",
     regex.IX,
 )
+_BARE_VERDICT = regex.compile(
+    rf"""(?:(?:planning|applications?|permissions?|consents?)\ ){{0,2}}
+        (?: {NOTIFIED_OUTCOMES} | supported | rejected | (?P<plural>approvals|refusals|withdrawals) )
+        (?:\ by(?:\ \p{{L}}+){{1,6}})? [\ :-]*""",
+    regex.IX,
+)
+_NARRATED_ENTRY = regex.compile(  # "An application for| a porch at 4 Mill Lane| was supported"
+    r"""(?: (?:An?|The)\ (?:\w+\ ){0,2}[Aa]pplication\ (?:for|to)\  | (?P<reference>\w+/\S+\ )(?=\p{Lu}) )
+        (?P<details>(?:(?!\ (?:was|ha[sd])\ ).){10,300}+)
+        \ (?P<remark>(?:was|ha[sd]\ been)\ (?:\w+ly\ |now\ )?
+           (?:received|considered|discussed|noted|supported|approved|granted|refused|withdrawn)\b.*)""",
+    regex.VERBOSE,
+)
 _LEADING_VERDICT = regex.compile(
     r"""(?P<reference>(?:ref\w*\W{1,3}(?:no\W{1,3})?)?\S{1,12}/[\w/]{3,20}\W{1,3})?
         (?P<verdict>(?:(?:\w+\ ){0,2}(?:permission|consent)\ (?:is\ |was\ |has\ been\ )?)?
@@ -52,10 +73,14 @@ def with_verdicts_last(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
     for line in lines:
         plain = line._replace(field=None) if line.field == "decision" else line
         match = _LEADING_VERDICT.fullmatch(line.text) if plain.field in (None, "reference") else None
+        narrated = _NARRATED_ENTRY.fullmatch(line.text) if line.field is None else None
         if match and _describes_application(match):
             yield plain._replace(text=(match["reference"] or "") + match["details"])
             yield line._replace(text=match["verdict"], field="decision")
-        elif line.field == "decision" and heading_references(plain) and _is_entry(line.text):
+        elif narrated and _is_entry(narrated["details"]):
+            yield line._replace(text=(narrated["reference"] or "") + narrated["details"])
+            yield line._replace(text=narrated["remark"])
+        elif line.field == "decision" and _is_numbered_entry(plain):
             yield plain
         else:
             yield line
@@ -73,13 +98,64 @@ def _is_entry(text: str) -> bool:
     return all(split_subject(split_remark(text)[0]))
 
 
-def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> dict[str, FieldLine]:
-    """The heading, such as "Applications refused", that each reference is listed under.
+def _is_numbered_entry(line: FieldLine) -> bool:
+    """Whether a line has a reference with a site and works, or starts with one and names building works."""
+    references = heading_references(line)
+    if not references:
+        return False
+    return _is_entry(line.text) or (references[0].start == 0 and names_building_works(split_remark(line.text)[0]))
+
+
+def with_list_headings_marked(lines: Sequence[FieldLine], title: str) -> list[FieldLine]:
+    """Mark lines such as "Refused by the District" as headings, if the order shows that verdicts lead.
+
+    They do if each is directly above an entry, and the first has no entry above it that awaits a verdict.
+    """
+    verdicts = {
+        index: verdict
+        for index, line in enumerate(lines)
+        if line.field is None and (verdict := _BARE_VERDICT.fullmatch(line.text))
+    }
+    leading = [index for index in verdicts if any(map(_may_start_list, lines[index + 1 : index + 2]))]
+    if not leading:
+        return list(lines)
+    above = lines[: leading[0]]
+    is_first = not (any(map(_may_start_list, above)) or find_references(title) or all(split_subject(title)))
+    follows_heading = any(line.text.endswith(":") for line in above[-1:])
+    follows_comment = len(leading) > 1 and any(read_comment(line.text) for line in above[-1:])
+    if len(leading) < len(verdicts) or not (is_first or follows_heading or follows_comment):
+        leading = [index for index in leading if verdicts[index]["plural"]]
+    return [line._replace(heads_list=True) if index in leading else line for index, line in enumerate(lines)]
+
+
+def _may_start_list(line: FieldLine) -> bool:
+    """Whether a line can be the first of a list: an entry, its address or works, or "None"."""
+    if line.text.rstrip(".").lower() in ("none", "nil") or _starts_entry(line):
+        return True
+    return (is_address(line.text) or describes_building_works(line.text)) and not is_prose(line.text)
+
+
+def _starts_entry(line: FieldLine) -> bool:
+    """Whether a line has a reference, or both a site and works."""
+    if line.field == "site" or heading_references(line):
+        return True
+    return _is_entry(line.text) and not is_prose(split_remark(line.text)[0])
+
+
+def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> dict[str | int, FieldLine]:
+    """The heading, such as "Applications refused", of each reference, and by index of each entry that has none.
 
     A heading holds up to the first line that may end its list.
     """
     references = {id(part.line): part.references for entry in entries for part in entry.parts}
-    found: dict[str, FieldLine] = {}
+    unnumbered = {
+        id(part.line): index
+        for index, entry in enumerate(entries)
+        if not any(part.references for part in entry.parts)
+        for part in entry.parts
+        if part.details & SUBJECT
+    }
+    found: dict[str | int, FieldLine] = {}
     heading = None
     is_in_terms = False  # of the entry above, which may take several paragraphs
     for line, below in zip_longest(lines, lines[1:]):
@@ -89,7 +165,10 @@ def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> 
                 heading = None
             if heading and not _UNDECIDED.search(line.text):
                 found.update((number.text, heading) for number in numbers)
-        elif _gives_outcome_of_list(line, is_above_reference=bool(references.get(id(below)))):
+        elif heading and id(line) in unnumbered:
+            if not _UNDECIDED.search(line.text):
+                found[unnumbered[id(line)]] = heading
+        elif _gives_outcome_of_list(line, is_above_entry=bool(references.get(id(below))) or id(below) in unnumbered):
             heading = line
         elif heading and starts_terms(line.text):
             is_in_terms = True
@@ -98,7 +177,7 @@ def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> 
     return found
 
 
-def _gives_outcome_of_list(line: FieldLine, *, is_above_reference: bool) -> bool:
+def _gives_outcome_of_list(line: FieldLine, *, is_above_entry: bool) -> bool:
     """Whether a line gives one outcome for the entries below it.
 
     It must be emphasised or point to them, since otherwise the next heading would look like the details of an entry.
@@ -106,13 +185,13 @@ def _gives_outcome_of_list(line: FieldLine, *, is_above_reference: bool) -> bool
     text = line.text
     if _heads_decided_list(line):
         return True
-    if not is_above_reference or len(_VERDICT.findall(text)) != 1 or _UNDECIDED.search(text):
+    if not is_above_entry or len(_VERDICT.findall(text)) != 1 or _UNDECIDED.search(text):
         return False
     return _INTRODUCES_LIST.fullmatch(text) is not None or (text.endswith(":") and not _is_only_comment(text))
 
 
 def _heads_decided_list(line: FieldLine) -> bool:
-    return line.emphasised and _DECIDED_LIST.fullmatch(line.text) is not None
+    return line.heads_list or (line.emphasised and _DECIDED_LIST.fullmatch(line.text) is not None)
 
 
 def _may_end_list(line: FieldLine, *, is_in_terms: bool) -> bool:
@@ -139,7 +218,7 @@ def without_list_headings(lines: Sequence[FieldLine]) -> Iterator[FieldLine]:
             is_under_heading = True
             continue
         heading = _LIST_HEADING.fullmatch(line.text) if line.field is None else None
-        if heading and (heading["certain"] or is_under_heading) and heading_references(below):
+        if heading and (heading["certain"] or is_under_heading) and _starts_entry(below):
             may_be_own_comment = index > 0 and not is_under_heading and _is_only_comment(line.text)
             is_under_heading = read_comment(line.text) is not None and not may_be_own_comment
             if is_under_heading and index > 0:  # the first heading has no application above it

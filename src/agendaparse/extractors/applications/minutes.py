@@ -10,13 +10,15 @@ from agendaparse.document import Block
 from agendaparse.extractors.applications.addresses import with_whole_addresses
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
 from agendaparse.extractors.applications.entries import Entry, split_entries
-from agendaparse.extractors.applications.headings import leads_line, split_remark
+from agendaparse.extractors.applications.headings import leads_line
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.extractors.applications.list_headings import (
     find_list_outcomes,
+    with_list_headings_marked,
     with_verdicts_last,
     without_list_headings,
 )
+from agendaparse.extractors.applications.unnumbered import is_listed_with_comment, is_listed_without_comment
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import is_firm
 from agendaparse.grammar.applications.comments import read_comment, starts_terms
@@ -24,6 +26,7 @@ from agendaparse.grammar.applications.labels import (
     CONSULTEE,
     OTHER_BUSINESS,
     REGULATORY_BODY,
+    heads_applications,
     mentions_permission,
 )
 from agendaparse.grammar.applications.outcomes import (
@@ -41,7 +44,8 @@ from agendaparse.grammar.applications.outcomes import (
     recommended_outcome,
 )
 from agendaparse.grammar.applications.references import ApplicationNumber, find_references, has_type_code
-from agendaparse.grammar.applications.subjects import address_score, is_address, split_subject, starts_proposal
+from agendaparse.grammar.applications.subjects import address_score, is_address
+from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR
 from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
@@ -51,9 +55,10 @@ PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_HOUSE_NAME_WORDS = 3  # "The Old Rectory"
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
-_ONLY_APPLICATIONS = regex.compile(r"planning(?: matters)?\W*$|.{0,40}\bplanning (?:applica|decision)|applica", regex.I)
+_PLANNING_SUBHEADING = regex.compile(r"planning(?: applications?| decisions?| matters)? ?(?:[:;–-]|\.?$)", regex.I)
 _FUNDING = regex.compile(r"\b(?:grants?|funding)\b", regex.IGNORECASE)  # "Grant Applications"
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
+_SERIAL_NUMBER = regex.compile(r"/\d{3}")  # in a reference
 
 
 class BodyPowers(NamedTuple):
@@ -92,6 +97,7 @@ def label_applications(
     resolutions: Sequence[DecisionSpan],
     powers: BodyPowers,
     carried: Sequence[str] = (),
+    parent_title: str = "",
 ) -> list[ApplicationText]:
     """Find the applications of one minute.
 
@@ -102,24 +108,31 @@ def label_applications(
         resolutions: The resolutions among the blocks.
         powers: The body that met.
         carried: The wording of the motions that were carried.
+        parent_title: The title of the main item that it is, or is a sub-item of.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
-    if not (powers.regulatory or "/" in title or contains_any(text.lower(), _KEYWORDS)):
+    list_title = parent_title if heads_applications(parent_title) else title
+    is_list = powers.consultee and heads_applications(list_title)
+    may_list_works = powers.consultee and bool(_SERIAL_NUMBER.search(text)) and names_building_works(text)
+    if not (powers.regulatory or is_list or may_list_works or "/" in title or contains_any(text.lower(), _KEYWORDS)):
         return []
     if OTHER_BUSINESS.match(title) and not (powers.consultee and _reprints_applications(title, blocks)):
         return []
-    is_planning_item = powers.regulatory or REGULATORY_BODY.search(title) is not None
+    is_planning_item = powers.regulatory or is_list or REGULATORY_BODY.search(title) is not None
     on_topic = is_planning_item or mentions_permission(text) or (powers.consultee and _numbers_application(title))
-    if not (on_topic or has_type_code(text)):
+    has_subheading = powers.consultee and any(_PLANNING_SUBHEADING.match(block.text) for block in blocks)
+    on_topic = on_topic or has_subheading
+    if not (on_topic or may_list_works or has_type_code(text)):
         return []
     lines = with_whole_addresses(with_values(_lines(blocks, resolutions)))
-    if powers.consultee:
-        lines = list(with_verdicts_last(lines))
-    listed = list(without_list_headings(lines)) if powers.consultee else lines
     title_lines = with_values(block_lines(heading, title)) if heading and title else []
+    if powers.consultee:
+        lines = with_list_headings_marked(list(with_verdicts_last(lines)), title)
+    listed = list(without_list_headings(lines)) if powers.consultee else lines
     entries = split_entries(title_lines, listed, is_consultee=powers.consultee)
+    headings = find_list_outcomes([*title_lines, *lines], entries) if powers.consultee else {}
     found: list[ApplicationText] = []
-    for entry in entries:
+    for index, entry in enumerate(entries):
         draft = _draft(entry)
         decisions = _decisions(draft, resolutions, covers_all=len(entries) == 1)
         if not (powers.regulatory or _may_be_application(draft, [*decisions, *carried])):
@@ -132,21 +145,21 @@ def label_applications(
         if not draft.references and (is_planning_item or not powers.consultee or decisions or all(draft.subject)):
             draft.references = _mentioned_reference(draft, stated)
         if powers.consultee and not draft.references:
-            is_on_planning = is_planning_item and not _FUNDING.search(title)
+            is_on_planning = (is_planning_item or (has_subheading and not stated)) and not _FUNDING.search(title)
             is_application = on_topic and (
-                _is_listed_without_number(draft, stated, is_planning_item=is_on_planning)
+                is_listed_with_comment(draft, stated, is_planning_item=is_on_planning)
                 if stated
-                else _is_bulleted_application(draft, title or text)
+                else is_listed_without_comment(draft, list_title or text, is_planning_item=is_on_planning)
             )
         else:
             is_application = bool(entry.unclear) or _is_application(draft, stated, powers, on_topic=on_topic)
         if is_application:
             applications = [
-                one._replace(unclear=entry.unclear) for one in draft.applications(stated, " ".join(decisions))
+                _with_list_outcome(application._replace(unclear=entry.unclear), headings.get(index))
+                for application in draft.applications(stated, " ".join(decisions))
             ]
             only_comments = powers.consultee and not (stated and stated.outcome)
             found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
-    headings = find_list_outcomes([*title_lines, *lines], entries) if powers.consultee else {}
     return [_with_list_outcome(one, headings.get(one.reference or "")) for one in _merge_duplicates(found)]
 
 
@@ -320,7 +333,9 @@ def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowe
     """Whether a draft is an application. One without a reference needs a decision about an application or a site."""
     if draft.references:
         reference = draft.references[0]
-        is_relevant = (on_topic or reference.is_planning) and not reference.is_other_case
+        site, proposal = draft.subject
+        lists_works = powers.consultee and address_score(site or "") > 0 and names_building_works(proposal or "")
+        is_relevant = (on_topic or reference.is_planning or lists_works) and not reference.is_other_case
         return is_relevant and _is_described(draft, stated, powers)
     return on_topic and stated is not None and _decides_application(draft, stated, powers)
 
@@ -352,31 +367,6 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
     if stated.outcome is None and not stated.conflicts:
         return is_about_one and address > 0
     return is_about_one or (powers.regulatory and address > 1)
-
-
-def _is_bulleted_application(draft: Draft, heading: str) -> bool:
-    """Whether a bullet with no number or comment gives works at an address, in a list that has no other business."""
-    site, proposal = draft.subject
-    is_in_list = any(isinstance(line.source, Block) and line.source.label for line in draft.lines[-1:])
-    is_described = is_address(site or "") and starts_proposal(proposal or "")
-    return is_in_list and is_described and _ONLY_APPLICATIONS.match(heading) is not None
-
-
-def _is_listed_without_number(draft: Draft, comment: StatedOutcome, *, is_planning_item: bool) -> bool:
-    """Whether a consultee lists works at a site. Other business needs a verdict or the word "application"."""
-    site, proposal = draft.subject
-    if site is None:
-        return False
-    is_verdict = not split_remark(comment.raw)[0]
-    if proposal is None:
-        return is_planning_item and is_verdict and is_address(site)
-    is_called_application = draft.site is None and draft.proposal is None
-    names_works = is_called_application or split_subject(proposal).proposal is not None
-    if not (names_works or (is_planning_item and read_comment(comment.raw))):
-        return False  # "Church Lane - speed limit", and a resolution to write to the county
-    if is_planning_item:
-        return address_score(site) > 0 or starts_proposal(proposal) or is_verdict
-    return address_score(site) > 0 and (is_verdict or is_called_application)
 
 
 def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[ApplicationText]:

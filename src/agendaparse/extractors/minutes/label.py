@@ -55,10 +55,14 @@ def label_minutes(
     add_opening_business(outline)
     attendees = [entry.person for entry in outline.attendance.entries]
     actions: list[tuple[OutlineItem, ItemActions]] = []
+    parent_title = ""
     for heading in outline.items:
         checkpoint()
+        if not heading.level:
+            parent_title = heading.title or ""
         try:
-            _label_item(heading, presiding, powers, ItemContext(council, committee, is_consultee=powers.consultee))
+            context = ItemContext(council, committee, is_consultee=powers.consultee)
+            _label_item(heading, presiding, powers, context, parent_title)
             actions.append((heading, find_item_actions(heading.title, heading.body, attendees)))
         except Exception as error:  # a defect costs one item, which the extractor reports
             reraise_interruption(error)
@@ -70,7 +74,9 @@ def label_minutes(
     return outline
 
 
-def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, context: ItemContext) -> None:
+def _label_item(
+    heading: OutlineItem, presiding: Presiding, powers: BodyPowers, context: ItemContext, parent_title: str
+) -> None:
     heading.body = join_movers(footnotes_last(heading.body))
     context = context._replace(title=heading.title or "", opening=heading.body[0].text if heading.body else "")
     attending = presiding.through(heading)
@@ -85,7 +91,7 @@ def _label_item(heading: OutlineItem, presiding: Presiding, powers: BodyPowers, 
     )
     carried = [motion.text for motion in heading.motions if motion.outcome == "carried" and motion.text]
     heading.applications = label_applications(
-        title, heading.title or "", heading.body, heading.decisions, powers, carried
+        title, heading.title or "", heading.body, heading.decisions, powers, carried, parent_title
     )
     is_notified = powers.consultee and (bool(heading.applications) or "planning" in (heading.title or "").lower())
     heading.context = context._replace(is_notified=is_notified)

@@ -29,7 +29,7 @@ _OTHERS_VIEW = regex.compile(
     """,
     regex.IX,
 )
-_OWN_BODY = regex.compile(
+_OWN_VIEW = regex.compile(  # words that show a view to be the council's
     rf"\b(?:council|parish|we|(?-i:[A-Z]?[PTC]C)|{CLLRS}|members(?! of)|committee|agreed|resolved)\b", regex.I
 )
 _OPENS_CONCLUSION = regex.compile(r"There |The meeting |\w+ly (?:object|support|recommend)", regex.IGNORECASE)
@@ -87,7 +87,7 @@ def _strength(sentence: str) -> _Strength:
         return _Strength.CAPITALS if view.group().isupper() else _Strength.CONCLUSION
     if _EARLIER_CASE.search(sentence, 0, view.start()):
         return _Strength.MENTION
-    is_conclusion = _OWN_BODY.search(sentence) or _OPENS_CONCLUSION.match(sentence)
+    is_conclusion = _OWN_VIEW.search(sentence) or _OPENS_CONCLUSION.match(sentence)
     return _Strength.CONCLUSION if is_conclusion else _Strength.VIEW
 
 
@@ -106,7 +106,7 @@ def _strength_of_decision(sentence: str) -> _Strength:
 def _is_others_view(sentence: str) -> bool:
     """Whether a view is that of anyone but the council. "Object, as neighbours lose light" is the council's own."""
     others = _OTHERS_VIEW.search(sentence)
-    if others is None or _OWN_BODY.search(sentence):
+    if others is None or _OWN_VIEW.search(sentence):
         return False
     verdict = _STARTS_WITH_OUTCOME.match(sentence) or ADVISORY.search(sentence)
     if verdict is None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.references import DISTINCT_TYPES
 from agendaparse.grammar.applications.subjects import (
     address_score,
     clean,
@@ -24,7 +25,7 @@ _NOTE = regex.compile(  # on the handling of an application, to the end of the t
     regex.IX,
 )
 _BEFORE_ADDRESS = regex.compile(
-    rf"""^(?: At | FUL|HOU|COU|LBC|TPO|TCA|ADV|AGR                # a type that is printed apart from its number
+    rf"""^(?: At | {DISTINCT_TYPES} | AGR                         # a type that is printed apart from its number
             | {COMMON_HONORIFIC}\b(?:\.?\ (?:\p{{Lu}}[\p{{L}}'’-]*|&|and)){{1,5}}(?:,|(?=\ \d))  # the applicant
          )\ """,
     regex.VERBOSE,

@@ -93,6 +93,13 @@ REGULATORY_BODY = regex.compile(
 """In the name of a committee that decides applications."""
 CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meeting|cyngor (?:cymuned|tref))\b", regex.I)
 """In the name of a council that is consulted on applications but does not decide them."""
+_APPLICATIONS_TITLE = regex.compile(
+    r"""  (?: planning(?:\ matters|\ items?)? | plans | development\ control ) \W*$
+        | .{0,40} \bplanning\ (?:applica|decision|permission)   # To consider planning applications
+        | (?:new\ |tree\ )? applica                             # Applications received
+        | decisions?\ (?:received|notices?) \W*$""",
+    regex.IX,
+)
 _SUBJECT_MATTER = regex.compile(
     r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
             | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act
@@ -141,6 +148,11 @@ def field_of(label: str) -> Field | None:
 def mentions_permission(text: str) -> bool:
     """Whether a text is about a planning or licensing application, as opposed to one for a grant or a job."""
     return contains_any(text.lower(), _SUBJECT_STEMS) and _SUBJECT_MATTER.search(text) is not None
+
+
+def heads_applications(title: str) -> bool:
+    """Whether a consultee's heading covers only applications, unlike "Planning and Highways"."""
+    return _APPLICATIONS_TITLE.match(title) is not None
 
 
 def decides_permission(advice: str) -> bool:

@@ -14,7 +14,7 @@ _TOKEN = regex.compile(
         | [A-Z]{0,4}\d{2,4}(?:-[A-Z\d]{1,6}){1,3}                                   # 31-AP-0412
         | [A-Z]{1,3}\d{4}\.\d\d                                                     # P0412.31
         | [A-Z]{0,4}\d{1,2}[A-Z]{1,2}\d{2,5}[A-Z]{0,2}                              # 31C412B
-        | (?:[A-Z]{1,4}-?)?\d{5,9}[A-Z]{0,4}                                        # 310412, P310412F, P-310412
+        | (?:[A-Z]{1,4}-?|[A-Z]\.)?\d{5,9}[A-Z]{0,4}                                # 310412, P310412F, P-310412
     )(?![\d/]|[.,]\d|\p{Lu}\p{Ll})""",
     regex.VERBOSE,
 )
@@ -26,9 +26,11 @@ _NOT_A_REFERENCE = regex.compile(
         | \d+-\d+ | \d+(?:M|SQM|KV|KW|MW)\d? | 0\d{4}           # a range, a measurement, a dialling code""",
     regex.VERBOSE,
 )
+DISTINCT_TYPES = "FUL|HOU|COU|LBC|TPO|TCA|ADV"
+"""The codes for types of application that are clear even apart from a number, as alternatives for a pattern."""
 _TYPED = regex.compile(
-    r"""(?:^|[/\d-])(?: FUL[LM]?|[HM]FUL|F|OUT[LM]?|O|HOUS?E?|HH|HSE|LBC?|LBA|ADV|COU|REM|RES|RM|VAR|VOC|TPO|TCA|PPP?
-                      | AP|FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
+    rf"""(?:^|[/\d-])(?: {DISTINCT_TYPES}|FUL[LM]|[HM]FUL|F|OUT[LM]?|O|HOU(?:SE?|E)|HH|HSE|LBA?|REM|RES|RM|VAR|VOC|PPP?
+                       | AP|FLL|LDC|CLE|CLP|NMA|DISC|PIP|REG3|S73|MAJ|DC|DM|LL )(?:$|[/\d-])""",
     regex.VERBOSE,
 )
 _CODE = regex.compile(r"(?:(?:[A-Z]{1,5}+(?![A-Z])|\d++)[ ./-]{0,3}+){1,6}")

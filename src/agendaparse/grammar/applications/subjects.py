@@ -6,6 +6,7 @@ from functools import lru_cache
 from typing import NamedTuple
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.works import TREE_BEFORE_WORKS, names_building_works, starts_building_works
 from agendaparse.grammar.names.titles import ANY_CLLR, COMMON_HONORIFIC
 from agendaparse.grammar.streets import CERTAIN_STREET_WORDS, STREET_WORDS
 from agendaparse.grammar.text import POSTCODE
@@ -20,6 +21,7 @@ _PLACE_WORD = regex.compile(
     )\b""",
     regex.VERBOSE,
 )
+_NAMED_PLACE = regex.compile(r"(?:\p{Lu}[\p{L}'’-]++ ){1,3}(?:Farm|Cottages?|Green|Manor)")  # but "Pool House" is works
 _STREET = regex.compile(rf"\b(?:{regex.any_of(CERTAIN_STREET_WORDS)})\b", regex.IGNORECASE)
 _STREET_IN_ADDRESS = regex.compile(  # with a house before it and a town after it: "Fernlea Back Lane Overton"
     rf"^(?:\p{{L}}+ ){{2,5}}{_STREET.pattern}(?: (?!ward\b)\p{{L}}+){{1,4}}$", regex.IGNORECASE
@@ -60,7 +62,13 @@ _PROPOSAL_WORD = r"""(?:
     | (?:club\ )?premises\ (?:licence|certificate) | temporary\ event\ notices?
 )\b"""
 _KIND_OF_WORKS = r"(?:(?:rear|side|front|single|lean-to|internal|external|temporary)(?:\ and\ |[\ /])){0,2}"
-_STARTS_PROPOSAL = regex.compile(rf"(?:an?\ |the\ |to\ )?{_KIND_OF_WORKS}{_PROPOSAL_WORD}|{_NUMBER_OF_HOMES}", regex.IX)
+_STARTS_PROPOSAL = regex.compile(
+    rf"""  (?:an?\ |the\ |to\ )? {_KIND_OF_WORKS} {_PROPOSAL_WORD}
+         | {_NUMBER_OF_HOMES}
+         | (?:\w+\ ){{0,3}} {TREE_BEFORE_WORKS}    # "Row of 7 Conifers - reduce"
+    """,
+    regex.IX,
+)
 _MENTIONS_WORKS = regex.compile(
     r"\b(?:dwelling\w*|extensions?|conversion|storey|flats|homes|licen[cs]e|consent|signs?|signage|panels|windows"
     r"|dormers?|parking|turbines?|conservatory|porch|(?<!(?-i:The) )bungalows?"
@@ -110,15 +118,18 @@ _AFTER_LEAD_IN = regex.compile(
     regex.IX,
 )
 _SEPARATOR = regex.compile(
-    r"""  \([^()]{1,200}+\)(*SKIP)(*FAIL)                                # nothing inside brackets
+    rf"{TREE_BEFORE_WORKS}(*SKIP)(*FAIL)"
+    r"""| \([^()]{1,200}+\)(*SKIP)(*FAIL)                                # nothing inside brackets
         | (?<!\d)\ [-–—]{1,2}\ ? | \ ?[-–—]{1,2}\ (?!\d) | (?<=\D)(?<!\d\ )[-–—]\ | (?<=\d{4}|/\w+)\ [-–—][ ]
                                                                         # a dash, but not in "7 - 9 Ash Road"
         | (?<=\b\p{Lu}\p{Ll}{3,20})-(?=[Pp]roposed\ )                    # "Hill Farm-proposed barn"
         | \ ?[:|]\  | \ ?;\ (?!\p{Ll})                                  # a colon, a bar or a semicolon
         | (?<=\b\p{Lu}\w+);[ ] | ;\ (?=land\ |no\ )                     # but not one between two kinds of works
-        | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2}|\b(?:End|Way|Row|Inn))\.\        # the end of a sentence""",
+        | (?<=[\p{Ll})]{3}|\ \d[A-Z]{2}|\b(?:End|Way|Row|Inn))\.\ (?!of\ )  # a stop, but not in "Const. of"
+    """,
     regex.VERBOSE,
 )
+_LAST_BRACKET = regex.compile(r"(?P<outside>[^()]++)\((?P<inside>[^()]++)\)\W*")
 _ASIDE = regex.compile(
     rf"""\s*[(\[](?:(?:report|pages?|item|agenda|application|ward|ref)\b[^()]*|[^()]*\bwards?|[\s:.]*)[)\]]
       | \ [-–]\ see\ .*
@@ -134,7 +145,9 @@ _NOT_A_SITE = regex.compile(
     rf"\b(?:acts?|applica(?:nt|tion)s?|ward|report|item|committee|planning|licensing|hearing|major|minor|{ANY_CLLR})\b"
     r"|\b(?:appeal|awaiting|comments?|conditions?|consultation|deadline|decisions?|notification|pending|received"
     r"|required|status|validated)\b"
-    r"|\d/|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
+    r"|^(?:details?|description|enforcement|housing|notes?|subject|summary|type|update|works?)$"  # a label
+    r"|\b(?:plan|order)$"  # a document
+    r"|\d/|\d{6}|\b20\d\d$|\b(?:of|for|re|to|(?-i:an?))$"  # another number, a date, or part of a phrase
     r"|^(?-i:[A-Z]{1,3}(?:[BCD]C|NPA))$"  # the initials of a planning authority
     rf"|^(?:{COMMON_HONORIFIC}\.?|\w\.) ",  # an applicant or a correspondent
     regex.I,
@@ -200,6 +213,11 @@ def starts_proposal(text: str) -> bool:
     return _STARTS_PROPOSAL.match(text) is not None
 
 
+def describes_building_works(text: str) -> bool:
+    """Whether a phrase is a description of building works, and does not only mention some."""
+    return starts_building_works(text) or (starts_proposal(text) and names_building_works(text))
+
+
 def clean(text: str) -> str | None:
     """A site or proposal without notes such as "(Castle Ward)" and without surrounding punctuation."""
     return _ASIDE.sub("", text).strip(_TRIM) or None
@@ -231,7 +249,7 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     sites: list[str] = []
     others: list[str] = []
     proposals: list[str] = []
-    for segment in filter(None, map(clean, _SEPARATOR.split(_ASIDE.sub("", text)))):
+    for segment in filter(None, map(clean, _SEPARATOR.split(_without_last_bracket(_ASIDE.sub("", text))))):
         site, proposal = _split_segment(segment)
         site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
         sites += [site] if site else []
@@ -250,6 +268,17 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     if others and site and (named or address_score(site)) and all(one.lower() in _VAGUE_PROPOSALS for one in described):
         described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
+
+
+def _without_last_bracket(heading: str) -> str:
+    """Put a dash for a bracket that has the only address or the only works: "Fernlea (rear extension)"."""
+    match = _LAST_BRACKET.fullmatch(heading)
+    if match is None:
+        return heading
+    outside, inside = match["outside"].strip(), match["inside"]
+    has_address = is_address(_SEPARATOR.split(inside)[-1].strip()) and not address_score(outside)
+    has_works = describes_building_works(inside) and _is_name(outside) and not starts_proposal(outside)
+    return f"{outside} - {inside}" if has_address or has_works else heading
 
 
 def _whole_descriptions(parts: list[str], heading: str) -> list[str]:
@@ -331,6 +360,8 @@ def _split_before_site(text: str) -> Subject:
             continue  # its capitals show no name: "Erection of a Garage, Store, Workshop"
         if (starts_proposal(works) or (split[0] == ", " and _MENTIONS_WORKS.search(works))) and _ends_description(site):
             return Subject(clean(site), clean(works))
+        if split[0] == ", " and describes_building_works(works) and _NAMED_PLACE.fullmatch(site):
+            return Subject(site, clean(works))
     return Subject()
 
 
