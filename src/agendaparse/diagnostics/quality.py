@@ -132,8 +132,8 @@ ENTRIES = (
     CatalogueEntry(
         "application-unclaimed",
         "warning",
-        "A minute decides a planning application, but the application or its outcome was not extracted.",
-        "Read the minute's `title` and `resolutions`.",
+        "A minute lists or decides a planning application, but the application or its outcome was not extracted.",
+        "Compare the minute's `applications` with the cited page, and add what is missing with a correction.",
     ),
     CatalogueEntry(
         "table-unclaimed",

@@ -14,6 +14,7 @@ from agendaparse.checks.completeness.attendance import check_attendees
 from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.findings import about
 from agendaparse.checks.completeness.front_sheet import check_front_sheet
+from agendaparse.checks.completeness.listed_applications import check_listed_applications
 from agendaparse.checks.completeness.minutes import check_minutes_outline
 from agendaparse.checks.completeness.motions import check_motions
 from agendaparse.checks.completeness.papers import check_papers
@@ -40,6 +41,7 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
             check_minutes_outline(minutes, blocks),
             check_attendees(minutes, blocks),
             check_decisions(minutes, blocks),
+            check_listed_applications(minutes, blocks),
             check_motions(minutes, blocks),
             check_actions(minutes, blocks),
             check_payments(minutes, blocks),

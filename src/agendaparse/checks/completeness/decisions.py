@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.findings import implausible, quoted, unclai
 from agendaparse.checks.completeness.printed import Blocks, key_of
 from agendaparse.checks.completeness.values import is_cut_short
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.outcomes import ADVISORY
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.decision_sentences import (
     ItemContext,
@@ -31,7 +32,7 @@ from agendaparse.grammar.names.titles import ANY_CLLR, CLLR
 from agendaparse.grammar.numbers.labels import follows, parse_label
 from agendaparse.grammar.text import contains_any, folded_words
 from agendaparse.grammar.values import has_digits
-from agendaparse.models import Diagnostic, MinuteItem, Minutes
+from agendaparse.models import Application, Diagnostic, MinuteItem, Minutes
 
 QUOTED_SENTENCE_CHARS = 200
 MIN_HEADING_CHARS = 8  # a shorter one may occur in a sentence by chance
@@ -266,9 +267,14 @@ def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diag
     decided = any(_APPLICATION_OUTCOME.search(one.text) for one in item.resolutions if one.basis == "cue")
     if decided and not item.applications and _names_application(item.title or ""):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
-    elif decided and any(one.outcome is None for one in item.applications):
+    elif decided and any(map(_lacks_outcome, item.applications)):
         found = sum(one.outcome is not None for one in item.applications)
         yield unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)
+
+
+def _lacks_outcome(application: Application) -> bool:
+    """Whether an application has no outcome, and no consultee's comment such as "Recommend approval"."""
+    return application.outcome is None and ADVISORY.search(application.outcome_raw or "") is None
 
 
 def _names_application(title: str) -> bool:

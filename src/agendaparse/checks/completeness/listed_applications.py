@@ -1,0 +1,112 @@
+"""Check that each entry of a list of planning applications in minutes gave a record."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from agendaparse.checks.completeness.findings import quoted
+from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, without_ignored
+from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, heads_applications
+from agendaparse.grammar.applications.references import find_references
+from agendaparse.grammar.applications.subjects import describes_building_works
+from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.models import Application, Diagnostic, Evidence, Minutes
+
+ENTRY_CHARS = 160  # from the start of an entry, in which its works are looked for
+SHORT_LINE_CHARS = 80  # of a line whose entry may continue on the next
+COMPARED_CHARS = 20  # of a site or a proposal
+MIN_COMPARED_CHARS = 5  # a shorter value occurs by chance
+
+_SERIAL_NUMBER = regex.compile(r"/\d{3}")
+_BEFORE_ENTRY = regex.compile(  # unlike the words before a number that is only cited: "Renewal of 31/0412/FUL"
+    r"(?r)(?:^[^\p{Ll}(]*|^\(\w{1,3}\) |[.:•\t]\s*)"
+)
+_PART_BREAK = regex.compile(r" [-–—] ?|[:;•] |(?<=\p{Ll}{4})\. ")
+_OTHER_CASE = regex.compile(
+    r"\b(?:appeal|enforcement|delegated|invitation|unauthorised|(?:local|neighbourhood) plan\b)", regex.IGNORECASE
+)
+_OPINION = regex.compile(r"^The propos|\b(?:is|are|will|would|should)\b")  # "Two storeys would be too high"
+
+
+def check_listed_applications(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
+    """Report each reference beside building works, and each description of such works, that is in no application.
+
+    Each entry has its own warning, so that a correction which supplies one does not hide the others.
+    """
+    if not _may_be_consultee(minutes):
+        return
+    applications = [application for item in minutes.items for application in item.applications]
+    lost = list(_lost_references(without_ignored(blocks), applications))
+    numbered = " ".join(text for text, _ in lost)
+    unnumbered = _lost_works(minutes, applications)
+    lost += [(text, where) for text, where in unnumbered if text[:COMPARED_CHARS] not in numbered]
+    for text, where in lost:
+        message = f"{quoted(text)} seems to be a planning application, which was not extracted."
+        yield Diagnostic(code="application-unclaimed", message=message, where=where[:1], counts={"cues": 1, "found": 0})
+
+
+def _may_be_consultee(minutes: Minutes) -> bool:
+    """Whether the body may be a parish. A planning authority also lists applications that it does not decide."""
+    if CONSULTEE.search(f"{minutes.council} {minutes.committee}"):
+        return True
+    return minutes.council is None and REGULATORY_BODY.search(minutes.committee or "") is None
+
+
+def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Iterator[tuple[str, Evidence]]:
+    """The entries that start with a reference that no application has, and have works beside or below it."""
+    lines = [(line if block.table else block.full_text, block.where) for block in blocks for line in lines_of([block])]
+    known = {key_of(application.reference) for application in applications}
+    for (line, where), (below, _) in pairwise([*lines, ("", ())]):
+        references = find_references(line) if _SERIAL_NUMBER.search(line) else []
+        if references and len(line) <= SHORT_LINE_CHARS and key_of(references[0].text) in known:
+            continue  # any others on its line are its file numbers
+        for reference in references:
+            if not reference.certain or reference.is_other_case or key_of(reference.text) in known:
+                continue
+            text = f"{line} {below}" if len(line) <= SHORT_LINE_CHARS else line
+            entry = text[reference.start : reference.start + ENTRY_CHARS]
+            if not (_BEFORE_ENTRY.match(line, 0, reference.start) and names_building_works(entry)):
+                continue
+            if _OTHER_CASE.search(text, max(reference.start - ENTRY_CHARS, 0), reference.start + len(entry)):
+                continue
+            printed = key_of(text)
+            if not any(_is_described(application, printed) for application in applications):
+                known.add(key_of(reference.text))
+                yield entry, where
+
+
+def _is_described(application: Application, printed: str) -> bool:
+    """Whether an application's site and proposal are both in a text, whose reference is then its second number."""
+    return _is_in(application.site, printed) and _is_in(application.proposal, printed)
+
+
+def _lost_works(minutes: Minutes, applications: Sequence[Application]) -> Iterator[tuple[str, Evidence]]:
+    """The paragraphs of a minute on applications that describe works, and have no application's site or proposal."""
+    for item in minutes.items:
+        if not heads_applications(item.title or "") or OTHER_BUSINESS.match(item.title or ""):
+            continue
+        for paragraph in item.paragraphs:
+            opening = paragraph.text[:ENTRY_CHARS]
+            parts = _PART_BREAK.split(opening) if names_building_works(opening) else []
+            if any(map(_is_description, parts)) and not _OTHER_CASE.search(opening):
+                printed = key_of(paragraph.text)
+                if not any(_is_printed(application, printed) for application in applications):
+                    yield paragraph.text, paragraph.where
+
+
+def _is_description(text: str) -> bool:
+    """Whether a phrase describes works, and is no sentence of a debate about them."""
+    return describes_building_works(text) and not _OPINION.search(text)
+
+
+def _is_printed(application: Application, printed: str) -> bool:
+    """Whether a text has any detail of an application."""
+    return any(_is_in(value, printed) for value in (application.reference, application.site, application.proposal))
+
+
+def _is_in(value: str | None, printed: str) -> bool:
+    """Whether the start of a value is in a text, which is given as a key."""
+    key = key_of(value)[:COMPARED_CHARS]
+    return len(key) >= MIN_COMPARED_CHARS and key in printed
