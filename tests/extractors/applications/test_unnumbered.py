@@ -144,6 +144,17 @@ def test_a_grid_reference_is_no_site():
     assert subjects("31/00412/F Wickmere 570123 300456 - Erection of a porch") == [(None, "Erection of a porch")]
 
 
+def test_details_label_a_proposal_only_at_the_start_of_a_line():
+    heading = "31/00412/F 4 Mill Lane"
+    assert subjects(heading, "Details:", "Two metre front wall") == [("4 Mill Lane", "Two metre front wall")]
+    assert subjects(heading, "Erection of a porch", "Contact Details: the Clerk")[0][1] == "Erection of a porch"
+
+
+def test_an_address_may_have_a_line_of_short_words():
+    body = ("E/31412", "Erection of a porch", "Teal Crest", "Old Inn", "Wickmere WK1 2AB", "No objection")
+    assert subjects(*body) == [("Teal Crest Old Inn Wickmere WK1 2AB", "Erection of a porch")]
+
+
 def test_a_reference_may_have_a_letter_and_a_stop():
     assert applications("F.31234 4 Mill Lane - New shed - Permission")[0].reference == "F.31234"
 

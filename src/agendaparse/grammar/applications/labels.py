@@ -31,6 +31,7 @@ _LABELS: dict[Field, str] = {
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
     "proposal": rf"""(?:(?:application|proposal)\ )?(?:proposals?|description)
                 | (?:proposed\ )?development | development\ proposed | proposed\ works | bwriad
+                | ^details(?=\ ?:)  # not "Contact Details:"
                 | (?:nature|description|details)\ of\ (?:the\ )?(?:{_WORKS}|works|application)
                 | {_WORKS}{_AND}{_PLACE} | {_PLACE}{_AND}{_WORKS}""",
     "recommendation": r"(?:(?:officers?['’]?s?|summary\ of|summary)\ )?recommendations?(?:\(s\))? | argymhelliad",

@@ -403,7 +403,8 @@ def is_address_line(text: str) -> bool:
     """Whether a short line may be a house, a street or a town."""
     if len(text.split()) > MAX_NAME_WORDS or starts_proposal(text) or _NOT_A_SITE.search(text):
         return False
-    return _is_name(text) or POSTCODE.fullmatch(text) is not None
+    is_short_name = text.istitle() and _PLACE_WORD.search(text) is not None  # "Old Inn" has no long word
+    return _is_name(text) or is_short_name or POSTCODE.fullmatch(text) is not None
 
 
 def _is_capitalised(text: str) -> bool:
