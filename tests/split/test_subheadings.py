@@ -15,11 +15,13 @@ def cuts(heading, *, title="Flood Relief", marked=(), number=None):
     second = page(3, *TEXT, heading=heading)
     if number:
         second.items.append(Block("list_item", TEXT[0], label=number))
-    pages = [page(1, *AGENDA), page(2, title, *REPORT[1:]), second, page(4, *TEXT)]
+    first = page(2, title, *REPORT[1:], "It is not on the risk register.")
+    first.items.append(Block("list_item", TEXT[0], label="7."))
+    pages = [page(1, *AGENDA), first, second, page(4, *TEXT)]
     return 3 in [start.page for start in with_agenda([Start(2, "title")], pages, TITLES, marked)]
 
 
-@pytest.mark.parametrize("title", ["Harbour Grants: The Past Year", "Subject: Harbour Grants"])
+@pytest.mark.parametrize("title", ["Harbour Grants: The Past Year", "Subject: Review of Harbour Grants"])
 def test_the_title_of_the_reports_own_item_starts_nothing(title):
     assert not cuts("Harbour grants for small firms", title=title)
     assert cuts("Risk Register", title=title)
@@ -30,7 +32,9 @@ def test_the_title_of_an_item_that_is_marked_on_another_page_starts_nothing(firs
     assert cuts("Risk Register", marked=[Start(first_page, "stamp", item="4")]) is is_cut
 
 
-@pytest.mark.parametrize(("number", "is_cut"), [("2.7", False), ("1.1", True), ("4.1", True)])
+@pytest.mark.parametrize(
+    ("number", "is_cut"), [("2.7", False), ("1.1", True), ("4.1", True), ("8.", False), ("1.", True)]
+)
 def test_no_paper_starts_with_a_later_paragraph(number, is_cut):
     assert cuts("Risk Register", number=number) is is_cut
 

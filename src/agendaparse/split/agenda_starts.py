@@ -14,13 +14,13 @@ from agendaparse.split.boundaries import papers_run_on
 from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
 from agendaparse.split.pages.continuity import (
     page_number_continues,
+    paragraph_number_continues,
     part_number_continues,
     starts_in_later_part,
     starts_inside_text,
 )
 from agendaparse.split.pages.first_pages import (
     HEAD_BLOCKS,
-    TITLE_BLOCKS,
     has_prose,
     has_report_title_block,
     heads_item,
@@ -61,7 +61,7 @@ def with_agenda(
         start = at_top.get(page.number)
         item = _item_heading(page, items)
         if start is None and not runs_on and _is_printed_break(page, before):
-            is_new_item = item not in (None, open_item) and not _is_subheading(page, first_pages().get(item))
+            is_new_item = item and item != open_item and not _is_subheading(page, before, first_pages().get(item))
             is_new = is_new_item or (titles and _follows_end(page, before, appendix_titles, is_appended))
             if is_new and not _continues(page, before) and page.number > minutes_end():
                 start = Start(page.number, "context")
@@ -90,19 +90,20 @@ def _first_pages(starts: Sequence[Start], pages: Sequence[PageLayout], items: Ma
         if start.item:
             found.setdefault(start.item, start.page)
         elif not start.index and has_report_title_block(page):
-            values = [fold(text.rpartition(": ")[2]) for text in opening_texts(page)[:HEAD_BLOCKS]]
-            values += map(fold, opening_texts(page)[:TITLE_BLOCKS])
+            lines = [fold(text) for text in opening_texts(page)[:HEAD_BLOCKS] if not text.endswith(".")]
             for title, item in items.items():
-                if any(value.startswith(title) for value in values):
+                if any(title in line for line in lines):
                     found.setdefault(item, start.page)
     return found
 
 
-def _is_subheading(page: PageLayout, first_page: int | None) -> bool:
+def _is_subheading(page: PageLayout, before: PageLayout, first_page: int | None) -> bool:
     """Whether an item's title at the top of a page is only a subheading. The item's paper starts on `first_page`."""
     if heads_item(page, {}) is not None:  # "Agenda Item 5"
         return False
-    return first_page not in (None, page.number) or starts_in_later_part(page)
+    if first_page not in (None, page.number):
+        return True
+    return starts_in_later_part(page) or paragraph_number_continues(before, page)
 
 
 def _is_printed_break(page: PageLayout, before: PageLayout) -> bool:

@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import Counter
+from collections.abc import Sequence
 from itertools import islice
 
-from agendaparse.document import Block, PageLayout, Table
+from agendaparse.document import Block, Item, PageLayout, Table
 from agendaparse.document.texts import blocks_in, opening_texts
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.text_widths import GRID_FONT
@@ -46,6 +47,18 @@ def part_number_continues(before: PageLayout, page: PageLayout) -> bool:
     if following[0] == previous[0]:
         return len(following) == len(previous) and following > previous
     return following[0] == previous[0] + 1 and following[1] <= 1
+
+
+def paragraph_number_continues(before: PageLayout, page: PageLayout) -> bool:
+    """Whether the first number below the page's heading follows the last one before it: "8." after "7."."""
+    last = _whole_numbers(before.items)[-1:]
+    first = _whole_numbers(page.items[1:])[:1]
+    return bool(last) and first == [last[0] + 1]
+
+
+def _whole_numbers(items: Sequence[Item]) -> list[int]:
+    numbers = (parse_int(item.label.rstrip(".")) for item in items if isinstance(item, Block) and item.label)
+    return [number for number in numbers if number is not None]
 
 
 def starts_in_later_part(page: PageLayout) -> bool:
