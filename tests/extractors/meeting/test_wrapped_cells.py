@@ -19,8 +19,8 @@ def table(rows, widths):
     return Table(cells, widths, style=TABLE_STYLE, spaceAfter=20)
 
 
-def front_sheet(date_width=WIDE, reserve="Councillor Una Rowan", reserve_width=220):
-    details = [["Tuesday, 9th September, 2031, at 10.00 am", "Ask for:", "Di Fir"], [VENUE, "Tel:", "01632 960111"]]
+def front_sheet(date_width=WIDE, reserve="Councillor Una Rowan", reserve_width=220, venue=VENUE):
+    details = [["Tuesday, 9th September, 2031, at 10.00 am", "Ask for:", "Di Fir"], [venue, "Tel:", "01632 960111"]]
     members = [["Membership", "Reserves"], ["Councillor Ann Ash\nCouncillor Bo Elm", reserve]]
     top = [Paragraph(line, BODY) for line in ("Wendmouth Borough Council", "PARKS COMMITTEE")]
     tables = [table(details, [date_width, 55, 85]), table(members, [200, reserve_width])]
@@ -36,6 +36,11 @@ def test_the_venue_below_a_date(width):
     assert (str(meeting.date), meeting.venue) == ("2031-09-09", VENUE)
 
 
+def test_a_venue_that_wraps_without_a_comma():
+    venue = "Council Chamber, Upper Wendmouth Magna"
+    assert front_sheet(date_width=190, venue=venue).meeting.venue == venue
+
+
 @pytest.mark.parametrize(
     ("reserve", "width", "names"),
     [
@@ -46,6 +51,7 @@ def test_the_venue_below_a_date(width):
         ("Councillor Yewdale<br/>Quayside", 220, ["Yewdale"]),
         ("Councillor Cy Oak<br/>Quayside", 110, ["Cy Oak"]),
         ("Councillor Yewdale<br/>Labour", 110, ["Yewdale"]),
+        ("Councillor Yewdale<br/>Cy Oak", 110, ["Yewdale", "Cy Oak"]),
     ],
 )
 def test_a_name_in_a_narrow_cell(reserve, width, names):

@@ -2,9 +2,14 @@
 
 from __future__ import annotations
 
+import pytest
+
 import agendaparse
+from agendaparse.extractors.reports.flow_blocks import working_copy
+from agendaparse.layout.blocks import blocks_of
 from agendaparse.models.report import Report
 from tests.extractors.reports.build import report as report_without_geometry
+from tests.layout.build import run
 
 BODY = """
 1.    PURPOSE
@@ -150,3 +155,10 @@ A bin costs ninety pounds
 # Legal Implications
 None that we know of""")
     assert [one.kind for one in found.implications] == ["Financial", "Legal Implications"]
+
+
+@pytest.mark.parametrize(("is_bold", "lead"), [(False, "SUMMARY"), (True, "")])
+def test_a_line_in_bold_has_no_plain_lead(is_bold, lead):
+    (printed,) = blocks_of([run("SUMMARY Of Costs", x=72, y=100)], 1)
+    printed.bold = is_bold
+    assert working_copy(printed).lead == lead

@@ -340,3 +340,14 @@ def test_a_cell_that_a_page_cuts_after_a_full_stop(first_label, above, below, is
     cells = [cell for number, row in enumerate([*rows, (2, "", *below)]) for cell in form_row(number, *row)]
     (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
     assert (len(found.rows) == len(rows)) == is_joined
+
+
+def test_sentences_in_several_columns_are_a_row_of_their_own():
+    rows = [["Ref", "Decision", "Reason"], ["1", SENTENCE, SENTENCE], ["", SENTENCE, SENTENCE]]
+    cells = [
+        Cell(number, column, [block(text)] if text else [], page=max(number, 1))
+        for number, row in enumerate(rows)
+        for column, text in enumerate(row)
+    ]
+    (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
+    assert texts_of(found) == rows
