@@ -4,6 +4,7 @@ import pytest
 
 import agendaparse
 from agendaparse.checks.completeness import check_completeness
+from agendaparse.corrections import Change, correct
 from agendaparse.models import Application
 
 MINUTES = """# Wickmere Parish Council
@@ -93,3 +94,15 @@ def test_a_resolution_to_recommend_approval_is_no_lost_outcome():
     pack = agendaparse.parse_text(MINUTES.format(title="Planning", body=f"{NUMBERED}\n\nRESOLVED: Recommend approval"))
     assert pack.minutes[0].items[1].applications[0].outcome_raw == "Recommend approval"
     assert "application-unclaimed" not in {found.code for found in pack.diagnostics}
+
+
+def test_a_correction_clears_the_warning_for_its_entry_only():
+    pack = agendaparse.parse_text(MINUTES.format(title="Planning", body=f"{UNNUMBERED}\n\nConversion of the old dairy"))
+    added = Change(
+        action="add",
+        path="minutes[0].items[1].applications",
+        value={"proposal": UNNUMBERED},
+        record={"title": "Planning"},
+    )
+    (warning,) = (found for found in correct(pack, [added]).diagnostics if found.code == "application-unclaimed")
+    assert "old dairy" in warning.message
