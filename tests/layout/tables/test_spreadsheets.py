@@ -299,3 +299,15 @@ def test_a_page_with_its_own_title_and_header_does_not_continue_a_table_without_
     print_sheet(pages[0], PAYMENTS.partition("\n")[2], widths, "gridlines")
     print_sheet(pages[1], f"*July\n{PAYMENTS.replace('/06/', '/07/')}", widths, "gridlines")
     assert tables_of(parse_pages(pages))[-1][0] == "Date|Payee|Details|VAT|Gross"
+
+
+@pytest.mark.parametrize(("x", "expected"), [(107, "03/06/2031|Oak Joinery|840.00"), (170, "03/06/2031 Oak Joinery")])
+def test_a_date_that_is_read_with_the_next_words_is_split_only_at_a_header(x, expected):
+    canvas = Canvas()
+    for left, name in [(50, "Date"), (x, "Payee"), (305, "Total")]:
+        canvas.write(left, 150, name)
+    for y in (164, 178, 192):
+        canvas.write(52, y, "03/06/2031 Oak Joinery")
+        canvas.write(300, y, "840.00")
+    (table,) = tables_of(parse_pages([canvas]))
+    assert table[1].startswith(expected)

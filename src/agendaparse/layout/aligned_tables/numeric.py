@@ -32,7 +32,7 @@ from agendaparse.layout.aligned_tables.tolerances import (
 )
 from agendaparse.layout.labels import split_label
 from agendaparse.layout.tables.cells import FoundTable
-from agendaparse.layout.tables.columns import Interval, merge_intervals
+from agendaparse.layout.tables.columns import Interval, is_figure, merge_intervals
 from agendaparse.layout.tables.header_rows import MIN_HEADERS
 
 MIN_ROWS = 3
@@ -70,6 +70,7 @@ def _table(before: Sequence[ChunkRow], body: Sequence[ChunkRow], numbers: Sequen
     over_numbers = (n for n, row in enumerate(above, 1) if any(_overlapped(chunk, numbers) for chunk in row.chunks))
     header_lines = max(over_numbers, default=0)
     body = [_split_amounts(row, numbers) for row in (*above[header_lines:], *body)]
+    body = [_split_leading_figures(row, above[:header_lines]) for row in body]
     empty = _empty_columns(above[header_lines - 1], body, numbers) if header_lines else []
     columns = find_columns(_typical_rows(body, numbers), known=[*numbers, *empty])
     found = build_table(above[:header_lines], body, columns, rows=_line_ranges(body))
@@ -165,6 +166,25 @@ def _split_amounts(row: ChunkRow, columns: Sequence[Interval]) -> ChunkRow:
     for chunk in row.chunks:
         match = _TRAILING_AMOUNT.search(chunk.text) if not chunk.is_numeric and _overlapped(chunk, columns) else None
         chunks += chunk.split_at_index(match.start() + 1) if match else (chunk,)
+    return ChunkRow(row.y, chunks, row.line)
+
+
+def _split_leading_figures(row: ChunkRow, header: Sequence[ChunkRow]) -> ChunkRow:
+    """Split a date or number from the words after it, if they start under a header of their own.
+
+    A spreadsheet aligns it on the right and the words on the left, so the gap may be read as a space.
+    """
+    if row.is_plain_text:  # its columns are split at words later
+        return row
+    chunks: list[Chunk] = []
+    for chunk in row.chunks:
+        figure, _, words = chunk.text.partition(" ")
+        if len(figure) > 2 * ALIGNED_CHARS and words[:1].isupper() and is_figure(figure):
+            parts = chunk.split_at_index(len(figure) + 1)
+            if any(abs(name.start - parts[1].start) <= ALIGNED_CHARS for line in header for name in line.chunks[1:]):
+                chunks += parts
+                continue
+        chunks.append(chunk)
     return ChunkRow(row.y, chunks, row.line)
 
 
