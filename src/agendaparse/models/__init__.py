@@ -28,7 +28,7 @@ from agendaparse.models.common import (
 )
 from agendaparse.models.correction import Correction, CorrectionAction
 from agendaparse.models.diagnostic import Diagnostic, DiagnosticCode
-from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeld
+from agendaparse.models.meeting import Meeting, MeetingKind, Member, MemberRole, NotHeldReason
 from agendaparse.models.minutes import (
     Action,
     Attendance,
@@ -108,7 +108,7 @@ __all__ = [
     "Motion",
     "MotionKind",
     "MotionOutcome",
-    "NotHeld",
+    "NotHeldReason",
     "PageRange",
     "Part",
     "PartName",

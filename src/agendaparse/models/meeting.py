@@ -14,7 +14,7 @@ from agendaparse.models.lists import EMPTY, Records, WithRecordTuples
 MeetingKind = Literal["ordinary", "annual", "extraordinary", "special", "emergency", "budget", "adjourned"]
 """Kind of meeting, if the document states it."""
 
-NotHeld = Literal["cancelled", "moved"]
+NotHeldReason = Literal["cancelled", "moved"]
 """Why a meeting does not take place on its date. One that is postponed is `moved`, even without a new date."""
 
 
@@ -46,7 +46,7 @@ class Meeting(Record, WithRecordTuples):
     notices: tuple[str, ...] = Field(
         default=(), description="Standing notices, verbatim: fire drill, recording, public participation."
     )
-    not_held: NotHeld | None = Field(
+    not_held: NotHeldReason | None = Field(
         default=None,
         description="`cancelled` or `moved` if the paper says that the meeting does not take place on `date`.",
     )
