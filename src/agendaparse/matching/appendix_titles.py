@@ -42,7 +42,7 @@ def describes(entry: Listed, terms: Terms) -> bool:
 
 
 def _fits_position(top: AppendixTop, at: int, listed: dict[int, Listed]) -> bool:
-    """Whether an appendix has the label of the entry at its position, or a word that no other entry has.
+    """Whether an appendix has the label of the entry at its position, or a heading with a word of that entry alone.
 
     The position alone is not enough, because a listed document may be published separately, or be cut in two. The
     exception is a scan or a map without words directly behind the report.
@@ -50,10 +50,10 @@ def _fits_position(top: AppendixTop, at: int, listed: dict[int, Listed]) -> bool
     entry = listed[at]
     if label := label_in(top.title):
         return label == entry.label
-    terms = _terms_at(top)
-    if not terms:
+    if not _terms_at(top):
         return at == 0
-    return not terms.isdisjoint(_own_terms(at, listed))
+    headings = AppendixTop(top.title, [line for line in top.lines if not line.endswith(".")])
+    return not _terms_at(headings).isdisjoint(_own_terms(at, listed))
 
 
 def _own_terms(at: int, listed: dict[int, Listed]) -> Terms:
