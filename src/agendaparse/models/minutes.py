@@ -132,7 +132,7 @@ class Resolution(InMinute, Record, WithRecordTuples):
 
 
 class Action(InMinute, Record):
-    """A task assigned by the meeting, from a column or table of actions, an "Action:" line or a note."""
+    """A task assigned by the meeting, from an action column or an "Action:" line."""
 
     text: str = Field(description="What is to be done, verbatim.")
     owner: str | None = Field(default=None, description="Who is to do it, as printed, or null.")

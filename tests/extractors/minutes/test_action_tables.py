@@ -117,7 +117,7 @@ def test_actions_that_are_carried_forward_need_no_status():
     assert actions_of("Actions carried forward from the last meeting", rows) == [OIL]
 
 
-def test_a_summary_replaces_the_review_and_the_notes():
+def test_a_summary_replaces_the_review():
     summary = table(["Who", "What"], ["AA", "Buy oil"])
     found = actions_of("Review of actions", REVIEW, "**3. Gate**\nIt sticks. AA to see to it.\n**4. Summary**", summary)
     assert found == [("AA", "Buy oil", None)]

@@ -143,12 +143,7 @@ def starts_task(text: str, attending: Sequence[PersonText]) -> bool:
 def is_account(text: str) -> bool:
     """Whether a text only says what has happened: "The bill was paid", but not "Ask if it was paid"."""
     clause = _SUBORDINATE_CLAUSE.sub("", first_sentence(text))
-    return _UNDERTAKES.search(text) is None and (is_narrative(clause) or is_done(clause))
-
-
-def is_done(task: str) -> bool:
-    """Whether a task is said to have been carried out: "Oil the gate - done"."""
-    return _DONE.search(_SUBORDINATE_CLAUSE.sub("", task)) is not None
+    return _UNDERTAKES.search(text) is None and (is_narrative(clause) or _DONE.search(clause) is not None)
 
 
 def is_assignment(text: str, attending: Sequence[PersonText]) -> bool:

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from agendaparse.document import Block
 from agendaparse.extractors.minutes.body.action_tables import TableActions, find_table_actions
-from agendaparse.extractors.minutes.body.actions import PrintedAction, find_actions, find_unlabelled_actions
+from agendaparse.extractors.minutes.body.actions import PrintedAction, find_actions
 from agendaparse.grammar.debates.actions import ActionText
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.text import lower_case_words
@@ -24,29 +24,25 @@ class ItemActions(NamedTuple):
     Attributes:
         marked: Those with a label, or with an owner beside them.
         rows: Those in a table of actions.
-        notes: Those like "Clerk to write". A minute that marks its actions has none, because they would be repeats.
     """
 
     marked: list[PrintedAction]
     rows: TableActions
-    notes: list[PrintedAction]
 
 
 def find_item_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> ItemActions:
     """Find the actions of one minute in every form."""
-    marked = find_actions(body, attending)
-    notes = [] if marked else find_unlabelled_actions(title, body, attending)
-    return ItemActions(marked, find_table_actions(title, body, attending), notes)
+    return ItemActions(find_actions(body, attending), find_table_actions(title, body, attending))
 
 
 def choose_actions(items: Sequence[ItemActions]) -> list[list[PrintedAction]]:
     """Return the actions of each minute.
 
     A table of new actions usually summarises the whole meeting, with what earlier meetings left open. It then replaces
-    the notes and the review of earlier actions. A marked action stays, because it is under the minute that assigned it.
+    the review of earlier actions. A marked action stays, because it is under the minute that assigned it.
     """
     has_summary = any(item.rows.new for item in items)
-    in_text = [item.marked if has_summary else item.marked or item.notes for item in items]
+    in_text = [item.marked for item in items]
     in_tables = [item.rows.new if has_summary else item.rows.earlier for item in items]
     if not any(in_tables):
         return in_text

@@ -10,9 +10,7 @@ from agendaparse.extractors.minutes.block_roles import RIGHT_MARGIN_START
 from agendaparse.extractors.minutes.blocks import opening_cue_of
 from agendaparse.extractors.minutes.body.continuation import starts_list
 from agendaparse.grammar.debates.action_labels import LabelledText, labelled_texts
-from agendaparse.grammar.debates.action_notes import closing_owner, notes_in
 from agendaparse.grammar.debates.action_owners import owners_in
-from agendaparse.grammar.debates.action_tables import reviews_earlier_actions
 from agendaparse.grammar.debates.actions import (
     ActionText,
     column_actions,
@@ -24,6 +22,7 @@ from agendaparse.grammar.debates.actions import (
     starts_with_field,
     with_fields,
 )
+from agendaparse.grammar.debates.closing_owners import closing_owner
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.line_breaks import Break, judge_break
 from agendaparse.grammar.names.parse import PersonText
@@ -50,15 +49,6 @@ def find_actions(body: Sequence[Block], attending: Sequence[PersonText]) -> list
         found += actions
         is_below_action = bool(actions)
     return found
-
-
-def find_unlabelled_actions(
-    title: str | None, body: Sequence[Block], attending: Sequence[PersonText]
-) -> list[PrintedAction]:
-    """Return the notes such as "Clerk to write" in a minute, unless it reviews earlier actions."""
-    if reviews_earlier_actions(title or ""):
-        return []
-    return [(action, [block]) for block in body if block.table is None for action in notes_in(block.text, attending)]
 
 
 def _with_labels(
