@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.checks.completeness.actions import check_actions
 from agendaparse.checks.completeness.decisions import check_decisions
 from agendaparse.checks.completeness.headings import check_headings
+from agendaparse.checks.completeness.listed_applications import check_listed_applications
 from agendaparse.checks.minutes import check_minutes
 from agendaparse.corrections.apply import correct
 from agendaparse.corrections.saved import Change
@@ -194,3 +195,11 @@ def test_a_correction_that_holds_the_text_clears_the_warning(text, flagged):
     item = {"title": "Pumps", "paragraphs": [{"text": text}]}
     change = Change(action="add", path="minutes[0].items", value=item, record={"date": "2031-03-04"})
     assert correct(pack, [change]).quality.reasons == ("unclaimed-text",) * flagged
+
+
+@pytest.mark.parametrize(
+    ("first", "count"), [("31/00412/DD", 1), ("31/00412/DD CT.40/G", 1), ("31/00412/DD noted", 0), ("28/0931", 0)]
+)
+def test_a_reference_on_a_line_of_its_own_is_an_entry_whatever_the_works(first, count):
+    blocks = [line(first), line("Certificate for the use of a barn")]
+    assert len(list(check_listed_applications(Minutes(council="Elmbury Parish Council"), blocks))) == count

@@ -55,7 +55,7 @@ def _may_be_consultee(minutes: Minutes) -> bool:
 
 
 def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Iterator[tuple[str, Evidence]]:
-    """The entries that start with a reference that no application has, and have works beside or below it."""
+    """The entries that start with a reference that no application has, alone or with works beside or below it."""
     lines = [(line if block.table else block.full_text, block.where) for block in blocks for line in lines_of([block])]
     known = {key_of(application.reference) for application in applications}
     for (line, where), (below, _) in pairwise([*lines, ("", ())]):
@@ -67,7 +67,8 @@ def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Ite
                 continue
             text = f"{line} {below}" if len(line) <= SHORT_LINE_CHARS else line
             entry = text[reference.start : reference.start + ENTRY_CHARS]
-            if not (_BEFORE_ENTRY.match(line, 0, reference.start) and names_building_works(entry)):
+            is_entry = _is_alone(reference.text, line) or names_building_works(entry)
+            if not (is_entry and _BEFORE_ENTRY.match(line, 0, reference.start)):
                 continue
             if _OTHER_CASE.search(text, max(reference.start - ENTRY_CHARS, 0), reference.start + len(entry)):
                 continue
@@ -75,6 +76,11 @@ def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Ite
             if not any(_is_described(application, printed) for application in applications):
                 known.add(key_of(reference.text))
                 yield entry, where
+
+
+def _is_alone(reference: str, line: str) -> bool:
+    """Whether a line has only a reference and perhaps a file number. It heads an entry, whatever the works are."""
+    return line.startswith(reference) and line.count(" ") <= 1 and line.isupper()
 
 
 def _is_described(application: Application, printed: str) -> bool:
