@@ -30,6 +30,7 @@ DATA = {
     "references with types": (["31/0412/FUL", "31/0413/LBC", "31/0414/HOU", "31/0415/TPO"], SUBJECTS),
     "numbered applications": (NUMBERS, ["31/0412/FUL", "31/0413/LBC", "31/0414/HOU", "31/0415/TPO"], SUBJECTS),
     "cheques": (["701", "702", "703", "704"], SUBJECTS, ["£80.00", "£12.50", "£300.00", "£45.10"]),
+    "usual words": (NUMBERS, ["Clerk's pay", "Clerk's travel", "Accounts", "Audit report"], ["£80.00"] * 4),
     "statuses": (["H1", "H2", "H3", "H4"], SUBJECTS, ["Green", "Red", "Amber", "Green"]),
 }
 
@@ -60,9 +61,11 @@ def test_a_table_within_the_first_minute():
         (NUMBERED, ["3", "4", "5", "6"], SUBJECTS),
         (NUMBERED, ["4", "5", "7", "8"], SUBJECTS),
         ("10 Quay Walk", NUMBERS, SUBJECTS),
+        ("In attendance:\n1. Cy Oak (Clerk)\n2. Di Fir (Warden)", NUMBERS, SUBJECTS),
+        ("", ["1", "7", "2", "6"], SUBJECTS),
         ("Agenda\n1. Apologies\n2. Minutes\n3. Finance\n4. Slipway", NUMBERS, BUSINESS),
     ],
-    ids=["continues", "skips numbers", "below an address", "below its agenda"],
+    ids=["continues", "skips numbers", "below an address", "below a list", "out of order", "below its agenda"],
 )
 def test_a_table_of_minutes_below_other_numbers(above, numbers, titles):
     texts = [f"**{title}**\nThis was discussed at some length." for title in titles]
@@ -78,3 +81,15 @@ def test_plain_numbers_that_the_text_continues(above, titles, is_minutes):
     opening = headerless(NUMBERS, [f"**{title}**\nNoted." for title in titles])
     rest = "\n".join(f"**{number}. Pier**\n" + "The deck is worn in many places. " * 9 for number in (5, 6))
     assert ((titles[0], 0) in titles_and_tables(above, opening, rest)) == is_minutes
+
+
+def test_minutes_with_a_column_of_costs():
+    titles = ["Apologies", "Minutes", "Finance", "Slipway", "Pier", "Lamps"]
+    texts = [f"**{title}**\nThis was discussed." for title in titles]
+    found = titles_and_tables(headerless(list("123456"), texts, ["", "", "£40.00", "£80.00", "£12.50", "£9.00"]))
+    assert found == [(title, 0) for title in titles]
+
+
+@pytest.mark.parametrize("above", ["**1. Apologies**\n**2. Harbour**", "1. Apologies\nThere were none.\n2. Harbour"])
+def test_titles_are_emphasised_or_have_text_between_them(above):
+    assert titles_and_tables(above, headerless(NUMBERS, SUBJECTS)) == [("Apologies", 0), ("Harbour", 1)]

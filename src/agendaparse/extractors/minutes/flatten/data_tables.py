@@ -20,8 +20,16 @@ MIN_STANDING_ITEMS = 3  # rows of standing business that make a table of minutes
 
 
 def holds_data(table: Table) -> bool:
-    """Whether most rows of a table have an amount of money, a RAG status or the number of a planning application."""
-    return is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
+    """Whether most rows of a table have an amount of money, a RAG status or the number of a planning application.
+
+    Minutes may have a column of costs too, so a table with apologies or declarations of interest holds no data.
+    """
+    has_values = is_table_of_amounts(table) or is_rated(table) or _lists_applications(table)
+    return has_values and not any(_is_opening_title(text) for texts in _row_starts(table) for text in texts)
+
+
+def _is_opening_title(text: str) -> bool:
+    return text.lower().startswith(("apologies", "declarations of interest"))
 
 
 def _lists_applications(table: Table) -> bool:
@@ -34,8 +42,13 @@ def _is_application_number(text: str) -> bool:
     return " " not in text and any(found.is_planning for found in find_references(text))
 
 
-def count_up(numbers: Sequence[Label]) -> bool:
-    """Whether at least half of some numbers follow the last one of their shape, unlike dates or case references."""
+def may_number_minutes(numbers: Sequence[Label]) -> bool:
+    """Whether some numbers are plain, or at least half follow the last of their shape, unlike dates or case references.
+
+    Plain numbers need not count up, since a meeting may take its items in any order.
+    """
+    if all(number.kind == "number" for number in numbers):
+        return True
     last: dict[str, Label] = {}
     following = 0
     for number in numbers:
@@ -68,12 +81,24 @@ def is_within_minute(table: Table, items: Sequence[Item]) -> bool:
 
 
 def _title_numbers(items: Sequence[Item]) -> list[Label]:
-    """The numbers of the blocks outside tables that are not sentences."""
-    titles = (item for item in items if isinstance(item, Block) and not is_finished(item.text))
-    return [number for title in titles if (number := parse_number(title.full_text))]
+    """The numbers of the titles outside tables. Plain numbered lines with no text between them are only a list."""
+    numbers = [_title_number(item) for item in items]
+    return [
+        number
+        for item, before, number, after in zip(items, [None, *numbers], numbers, [*numbers[1:], None], strict=False)
+        if number and ((isinstance(item, Block) and item.emphasised) or not (before or after))
+    ]
+
+
+def _title_number(item: Item) -> Label | None:
+    return parse_number(item.full_text) if isinstance(item, Block) and not is_finished(item.text) else None
 
 
 def count_standing_rows(table: Table) -> int:
     """How many rows start with the words of an item that most meetings have, perhaps after its number."""
-    starts = ([cell.blocks[0].text[:MAX_TITLE_CHARS] for cell in row[:2] if cell.blocks] for row in table.rows)
-    return sum(any(map(has_standing_words, texts)) for texts in starts)
+    return sum(any(map(has_standing_words, texts)) for texts in _row_starts(table))
+
+
+def _row_starts(table: Table) -> list[list[str]]:
+    """For each row, the first words of the cells that may hold the title of a minute."""
+    return [[cell.blocks[0].text[:MAX_TITLE_CHARS] for cell in row[:2] if cell.blocks] for row in table.rows]
