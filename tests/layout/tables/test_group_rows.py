@@ -64,3 +64,21 @@ def test_a_plain_title_is_an_action_where_headings_are_bold():
     last = ["Print a guide", "Clerk", "May 2031", "Green"]
     pack = parse_as("pdf", "Harbour Plan", [["Action", "Lead", "Due", "Status"], *rows, last])
     assert [row.title for row in pack.rag_tables[0].rows] == ["Mend the pier", "Count Berths", "Print a guide"]
+
+
+@pytest.mark.parametrize("file_format", ["word", "pdf"])
+@pytest.mark.parametrize(
+    ("titles", "unrated", "groups"),
+    [
+        (["Mend it", "Count berths", "Dig it", "Paint lamps", "Mow it"], ["Count berths", "Paint lamps"], []),
+        (["Count berths", "Mend it", "Dig it", "Mow it"], ["Count berths"], []),
+        (["Mend it", "CCTV", "Dig it", "Mow it", "WIFI"], ["CCTV", "WIFI"], []),
+        (["QUAY", "Mend it", "Count berths", "Dig it", "PARK", "Mow it"], ["Count berths"], ["QUAY", "PARK"]),
+    ],
+    ids=["no heading at the top", "only one", "initials", "unlike the headings"],
+)
+def test_an_action_that_has_only_a_title_is_no_heading(file_format, titles, unrated, groups):
+    rows = [[title, *(["", "", ""] if title in unrated + groups else ["Clerk", "May 2031", "Red"])] for title in titles]
+    (found,) = parse_as(file_format, "Harbour Plan", [["Action", "Lead", "Due", "Status"], *rows]).rag_tables
+    assert [row.title for row in found.rows] == [title for title in titles if title not in groups]
+    assert {row.group for row in found.rows} == set(groups or [None])

@@ -304,21 +304,20 @@ def merge_spanned_rows(rows: Sequence[BodyRow], title: int, status: int) -> list
 def resolve_partial_rows(rows: Sequence[BodyRow], title: int, fields: Mapping[ColumnRole, int]) -> list[BodyRow]:
     """Interpret rows without a status at the top of a page, or in a converted table, which has no rules or fills.
 
-    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group,
-    in any format, unless the table has a style for its headings.
+    One that starts in lower case or has no title is the rest of the row above. One with only a name heads a group.
+    In other formats, it does so only in a table that is divided by such rows.
     """
     values = [fields[role] for role in ("status", "actual", "target") if role in fields]
     resolved: list[BodyRow] = []
     group: str | None = None
-    has_styled_groups = any(row.group for row in rows)
+    headings = _plain_headings(rows, title)
     for row in rows:
         filled = {column: cell for column, cell in row.cells.items() if has_content(cell)}
-        is_converted = all(cell.box is None for cell in row.own)
-        is_partial = filled.keys().isdisjoint(values) and (is_converted or not has_styled_groups)
+        is_partial = filled.keys().isdisjoint(values) and all(cell.box is None for cell in row.own)
         is_unnamed = bool(resolved) and not row.text(fields.get("ref")) and _is_remainder(row.text(title))
-        if (is_unnamed and is_partial and is_converted) or (resolved and _overflows(row, resolved[-1], fields)):
+        if (is_unnamed and is_partial) or (resolved and _overflows(row, resolved[-1], fields)):
             _extend(resolved[-1], filled, row.own)
-        elif is_partial and len(row.cells) >= MIN_GROUPED_COLUMNS and row is not rows[-1] and _is_name(filled, title):
+        elif id(row) in headings or (is_partial and row is not rows[-1] and _name_in(row, title)):
             group = next(iter(filled.values())).text
         else:
             resolved.append(replace(row, group=row.group or group))
@@ -346,10 +345,28 @@ def _is_remainder(title: str) -> bool:
     return not title or title[0].islower() or title[0] == "("
 
 
-def _is_name(filled: Mapping[int, Cell], title: int) -> bool:
-    """Whether a row's only content is a few words, in the title column or left of it."""
-    words = next(iter(filled.values())).text if len(filled) == 1 and min(filled) <= title else ""
-    return has_words(words) and len(words.split()) < MIN_COMMENT_WORDS and not words[-1].isdecimal()
+def _plain_headings(rows: Sequence[BodyRow], title: int) -> set[int]:
+    """The identities of the rows that head groups in a table that has no style for them.
+
+    A name alone may also be an action that has no lead or rating yet. So the table must start with such a row and
+    have another, and a heading in capitals shows that the others are in capitals too.
+    """
+    first = _name_in(rows[0], title) if len(rows) > 1 else ""
+    if not first or any(row.group for row in rows):
+        return set()
+    names = ((row, _name_in(row, title)) for row in rows[:-1])
+    headings = {id(row) for row, name in names if name and (name.isupper() or not first.isupper())}
+    return headings if len(headings) > 1 else set()
+
+
+def _name_in(row: BodyRow, title: int) -> str:
+    """A row's only content, if that is a few words in the title column or left of it; otherwise empty."""
+    filled = [(column, cell) for column, cell in row.cells.items() if has_content(cell)]
+    if len(filled) != 1 or len(row.cells) < MIN_GROUPED_COLUMNS:
+        return ""
+    column, cell = filled[0]
+    is_short = has_words(cell.text) and len(cell.text.split()) < MIN_COMMENT_WORDS
+    return cell.text if is_short and column <= title and not cell.text[-1].isdecimal() else ""
 
 
 def _extend(above: BodyRow, cells: Mapping[int, Cell], own: Sequence[Cell]) -> None:
