@@ -49,6 +49,11 @@ def test_other_words_are_no_label_of_a_list(file_format, line):
     assert [found.text for found in report_ending(file_format, line).implications] == [f"{MONEY} {line}"]
 
 
+def test_a_label_among_plain_headings(file_format):
+    report = parse_as(file_format, *TITLE_BLOCK, *BODY, "Legal Implications: A licence is needed.").reports[0]
+    assert [found.text for found in report.implications] == ["A licence is needed."]
+
+
 def test_a_second_author(file_format):
     top = ["From: Ann Ash, Cabinet Member for Ports", "Bo Elm, Director of Place", "To: Cabinet", "Subject: Pier"]
     assert "Bo Elm" in parse_as(file_format, *top, *BODY).reports[0].author

@@ -10,6 +10,7 @@ from agendaparse.layout.blocks import blocks_of
 from agendaparse.models.report import Report
 from tests.extractors.reports.build import report as report_without_geometry
 from tests.layout.build import run
+from tests.same_words import parse_as
 
 BODY = """
 1.    PURPOSE
@@ -162,3 +163,15 @@ def test_a_line_in_bold_has_no_plain_lead(is_bold, lead):
     (printed,) = blocks_of([run("SUMMARY Of Costs", x=72, y=100)], 1)
     printed.bold = is_bold
     assert working_copy(printed).lead == lead
+
+
+@pytest.mark.parametrize("file_format", ["word", "pdf"])
+def test_plain_labels_among_bold_headings(file_format):
+    top = ["Report to: Harbour Committee", "Date: 4 June 2031", "Title: Pier Repairs"]
+    decision = ["**Recommendations**", "That the deck be renewed.", "Reason: It is worn."]
+    body = ["**Background**", "The auditor wrote to us.", "Recommendation: Survey the pier yearly.", "We agreed."]
+    end = ["**Financial Implications**", "We can pay.", "Legal Implications: None.", "Appendices: Appendix 1 - Survey"]
+    (found,) = parse_as(file_format, *top, *decision, *body, *end).reports
+    assert [implication.text for implication in found.implications] == ["We can pay.", "None."]
+    assert [recommendation.text for recommendation in found.recommendations] == ["That the deck be renewed."]
+    assert list(found.appendices) == ["Appendix 1 - Survey"]
