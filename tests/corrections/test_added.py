@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse.corrections import Change, correct
 from agendaparse.models import AgendaPack
-from tests.corrections.places import at, codes
+from tests.corrections.places import at
 
 ITEM = {"number": "2", "title": "Business"}
 BARN = {"reference": "35/0071/F", "site": "2 Weir Road, Orle", "proposal": "Conversion of a barn to a dwelling"}
@@ -14,6 +14,14 @@ DRAINS = {"text": "The Clerk to write to the county council about the drains.", 
 MOTION = {"kind": "original", "text": "That the pier be let for a year at the present rent."}
 LET = {"kind": "original", "text": "Let the pier"}
 ANN = {"person": {"name": "Ann Hale"}, "status": "present"}
+
+
+def motion_for(detail):
+    return MOTION | {"text": f"That the pier be let for a year at the present rent, with {detail} as surety."}
+
+
+def on_line(number):
+    return {"where": [{"lines": [number, number]}]}
 
 
 def pack_with(path, records):
@@ -55,7 +63,10 @@ ATTENDANCE, RECOMMENDATIONS, ROWS = "minutes[0].attendance", "reports[0].recomme
         (APPLICATIONS, UNNUMBERED, {"reference": "35/0071/F", "site": "2 Weir Road"}),
         (ACTIONS, DRAINS, {"text": "Write about drains", "owner": "Clerk", "due": "July"}),
         (MOTIONS, MOTION, {"kind": "original", "text": "Let the pier", "outcome": "carried"}),
-        (RECOMMENDATIONS, {"text": MOTION["text"]}, {"text": "Let the pier"}),
+        (ACTIONS, DRAINS, {"text": "Action: Town Clerk to write about the drains", "due": "July"}),
+        (ACTIONS, DRAINS | {"owner": "Cllr Elm"}, {"text": "Write about drains", "owner": "Councillor Elm"}),
+        (ACTIONS, DRAINS | on_line(7), {"text": "Write about drains", "due": "July"} | on_line(7)),
+        (RECOMMENDATIONS, {"text": MOTION["text"]}, {"text": "Let the pier", "to": "Cabinet"}),
         (ROWS, {"ref": "K4", "title": "Berths let to visitors"}, {"ref": "K4", "title": "Berths", "status": "red"}),
         ("agenda", {"number": "4", "title": "Pier: lease and repairs"}, {"number": "4", "title": "Pier"}),
     ],
@@ -63,16 +74,23 @@ ATTENDANCE, RECOMMENDATIONS, ROWS = "minutes[0].attendance", "reports[0].recomme
 def test_it_is_listed_once_with_the_users_values(path, parsed, added):
     corrected = correct(pack_with(path, [parsed]), [addition(path, added)])
     (record,) = listed(corrected, path)
-    expected = {name: value for name, value in (parsed | added).items() if name != "where"}
+    expected = {name: value for name, value in (parsed | added).items() if name not in ("where", "text")}
     assert {name: record[name] for name in expected} == expected
     assert {correction.action for correction in corrected.corrections} == {"correct"}
 
 
-def test_a_person_is_listed_once_under_a_shorter_name():
-    corrected = correct(pack_with(ATTENDANCE, [ANN]), [addition(ATTENDANCE, ANN | {"person": {"name": "Hale"}})])
-    assert ([entry.person.name for entry in corrected.minutes[0].attendance], codes(corrected)) == (
-        ["Ann Hale"], ["agreed"],
-    )  # fmt: skip
+@pytest.mark.parametrize(("parsed", "added"), [("Ann Hale", "A Hale"), ("Hale", "Hale")])
+def test_a_person_is_listed_once(parsed, added):
+    pack = pack_with(ATTENDANCE, [{"person": {"name": parsed}, "status": "present"}])
+    corrected = correct(
+        pack, [addition(ATTENDANCE, {"person": {"name": added}, "status": "present", "position": "Mayor"})]
+    )
+    assert [entry.position for entry in corrected.minutes[0].attendance] == ["Mayor"]
+
+
+def test_a_part_of_a_text_does_not_overwrite_the_rest():
+    corrected = correct(pack_with(ACTIONS, [BOTH]), [addition(ACTIONS, BENCH)])
+    assert [action["text"] for action in listed(corrected, ACTIONS)] == [BOTH["text"]]
 
 
 @pytest.mark.parametrize(
@@ -91,6 +109,21 @@ def test_a_person_is_listed_once_under_a_shorter_name():
         (RECOMMENDATIONS, [{"text": "That the pier be not let this year."}], {"text": "Let the pier"}),
         (ATTENDANCE, [ANN], {"person": {"name": "Hale"}, "status": "apologies"}),
         (ATTENDANCE, [ANN], ANN | {"person": {"name": "Tom Hale"}}),
+        (ATTENDANCE, [ANN], ANN | {"person": {"name": "Hale"}}),
+        (ATTENDANCE, [ANN | {"person": {"name": "Hale"}}], ANN),
+        (ACTIONS, [{"text": "Get three quotes."}], {"text": "Get three quotes for the bench."}),
+        (ACTIONS, [DRAINS], {"text": "Clerk to write"}),
+        (ACTIONS, [DRAINS], DRAINS | {"owner": "Elm"}),
+        (ACTIONS, [DRAINS | on_line(7)], {"text": "Write about drains"} | on_line(9)),
+        (APPLICATIONS, [LONG | {"reference": None}], LONG | {"reference": None, "site": "4 Weir Road, Orle"}),
+        (APPLICATIONS, [BARN | at(9)], {"reference": "35/0071/F", "proposal": "Discharge of a condition"} | at(40)),
+        (MOTIONS, [MOTION], MOTION | {"kind": "amendment"}),
+        (MOTIONS, [MOTION | {"outcome": "lost"}], MOTION | {"outcome": "carried"}),
+        (MOTIONS, [MOTION | {"proposer": {"name": "Ash"}}], MOTION | {"proposer": {"name": "Elm"}}),
+        (MOTIONS, [MOTION], MOTION | {"text": MOTION["text"].replace("be let", "be not let")}),
+        (MOTIONS, [motion_for("£200")], motion_for("£300")),
+        (MOTIONS, [motion_for("Ash")], motion_for("Elm")),
+        (ROWS, [{"title": "Calls answered within a minute"}], {"title": "Calls answered"}),
         ("agenda", [{"number": "4", "title": "Pier lease"}], {"number": "4", "title": "Budget"}),
         ("agenda", [{"number": "4", "title": "Pier lease"}], {"number": "5", "title": "Pier lease renewal"}),
     ],
@@ -118,8 +151,23 @@ def test_a_part_of_a_record_that_the_user_divided_is_added(other, texts):
     assert [{"text": action["text"]} for action in listed(corrected, ACTIONS)] == [*texts, BENCH]
 
 
-def test_a_like_record_of_another_item_is_not_overwritten():
-    items = [ITEM, {"title": "Lease", "motions": [MOTION]}]
+@pytest.mark.parametrize(
+    ("path", "parsed", "added", "count"),
+    [
+        (MOTIONS, MOTION, MOTION | {"outcome": "lost"}, 1),
+        (MOTIONS, MOTION | on_line(7), MOTION | on_line(7), 0),
+        (ACTIONS, DRAINS | on_line(9), DRAINS | on_line(7), 1),
+        (ACTIONS, DRAINS, DRAINS | {"due": "July"}, 0),
+    ],
+)
+def test_a_like_record_of_another_item_is_not_overwritten(path, parsed, added, count):
+    name = path.rpartition(".")[2]
+    items = [ITEM, {"title": "Lease", name: [parsed]}]
     pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": items}]})
-    corrected = correct(pack, [addition(MOTIONS, MOTION | {"outcome": "lost"})])
-    assert corrected.minutes[0].items[1] == pack.minutes[0].items[1]
+    corrected = correct(pack, [addition(path, added)])
+    assert (len(listed(corrected, path)), corrected.minutes[0].items[1]) == (count, pack.minutes[0].items[1])
+
+
+def test_two_motions_that_are_added_to_one_item_stay_two():
+    corrected = correct(pack_with(MOTIONS, []), [addition(MOTIONS, motion_for(name)) for name in ("Ash", "Elm")])
+    assert len(listed(corrected, MOTIONS)) == 2

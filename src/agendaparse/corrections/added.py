@@ -19,7 +19,10 @@ MIN_WORDING_TERMS: Final = 2  # that identify a record without a number; "Planni
 _HAVE_OWN_RULES: Final = ("resolutions", "declarations")
 _NUMBERS: Final = ("reference", "ref", "number", "label")
 _WORDINGS: Final = ("site", "proposal", "title", "heading", "text")
-_PEOPLE: Final = (("person", "name"), ("name",), ("proposer", "name"), ("seconder", "name"))
+_TITLES: Final = ("title", "heading")
+_NAMES: Final = (("person", "name"), ("name",))
+_MOVERS: Final = (("proposer", "name"), ("seconder", "name"))
+_LABELS: Final = terms_of("action that")  # which a user may copy with a text
 _NEGATIONS: Final = frozenset({"no", "not"})
 
 
@@ -33,33 +36,113 @@ def find_added_record(known: Iterable[Found], added: Found) -> Found | None:
     return matches[0] if len(matches) == 1 else None
 
 
-def has_other_reference(parsed: Found, added: Found) -> bool:
-    """Whether two applications have different references, as those for planning and listed building consent do."""
-    return _compare_numbers(parsed.record.get("reference"), added.record.get("reference")) is False
+def is_another_record(parsed: Found, added: Found) -> bool:
+    """Whether some detail tells two records apart, however many words they share."""
+    same_reference = _compare_numbers(parsed.record.get("reference"), added.record.get("reference"))
+    if same_reference is not None:
+        return not same_reference  # as those for planning and listed building consent differ
+    if added.steps[-2] in _HAVE_OWN_RULES:
+        return False
+    if not _is_in_list(parsed, added) and _are_apart(parsed, added):
+        return True
+    if added.steps[-2] == "motions" and _is_another_motion(parsed, added):
+        return True
+    return _have_other_owners(parsed, added) or any(
+        _contradict(parsed.record.get(name), added.record.get(name)) for name in _WORDINGS
+    )
+
+
+def _is_another_motion(parsed: Found, added: Found) -> bool:
+    """An amendment repeats the words of its motion, a lost motion may be moved again, and many items have the same."""
+    if parsed.record.get("kind") != added.record.get("kind", "original"):
+        return True
+    outcomes = {found.record.get("outcome") for found in (parsed, added)} - {None}
+    if len(outcomes) > 1 or any(_compare_people(parsed, added, path) is False for path in _MOVERS):
+        return True
+    return not _is_in_list(parsed, added) and not (_is_placed(parsed) and _is_placed(added))
+
+
+def _have_other_owners(parsed: Found, added: Found) -> bool:
+    owners = [str(found.record.get("owner") or "") for found in (parsed, added)]
+    shorter, longer = sorted(map(terms_of, owners), key=len)
+    return not shorter <= longer and same_person(*owners) is None
+
+
+def _contradict(parsed: Any, added: Any) -> bool:
+    """Whether only one of two texts is negated, or each has a name or number that the other lacks."""
+    if not (isinstance(parsed, str) and isinstance(added, str) and parsed and added):
+        return False
+    if _NEGATIONS.isdisjoint(words_of(parsed)) != _NEGATIONS.isdisjoint(words_of(added)):
+        return True
+    return bool(_particulars(parsed) - terms_of(added)) and bool(_particulars(added) - terms_of(parsed))
+
+
+def _particulars(text: str) -> frozenset[str]:
+    return terms_of(" ".join(word for word in text.split() if not word.islower()))
+
+
+def _is_in_list(parsed: Found, added: Found) -> bool:
+    return parsed.steps[:-1] == added.steps[:-1]
+
+
+def _is_placed(found: Found) -> bool:
+    return found.is_positioned or bool(_lines(found))
+
+
+def _are_apart(parsed: Found, added: Found) -> bool:
+    """Whether two records cite boxes that do not overlap, or different lines of a text."""
+    if parsed.is_positioned and added.is_positioned:
+        return not is_nearby(parsed, added)
+    ours, theirs = _lines(parsed), _lines(added)
+    if not (ours and theirs):
+        return False
+    return not any(first <= end and start <= last for first, last in ours for start, end in theirs)
+
+
+def _lines(found: Found) -> list[list[int]]:
+    return [place["lines"] for place in found.where if place.get("lines")]
 
 
 def _is_same_record(parsed: Found, added: Found) -> bool:
-    is_in_list = parsed.steps[:-1] == added.steps[:-1]
-    if _compare_numbers(parsed.record.get("reference"), added.record.get("reference")):
-        return is_in_list or is_nearby(parsed, added)
+    if is_another_record(parsed, added):
+        return False
+    is_in_list = _is_in_list(parsed, added)
+    is_in_place = is_nearby(parsed, added) and not _are_apart(parsed, added)
     numbers = [_compare_numbers(parsed.record.get(name), added.record.get(name)) for name in _NUMBERS]
-    people = [_compare_people(parsed, added, path) for path in _PEOPLE]
-    wordings = [_compare_wordings(parsed.record.get(name), added.record.get(name)) for name in _WORDINGS]
-    owners = _compare_wordings(parsed.record.get("owner"), added.record.get("owner"))
-    if False in (*numbers, *people, *wordings, owners):
+    has_same_reference = _compare_numbers(parsed.record.get("reference"), added.record.get("reference"))
+    if has_same_reference and is_in_place:
+        return True
+    people = [_compare_people(parsed, added, path) for path in _NAMES]
+    wordings = [_compare_wordings(parsed, added, name) for name in _WORDINGS]
+    if False in (*numbers, *people, *wordings):
         return False
     if any(numbers) and is_in_list:
         return True
-    if not is_nearby(parsed, added):
+    if not is_in_place or any(_differ_in(parsed, added, name) for name in _TITLES):
         return False
-    if "motions" in added.steps:  # an amendment repeats the words of its motion, and a member may move several
-        return parsed.record.get("kind") == added.record.get("kind", "original") and _shares_terms(parsed, added)
-    return any(people) or _shares_terms(parsed, added)
+    return _has_same_name(parsed, added) or _shares_terms(parsed, added)
+
+
+def _differ_in(parsed: Found, added: Found, name: str) -> bool:
+    """Whether two titles differ. "Calls answered" and "Calls answered in a minute" are usually two records."""
+    titles = [_terms(found.record.get(name)) for found in (parsed, added)]
+    return all(titles) and titles[0] != titles[1]
+
+
+def _has_same_name(parsed: Found, added: Found) -> bool:
+    """Whether two records are about one person. "Hale" beside "Ann Hale" may be her husband."""
+    for path in _NAMES:
+        ours, theirs = (value_at(found.record, path) for found in (parsed, added))
+        if ours and theirs:
+            return same_person(str(ours), str(theirs)) != "surname" or _terms(ours) == _terms(theirs)
+    return False
 
 
 def _shares_terms(parsed: Found, added: Found) -> bool:
+    """Whether two records share enough terms, besides the name of an owner who may have several actions."""
+    owner = _terms(parsed.record.get("owner"))
     shared = (_terms(parsed.record.get(name)) & _terms(added.record.get(name)) for name in _WORDINGS)
-    return sum(map(len, shared)) >= MIN_WORDING_TERMS
+    return sum(len(terms - owner) for terms in shared) >= MIN_WORDING_TERMS
 
 
 def _compare_numbers(parsed: Any, added: Any) -> bool | None:
@@ -78,12 +161,17 @@ def _compare_people(parsed: Found, added: Found, path: Steps) -> bool | None:
     return evidence is not None
 
 
-def _compare_wordings(parsed: Any, added: Any) -> bool | None:
-    """Whether one text has all the terms of the other, and both or neither are negated; None if either is missing."""
-    if not (parsed and added):
+def _compare_wordings(parsed: Found, added: Found, name: str) -> bool | None:
+    """Whether one record has all the terms of the other in a field; None if either leaves it empty.
+
+    Only the user's `text` may be the shorter: "Clerk to get quotes" and "Clerk to get quotes for a bench" may differ.
+    """
+    ours, theirs = (_terms(found.record.get(name)) for found in (parsed, added))
+    if not (parsed.record.get(name) and added.record.get(name)):
         return None
-    shorter, longer = sorted((_terms(parsed), _terms(added)), key=len)
-    return shorter <= longer and _NEGATIONS.isdisjoint(words_of(parsed)) == _NEGATIONS.isdisjoint(words_of(added))
+    if name == "text":
+        return theirs <= _terms(" ".join(words_of(parsed.record))) | _LABELS
+    return ours <= theirs or theirs <= ours
 
 
 def _terms(text: Any) -> frozenset[str]:
@@ -91,13 +179,19 @@ def _terms(text: Any) -> frozenset[str]:
 
 
 def for_found_record(change: Change, found: Found) -> list[Change]:
-    """Rewrite the addition of a record that is now found, as a correction of each field that differs."""
+    """Rewrite the addition of a record that is now found, as a correction of each field that differs.
+
+    A `text` that only leaves words out is no correction, because the parsed one may have a second action in it.
+    """
     assert isinstance(change.value, dict)
     record = {name: value for name, value in found.record.items() if isinstance(value, str)}
     saved = {"action": "correct", "record": record, "where": found.where, "within": ()}
+    typed = dict(change.value)
+    if _terms(typed.get("text")) < _terms(found.record.get("text")):
+        typed.pop("text", None)
     return [
         Change.model_validate(saved | {"path": path_of((*found.steps, name)), "value": value})
-        for name, value in change.value.items()
+        for name, value in typed.items()
         if name in found.record and not (is_empty(value) or is_provenance(name) or _has(found.record[name], value))
     ]
 

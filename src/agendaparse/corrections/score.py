@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from typing import Any, Final, Literal
 
-from agendaparse.corrections.added import find_added_record, for_found_record, has_other_reference
+from agendaparse.corrections.added import find_added_record, for_found_record, is_another_record
 from agendaparse.corrections.decisions import is_resolution, narrow_to_basis, repeated_by
 from agendaparse.corrections.find import (
     MIN_SIMILARITY,
@@ -236,7 +236,7 @@ def _judge_addition(result: Json, change: Change) -> Verdict:
     known, added = _candidates(result, (*steps, 0), change.value)
     if len(steps) > 1 and missing.found and not added.is_positioned:  # another paper may only have the same words
         known = [other for other in known if paper_of(other.steps) == paper_of(steps)]
-    known = [other for other in known if not has_other_reference(other, added)]
+    known = [other for other in known if not is_another_record(other, added)]
     found = (
         find_added_paper(result, change)
         or find_same(known, added)
