@@ -142,3 +142,24 @@ def test_sqlite_gets_the_lists_of_an_archives_plain_frame_as_json(monkeypatch, n
     assert list(map(json.loads, full)) == json.loads(json.dumps([reader.rows()[0][column] for column in lists]))
     assert set(empty) == {None}
     assert list(frame.dtypes) == [pd.ArrowDtype(kind) for kind in reader.about.schema.types]
+
+
+@pytest.mark.parametrize("name", ["decisions", "rag_rows"])
+def test_a_frame_with_lists_is_pandas_own(monkeypatch, name):
+    monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
+    reader = TableReader(name, load_catalogue(MemoryStore()))
+    frame = reader.to_frame()
+    plain = reader.to_arrow().to_pandas(types_mapper=pd.ArrowDtype)
+    assert (type(frame), frame.to_csv()) == (pd.DataFrame, plain.to_csv())
+    assert b"agendaparse.display" not in pickle.dumps(frame)
+    pd.testing.assert_frame_equal(pickle.loads(pickle.dumps(frame)), frame)
+    pd.testing.assert_frame_equal(frame, plain)
+    assert repr(frame.values.tolist()) == repr(plain.values.tolist())
+    assert b"agendaparse.display" not in pickle.dumps(frame.T)
+
+
+def test_the_sums_of_a_row_add_up_to_a_number(monkeypatch):
+    monkeypatch.setattr(TableReader, "dataset", property(filled_dataset))
+    frame = TableReader("decisions", load_catalogue(MemoryStore())).to_frame().head(1)
+    totals = frame.apply(lambda row: row.pounds.sum(), axis=1)
+    assert (totals.dtype, totals.tolist()) == (float, [6.0])

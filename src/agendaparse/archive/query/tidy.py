@@ -84,9 +84,11 @@ def tidy_table(reader: TableReader, columns: Sequence[str] = ()) -> pd.DataFrame
 def frame_of(table: pa.Table, **options: object) -> pd.DataFrame:
     """Convert a table with the options of `pyarrow.Table.to_pandas`."""
     frame = table.to_pandas(**options)
-    from agendaparse.display.zoned_frame import ZonedFrame, is_nested  # imports pandas
+    from agendaparse.display.list_column import convert_list_columns  # these import pandas
+    from agendaparse.display.zoned_frame import ZonedFrame
 
-    return ZonedFrame(frame) if TIMESTAMP in table.schema.types or any(map(is_nested, frame.dtypes)) else frame
+    convert_list_columns(frame)
+    return ZonedFrame(frame) if TIMESTAMP in table.schema.types else frame
 
 
 def first_rows(reader: TableReader, count: int) -> pa.Table:

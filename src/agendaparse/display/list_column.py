@@ -1,0 +1,78 @@
+"""A pandas column of Arrow lists or maps that SQLite stores as JSON. pandas would give it a list's raw memory."""
+
+from __future__ import annotations
+
+import copy
+from typing import Any, SupportsIndex
+
+import numpy as np
+import pandas as pd
+import pyarrow as pa
+
+from agendaparse.display.cells import flat
+
+
+class _JsonCell:
+    """A cell that `sqlite3` converts to JSON. It prints and pickles as pandas' own cell, which is `plain`."""
+
+    scalar: pa.Scalar | None = None  # an array that NumPy derives from a cell has none
+
+    @property
+    def plain(self) -> Any:
+        raise NotImplementedError
+
+    def __conform__(self, protocol: object) -> object:
+        return None if self.scalar is None else flat(self.scalar.as_py())
+
+    def __repr__(self) -> str:
+        return repr(self.plain)
+
+    def __reduce_ex__(self, protocol: SupportsIndex) -> Any:
+        return copy.copy, (self.plain,)
+
+
+class _ListCell(_JsonCell, np.ndarray[Any, Any]):
+    """A list, which pandas gives as an array."""
+
+    @property
+    def plain(self) -> Any:
+        return np.asarray(self)
+
+    def __array_wrap__(self, array: Any, *_: Any) -> Any:
+        """Make a sum or another result an ordinary number or array."""
+        return np.asarray(array)[()]
+
+
+class _MapCell(_JsonCell, list[Any]):
+    """A map, which pandas gives as a list of pairs."""
+
+    @property
+    def plain(self) -> Any:
+        return list(self)
+
+
+class ListColumn(pd.arrays.ArrowExtensionArray):  # type: ignore[misc]
+    """The values of such a column. Its `dtype` and the type of its frame are pandas' own."""
+
+    def astype(self, dtype: Any, copy: bool = True) -> Any:
+        """Convert the values. `DataFrame.to_sql` asks for objects, which it passes to the database."""
+        values = super().astype(dtype, copy=copy)
+        if isinstance(values, np.ndarray) and values.dtype == object:
+            for position, scalar in enumerate(self.__arrow_array__()):
+                if scalar.is_valid:
+                    value = values[position]
+                    cell = value.view(_ListCell) if isinstance(value, np.ndarray) else _MapCell(value)
+                    cell.scalar = scalar
+                    values[position] = cell
+        return values
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        """Pickle it as pandas' own array, so that it opens without this library."""
+        return pd.arrays.ArrowExtensionArray(self.__arrow_array__()).__reduce__()
+
+
+def convert_list_columns(frame: pd.DataFrame) -> None:
+    """Give each column of Arrow lists or maps a `ListColumn`, in place."""
+    for position, dtype in enumerate(frame.dtypes):
+        if isinstance(dtype, pd.ArrowDtype) and isinstance(dtype.pyarrow_dtype, pa.ListType):  # a map is one too
+            frame.isetitem(position, ListColumn(frame.iloc[:, position].array.__arrow_array__()))
