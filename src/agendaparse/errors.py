@@ -127,6 +127,8 @@ class AgendaParseError(Exception):
 class AgendaParseWarning(UserWarning):
     """The records that an `extract_` function or a data frame gives may be wrong or incomplete.
 
+    An export gives it too, if it keeps a backup of a database that you changed.
+
     Attributes:
         diagnostic: The problem, with its code and page.
     """

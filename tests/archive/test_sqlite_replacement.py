@@ -2,12 +2,15 @@
 
 import shutil
 import sqlite3
-from contextlib import closing
+from contextlib import closing, nullcontext
 
 import pytest
 
 import agendaparse
 from agendaparse.archive.export.ownership import is_exported_file, journals_of
+from tests.cli.commands import run
+
+pytestmark = pytest.mark.filterwarnings("error::agendaparse.AgendaParseWarning")
 
 MINUTES = "# Minutes of the Pier Committee held on 7 May 2031\n\n## 1. {}\n\nRESOLVED that it be let."
 ADDITIONS = [
@@ -71,6 +74,33 @@ def test_maintenance_is_no_change_but_a_table_that_is_only_in_the_log_is(path):
         assert not is_exported_file(path, "sqlite")
 
 
+def test_a_named_database_with_the_users_table_is_kept_as_a_backup(pack, path):
+    for name in ("out.sqlite.bak", "out.sqlite.bak1"):
+        with connect(path, f"create table notes as select '{name}' as note"):
+            pass
+        with pytest.warns(agendaparse.AgendaParseWarning, match=f"kept as .*{name}'"):
+            assert pack.export(path) == [path, path.with_name("out.metadata.json")]
+    assert titles(path) == ["Slipway"]
+    with connect(path.with_name("out.sqlite.bak")) as database:
+        assert database.execute("select note from notes").fetchall() == [("out.sqlite.bak",)]
+
+
+@pytest.mark.parametrize("script", ["", "pragma user_version = 0", "pragma journal_mode = wal"])
+def test_an_unchanged_export_is_replaced_without_a_backup(pack, path, script):
+    with connect(path, script):
+        pass
+    assert set(pack.export(path)) == set(path.parent.iterdir())
+
+
+def test_the_command_names_the_backup(path):
+    with connect(path, ADDITIONS[0]):
+        pass
+    paper = path.with_name("may.md")
+    paper.write_text(MINUTES.format("Slipway"))
+    result = run("export", paper, "--to", "sqlite", "-o", path)
+    assert (result.exit_code, "out.sqlite.bak" in result.stderr, ".bak" in result.stdout) == (0, True, False)
+
+
 WRITERS = [f"pragma journal_mode = wal\n{EDIT}", f"pragma synchronous = off\nbegin\n{EDIT}"]
 
 
@@ -86,7 +116,11 @@ def test_the_journals_of_a_killed_program_do_not_reach_the_new_database(pack, pa
         target.unlink()
     elif old_file == "overwritten":
         target.write_text("not a database\n" * 20)
-    pack.export(target)
+    is_edit_kept = old_file == "kept" and "wal" in script  # the other edit was never committed
+    with pytest.warns(agendaparse.AgendaParseWarning) if is_edit_kept else nullcontext():
+        pack.export(target)
+    if is_edit_kept:
+        assert titles(folder / "out.sqlite.bak") == ["Hut"]
     assert not journals_of(target)
     assert titles(target) == ["Slipway"]
 

@@ -312,7 +312,8 @@ class Archive(ArchiveResult):
         """Write all its tables as an Excel workbook, CSV files or a database, as the command `export` does.
 
         Args:
-            path: The file, which is replaced if it exists, or the folder for CSV files.
+            path: The file, which is replaced if it exists, or the folder for CSV files. A database with tables or
+                changes of your own is kept as `NAME.bak`, with a warning.
             to: "excel", "csv", "sqlite", "jsonl" or "chunks". By default the suffix of `path` chooses the format, and a
                 path without a suffix is a folder of CSV files.
             bom: Start each CSV file with a byte order mark, without which Excel misreads "£".

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
+import warnings
 from collections.abc import Iterable
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
@@ -34,7 +35,7 @@ from agendaparse.cli.output import (
 )
 from agendaparse.cli.reading import ParseOptions
 from agendaparse.display.console import escape_controls, print_message
-from agendaparse.errors import SourceError, UsageError
+from agendaparse.errors import AgendaParseWarning, SourceError, UsageError
 
 if TYPE_CHECKING:
     import duckdb
@@ -149,7 +150,11 @@ def export(
         if target.folder or not output:
             _check_chosen_name(destination, to)
         options = {name: value for name, value in (("max_chars", max_chars), ("bom", bom)) if value}
-        for path in write(rows, to, destination, **options):
+        with warnings.catch_warnings(record=True, action="always", category=AgendaParseWarning) as caught:
+            written = write(rows, to, destination, **options)
+        for warning in caught:
+            print_message(str(warning.message))
+        for path in written:
             typer.echo(escape_controls(str(path)))
 
 

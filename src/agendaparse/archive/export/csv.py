@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack, suppress
-from itertools import chain, count
+from itertools import chain
 from pathlib import Path
 from typing import Any
 
@@ -14,6 +14,7 @@ from agendaparse.archive.export.drafts import draft_folder
 from agendaparse.archive.export.ownership import (
     CHECKSUMS,
     PRINTED_FOLDER,
+    backup_path,
     exported_csv_files,
     unverified_csv_files,
     write_checksums,
@@ -92,12 +93,7 @@ def _earlier_files(folder: Path, drafts: Path) -> dict[str, Path]:
     discarded = {name: drafts / "earlier" / name for name in unedited}
     if has_checksums:
         return discarded | {CHECKSUMS: drafts / "earlier" / CHECKSUMS}
-    return {name: _backup_path(folder / name) for name in unverified_csv_files(folder)} | discarded
-
-
-def _backup_path(path: Path) -> Path:
-    candidates = (path.with_name(f"{path.name}.bak{number or ''}") for number in count())
-    return next(candidate for candidate in candidates if not os.path.lexists(candidate))
+    return {name: backup_path(folder / name) for name in unverified_csv_files(folder)} | discarded
 
 
 def _refuse_to_replace(folder: Path, names: list[str]) -> None:

@@ -9,11 +9,13 @@ from __future__ import annotations
 
 import codecs
 import hashlib
+import os
 import re
 import sqlite3
 import zipfile
 import zlib
 from contextlib import closing
+from itertools import count
 from pathlib import Path
 from typing import Final
 from urllib.parse import quote
@@ -28,6 +30,7 @@ _RECORD_BYTES: Final = 1 << 26  # a chunk has its metadata after its text, which
 _SHEET_LIST_BYTES: Final = 1 << 20
 _PACK_OF_ROW: Final = re.compile(rb'^"[^"\n]*","([0-9a-f]{64})"', re.MULTILINE)
 _DATABASE_TABLES: Final = frozenset({"packs", "files", "agenda_items"})  # which every version wrote
+_DATABASE_SIGNATURE: Final = b"SQLite format 3\0"
 _JOURNAL_SUFFIXES: Final = ("-wal", "-shm", "-journal")
 _FULL_TEXT_TABLE: Final = re.compile(r"\w+_fts(?:_(?:config|data|docsize|idx))?")  # "minutes_fts", "minutes_fts_idx"
 _SCHEMA: Final = "select type, name, tbl_name, sql from sqlite_master where name not glob 'sqlite_*' order by name"
@@ -83,6 +86,17 @@ def is_exported_file(path: Path, form: str) -> bool:
     if not first_record:  # the export of an empty archive
         return True
     return (b'"schema_version"' if form == "jsonl" else b'"heading_path"') in first_record
+
+
+def is_users_database(path: Path) -> bool:
+    """Whether a file is a SQLite database that no export wrote, or that was changed since."""
+    return path.is_file() and _head(path).startswith(_DATABASE_SIGNATURE) and not _is_exported_database(path)
+
+
+def backup_path(path: Path) -> Path:
+    """The first of `NAME.bak`, `NAME.bak1` and so on that is free."""
+    candidates = (path.with_name(f"{path.name}.bak{number or ''}") for number in count())
+    return next(candidate for candidate in candidates if not os.path.lexists(candidate))
 
 
 def journals_of(database: Path) -> list[Path]:

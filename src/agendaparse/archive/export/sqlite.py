@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import json
+import shutil
 import sqlite3
+import warnings
 from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
@@ -13,10 +15,10 @@ import pyarrow as pa
 
 from agendaparse.archive.definitions.columns import ArchiveColumn, ArchiveTable
 from agendaparse.archive.definitions.schema import TABLES
-from agendaparse.archive.export.ownership import database_checksum, journals_of
+from agendaparse.archive.export.ownership import backup_path, database_checksum, is_users_database, journals_of
 from agendaparse.archive.export.rowsets import Rowset, rows
 from agendaparse.display.cells import flat
-from agendaparse.errors import SourceError
+from agendaparse.errors import AgendaParseWarning, SourceError
 from agendaparse.utils.atomic import atomic_write
 from agendaparse.utils.grouping import batched
 
@@ -51,7 +53,8 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
 
     Args:
         rowset: What to write.
-        target: The output file, which is replaced if it exists.
+        target: The output file, which is replaced if it exists. A database that is not an unchanged export is kept as
+            `NAME.bak`, with a warning.
 
     Returns:
         The database and `NAME.metadata.json`. If the user has their own file of that name, it is kept and not listed.
@@ -60,21 +63,27 @@ def write_sqlite(rowset: Rowset, target: Path) -> list[Path]:
         SourceError: A file cannot be written, or a program is using the journal of the database.
     """
     try:
-        return _write_database(rowset, target)
+        with atomic_write(target) as temporary:
+            _fill_database(rowset, temporary)
+            _remove_journals(target)
+            backup = shutil.copy2(target, backup_path(target)) if is_users_database(target) else None
     except sqlite3.OperationalError as error:
         raise SourceError.for_writing(target, error) from error
+    written = [target, *_write_metadata(target)]
+    if backup:
+        message = f"{str(target)!r} had tables or changes that no export wrote, so it was kept as {str(backup)!r}."
+        warnings.warn(AgendaParseWarning(message), stacklevel=2)
+    return written
 
 
-def _write_database(rowset: Rowset, target: Path) -> list[Path]:
-    with atomic_write(target) as temporary:
-        _fill_database(rowset, temporary)
-        _remove_journals(target)
+def _write_metadata(target: Path) -> list[Path]:
+    """Write Datasette's metadata for a database, unless the user has their own, and return the files written."""
     metadata = target.with_name(f"{target.stem}.metadata.json")
     if metadata.exists() and not _is_generated(metadata):
-        return [target]
+        return []
     with atomic_write(metadata) as temporary:
         temporary.write_text(json.dumps(_metadata(target.stem), indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
-    return [target, metadata]
+    return [metadata]
 
 
 def _fill_database(rowset: Rowset, temporary: Path) -> None:
