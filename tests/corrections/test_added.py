@@ -111,6 +111,7 @@ def test_a_part_of_a_text_does_not_overwrite_the_rest():
         (ATTENDANCE, [ANN], ANN | {"person": {"name": "Tom Hale"}}),
         (ATTENDANCE, [ANN], ANN | {"person": {"name": "Hale"}}),
         (ATTENDANCE, [ANN | {"person": {"name": "Hale"}}], ANN),
+        (ATTENDANCE, [ANN | {"person": {"name": "Hale"}}], {"person": {"name": "Hale"}, "status": "apologies"}),
         (ACTIONS, [{"text": "Get three quotes."}], {"text": "Get three quotes for the bench."}),
         (ACTIONS, [DRAINS], {"text": "Clerk to write"}),
         (ACTIONS, [DRAINS], DRAINS | {"owner": "Elm"}),
@@ -171,3 +172,18 @@ def test_a_like_record_of_another_item_is_not_overwritten(path, parsed, added, c
 def test_two_motions_that_are_added_to_one_item_stay_two():
     corrected = correct(pack_with(MOTIONS, []), [addition(MOTIONS, motion_for(name)) for name in ("Ash", "Elm")])
     assert len(listed(corrected, MOTIONS)) == 2
+
+
+def test_a_resolution_that_was_typed_with_its_cue_is_listed_once():
+    path = "minutes[0].items[0].resolutions"
+    pack = pack_with(path, [{"text": MOTION["text"] + " CARRIED"}])
+    assert len(listed(correct(pack, [addition(path, {"text": "RESOLVED " + MOTION["text"]})]), path)) == 1
+
+
+def test_a_record_that_is_moved_out_of_a_deleted_item_is_kept():
+    wrong = {"title": "Continued overleaf"}
+    items = [ITEM, wrong | {"actions": [DRAINS | at(9)]}]
+    pack = AgendaPack.model_validate({"source": {"sha256": "0" * 64}, "minutes": [{"items": items}]})
+    deletion = Change(action="strike", path="minutes[0].items[1]", record=wrong)
+    corrected = correct(pack, [deletion, addition(ACTIONS, {"text": "Write about drains"} | at(9))])
+    assert len(listed(corrected, ACTIONS)) == 1

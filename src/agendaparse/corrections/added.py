@@ -31,8 +31,6 @@ def find_added_record(known: Iterable[Found], added: Found) -> Found | None:
     if added.steps[-2] in _HAVE_OWN_RULES:
         return None
     matches = [parsed for parsed in known if _is_same_record(parsed, added)]
-    in_list = [parsed for parsed in matches if parsed.steps[:-1] == added.steps[:-1]]
-    matches = in_list or matches
     return matches[0] if len(matches) == 1 else None
 
 
