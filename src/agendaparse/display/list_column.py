@@ -66,7 +66,7 @@ class ListColumn(pd.arrays.ArrowExtensionArray):  # type: ignore[misc]
                     values[position] = cell
         return values
 
-    def __reduce__(self) -> tuple[Any, ...]:
+    def __reduce__(self) -> Any:
         """Pickle it as pandas' own array, so that it opens without this library."""
         return pd.arrays.ArrowExtensionArray(self.__arrow_array__()).__reduce__()
 
