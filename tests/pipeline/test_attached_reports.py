@@ -126,6 +126,7 @@ def test_an_entry_is_found_by_label_words_or_position(titles, expected):
         ("Author: Jo Fir\nWards: All", "", "report"),
         ("Lead officer: Jo Fir\nKey decision: No", "", "report"),
         ("Author: Jo Fir, Parks Manager", "", "appendix"),
+        ("Prepared by: Fir Associates", "The lido should be closed.", "appendix"),
         ("Author: Jo Fir", "To close the lido.", "report"),
         ("Prepared by: Parks and Leisure", "The lido should be closed.", "report"),
     ],
@@ -143,11 +144,33 @@ def test_an_officers_report_in_another_form_need_not_name_the_meeting(author, ad
         ("Author: Jo Fir", "The study is at Appendix A.", "report"),
         ("Prepared by: Parks and Leisure", "The study is at Appendix A.", "appendix"),
         ("Prepared by: Parks and Leisure", LIST.replace("Timber", "Lido"), "appendix"),
+        ("Prepared by: Larch Consulting Ltd", LIST, "appendix"),
+        ("Author: Jo Fir", LIST.replace("Timber Survey", "Surveyor's Report"), "appendix"),
+        ("Author: Jo Fir", LIST.replace("Timber Survey", "Lido: Costs and Future Options"), "appendix"),
+        ("Author: Jo Fir", LIST.replace("Timber", "Lido"), "report"),
     ],
 )
 def test_a_paper_with_recommendations_is_attached_only_if_it_may_be_the_one_that_is_named(author, end, kind):
     second = f"Title: Future of the Lido\n{author}\nDate: 1 July 2030\n**Introduction**\n{SENTENCE}"
     assert [paper.split()[0] for paper in kinds(f"{second}\n**Recommendation**\nTo close it.", end=end)] == [kind]
+
+
+def test_a_paper_on_the_subject_of_its_report_is_attached():
+    second = f"Title: Options for Pier Repairs\nAuthor: Jo Fir\nDate: 1 July 2030\n**Introduction**\n{SENTENCE}"
+    assert kinds(f"{second}\n**Recommendation**\nTo renew the deck.") == ["appendix 3"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "first_line", "is_titled"),
+    [
+        ("Appendix A - Letter from the Minister", "Dear Ms Fir", True),
+        ("Appendix A - Letter from the Minister", "The Quay", False),
+        (ENTRY, "Dear Ms Fir", False),
+    ],
+)
+def test_a_letter_has_the_title_of_the_letter_that_is_listed_in_its_place(entry, first_line, is_titled):
+    found = read(*pack(f"Harbour Office\n{first_line}\n{SENTENCE}", end=LIST.replace(ENTRY, entry)))
+    assert [section.title == entry for section in found.sections if section.kind == "appendix"] == [is_titled]
 
 
 def test_words_that_the_entries_share_do_not_choose_between_them():

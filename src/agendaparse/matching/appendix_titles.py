@@ -12,10 +12,11 @@ MIN_SHARED_TERMS = 0.7  # the share of an entry's terms that the top of its appe
 
 
 class AppendixTop(NamedTuple):
-    """An appendix's own title, and the short lines at its top."""
+    """An appendix's own title, the short lines at its top, and whether it starts as a letter."""
 
     title: str
     lines: Sequence[str] = ()
+    is_letter: bool = False
 
 
 def listed_titles(entries: Sequence[str], appendices: Sequence[AppendixTop]) -> list[str | None]:
@@ -45,11 +46,13 @@ def _fits_position(top: AppendixTop, at: int, listed: dict[int, Listed]) -> bool
     """Whether an appendix has the label of the entry at its position, or a heading with a word of that entry alone.
 
     The position alone is not enough, because a listed document may be published separately, or be cut in two. The
-    exception is a scan or a map without words directly behind the report.
+    exceptions are a letter where one is listed, and a scan or a map without words directly behind the report.
     """
     entry = listed[at]
     if label := label_in(top.title):
         return label == entry.label
+    if top.is_letter and "letter" in entry.terms:
+        return True
     if not _terms_at(top):
         return at == 0
     headings = AppendixTop(top.title, [line for line in top.lines if not line.endswith(".")])

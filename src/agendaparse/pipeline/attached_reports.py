@@ -27,7 +27,7 @@ from agendaparse.matching.titles import same_body
 from agendaparse.pipeline.label import LabelledReport, label_reports
 from agendaparse.runtime.properties import cached_property
 from agendaparse.split import Listing, Paper
-from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_standing_notice
+from agendaparse.split.pages.first_pages import TITLE_BLOCKS, has_prose, is_enclosed_letter, is_standing_notice
 from agendaparse.split.pages.last_pages import is_placeholder
 from agendaparse.split.pages.minutes_pages import are_minutes, claims_to_be_minutes
 from agendaparse.split.pages.titles import MAX_TITLE_WORDS
@@ -37,6 +37,7 @@ if TYPE_CHECKING:
     from agendaparse.extractors.reports.structure import ReportStructure, TitleBlock
 
 _ASKS_MEETING = regex.compile(r"(?i)(?:that|(?:it is recommended that )?members)\b")  # "That the pier be let"
+_FIRM = regex.compile(r"(?i)\b(?:ltd|limited|llp|plc|associates|consult(?:ing|ants|ancy))\b")
 _EARLIER_REPORT = regex.compile(r"\b(?:earlier|previous|original) (?:\w+ )?report\b")
 
 
@@ -169,7 +170,7 @@ def _is_attached(paper: Paper, cover: _Cover, structures: _Structures, is_in_ite
     if is_addressed and _has_same_form(own.title_block, report.title_block):
         return False
     is_signed = own.title_block.author or own.contacts
-    if own.recommendations and is_signed and not own.title_block.committee and _is_unlisted(paper, own, report):
+    if own.recommendations and is_signed and not own.title_block.committee and _is_unnamed(paper, own, report):
         return False
     if own.recommendations and (own.title_block.author or own.title_block.committee):
         return is_in_item and is_awaited and not _has_same_form(own.title_block, report.title_block)
@@ -207,8 +208,6 @@ def _is_unaddressed_officer_report(report: ReportStructure) -> bool:
         return True
     if any(one.to or _ASKS_MEETING.match(one.lead_in or one.text) for one in report.recommendations):
         return True
-    if report.recommendations and is_person_name(block.author or ""):
-        return True
     is_sent = any(starts_with_report_of(label) or fold(label) == "from" for label in block.header)
     return (is_sent or bool(report.recommendations)) and has_job_word(block.author or "")
 
@@ -237,10 +236,21 @@ def _is_listed(paper: Paper, block: TitleBlock, cover: ReportStructure) -> bool:
     return any(describes(entry, terms) and entry.terms - subject for entry in map(listed_appendix, cover.appendices))
 
 
-def _is_unlisted(paper: Paper, own: ReportStructure, cover: ReportStructure) -> bool:
-    """Whether a report lists its appendices by title, and a paper's title has no word of any of them."""
+def _is_unnamed(paper: Paper, own: ReportStructure, cover: ReportStructure) -> bool:
+    """Whether a paper has a subject of its own, which the report before it does not list.
+
+    It may still be attached if a firm wrote it, or if the list has an entry such as "Surveyor's Report".
+    """
+    author = own.title_block.author or ""
+    terms = subject_of(own.title_block.title or paper.title or "")
+    subject = subject_of(cover.title_block.title or "")
+    if _FIRM.search(author) or (subject and subject <= terms):
+        return False
+    if any("report" in fold(entry).split() for entry in cover.appendices):
+        return False
     listed = [listed_appendix(entry).terms for entry in cover.appendices]
-    terms = subject_of(f"{own.title_block.title or ''} {paper.title or ''}")
+    if is_person_name(author):
+        return not any(len(terms & entry) > len(terms - entry) for entry in listed)
     return bool(listed) and all(entry and entry.isdisjoint(terms) for entry in listed)
 
 
@@ -264,11 +274,15 @@ def with_listed_titles(papers: Sequence[Paper], reports: Sequence[LabelledReport
     titles = {}
     for report in reports:
         appendices = children.get(report.paper.place, []) if report.part is report.paper else []
-        tops = [AppendixTop(paper.title or "", _top_lines(paper)) for paper in appendices]
+        tops = list(map(_top_of, appendices))
         for paper, title in zip(appendices, listed_titles(report.structure.appendices, tops), strict=True):
             if title and not _has_full_title(paper):
                 titles[paper.place] = title
     return [replace(paper, title=titles[paper.place]) if paper.place in titles else paper for paper in papers]
+
+
+def _top_of(paper: Paper) -> AppendixTop:
+    return AppendixTop(paper.title or "", _top_lines(paper), is_letter=is_enclosed_letter(paper.pages[0]))
 
 
 def _has_full_title(paper: Paper) -> bool:
