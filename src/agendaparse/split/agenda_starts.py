@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache
 from itertools import pairwise
 
 from agendaparse.document import PageLayout
-from agendaparse.document.texts import opening_texts
+from agendaparse.document.texts import blocks_in, opening_texts
+from agendaparse.grammar.reports.headings import heading_kind, is_opening_heading
+from agendaparse.grammar.reports.labels import line_field
+from agendaparse.grammar.reports.title_lines import line_kind
 from agendaparse.grammar.text import fold
 from agendaparse.split.boundaries import papers_run_on
 from agendaparse.split.pages.cases import CASE_BLOCKS, case_of
@@ -37,6 +40,7 @@ from agendaparse.split.pages.minutes_pages import last_minutes_page
 from agendaparse.split.starts import Start
 
 SHORT_TITLE_CHARS = 10  # a title this short ("Minutes", "Finance") is also a heading in other papers
+_LATE_SECTIONS = ("implication", "implications", "appendices", "background_papers")
 
 
 def with_agenda(
@@ -55,17 +59,28 @@ def with_agenda(
     appendix_titles: set[str] = set()
     minutes_end = cache(lambda: last_minutes_page(pages))
     first_pages = cache(lambda: _first_pages([*scored, *marked], pages, items))
+    start_pages = {start.page for start in (*scored, *marked)}
+
+    def is_subheading(page: PageLayout, before: PageLayout, item: str) -> bool:
+        if heads_item(page, {}) is not None:  # "Agenda Item 5"
+            return False
+        if first_pages().get(item) not in (None, page.number):
+            return True
+        is_numbered_on = starts_in_later_part(page) or paragraph_number_continues(before, page)
+        return is_numbered_on or (page.number not in start_pages and _completes_report(page, pages, start_pages))
+
     for before, page in pairwise(pages):
         if not page.items:
             continue
         start = at_top.get(page.number)
         item = _item_heading(page, items)
         if start is None and not runs_on and _is_printed_break(page, before):
-            is_new_item = item and item != open_item and not _is_subheading(page, before, first_pages().get(item))
+            is_new_item = item and item != open_item and not is_subheading(page, before, item)
             is_new = is_new_item or (titles and _follows_end(page, before, appendix_titles, is_appended))
             if is_new and not _continues(page, before) and page.number > minutes_end():
                 start = Start(page.number, "context")
         if start is not None:
+            start_pages.add(page.number)
             open_item = item or open_item
             is_appended = bool(appendix_titles) or is_appendix([page], None)
             yield replace(start, item=start.item or item)
@@ -90,20 +105,41 @@ def _first_pages(starts: Sequence[Start], pages: Sequence[PageLayout], items: Ma
         if start.item:
             found.setdefault(start.item, start.page)
         elif not start.index and has_report_title_block(page):
-            lines = [fold(text) for text in opening_texts(page)[:HEAD_BLOCKS] if not text.endswith(".")]
-            for title, item in items.items():
-                if any(title in line for line in lines):
-                    found.setdefault(item, start.page)
+            for line in _possible_titles(page):
+                if named := [title for title in items if title in line]:
+                    found.setdefault(items[max(named, key=len)], start.page)
+                    break
     return found
 
 
-def _is_subheading(page: PageLayout, before: PageLayout, first_page: int | None) -> bool:
-    """Whether an item's title at the top of a page is only a subheading. The item's paper starts on `first_page`."""
-    if heads_item(page, {}) is not None:  # "Agenda Item 5"
+def _possible_titles(page: PageLayout) -> Iterator[str]:
+    """The folded lines of a title block, without its sentences and the values of fields such as "Portfolio"."""
+    for above, text in pairwise(["", *opening_texts(page)[:HEAD_BLOCKS]]):
+        field = line_field(text) or (line_field(above) if above.endswith(":") else None)
+        if field in (None, "title") and not text.endswith(".") and line_kind(text) != "post":
+            yield fold(text)
+
+
+def _completes_report(page: PageLayout, pages: Sequence[PageLayout], starts: Collection[int]) -> bool:
+    """Whether a page is in a report that has its implications and closing lists only from there on.
+
+    `starts` are the pages on which papers are known to start. A paper of its own would have an introduction too.
+    """
+    first = max((number for number in starts if number < page.number), default=page.number)
+    end = min((number for number in starts if number > page.number), default=pages[-1].number + 1)
+    earlier = [other for other in pages if first <= other.number < page.number]
+    if not earlier or not has_report_title_block(earlier[0]) or any(map(_is_late_heading, _headings(earlier))):
         return False
-    if first_page not in (None, page.number):
-        return True
-    return starts_in_later_part(page) or paragraph_number_continues(before, page)
+    later = _headings(other for other in pages if page.number <= other.number < end)
+    return any(map(_is_late_heading, later)) and not any(map(is_opening_heading, _headings([page])))
+
+
+def _headings(pages: Iterable[PageLayout]) -> Iterator[str]:
+    return (block.text for page in pages for block in blocks_in(page.items) if block.kind == "heading")
+
+
+def _is_late_heading(text: str) -> bool:
+    return heading_kind(text) in _LATE_SECTIONS
 
 
 def _is_printed_break(page: PageLayout, before: PageLayout) -> bool:
