@@ -58,11 +58,23 @@ def test_a_page_must_look_like_the_start_of_a_document(second, is_flagged):
     assert bool(warnings(second, own=7)) is is_flagged
 
 
-@pytest.mark.parametrize("mark", ["(exempt)", "(published separately)", "- available online", "(to follow)"])
+@pytest.mark.parametrize(
+    "mark",
+    [
+        *("(exempt)", "(Part B)", "(private)", "(pink paper)", "(published separately)", "- available online"),
+        *("(to follow)", "(not attached)", "(see supplement)", "(electronic only)"),
+    ],
+)
 def test_an_appendix_that_is_not_in_the_pack_is_not_expected(mark):
     letter = page(4, "Harbour Office", "Dear Ms Fir", *TEXT)
     assert not warnings(letter, entries=(ENTRIES[0], f"{ENTRIES[1]} {mark}"))
     assert not warnings(letter, note=f"The answers are in Appendix B {mark}.")
+
+
+@pytest.mark.parametrize("note", ["The answers are in an exempt appendix.", "Appendices B and C are confidential."])
+def test_only_its_title_shows_an_appendix_that_may_be_the_exempt_one(note):
+    assert not warnings(page(4, "Harbour Office", "Dear Ms Fir", *TEXT), note=note)
+    assert warnings(RESULTS, note=note)
 
 
 def test_a_report_without_a_list_expects_the_appendices_that_it_refers_to():

@@ -46,7 +46,7 @@ def check_appendices(papers: Sequence[Paper], lists: Iterable[tuple[Paper, Seque
         found = _papers_behind(report, papers)
         if not found or any(paper.bookmarked for paper in found):  # the publisher has marked each file
             continue
-        join = next(_joins(found, _expected(report, entries), paged=ctx.paged), None)
+        join = next(_joins(report, found, _expected(report, entries), paged=ctx.paged), None)
         if join is None or join.appendix.place in reported:
             continue
         reported.add(join.appendix.place)
@@ -59,7 +59,7 @@ def check_appendices(papers: Sequence[Paper], lists: Iterable[tuple[Paper, Seque
         ctx.add_diagnostic("section-uncertain", message, join.first_line)
 
 
-def _joins(found: Sequence[Paper], expected: Sequence[Listed], *, paged: bool) -> Iterator[_Join]:
+def _joins(report: Paper, found: Sequence[Paper], expected: Sequence[Listed], *, paged: bool) -> Iterator[_Join]:
     """The places where an expected appendix may start inside one that was found, with the best evidence first."""
     if len(found) >= len(expected):
         return
@@ -68,7 +68,9 @@ def _joins(found: Sequence[Paper], expected: Sequence[Listed], *, paged: bool) -
     missing = [entry for entry in expected if not any(_is_named(entry, top) for top in tops)]
     for appendix in appendices:
         yield from (_Join(appendix, line) for line in _named_starts(appendix, missing, paged=paged))
-    for appendix in appendices if paged else ():
+    if not paged or _lacks_unnamed_appendix(report):
+        return
+    for appendix in appendices:
         yield from (_Join(appendix, line) for line in _first_lines_of_other_files(appendix))
 
 
@@ -87,13 +89,23 @@ def _papers_behind(report: Paper, papers: Sequence[Paper]) -> list[Paper]:
 
 def _expected(report: Paper, entries: Sequence[str]) -> list[Listed]:
     """The appendices that a report lists, or else refers to, without those that it says are not in the pack."""
-    texts = [block.text for block in report.blocks]
-    notes = [text for text in texts if refers_to_attachment([text]) and is_published_elsewhere(text)]
-    elsewhere = {label.casefold() for label in cited_appendices(notes)}
+    elsewhere = {label.casefold() for label in cited_appendices(_notes_of_absence(report))}
     listed = [listed_appendix(entry) for entry in entries if not is_published_elsewhere(entry)]
     if not entries:
-        listed = [listed_appendix(f"Appendix {label}") for label in sorted(cited_appendices(texts))]
+        cited = cited_appendices(block.text for block in report.blocks)
+        listed = [listed_appendix(f"Appendix {label}") for label in sorted(cited)]
     return [entry for entry in listed if entry.label not in elsewhere]
+
+
+def _notes_of_absence(report: Paper) -> list[str]:
+    """The paragraphs which say that something attached is exempt, or is not printed in the pack."""
+    texts = (block.text for block in report.blocks)
+    return [text for text in texts if refers_to_attachment([text]) and is_published_elsewhere(text)]
+
+
+def _lacks_unnamed_appendix(report: Paper) -> bool:
+    """Whether a report says that an appendix is not in the pack, but not which: "The bids are in an exempt annex"."""
+    return any(not cited_appendices([note]) for note in _notes_of_absence(report))
 
 
 def _top_of(paper: Paper) -> list[str]:

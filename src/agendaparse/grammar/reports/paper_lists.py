@@ -64,6 +64,9 @@ _ATTACHMENT = regex.compile(rf"\b(?:{APPENDIX}|{APPENDICES}|attached|appended|en
 _ELSEWHERE = regex.compile(
     r"""\b(?:
         exempt | confidential | restricted | not\ for\ publication | part\ (?:2|ii)   # Appendix B - Tenders (exempt)
+      | part\ b | pink | (?<=\()(?:private|closed)                                    # (Part B), (private)
+      | not\ (?:attached|included|printed) | supplement(?:ary\ (?:pack|agenda))?      # (see supplement)
+      | electronic(?:ally|\ only)                                                     # (electronic only)
       | separate(?:ly)? | to\ follow | tabled | on\ request | members\W{0,2}\ room    # (circulated separately)
       | online | website | https? | www | link                                       # (available online)
     )\b""",
