@@ -157,3 +157,30 @@ def test_a_contact_on_the_line_of_a_heading_is_not_in_its_list(rest, is_contact)
 def test_the_heading_may_name_the_director_too():
     found = report(f"{TOP}# 6. Report Author and Relevant Director\nJo Fir, Engineer")
     assert [contact.name for contact in found.contact_officers] == ["Jo Fir"]
+
+
+def test_an_address_that_spells_another_officers_name_is_that_officers():
+    lines = "Jo Fir, Engineer\nSam Ash, Surveyor\n01632 960111\njo.fir2@example.org"
+    found = report(f"{TOP}# Contact details\n{lines}").contact_officers
+    assert [(contact.name, contact.telephone, contact.email) for contact in found] == [
+        ("Jo Fir", None, "jo.fir2@example.org"),
+        ("Sam Ash", None, None),
+        (None, "01632 960111", None),
+    ]
+
+
+def test_an_address_below_another_officers_details_is_no_contact_of_its_own():
+    lines = "Jo Fir, Engineer\nSam Ash, Surveyor\nEmail: sam.ash@example.org\nEmail: jo.fir@example.org"
+    found = report(f"{TOP}# Contact details\n{lines}").contact_officers
+    assert [contact.email for contact in found] == ["jo.fir@example.org", "sam.ash@example.org"]
+
+
+def test_an_officer_may_give_the_address_of_a_colleague_who_gives_it_too():
+    lines = "Jo Fir, Engineer\njo.fir@example.org\nSam Ash, Surveyor\njo.fir@example.org"
+    found = report(f"{TOP}# Contact details\n{lines}").contact_officers
+    assert [contact.email for contact in found] == ["jo.fir@example.org"] * 2
+
+
+def test_an_officer_keeps_an_address_with_the_long_form_of_their_name():
+    lines = "Jo Fir, Engineer\njoanna.fir@example.org\nJoanna Fir, Surveyor"
+    assert report(f"{TOP}# Contact details\n{lines}").contact_officers[0].email == "joanna.fir@example.org"

@@ -104,7 +104,7 @@ def read_contact_lines(
     for group in reader.groups:
         _share_details(group)
     for signatory, officer in reader.letterheads:
-        if not (officer.reachable or officer.role or _is_in_mailbox(signatory.name, signatory.email or "")):
+        if not (officer.reachable or officer.role or is_in_mailbox(signatory.name, signatory.email or "")):
             _share_details([signatory, officer])
             signatory.telephone = signatory.email = None
     return merge_contacts(one for one in reader.found if one.reachable or (one.name and (only_contacts or one.role)))
@@ -145,7 +145,7 @@ def _heads_details(lines: Sequence[ContactLine[T]], index: int) -> bool:
     if name is None or is_team(name) or is_certain_member(line.text):
         return False
     is_person = (post or has_post or above.endswith(":")) and not is_place(name)
-    return is_person or any(_is_in_mailbox(name, one.value) for one in details)
+    return is_person or any(is_in_mailbox(name, one.value) for one in details)
 
 
 def _is_details(text: str) -> bool:
@@ -359,7 +359,7 @@ class _ContactReader(Generic[T]):
                 return  # a second number, which replaces only an extension
         elif not free:
             self.found.append(ContactFields())
-        last = max(free, key=lambda one: _is_in_mailbox(one.name, value), default=self.found[-1])
+        last = max(free, key=lambda one: is_in_mailbox(one.name, value), default=self.found[-1])
         self._set(last, kind, value, line)
         if kind == "email" and len(group) == 1 < len(self.found) and _is_address_of(last, self.found[-2]):
             person = self.found[-2]
@@ -367,7 +367,8 @@ class _ContactReader(Generic[T]):
             person.cite(self.found.pop().sources)
 
 
-def _is_in_mailbox(name: str | None, email: str) -> bool:
+def is_in_mailbox(name: str | None, email: str) -> bool:
+    """Whether a person's surname is in the first part of an e-mail address."""
     return name is not None and "@" in email and name.split()[-1].casefold() in email.casefold().partition("@")[0]
 
 
@@ -376,7 +377,7 @@ def _share_details(group: Sequence[ContactFields[T]]) -> None:
     first, *others = group
     for other in others:
         other.telephone = other.telephone or first.telephone
-        other.email = other.email or (None if _is_in_mailbox(first.name, first.email or "") else first.email)
+        other.email = other.email or (None if is_in_mailbox(first.name, first.email or "") else first.email)
         other.cite(first.sources)
 
 
@@ -386,4 +387,4 @@ def _is_address_of(contact: ContactFields[T], person: ContactFields[T]) -> bool:
         return False
     mailbox = (contact.email or "").casefold().partition("@")[0]
     is_own = any(word in mailbox for word in contact.name.casefold().split() if len(word) > 2)
-    return _is_in_mailbox(person.name, contact.email or "") and not is_own and contact.role is not None
+    return is_in_mailbox(person.name, contact.email or "") and not is_own and contact.role is not None

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from dataclasses import replace
+from string import digits
 
 from agendaparse.document import Block
 from agendaparse.extractors.common.contacts import build_contact
@@ -11,7 +13,7 @@ from agendaparse.extractors.reports import ReportStructure
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.names.titles import CLLR
 from agendaparse.grammar.reports.contact_labels import is_team
-from agendaparse.grammar.reports.contact_lines import ContactFields, merge_contacts, read_contact_lines
+from agendaparse.grammar.reports.contact_lines import ContactFields, is_in_mailbox, merge_contacts, read_contact_lines
 from agendaparse.models.common import Contact
 
 _COUNCILLOR = regex.compile(rf"{CLLR}\b")
@@ -22,7 +24,7 @@ def report_contacts(structure: ReportStructure, ctx: Context) -> tuple[Contact, 
     found = [one for lines in structure.contacts for one in read_contact_lines(lines, only_contacts=True)]
     if not any(one.reachable for one in found):
         found.extend(one for one in read_contact_lines(structure.closing_lines) if one.name and one.reachable)
-    merged = merge_contacts(_with_details_named(found))
+    merged = merge_contacts(_with_own_addresses(merge_contacts(_with_details_named(found))))
     return tuple(build_contact(one, ctx) for one in merged if one.reachable or _is_officer(one.name or "", len(found)))
 
 
@@ -32,6 +34,31 @@ def _with_details_named(found: list[ContactFields[Block]]) -> list[ContactFields
     if len(names) != 1 or any(one.name and one.reachable for one in found) or sum(not one.name for one in found) != 1:
         return found
     return [replace(one, name=min(names)) for one in found]
+
+
+def _with_own_addresses(found: list[ContactFields[Block]]) -> Iterator[ContactFields[Block]]:
+    """Give an address that spells another officer's name to that officer, as when two columns were read as one.
+
+    The telephone number that was read with it may be either's, so it is left without a name.
+    """
+    moved = []
+    for contact in found:
+        owner = next((other for other in found if _spells(contact.email, other.name)), contact)
+        if owner.email == contact.email or is_in_mailbox(contact.name, contact.email or ""):
+            yield contact
+            continue
+        moved.append(ContactFields(owner.name, email=contact.email, sources=[*contact.sources]))
+        if contact.telephone:
+            moved.append(ContactFields(telephone=contact.telephone, sources=[*contact.sources]))
+        if contact.name:
+            yield replace(contact, telephone=None, email=None)
+    yield from moved
+
+
+def _spells(email: str | None, name: str | None) -> bool:
+    """Whether an address starts with a full name: "ann.ash2@" for Ann Ash."""
+    mailbox = (email or "").partition("@")[0].rstrip(digits)
+    return "." in mailbox and mailbox.casefold().split(".") == (name or "").casefold().split()
 
 
 def _is_officer(name: str, count: int) -> bool:
