@@ -110,3 +110,7 @@ def test_only_a_pack_is_checked(has_front_sheet):
     pack = committee.read(*front, report, "This page is intentionally left blank", appendices)
     found = [warning for warning in pack.diagnostics if "run together" in warning.message]
     assert [bool(warning.where) for warning in found] == [True] * has_front_sheet
+
+
+def test_the_first_numbered_page_behind_a_cover_starts_nothing():
+    assert not warnings(page(4, "Our Beaches", own=1))

@@ -7,7 +7,7 @@ import pytest
 from agendaparse.document import Image, Style
 from agendaparse.grammar.text_widths import GRID_FONT
 from agendaparse.split.report_ends import attachment_starts
-from tests.split.build import BOX, REPORT, block, page
+from tests.split.build import BOX, REPORT, block, page, table
 from tests.split.inner_papers import parse
 
 PROSE = " ".join(["The wall was seen at low water, and it is sound."] * 4)
@@ -132,3 +132,9 @@ def test_a_title_in_the_same_type_counts_after_a_page_that_ends_early(lines, kin
     body = [f"Pile {number} is sound." for number in range(lines)]
     pack = parse("\n".join([*REPORT, *body, *ENDED]), "# A Sound Wall\nIt was seen at low water.")
     assert [section.kind for section in pack.sections] == kinds
+
+
+def test_a_table_may_start_a_document_in_plain_text():
+    costs = sheet("Costs of the work", font=GRID_FONT, height=60)
+    costs.items.append(table(["Deck", "100"], ["Rails", "200"]))
+    assert starts(sheet(*REPORT, *ENDED, font=GRID_FONT), costs) == [2]

@@ -80,3 +80,11 @@ def test_a_report_is_not_cut_off_from_its_closing_sections(earlier, later, is_cu
 
 def test_a_marked_item_starts_even_if_it_could_complete_the_report():
     assert starts(["Flood Relief"], ["Financial Implications"], marked=[Start(3, "stamp", item="4")])
+
+
+def test_only_a_report_has_an_item_in_its_title_or_sections_to_come():
+    first = page(2, "Notes on the Risk Register", *TEXT)
+    second = page(3, *TEXT, heading="Risk Register")
+    second.items.append(block("Financial Implications", heading=True))
+    found = with_agenda([Start(2, "title")], [page(1, *AGENDA), first, second], TITLES)
+    assert [start.page for start in found] == [2, 3]
