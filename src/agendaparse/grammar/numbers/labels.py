@@ -335,7 +335,7 @@ def _is_date_or_quantity(line: str, end: int) -> bool:
 
 def _may_be_text(label: Label, token: regex.Match[str]) -> bool:
     """Whether a label may also be a year, an initial ("J. Ash"), an abbreviation ("p. 12") or a height ("12.15m")."""
-    if label.kind == "decimal" and label.value.endswith("m"):
+    if label.kind in ("decimal", "number") and label.value.endswith("m"):
         return True
     if label.kind not in _LETTERED or label.style != "." or len(label.value) > 1:
         return _is_year(label)
