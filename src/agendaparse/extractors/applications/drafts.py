@@ -22,6 +22,7 @@ from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import names_party
 from agendaparse.grammar.applications.content import address_in, checked_proposal, checked_site
+from agendaparse.grammar.applications.labels import PARTY_FIELDS
 from agendaparse.grammar.applications.outcomes import (
     ApplicationOutcome,
     StatedOutcome,
@@ -42,6 +43,7 @@ from agendaparse.grammar.applications.subjects import (
     split_subject,
     starts_proposal,
 )
+from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.sentences import first_sentence
 from agendaparse.grammar.text import contains_any
 
@@ -144,6 +146,8 @@ class Draft:
         """Whether a line is an address directly below a heading whose supposed site is only a name."""
         if address_score(self.site or "") or len(self.remarks) > self.remarks_above:
             return False
+        if self.lines[-2].field in PARTY_FIELDS or names_party(line.text.partition(",")[0]):
+            return False  # the address of an applicant or a speaker
         return is_address(line.text) and split_subject(line.text).proposal is None
 
     def _read_subject(self, line: FieldLine, text: str, *, named: bool) -> bool:
@@ -211,8 +215,8 @@ class Draft:
             site = address_in(proposal)
         if site and proposal is None and "site" not in self.labelled:
             structure, _, address = site.partition(" at ")
-            if names_structure(structure) and address_score(address):  # "Garage at 4 Mill Lane", and no other works
-                return Subject(address, structure)
+            if names_structure(structure) and names_building_works(structure.lower()) and address_score(address):
+                return Subject(address, structure)  # "Garage at 4 Mill Lane", but not "Post Office at 4 Mill Lane"
         return Subject(site, proposal)
 
     def _applied_for(self, line: FieldLine) -> str | None:

@@ -41,6 +41,7 @@ from agendaparse.grammar.applications.subjects import (
     starts_site,
 )
 from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import first_sentence
 
 _DASH = regex.compile(r" [-–—] ")
@@ -231,8 +232,16 @@ def _is_next_in_list(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
     if not (is_numbered or _has_own_subject(part)):
         return False
     if part.details:
+        if is_numbered and seen.numbers and not seen.details and not _is_numbered_next(first, line):
+            return False  # a number from another series, beside the details that the reference still lacks
         return is_numbered or bool(part.details & seen.details) or seen.remarks > 0
     return not _is_on_same_application(line.text)
+
+
+def _is_numbered_next(first: FieldLine, line: FieldLine) -> bool:
+    """Whether the number of a line's paragraph is the one after that of another's."""
+    before, after = (part.source.label if isinstance(part.source, Block) else None for part in (first, line))
+    return is_next_label(before or "", after or "")
 
 
 def _has_own_subject(part: Part) -> bool:

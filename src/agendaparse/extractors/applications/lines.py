@@ -34,6 +34,7 @@ _NEXT_ENTRY = regex.compile(
            | \b(?i:noted|consideration|decision):?
            | (?:[-–]\ |\ (?=\p{Lu}))(?i:(?:no\ )?(?:objections?|comments?)|object|support|approved|refused|granted)
         )[ ]
+        (?<!\b(?i:of|to|under|previous(?:ly)?)\ (?:the\ |planning\ )?\w+\ )  # not "Revision of Approved 29/0412/F"
         (?:[\d.]{2,8}\ |•\ |(?:\(?\w{1,3}\)|[ivx]{1,4}\.)\ (?:\p{L}+\ \p{L}+\ [-–]\ )?)?  # "2.2", "(b) For comment -"
         (?=(?P<number>[A-Z\d]{1,10}/\S{3,30})(?:,\ (?!which)|\ \W{0,2}[\p{Lu}\d]))  # not "31/0412/F was refused" """,
     regex.VERBOSE,

@@ -49,8 +49,10 @@ _BARE_VERDICT = regex.compile(
         (?:\ by(?:\ \p{{L}}+){{1,6}})? [\ :-]*""",
     regex.IX,
 )
+_PLURAL_HEADING = regex.compile(r"\b(?:applications|decisions|following|follows|notices|results)\b.*:$", regex.I)
 _NARRATED_ENTRY = regex.compile(  # "An application for| a porch at 4 Mill Lane| was supported"
-    r"""(?: (?:An?|The)\ (?:\w+\ ){0,2}[Aa]pplication\ (?:for|to)\  | (?P<reference>\w+/\S+\ )(?=\p{Lu}) )
+    r"""(?: (?:An?|The)\ (?:\w+\ ){0,2}[Aa]pplication\ (?:for|to)\ (?!a\ grant|fund)
+          | (?P<reference>\w+/\S+\ )(?=\p{Lu}) )
         (?P<details>(?:(?!\ (?:was|ha[sd])\ ).){10,300}+)
         \ (?P<remark>(?:was|ha[sd]\ been)\ (?:\w+ly\ |now\ )?
            (?:received|considered|discussed|noted|supported|approved|granted|refused|withdrawn)\b.*)""",
@@ -121,8 +123,10 @@ def with_list_headings_marked(lines: Sequence[FieldLine], title: str) -> list[Fi
         return list(lines)
     above = lines[: leading[0]]
     is_first = not (any(map(_may_start_list, above)) or find_references(title) or all(split_subject(title)))
-    follows_heading = any(line.text.endswith(":") for line in above[-1:])
-    follows_comment = len(leading) > 1 and any(read_comment(line.text) for line in above[-1:])
+    follows_heading = any(_PLURAL_HEADING.search(line.text) for line in above[-1:])
+    # If every entry has a comment and then such a line, that is the authority's decision on it.
+    is_commented = [index > 0 and read_comment(lines[index - 1].text) is not None for index in leading]
+    follows_comment = is_commented[0] and not all(is_commented)
     if len(leading) < len(verdicts) or not (is_first or follows_heading or follows_comment):
         leading = [index for index in leading if verdicts[index]["plural"]]
     return [line._replace(heads_list=True) if index in leading else line for index, line in enumerate(lines)]

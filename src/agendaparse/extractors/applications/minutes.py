@@ -18,7 +18,13 @@ from agendaparse.extractors.applications.list_headings import (
     with_verdicts_last,
     without_list_headings,
 )
-from agendaparse.extractors.applications.unnumbered import is_listed_with_comment, is_listed_without_comment
+from agendaparse.extractors.applications.unnumbered import (
+    continues_list,
+    is_listed_with_comment,
+    is_listed_without_comment,
+    is_property,
+    lines_of_other_cases,
+)
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.applicants import is_firm
 from agendaparse.grammar.applications.comments import read_comment, starts_terms
@@ -55,7 +61,9 @@ PREFIX_CHARS = 20  # of a resolution, enough to find where it starts
 MAX_HOUSE_NAME_WORDS = 3  # "The Old Rectory"
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
-_PLANNING_SUBHEADING = regex.compile(r"planning(?: applications?| decisions?| matters)? ?(?:[:;–-]|\.?$)", regex.I)
+_PLANNING_SUBHEADING = regex.compile(
+    r"planning(?: applications?| decisions?| matters)? ?(?:[:;–-](?! ?(?:no|none|nothing|nil)\b)|\.?$)", regex.I
+)
 _FUNDING = regex.compile(r"\b(?:grants?|funding)\b", regex.IGNORECASE)  # "Grant Applications"
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
 _SERIAL_NUMBER = regex.compile(r"/\d{3}")  # in a reference
@@ -111,7 +119,7 @@ def label_applications(
         parent_title: The title of the main item that it is, or is a sub-item of.
     """
     text = " ".join([title, *(block.table.text if block.table else block.text for block in blocks)])
-    list_title = parent_title if heads_applications(parent_title) else title
+    list_title = parent_title if heads_applications(parent_title) and continues_list(title) else title
     is_list = powers.consultee and heads_applications(list_title)
     may_list_works = powers.consultee and bool(_SERIAL_NUMBER.search(text)) and names_building_works(text)
     if not (powers.regulatory or is_list or may_list_works or "/" in title or contains_any(text.lower(), _KEYWORDS)):
@@ -131,6 +139,7 @@ def label_applications(
     listed = list(without_list_headings(lines)) if powers.consultee else lines
     entries = split_entries(title_lines, listed, is_consultee=powers.consultee)
     headings = find_list_outcomes([*title_lines, *lines], entries) if powers.consultee else {}
+    other_cases = lines_of_other_cases(title, listed) if powers.consultee else set()
     found: list[ApplicationText] = []
     for index, entry in enumerate(entries):
         draft = _draft(entry)
@@ -146,13 +155,16 @@ def label_applications(
             draft.references = _mentioned_reference(draft, stated)
         if powers.consultee and not draft.references:
             is_on_planning = (is_planning_item or (has_subheading and not stated)) and not _FUNDING.search(title)
+            if not stated and any(id(part.line) in other_cases for part in entry.parts if part.details):
+                continue
             is_application = on_topic and (
                 is_listed_with_comment(draft, stated, is_planning_item=is_on_planning)
                 if stated
                 else is_listed_without_comment(draft, list_title or text, is_planning_item=is_on_planning)
             )
         else:
-            is_application = bool(entry.unclear) or _is_application(draft, stated, powers, on_topic=on_topic)
+            is_set_apart = bool(entry.unclear) or (powers.consultee and _is_titled_by_reference(draft, title))
+            is_application = is_set_apart or _is_application(draft, stated, powers, on_topic=on_topic)
         if is_application:
             applications = [
                 _with_list_outcome(application._replace(unclear=entry.unclear), headings.get(index))
@@ -173,6 +185,11 @@ def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) 
 def _numbers_application(title: str) -> bool:
     """Whether a title is like "Application 310412, Land at Fernlea"."""
     return title.lower().startswith("application") and any(one.start == 0 for one in find_references(title))
+
+
+def _is_titled_by_reference(draft: Draft, title: str) -> bool:
+    """Whether a minute's whole title is the number of a planning application."""
+    return any(number.text == title and number.is_planning for number in draft.references)
 
 
 def _reprints_applications(title: str, blocks: Sequence[Block]) -> bool:
@@ -334,7 +351,7 @@ def _is_application(draft: Draft, stated: StatedOutcome | None, powers: BodyPowe
     if draft.references:
         reference = draft.references[0]
         site, proposal = draft.subject
-        lists_works = powers.consultee and address_score(site or "") > 0 and names_building_works(proposal or "")
+        lists_works = powers.consultee and is_property(site or "") and names_building_works(proposal or "")
         is_relevant = (on_topic or reference.is_planning or lists_works) and not reference.is_other_case
         return is_relevant and _is_described(draft, stated, powers)
     return on_topic and stated is not None and _decides_application(draft, stated, powers)

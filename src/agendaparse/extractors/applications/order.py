@@ -98,7 +98,19 @@ def find_order(lines: Sequence[FieldLine], references: Sequence[list[Application
     unclear = certain & below & MAIN_DETAILS if is_unbroken else frozenset()
     kinds = SUBJECT | _kinds(above) if ends_with_reference else _kinds(above)
     kinds -= trailing | classify(lines[first], references[first]).details
-    return ListOrder({index: _leading(run, kinds) for index, run in runs.items()}, unclear, ends_with_reference)
+    leading = {index: _leading(run, kinds) for index, run in runs.items()}
+    if (
+        "site" in kinds
+        and not leading[last]
+        and any(_has_spare_address(gaps[end], leading[end]) for end in numbered[1:])
+    ):
+        return ListOrder({}, frozenset({"site"}), ends_with_reference)  # the last number may be out of its place
+    return ListOrder(leading, unclear, ends_with_reference)
+
+
+def _has_spare_address(gap: Sequence[FieldLine], leading: Sequence[Part]) -> bool:
+    """Whether an address is directly below a reference, and is not among the lines that lead the next."""
+    return len(gap) > len(leading) and is_address(gap[0].text) and classify(gap[0], []).details == {"site"}
 
 
 def _starts_numbered_paragraph(lines: Sequence[FieldLine], index: int) -> bool:

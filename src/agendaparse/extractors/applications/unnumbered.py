@@ -2,28 +2,71 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from agendaparse.document import Block
 from agendaparse.extractors.applications.drafts import Draft
 from agendaparse.extractors.applications.headings import NARRATIVE, split_remark
+from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.comments import read_comment
-from agendaparse.grammar.applications.labels import heads_applications
+from agendaparse.grammar.applications.labels import OTHER_CASE, heads_applications
 from agendaparse.grammar.applications.outcomes import StatedOutcome
 from agendaparse.grammar.applications.subjects import (
     address_score,
     describes_building_works,
+    ends_with_works,
     is_address,
-    names_structure,
+    is_full_address,
     split_subject,
     starts_proposal,
     starts_site,
 )
-from agendaparse.grammar.applications.works import names_building_works
+from agendaparse.grammar.applications.works import is_public_works, names_building_works
+from agendaparse.grammar.tables.payments import has_money
 
 MAX_UNUSUAL_WORDS = 4  # of works that start with none of the usual words; a longer phrase may only mention some
+MAX_SUBHEADING_WORDS = 4
 _PRIVATE_PROPERTY = regex.compile(r"\b(?:Farm|Cottages?|House|Lodge|Barn)\b")
 _HOUSE_NAME = regex.compile(r"The .+|[^ ]+(?:, .+)?")  # two plain words may be the applicant
-_OTHER_CASE = regex.compile(r"\b(?:appeals?|enforcement|unauthorised|quot(?:e|ation)s?)\b", regex.IGNORECASE)
+_LIST_WORD = regex.compile(
+    r"""\b(?: applica | plans\b | decisions?\b | decided | determin | approv | granted | permi | refus | withdr
+            | received | pending | awaiting | outstanding | consider | comment | new\b | current | trees?\b )""",
+    regex.IX,
+)
+
+
+def continues_list(title: str) -> bool:
+    """Whether a sub-item of a minute on applications lists them or is one, unlike "Highways" or "Local Plan"."""
+    if OTHER_CASE.search(title):
+        return False
+    site, proposal = split_subject(title)
+    return not title or _LIST_WORD.search(title) is not None or proposal is not None or is_property(site or "")
+
+
+def lines_of_other_cases(title: str, lines: Sequence[FieldLine]) -> set[int]:
+    """The `id` of each line under a title or a subheading such as "Enforcement", up to one on applications."""
+    found = set()
+    is_other = OTHER_CASE.search(title) is not None and not heads_applications(title)
+    for line in lines:
+        if _is_subheading(line.text):
+            is_other = OTHER_CASE.search(line.text) is not None
+        if is_other:
+            found.add(id(line))
+    return found
+
+
+def _is_subheading(text: str) -> bool:
+    """Whether a line names a kind of case, and is no short entry such as "Fernlea - new porch"."""
+    if len(text.split()) > MAX_SUBHEADING_WORDS or all(split_subject(text)):
+        return False
+    return bool(OTHER_CASE.search(text) or _LIST_WORD.search(text))
+
+
+def is_property(site: str) -> bool:
+    """Whether a site is one house, farm or plot, and not a whole street or the village hall."""
+    is_whole_address = is_address(site) and is_full_address(site)
+    return is_whole_address or starts_site(site) or _PRIVATE_PROPERTY.search(site) is not None
 
 
 def is_listed_without_comment(draft: Draft, heading: str, *, is_planning_item: bool) -> bool:
@@ -39,13 +82,17 @@ def is_listed_without_comment(draft: Draft, heading: str, *, is_planning_item: b
         return False
     if "site" in draft.labelled and "proposal" in draft.labelled:
         return True
-    if describes_building_works(proposal):
-        return address_score(site) > 0 or (is_only_applications and _HOUSE_NAME.fullmatch(site) is not None)
-    if not is_only_applications or not address_score(site):
+    if is_public_works(proposal):
         return False
-    is_property = starts_site(site) or _PRIVATE_PROPERTY.search(site) is not None  # unlike "Mill Lane - parking"
-    names_works = names_structure(proposal) or split_subject(proposal).proposal is not None
-    return starts_proposal(proposal) or (is_property and names_works and len(proposal.split()) <= MAX_UNUSUAL_WORDS)
+    if not is_only_applications:
+        return describes_building_works(proposal) and is_property(site)
+    if describes_building_works(proposal):
+        return address_score(site) > 0 or _HOUSE_NAME.fullmatch(site) is not None
+    if starts_proposal(proposal):
+        return is_property(site) or (address_score(site) > 0 and "applica" in heading.lower())
+    if names_building_works(proposal):
+        return False  # it only mentions them: "Letter about extension"
+    return is_property(site) and ends_with_works(proposal) and len(proposal.split()) <= MAX_UNUSUAL_WORDS
 
 
 def _is_other_business(draft: Draft, site: str) -> bool:
@@ -53,7 +100,8 @@ def _is_other_business(draft: Draft, site: str) -> bool:
     is_narrated = draft.proposal is None and "proposal" not in draft.labelled
     if is_narrated or names_building_works(site) or any(verb.islower() for verb in NARRATIVE.findall(site)):
         return True
-    return any(_OTHER_CASE.search(line.text) for line in draft.lines if line not in draft.remarks)
+    details = (line.text for line in draft.lines if line not in draft.remarks and not heads_applications(line.text))
+    return any(OTHER_CASE.search(text) or has_money(text) for text in details)
 
 
 def is_listed_with_comment(draft: Draft, comment: StatedOutcome, *, is_planning_item: bool) -> bool:

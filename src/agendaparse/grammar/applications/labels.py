@@ -31,7 +31,7 @@ _LABELS: dict[Field, str] = {
                 (?:\ of\ (?:the\ )?(?:site|development|premises))? | premises(?:\ (?:name|address))? | lleoliad""",
     "proposal": rf"""(?:(?:application|proposal)\ )?(?:proposals?|description)
                 | (?:proposed\ )?development | development\ proposed | proposed\ works | bwriad
-                | ^details(?=\ ?:)  # not "Contact Details:"
+                | ^details(?=\ ?:(?!\ (?:see|www|https?|available|on|at|to\ follow)\b))  # not "Contact Details:"
                 | (?:nature|description|details)\ of\ (?:the\ )?(?:{_WORKS}|works|application)
                 | {_WORKS}{_AND}{_PLACE} | {_PLACE}{_AND}{_WORKS}""",
     "recommendation": r"(?:(?:officers?['’]?s?|summary\ of|summary)\ )?recommendations?(?:\(s\))? | argymhelliad",
@@ -97,10 +97,17 @@ CONSULTEE = regex.compile(r"\b(?:(?:parish|town|community) council|parish meetin
 _APPLICATIONS_TITLE = regex.compile(
     r"""  (?: planning(?:\ matters|\ items?)? | plans | development\ control ) \W*$
         | .{0,40} \bplanning\ (?:applica|decision|permission)   # To consider planning applications
-        | (?:new\ |tree\ )? applica                             # Applications received
+        | (?:new\ |tree\ )? applications?\b                     # Applications received, but not "for memorials"
+          (?!\ for\ (?!comment|consider|consult|decision|discussion|information|noting|planning|tree))
         | decisions?\ (?:received|notices?) \W*$""",
     regex.IX,
 )
+OTHER_CASE = regex.compile(
+    r"""\b(?: appeal\w* | enforcement | unauthorised | breach | complaints? | pre-app\w* | quot(?:e|ation)s?
+            | (?:local|neighbourhood)\ plan(?:ning)? | call\ for\ sites )\b""",
+    regex.IX,
+)
+"""In business that mentions works at a site, but is no application."""
 _SUBJECT_MATTER = regex.compile(
     r"""\b(?: planning\ (?:permission|app|consent) | (?:listed\ building|advertisement)\ consent | reserved\ matters
             | (?:premises|personal|drivers?['’]?s?|vehicle|operator['’]?s?)\ licen[cs]e | licensing\ act

@@ -203,6 +203,11 @@ def names_structure(text: str) -> bool:
     return rest != text and not text.startswith("The ") and not address_score(rest)
 
 
+def ends_with_works(text: str) -> bool:
+    """Whether a phrase ends with something to be built: "slurry store", but not "caravan complaint"."""
+    return any(works.end() == len(text) for words in (_MENTIONS_WORKS, _STRUCTURE) for works in words.finditer(text))
+
+
 def starts_site(text: str) -> bool:
     """Whether a text begins as an address does: with a house number, or with words such as "Land at"."""
     return _STARTS_SITE.match(text) is not None
@@ -276,7 +281,9 @@ def _without_last_bracket(heading: str) -> str:
     if match is None:
         return heading
     outside, inside = match["outside"].strip(), match["inside"]
-    has_address = is_address(_SEPARATOR.split(inside)[-1].strip()) and not address_score(outside)
+    address = _SEPARATOR.split(inside)[-1].strip()
+    is_only_address = _is_bare_address(address) and (address == inside or starts_site(address))
+    has_address = is_only_address and not (address_score(outside) or _split_heading(outside, named=False).site)
     has_works = describes_building_works(inside) and _is_name(outside) and not starts_proposal(outside)
     return f"{outside} - {inside}" if has_address or has_works else heading
 

@@ -1,0 +1,135 @@
+"""A parish's other business and ordinary entries, which resemble the rarer forms of an application."""
+
+import pytest
+
+import agendaparse
+from tests.extractors.applications.test_unnumbered import GARAGE, PORCH, STABLE, applications, comments, subjects
+
+FENCE = "Erection of a fence at 4 Mill Lane"
+MINUTES = """# Wickmere Parish Council
+
+Minutes of the meeting held on 7 May 2031
+
+Present: Cllr Roe
+
+## 1. Apologies
+
+None.
+
+## 2. {}
+
+## 3. Close
+
+9 pm
+"""
+
+
+def parsed(*paragraphs):
+    pack = agendaparse.parse_text(MINUTES.format("\n\n".join(paragraphs)))
+    return [found for item in pack.minutes[0].items for found in item.applications]
+
+
+@pytest.mark.parametrize(
+    ("title", "entry"),
+    [
+        ("Planning and Highways", "Erection of a speed sign at 14 High Street"),
+        ("Planning and Highways", "Tree works at Church Lane"),
+        ("Budget Planning", "Replacement roof at the Village Hall"),
+        ("Neighbourhood Planning", "Land at Hill Farm - 40 dwellings"),
+        ("Planning", "Mill Lane - 30mph extension"),
+        ("Planning", "Review of the conservation area - High Street"),
+        ("Planning", "Hill Farm - access blocked"),
+        ("Planning", f"Breach of condition - {FENCE}"),
+        ("Planning", "Letter regarding extension at 4 Mill Lane"),
+        ("Planning", "Time extension requested - Hill Farm"),
+        ("Planning", "An application for a grant towards a porch at the Village Hall was approved."),
+        ("Applications", "Village Hall - replacement windows £500"),
+        ("Applications for memorials", "Erection of a headstone at Church Lane Cemetery"),
+        ("Finance", "2031/0412 Tree works at Church Lane"),
+        ("Reports", f"Planning - nothing new.\n{FENCE}"),
+    ],
+)
+def test_other_works_are_no_application(title, entry):
+    assert applications(entry, title=title) == []
+
+
+@pytest.mark.parametrize(
+    ("title", "entry"),
+    [
+        ("Planning", "Erection of two dwellings with a footway at Hill Farm"),
+        ("Planning applications", "Installation of a mast at Church Road"),
+        ("Applications for consideration", PORCH),
+        ("Planning applications and appeals", PORCH),
+        ("Planning and Highways", "Erection of a porch at Fernlea, Mill Lane"),
+    ],
+)
+def test_like_entries_are_applications(title, entry):
+    assert len(applications(entry, title=title)) == 1
+
+
+def test_a_subheading_on_other_cases_holds_up_to_one_on_applications():
+    body = ("Enforcement", "Fernlea - new garage", FENCE, "New applications", GARAGE)
+    assert subjects(*body) == [("9 Ash Road", "Erection of a garage")]
+
+
+@pytest.mark.parametrize("title", ["Appeal decisions", "Highways", "Street naming"])
+def test_a_sub_item_on_another_subject_lists_no_applications(title):
+    assert parsed("Planning", "### 2.1 Decisions", "None.", f"### 2.2 {title}", f"{FENCE} - No objection") == []
+
+
+@pytest.mark.parametrize(
+    ("entry", "site"),
+    [
+        ("Twin Oaks - remove garage and erect a porch", "Twin Oaks"),
+        ("Three Elms - fell one ash", "Three Elms"),
+        ("4 Mill Lane Oak - fell", "4 Mill Lane Oak"),
+        ("Fernlea - erection of a porch (4 High Street is next door)", "Fernlea"),
+        ("Fernlea - erection of a porch (Grade II Listed, Church End)", "Fernlea"),
+        ("Erection of a porch (Agent: Quay Design, High Street)", None),
+        ("Post Office at 4 High Street", "Post Office at 4 High Street"),
+        ("Fernlea - rear extension\nMrs Roe, 6 Mill Lane", "Fernlea"),
+        ("Fernlea - rear extension\nApplicant: Mr Lee\nQuay Design, 4 High Street", "Fernlea"),
+    ],
+)
+def test_the_site_is_kept(entry, site):
+    assert [found.site for found in applications(f"31/00412/FUL {entry}")] == [site]
+
+
+def test_a_bracket_that_is_no_address_stays_in_the_proposal():
+    works = "Erection of a porch (Mill Lane, rear elevation)"
+    assert subjects(f"31/00412/FUL {works}") == [(None, works)]
+
+
+def test_details_that_point_elsewhere_are_no_proposal():
+    assert subjects(f"31/00412/FUL {PORCH}", "Details: see the website") == [("4 Mill Lane", "Erection of a porch")]
+
+
+@pytest.mark.parametrize("words", ["Revision of Approved", "Amendment to planning decision"])
+def test_a_cited_application_starts_no_entry(words):
+    found = applications(f"31/00412/FUL 4 Mill Lane - {words} 29/00100/FUL Erection of a porch")
+    assert [application.reference for application in found] == ["31/00412/FUL"]
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        (PORCH, "District decision:", "Refused", GARAGE),
+        (PORCH, "No objection", "Approved", GARAGE, "Object", "Refused", STABLE),
+    ],
+)
+def test_a_decision_below_an_entry_is_not_for_the_next(body):
+    assert comments(*body)[-1] is None
+
+
+def test_a_number_of_another_series_does_not_separate_a_reference_from_its_details():
+    assert subjects("10. 31/00412/PP - Withdrawn", f"2. {PORCH}") == [("4 Mill Lane", "Erection of a porch")]
+    assert subjects("10. 31/00412/PP - Withdrawn", f"11. {PORCH}")[0] == (None, None)
+
+
+def test_sites_are_unclear_if_they_are_both_above_and_below_the_references():
+    body = ("4 Mill Lane", "31/00412/F", "9 Ash Road", "31/00500/F", "2 Elm Road", "No objection", "31/00600/F")
+    assert {found.site for found in applications(*body)} == {None}
+
+
+def test_a_title_that_is_only_a_reference_is_an_application():
+    assert [found.reference for found in parsed("31/00412/DISC", "The papers came late.")] == ["31/00412/DISC"]
