@@ -6,6 +6,7 @@ import agendaparse
 from agendaparse.checks.completeness import check_completeness
 from agendaparse.corrections import Change, correct
 from agendaparse.models import Application
+from tests.model_reader.samples import parse
 
 MINUTES = """# Wickmere Parish Council
 
@@ -65,6 +66,18 @@ def test_works_without_a_clear_site_raise_the_flag():
         ("Planning", "The proposed dwelling would be too high.", 0),
         ("Planning", "Demolition of the wall would harm the street", 0),
         ("Planning", "Local Plan - 200 dwellings", 0),
+        ("Planning", "The dormer overlooks 6 Mill Lane", 0),
+        ("Planning", "Extension too close to the boundary", 0),
+        ("Planning", "Two new dwellings have been built.", 0),
+        ("Planning", "Two new dwellings have been approved.", 1),
+        ("Planning", f"Object for these reasons:\n\nOverbearing extension\n\n{NUMBERED}\n\nNoted\n\n{UNNUMBERED}", 2),
+        ("Planning", f"Appeals\n\n{UNNUMBERED}\n\nNew applications\n\nConversion of the old dairy", 1),
+        ("Planning", "Erection of a bus shelter", 0),
+        ("Highways", "TRO/2031/0412 Mill Lane - 30mph extension", 0),
+        ("Finance", "INV/31/0412 Replacement windows £450.00", 0),
+        ("Applications for grants", "Village Hall - replacement windows", 0),
+        ("Reports", "These came late.\n\n31/00412/FUL", 1),
+        ("Reports", "These came late.\n\n2031/0412", 0),
         ("Planning", "Cllr Storey will look at the verge.", 0),
     ],
 )
@@ -105,4 +118,19 @@ def test_a_correction_clears_the_warning_for_its_entry_only():
         record={"title": "Planning"},
     )
     (warning,) = (found for found in correct(pack, [added]).diagnostics if found.code == "application-unclaimed")
+    assert "old dairy" in warning.message
+
+
+def test_a_models_answer_clears_the_warning_for_its_entry_only(tmp_path):
+    text = MINUTES.format(title="Planning", body="Side extension behind the forge\n\nConversion of the old dairy")
+    item = {
+        "number": "@2^2. Planning",
+        "title": "@Planning^2. Planning",
+        "applications": [{"site": "@the forge", "proposal": "@Side extension"}],
+    }
+    others = [{"number": "@1^1. Apol", "title": "@Apologies"}, {"number": "@3^3. Urgent", "title": "@Urgent business"}]
+    before = [found for found in agendaparse.parse_text(text).diagnostics if found.code == "application-unclaimed"]
+    assert len(before) == 2
+    pack = parse(text, {"kind": "minutes", "items": [others[0], item, others[1]]}, tmp_path)
+    (warning,) = (found for found in pack.diagnostics if found.code == "application-unclaimed")
     assert "old dairy" in warning.message

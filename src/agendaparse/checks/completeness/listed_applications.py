@@ -8,14 +8,22 @@ from itertools import pairwise
 from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, lines_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.applications.labels import CONSULTEE, OTHER_BUSINESS, REGULATORY_BODY, heads_applications
+from agendaparse.grammar.applications.labels import (
+    CONSULTEE,
+    OTHER_BUSINESS,
+    OTHER_CASE,
+    REGULATORY_BODY,
+    heads_applications,
+)
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.applications.subjects import describes_building_works
-from agendaparse.grammar.applications.works import names_building_works
-from agendaparse.models import Application, Diagnostic, Evidence, Minutes
+from agendaparse.grammar.applications.works import is_public_works, names_building_works
+from agendaparse.grammar.tables.payments import has_money
+from agendaparse.models import Application, Diagnostic, Evidence, MinuteParagraph, Minutes
 
 ENTRY_CHARS = 160  # from the start of an entry, in which its works are looked for
 SHORT_LINE_CHARS = 80  # of a line whose entry may continue on the next
+SUBHEADING_CHARS = 30
 COMPARED_CHARS = 20  # of a site or a proposal
 MIN_COMPARED_CHARS = 5  # a shorter value occurs by chance
 
@@ -24,10 +32,13 @@ _BEFORE_ENTRY = regex.compile(  # unlike the words before a number that is only 
     r"(?r)(?:^[^\p{Ll}(]*|^\(\w{1,3}\) |[.:•\t]\s*)"
 )
 _PART_BREAK = regex.compile(r" [-–—] ?|[:;•] |(?<=\p{Ll}{4})\. ")
-_OTHER_CASE = regex.compile(
-    r"\b(?:appeal|enforcement|delegated|invitation|unauthorised|(?:local|neighbourhood) plan\b)", regex.IGNORECASE
+_OTHER_CASE = regex.compile(rf"{OTHER_CASE.pattern} | \b(?:delegated|invitation|permitted\ development)", regex.IX)
+_DEBATE = regex.compile(
+    r"""  ^The\ (?![Aa]pplication) | \b(?:is|are|will|would|should|too)\b  # "Two storeys would be too high"
+        | ^(?!.*\b(?i:applica|approved|granted|refused|withdrawn)) .* \b(?:was|were|has|have|had)\b""",
+    regex.VERBOSE,
 )
-_OPINION = regex.compile(r"^The propos|\b(?:is|are|will|would|should)\b")  # "Two storeys would be too high"
+_INTRODUCES_REASONS = regex.compile(r"\b(?:reasons?|grounds|because|concerns?|points)\b[^.]{0,40}:\W*$", regex.I)
 
 
 def check_listed_applications(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
@@ -67,7 +78,7 @@ def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Ite
                 continue
             text = f"{line} {below}" if len(line) <= SHORT_LINE_CHARS else line
             entry = text[reference.start : reference.start + ENTRY_CHARS]
-            is_entry = _is_alone(reference.text, line) or names_building_works(entry)
+            is_entry = _is_alone(reference.text, line) or _has_private_works(entry)
             if not (is_entry and _BEFORE_ENTRY.match(line, 0, reference.start)):
                 continue
             if _OTHER_CASE.search(text, max(reference.start - ENTRY_CHARS, 0), reference.start + len(entry)):
@@ -83,6 +94,12 @@ def _is_alone(reference: str, line: str) -> bool:
     return line.startswith(reference) and line.count(" ") <= 1 and line.isupper()
 
 
+def _has_private_works(entry: str) -> bool:
+    """Whether an entry names building works, and is no invoice or highway order."""
+    is_public = any(map(is_public_works, _PART_BREAK.split(entry)))
+    return names_building_works(entry) and not (is_public or has_money(entry))
+
+
 def _is_described(application: Application, printed: str) -> bool:
     """Whether an application's site and proposal are both in a text, whose reference is then its second number."""
     return _is_in(application.site, printed) and _is_in(application.proposal, printed)
@@ -93,18 +110,30 @@ def _lost_works(minutes: Minutes, applications: Sequence[Application]) -> Iterat
     for item in minutes.items:
         if not heads_applications(item.title or "") or OTHER_BUSINESS.match(item.title or ""):
             continue
-        for paragraph in item.paragraphs:
+        for paragraph in _listed_paragraphs(item.paragraphs):
             opening = paragraph.text[:ENTRY_CHARS]
-            parts = _PART_BREAK.split(opening) if names_building_works(opening) else []
+            parts = _PART_BREAK.split(opening) if _has_private_works(opening) else []
             if any(map(_is_description, parts)) and not _OTHER_CASE.search(opening):
                 printed = key_of(paragraph.text)
                 if not any(_is_printed(application, printed) for application in applications):
                     yield paragraph.text, paragraph.where
 
 
+def _listed_paragraphs(paragraphs: Sequence[MinuteParagraph]) -> Iterator[MinuteParagraph]:
+    """Leave out the reasons for a comment, and what is under a subheading such as "Appeals", up to the next entry."""
+    is_listed = True
+    for paragraph in paragraphs:
+        text = paragraph.text
+        is_listed = is_listed or heads_applications(text) or _SERIAL_NUMBER.search(text) is not None
+        if is_listed:
+            yield paragraph
+        if _INTRODUCES_REASONS.search(text) or (len(text) <= SUBHEADING_CHARS and OTHER_CASE.search(text)):
+            is_listed = False
+
+
 def _is_description(text: str) -> bool:
     """Whether a phrase describes works, and is no sentence of a debate about them."""
-    return describes_building_works(text) and not _OPINION.search(text)
+    return describes_building_works(text) and not _DEBATE.search(text)
 
 
 def _is_printed(application: Application, printed: str) -> bool:
