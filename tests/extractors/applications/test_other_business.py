@@ -3,7 +3,7 @@
 import pytest
 
 import agendaparse
-from tests.extractors.applications.test_unnumbered import GARAGE, PORCH, STABLE, applications, comments, subjects
+from tests.extractors.applications.parish_minute import GARAGE, PORCH, STABLE, applications, comments, subjects
 
 FENCE = "Erection of a fence at 4 Mill Lane"
 MINUTES = """# Wickmere Parish Council
