@@ -44,6 +44,32 @@ def parsed(text, title="Pier Lease"):
         ("This item was deferred at the last meeting. Members asked about the rent.", False),
         ("Councillor Ash asked whether this could wait, and it was deferred by the tenant.", False),
         ("Gates – It was agreed to defer this item.\n\nRoof – The Clerk has written.", False),
+        ("Item deferred – awaiting quotes.", True),
+        ("No quotes had come in – deferred to next meeting.", True),
+        ("Deferred to next meeting.\n\nAction: Clerk to obtain quotes.", True),
+        ("Owing to lack of time the item was deferred without discussion.", True),
+        ("The Chair said that this item had been deferred to July.", True),
+        ("Members voted to defer the item.", True),
+        ("The Chair deferred the item to July.", True),
+        ("The presentation was postponed.", True),
+        ("It was postponed to the next meeting.", True),
+        ("The item was deferred by the Committee.", True),
+        ("Cllr Ash asked about the rent and the matter was deferred to July.", True),
+        (
+            "Members raised these points:\n\n• The rent is low.\n\n• The roof leaks.\n\nThe item was deferred to July.",
+            True,
+        ),
+        ("It was agreed that the Clerk would get three quotes.\n\nThe matter was deferred until July.", True),
+        ("RESOLVED to obtain a survey.\n\nRESOLVED to defer the lease until July.", True),
+        ("RESOLVED that the lease be approved.\n\nThe matter was deferred until July.", False),
+        ("The fete was discussed. It was postponed because of rain.", False),
+        ("The Chair closed the debate and adjourned for ten minutes.", False),
+        ("This item was deferred at the March meeting. Members discussed it at length.", False),
+        ("This item had been deferred for a survey. Members discussed it at length.", False),
+        ("The application was deferred by the District Council.", False),
+        ("Cllr Ash said that the item should be deferred.", False),
+        ("Cllr Ash asked that the item be deferred.", False),
+        ("The printing of the report was postponed.", False),
         ("a. The gates were mended. b. The roof leaks. Postponed until March.", False),
     ],
 )
@@ -76,6 +102,19 @@ def test_a_standing_item_is_not_deferred_with_one_of_its_matters(text, is_deferr
 def test_all_applications_must_be_deferred(outcomes, is_deferred):
     item = MinuteItem(applications=[Application(outcome=outcome) for outcome in outcomes])
     assert reads_as_deferred(item) is is_deferred
+
+
+@pytest.mark.parametrize(
+    ("title", "text", "is_deferred"),
+    [
+        ("Minutes", "They were not ready. This item was deferred to July.", True),
+        ("Matters Arising from the Minutes", "The bench is broken. The matter was deferred to July.", False),
+        ("Correspondence", "Bus survey – This item was deferred to July.", False),
+        ("Ideas for the Meeting in May", "RESOLVED to mow.\n\nRESOLVED to defer the mural to a later meeting.", False),
+    ],
+)
+def test_the_title_shows_whether_an_item_has_one_matter(title, text, is_deferred):
+    assert parsed(text, title).minutes[0].items[1].deferred is is_deferred
 
 
 def test_a_deferred_motion_defers_its_item():

@@ -4,12 +4,20 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from agendaparse.grammar.debates.deferrals import defers_the_item, first_verb, mentions_deferral, starts_subjects
-from agendaparse.grammar.sentences import first_sentence
+from agendaparse.grammar.debates.deferrals import (
+    defers_the_item,
+    first_verb,
+    has_inner_list,
+    mentions_deferral,
+    names_one_matter,
+)
+from agendaparse.grammar.sentences import first_sentence, has_subject_heading
 from agendaparse.matching.titles import is_procedural, terms_of, words_only
 from agendaparse.models import AgendaPack, MinuteItem, Minutes, Resolution
 
 MAX_PARAGRAPHS_OF_ONE_MATTER = 2  # under a standing title such as "Correspondence": the matter and its decision
+
+_WORDS_OF_ANY_DEFERRAL = terms_of("next future meeting agenda")
 
 
 def with_deferrals(pack: AgendaPack) -> AgendaPack:
@@ -39,7 +47,7 @@ def reads_as_deferred(item: MinuteItem) -> bool:
         return outcomes == {"deferred"}
     decisions = [decision for decision in item.resolutions if decision.kind != "noted"]
     if formal := [decision for decision in decisions if decision.basis != "narrative"]:
-        return _defers_formally(item, list(_clauses(formal)))
+        return _defers_formally(item, list(_clauses(formal))) or _ends_in_deferral(item, decisions)
     if any(motion.outcome == "deferred" for motion in item.motions):
         return True
     return _defers_in_narrative(item, decisions)
@@ -65,9 +73,17 @@ def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:
         verb = first_verb(text)
         if verb == "settles":
             return False
-        if verb == "defers" and (index == 0 or defers_the_item(text)):
-            return not is_procedural(item.title) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
+        if verb == "defers" and (index == 0 or _names_the_item(item, text)):
+            return not _gathers_matters(item) or len(item.paragraphs) <= MAX_PARAGRAPHS_OF_ONE_MATTER
     return False
+
+
+def _ends_in_deferral(item: MinuteItem, decisions: Sequence[Resolution]) -> bool:
+    """Whether the narrative puts off the item after formal decisions that settle nothing, such as to get quotes."""
+    last = decisions[-1]
+    if last.basis != "narrative" or not mentions_deferral(last.text) or _has_several_subjects(item):
+        return False
+    return defers_the_item(last.text) and all(first_verb(decision.text) != "settles" for decision in decisions)
 
 
 def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> bool:
@@ -85,13 +101,24 @@ def _defers_in_narrative(item: MinuteItem, decisions: Sequence[Resolution]) -> b
         return False
     if not decisions:
         return defers_the_item(text)
-    names_title = bool(words_only(terms_of(item.title) & terms_of(text)))
-    return first_verb(text) == "defers" and (names_title or defers_the_item(text))
+    return first_verb(text) == "defers" and _names_the_item(item, text)
+
+
+def _names_the_item(item: MinuteItem, deferral: str) -> bool:
+    """Whether a deferral is of "the item", "this matter" or the like, or has a word of the title."""
+    shared = words_only(terms_of(item.title) & terms_of(deferral)) - _WORDS_OF_ANY_DEFERRAL
+    return bool(shared) or defers_the_item(deferral)
+
+
+def _gathers_matters(item: MinuteItem) -> bool:
+    """Whether an item is one such as "Matters Arising", under which unrelated matters are taken."""
+    return is_procedural(item.title) and not names_one_matter(item.title or "")
 
 
 def _has_several_subjects(item: MinuteItem) -> bool:
-    """Whether a minute lists several matters, or is an item such as "Matters Arising" under which some were taken."""
+    """Whether the deferral in a minute is in a list of matters, or under one of several run-in headings."""
     texts = [paragraph.text for paragraph in item.paragraphs]
-    if any(map(starts_subjects, texts)):
-        return True
-    return is_procedural(item.title) and not (len(texts) == 1 and defers_the_item(first_sentence(texts[0])))
+    if _gathers_matters(item):
+        return len(texts) != 1 or has_subject_heading(texts[0]) or not defers_the_item(first_sentence(texts[0]))
+    is_in_list = any(has_inner_list(text) for text in texts if mentions_deferral(text))
+    return is_in_list or sum(map(has_subject_heading, texts)) > 1

@@ -5,13 +5,15 @@ from __future__ import annotations
 from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.dates import MONTH
 from agendaparse.grammar.meetings.nouns import MEETING_NOUN
-from agendaparse.grammar.sentences import has_subject_heading, sentences
+from agendaparse.grammar.sentences import sentences
 from agendaparse.grammar.text import contains_any
 
 _STEMS = ("defer", "postpone", "adjourned", "gohirio")
-_NOT_EARLIER = r"""
+_NOT_EARLIER = rf"""
     (?! \ from\ (?! th(?:is|e)\ agenda | this | today )                         # deferred from the last meeting
+      | \ (?: at | in )\ (?: the\  )? (?: {MONTH} ) \b                          # deferred at the May meeting
       | \ (?: (?: at | by | in )\ (?: the | its )\  )? (?: last | previous ) )  # deferred last month
 """
 _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments scheme" or "the refuse contract"
@@ -26,30 +28,47 @@ _DEFERS_OR_SETTLES = regex.compile(  # only as verbs: not "the deferred payments
       (?: (?: approv | endors | authoris ) e[sd]? | refuse (?: [sd] | \ (?: the | planning | permission ) )
         | adopt (?: s | ed )? | (?<= (?: be | is | are | was | were )\  ) (?: granted | supported ) ) \b"""
 )
-_THE_ITEM = r"""
+_BUSINESS = r"""
+    (?: items? | matter | issue | report | application | motion | proposal | presentation | update | hearing
+      | decision | approval | consideration | discussion | debate )
+"""
+_THE_ITEM = rf"""
     (?: (?: (?: an? | the | any | further )\ )?
         (?: decision | consideration | discussion | debate ) \ (?: of | on )\  )?  # a decision on this matter
-    (?: (?: (?: this | the | an? | any | further )\ )? (?: agenda\  )?
-        (?: item | matter | issue | report | application | motion | decision | consideration | discussion | debate )
-      | this | it )
+    (?: (?: (?: this | these | both | the | an? | any | further )\ )? (?: agenda\  )? {_BUSINESS} | this | these | it )
 """
 _ADVERB = r"(?:(?:therefore|then|again|now|\w+ly)\ )?"
+_BE = rf"""
+    (?: (?: was | were | is | are | has | have | will | would | should | (?<= \b that\ (?:\w+\ ){{1,3}} ) had ) \  )?
+    {_ADVERB} (?: (?: (?:to\ )? be | been ) \  {_ADVERB} )?
+"""
+_MEMBERS = rf"(?: {MEETING_NOUN} | members | chair\w* )"
+_NO_OBJECT = rf"""
+    (?= \W*$ | [,;] | \ [(–—-] | \ by\ (?: the\  )? {_MEMBERS} \b
+      | \ (?: to | until | till | for | pending | awaiting | following | without | as | due | because | so | and
+            | in | at ) \b )
+"""
 _DEFERS_THE_ITEM = regex.compile(
     rf"""
-      (?: ^ | ,\ | \b(?: agreed | resolved | decided ) (?:\ that)? \  | ^that\  | \ (?:so|and)\  | \b(?=this\ ) )
-      (?: {_THE_ITEM} \  (?: (?: was | is | has | will | would | should ) \  )?
-          {_ADVERB} (?: (?: (?:to\ )? be | been ) \  {_ADVERB} )? )?
-      (?: deferred | postponed | adjourned ) {_NOT_EARLIER}                     # This item was deferred
-      (?= \W*$ | [,;] | \ (?: to | until | till | for | pending | as | due | because | in | so | and | by | at ) \b )
-    | (?: ^ | \b(?: agreed | resolved | decided | {MEETING_NOUN} | members )\  ) (?: to\  )?
-      (?: defer | postpone | (?: deferred | postponed ) (?= \ {_THE_ITEM} ) )
-      (?: \ {_THE_ITEM} )?                                                      # It was agreed to defer the matter
-      (?= \W*$ | [,;] | \ (?: to | until | till | for | pending | as | due | because | so | and ) \b )
+    (?: (?: ^ | [,–—/-]\ ? | \b(?: agreed | resolved | decided | that | so | and )\  )
+        (?: (?: {_THE_ITEM} \  )? {_BE} deferred                                # No quotes yet - deferred to May
+          | (?: it\  )? {_BE} postponed (?= \ (?:\w+\ ){{1,4}} meeting ) )      # but not "It was postponed to May"
+      | (?: ^ | ,\ | \b(?: agreed | resolved | decided | that | so | and )\  | (?<! \b(?: of | on | for )\  ) \b
+            (?= (?: this | the | consideration\ of ) \  ) )
+        (?! it\  ) {_THE_ITEM} \  {_BE} (?: deferred | postponed | adjourned )  # For lack of time the item was deferred
+      | (?: ^ | \b(?: agreed | resolved | decided | voted | {_MEMBERS} )\  ) (?: to\  )?
+        (?: defer | postpone | (?: deferred | postponed ) (?= \ {_THE_ITEM} ) )
+        (?: \ {_THE_ITEM} )?                                                    # It was agreed to defer the matter
+    ) {_NOT_EARLIER} {_NO_OBJECT}
     """,
     regex.IX,
 )
 _INNER_LIST = regex.compile(r"•|(?:^|\s)\(?(?:b|ii)[.)]\s")  # "a. The pier ... b. The lido ..."
-_SUPPOSITION = regex.compile(r"\b(?:if|unless|whether|asked|requested|suggested|said)\b", regex.IGNORECASE)
+_SUPPOSITION = regex.compile(  # in the same clause: not "Ann Ash asked about the rent and the matter was deferred"
+    r"\b(?:if|unless|whether|asked|requested|suggested|said(?=.{0,80}\bshould\b))\b(?!.{0,200}\b(?:and|so)\b)",
+    regex.IGNORECASE,
+)
+_ONE_MATTER = regex.compile(r"(?!.*arising).*\b(?:minutes?|election|appointment)\b", regex.IGNORECASE)
 
 
 def mentions_deferral(text: str) -> bool:
@@ -69,11 +88,16 @@ def defers_the_item(text: str) -> bool:
     """Whether a text puts off the business in hand, and names nothing else: "This item was deferred until May"."""
     for _, sentence in sentences(text):
         found = _DEFERS_THE_ITEM.search(sentence)
-        if found and not _SUPPOSITION.search(sentence, 0, found.start()):
+        if found and not _SUPPOSITION.search(sentence, 0, found.end()):
             return True
     return False
 
 
-def starts_subjects(paragraph: str) -> bool:
-    """Whether a paragraph has a subject of its own, under a run-in heading, or is a list of several."""
-    return has_subject_heading(paragraph) or _INNER_LIST.search(paragraph) is not None
+def has_inner_list(paragraph: str) -> bool:
+    """Whether a paragraph is a list of several matters, with bullets or letters."""
+    return _INNER_LIST.search(paragraph) is not None
+
+
+def names_one_matter(title: str) -> bool:
+    """Whether the title of a standing item is that of a single matter: "Minutes", unlike "Correspondence"."""
+    return _ONE_MATTER.match(title) is not None
