@@ -106,3 +106,41 @@ def test_the_displays_say_so(notice, words):
 def test_a_notice_without_an_agenda_has_the_meeting_that_it_names_in_full(text, expected, parts):
     pack = agendaparse.parse(text.encode(), form="text", parts=parts)
     assert (pack.meeting and status(pack)) == expected
+
+
+@pytest.mark.parametrize(
+    ("notice", "not_held"),
+    [
+        ("This meeting replaces the one we had cancelled, as that was cancelled late.", None),
+        ("The original meeting was postponed because of snow.", None),
+        ("This meeting was postponed from May.", None),
+        ("This meeting has been postponed from June to July.", "moved"),
+        ("The August meeting is cancelled.", None),
+        ("The meeting in July has been cancelled.", None),
+        ("The June meeting has been cancelled.", "cancelled"),
+        ("The June Committee meeting has been cancelled.", "cancelled"),
+        ("The Planning Committee meeting has been cancelled.", None),
+        ("The meeting will consider the budget, which was deferred.", None),
+        ("The meeting which was due on 4 June 2030 has been cancelled.", "cancelled"),
+        ("The meeting is in the hall because the yoga class is cancelled.", None),
+        ("The surgery before the meeting has been cancelled.", None),
+        ("Please check the website in case the meeting is cancelled.", None),
+        ("Police surgery - cancelled", None),
+        ("Cabinet - cancelled", "cancelled"),
+        ("Status: Cancelled", "cancelled"),
+        ("Heavy snow - postponed to 11 June 2030", "moved"),
+        ("This meeting has been moved to the Library.", None),
+    ],
+)
+def test_a_notice_about_something_else_calls_no_meeting_off(notice, not_held):
+    assert agendaparse.parse(agenda(notice), form="text").meeting.not_held == not_held
+
+
+def test_a_notice_about_another_occasion_still_applies_to_the_date_that_it_gives():
+    notice = "This replaces the meeting on 28 May 2030, which was cancelled."
+    assert change_in(notice, dt.date(2030, 6, 4)) == ("cancelled", dt.date(2030, 5, 28), None)
+
+
+@pytest.mark.parametrize(("name", "not_held"), [("Postponed.txt", "moved"), ("Agenda (postponed from May).txt", None)])
+def test_the_name_of_the_file_counts_unless_it_is_for_the_new_date(name, not_held):
+    assert agendaparse.parse(agenda(), name=name).meeting.not_held == not_held

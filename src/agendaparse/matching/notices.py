@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import datetime as dt
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 
-from agendaparse.grammar.meetings.editions import DateChange, body_named, date_change
+from agendaparse.grammar.meetings.editions import DateChange, body_named, date_change, subject_labelled
 from agendaparse.matching.editions import opening_lines
 from agendaparse.matching.titles import KINDS_OF_BODY, Terms, same_body, spaced_stem, terms_of
 from agendaparse.models import AgendaPack, Meeting, Minutes
@@ -56,6 +57,7 @@ def notice_in(pack: AgendaPack, name: str | None) -> str | None:
     if heading and heading.committee:
         own = terms_of(f"{heading.council or ''} {heading.committee}")
         lines = [line for line in lines if not _is_about_other_body(line, own)]
+        lines = [line for line in lines if not _is_about_event(line, own | terms_of(heading.venue))]
     if pack.meeting and name:
         lines = _changes_in_name(name) + lines
     text = "\n".join(lines)
@@ -81,8 +83,9 @@ def _may_be_notice(pack: AgendaPack) -> bool:
 
 def _changes_in_name(name: str) -> list[str]:
     """The words of a file name that call a meeting off: "Cancelled" in "Agenda (Cancelled).pdf"."""
-    words = (word.strip("()-") for word in spaced_stem(name).split())
-    return [word for word in words if word.casefold() in ("cancelled", "postponed")]
+    words = [word.strip("()-") for word in spaced_stem(name).split()]
+    marks = (word for word, after in pairwise([*words, ""]) if after.casefold() != "from")
+    return [word for word in marks if word.casefold() in ("cancelled", "postponed")]
 
 
 def _contradicts(minutes: Minutes, change: DateChange) -> bool:
@@ -95,6 +98,12 @@ def _contradicts(minutes: Minutes, change: DateChange) -> bool:
 def _is_about_other_body(line: str, own: Terms) -> bool:
     named = terms_of(body_named(line))
     return not named.isdisjoint(KINDS_OF_BODY) and named.isdisjoint(own - {"committee"}) and named != {"committee"}
+
+
+def _is_about_event(line: str, own: Terms) -> bool:
+    """Whether a line marks as cancelled something that is not named like the meeting or its venue."""
+    named = terms_of(subject_labelled(line))
+    return bool(named) and named.isdisjoint(own)
 
 
 def change_in(notice: str | None, own: dt.date | None) -> DateChange | None:
