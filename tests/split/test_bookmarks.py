@@ -44,3 +44,10 @@ def test_the_number_of_a_file_is_not_that_of_its_item(names, items):
     outline = [(name, 0, number) for number, name in enumerate(names, 1)]
     papers = split(document(*pages, outline=outline), {}, TITLES | {"4": "Mooring Fees"}).papers
     assert [paper.agenda_item for paper in papers[1:]] == items
+
+
+def test_an_item_whose_title_starts_with_a_month_keeps_its_number():
+    pages = [page(1, *AGENDA), page(2, *TEXT), page(3, *TEXT)]
+    outline = [("Agenda", 0, 1), ("1 Pier Repairs", 0, 2), ("4 May Day Fair", 0, 3)]
+    papers = split(document(*pages, outline=outline), {}, TITLES | {"4": "May Day Fair"}).papers
+    assert [paper.agenda_item for paper in papers[1:]] == ["1", "4"]

@@ -139,15 +139,18 @@ def _counts_files(top: Sequence[OutlineEntry]) -> bool:
 def _item_and_title(bookmark: str, titles: Mapping[str, str], *, counts_files: bool) -> tuple[str | None, str]:
     """The item of a bookmark, and its title without a number. The agenda's number for a title outranks the file's."""
     match = _ITEM_TITLE.match(bookmark)
-    if match is None or any(date.start == 0 for date in find_dates(bookmark, default_year=LEAP_YEAR)):
-        by_title = {fold(title): item for item, title in titles.items()}
-        return by_title.get(fold(bookmark)), bookmark
+    by_title = {fold(title): item for item, title in titles.items()}
+    listed_as = by_title.get(fold(bookmark))
+    if match is None:
+        return listed_as, bookmark
     number, title = match["number"], match["title"]
     words = subject_words(title)
     named = [item for item, listed in titles.items() if words and subject_words(listed) == words]
     key = number_key(_as_printed(number) or "")
     own = [listed for item, listed in titles.items() if number_key(item) in (key, key.rstrip(_LETTERS))]
     fits_own = any(words & subject_words(listed) for listed in own)
+    if not fits_own and any(date.start == 0 for date in find_dates(bookmark, default_year=LEAP_YEAR)):
+        return listed_as, bookmark  # "5 May scan", but not "5 May Fair" if that is item 5
     if len(named) == 1 and (counts_files or not fits_own):
         return named[0], title
     return number if fits_own or not counts_files else None, title
