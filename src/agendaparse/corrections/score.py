@@ -41,6 +41,7 @@ from agendaparse.corrections.papers import (
 from agendaparse.corrections.reshaped import for_each_part, for_table, width_of
 from agendaparse.corrections.saved import Change
 from agendaparse.corrections.struck import Match, find_struck
+from agendaparse.grammar.text import normalise
 
 State = Literal["right", "wrong", "otherwise", "lost"]
 """The value is the corrected one, the one from before, a third one, or its record cannot be identified."""
@@ -286,13 +287,13 @@ def _state(now: Any, change: Change) -> State:
 
 
 def same_value(now: Any, other: Any) -> bool:
-    """Whether two values are equal, ignoring spacing, `where`, and fields that are empty in `other`."""
+    """Whether two values are equal, ignoring spacing, kinds of hyphen, `where`, and empty fields of `other`."""
     if isinstance(other, dict) and isinstance(now, dict):
         filled = {name: value for name, value in other.items() if name != "where" and not is_empty(value)}
         return all(same_value(now.get(name), value) for name, value in filled.items())
     if isinstance(other, list) and isinstance(now, list):
         return len(now) == len(other) and all(map(same_value, now, other))
-    return as_text(now).split() == as_text(other).split()
+    return normalise(as_text(now)) == normalise(as_text(other))
 
 
 def as_text(value: Any) -> str:
