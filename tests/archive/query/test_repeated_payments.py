@@ -12,7 +12,7 @@ MAY, JUNE = dt.date(2030, 5, 7), dt.date(2030, 6, 4)
 
 def paid(text, date=None, *, cheque=None, source=None, council="Elmbury"):
     table = source or ("minutes" if date else "sections")
-    row = {"row_text": text, "pounds": 40, "payee": None, "cheque": cheque}
+    row = {"row_text": text, "pounds": 40, "payee": None, "cheque": cheque, "complete": True}
     return row | {"meeting_date": date, "record_table": table, "council": council}
 
 
@@ -21,6 +21,12 @@ CASES = {
     "one cheque at two meetings": ([[paid("Oak Ltd, chq 431", MAY)], [paid("Oak Ltd (Ch. No. 000431)", JUNE)]], 1),
     "a number that one list calls a cheque": ([[paid("431 Oak Ltd", MAY)], [paid("Oak Ltd", cheque="431")]], 1),
     "two cheques": ([[paid("Oak Ltd, chq 431", MAY)], [paid("7.5.30 | Oak Ltd", cheque="432")]], 2),
+    "a standing order's reference among the cheques": (
+        [[paid("SO 431 | Oak Ltd", date, cheque="SO 431")] for date in (MAY, JUNE)],
+        2,
+    ),
+    "a new cheque book": ([[paid("Oak Ltd, chq 431", MAY.replace(year=year))] for year in (2030, 2033)], 2),
+    "one cheque for two invoices": ([[paid("Oak Ltd, chq 431", MAY)] * 2, [paid("Oak Ltd", cheque="431")] * 2], 2),
     "an account number": ([[paid("Oak Ltd 431", MAY)], [paid("Oak Ltd 431", JUNE)]], 2),
     "the purpose for the payee": ([[paid("Salary", MAY, cheque="431")], [paid("Mrs Fir", cheque="431")]], 1),
     "another payee": (
@@ -53,6 +59,40 @@ CASES = {
 @pytest.mark.parametrize(("papers", "count"), CASES.values(), ids=CASES)
 def test_count(papers, count):
     assert len(list(without_repeats(papers))) == count
+
+
+DOUBTS = {
+    "a list without dates or cheques": (paid("Oak Ltd", MAY), paid("Oak Ltd"), False),
+    "a list that starts just after the meeting": (paid("Oak Ltd", MAY), paid("9.5.30 | Oak Ltd"), False),
+    "a list without a council": (paid("Salary", MAY, cheque="431"), paid("Fir", cheque="431", council=None), False),
+    "one day's payment at two meetings": (paid("1.5.30 | Oak Ltd", MAY), paid("1.5.30 | Oak Ltd", JUNE), False),
+    "a monthly payment": (paid("Oak Ltd", MAY), paid("Oak Ltd", JUNE), True),
+    "the next month's report": (paid("Oak Ltd", MAY), paid("Oak Ltd", JUNE, source="reports"), True),
+    "a much later list": (paid("Oak Ltd", MAY), paid("9.12.30 | Oak Ltd"), True),
+    "another payee": (paid("Oak Ltd", MAY), paid("Fir Ltd"), True),
+    "another cheque": (paid("Oak Ltd", MAY, cheque="431"), paid("Oak Ltd", cheque="432"), True),
+    "another council": (paid("Oak Ltd", MAY), paid("Oak Ltd", council="Ashby"), True),
+}
+
+
+@pytest.mark.parametrize(("first", "second", "is_complete"), DOUBTS.values(), ids=DOUBTS)
+def test_a_payment_that_may_be_a_repeat_is_kept_and_marked(first, second, is_complete):
+    assert [row["complete"] for row in without_repeats([[first], [second]])] == [True, is_complete]
+
+
+def test_a_payment_that_one_row_repeats_casts_no_doubt_on_the_others():
+    assert all(row["complete"] for row in without_repeats([[paid("Oak Ltd", MAY)], YEAR]))
+
+
+def test_the_view_marks_a_payment_that_may_be_a_repeat(tmp_path):
+    table = "| Payee | Amount |\n| --- | --- |\n| Oak Ltd | £40.00 |\n"
+    papers = {
+        "may.md": minutes(("Finance", f"The following payments were approved:\n\n{table}| Yew Ltd | £5.00 |\n")),
+        "year.md": f"# Elmbury District Council\n\n## Payments 2030-31\n\n{table}| Fir Ltd | £9.00 |\n",
+    }
+    with archive_of(tmp_path, papers) as archive:
+        doubtful = [(row["payee"], row["file"]) for row in archive.tables["payments"].rows() if not row["complete"]]
+    assert doubtful == [("Oak Ltd", "year.md")]
 
 
 def test_the_view_cites_the_minutes_and_keeps_the_rest_of_the_years_list(tmp_path):

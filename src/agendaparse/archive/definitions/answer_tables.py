@@ -107,7 +107,11 @@ PAYMENTS: Final = define_record_table(
         ("pounds", DECIMAL, "The amount, with VAT if printed."),
         ("row_text", TEXT, "All cells of its row."),
         ("table_title", TEXT, "Title of its list."),
-        ("complete", BOOLEAN, "False if its paper appears to have other payments, or they do not add up."),
+        (
+            "complete",
+            BOOLEAN,
+            "False if its paper appears to have other payments, they do not add up, or it may be a repeat.",
+        ),
         ITEM_ID,
     ],
     label="row_text",

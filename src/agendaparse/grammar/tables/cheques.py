@@ -10,6 +10,12 @@ CHEQUE_HEADER = r"(?i)\bch(?:e?q|eque|\.? ?no\b)"
 _NUMBER = r"(?<![\w£.,/-])(\d{3,6})(?![\w/]|[.,-]\d)"  # not part of an amount, a date or a reference
 _SERIAL_NUMBER = regex.compile(_NUMBER)
 _LABELLED = regex.compile(rf"(?i)\b(?:cheque|chq|ch)\.?\s?(?:no\b\.?|number)?[\s:#]{{0,3}}{_NUMBER}")
+_MANDATE = regex.compile(r"\b(?:D[./]?D|S[./]?O|STO|(?i:direct\sdebit|standing\sorder))\b")
+
+
+def is_paid_by_mandate(text: str) -> bool:
+    """Whether a row of payments says that it is a direct debit or a standing order."""
+    return _MANDATE.search(text) is not None
 
 
 def serial_numbers(text: str) -> frozenset[int]:

@@ -40,8 +40,8 @@ def payments(tables: Readers) -> Iterator[Row]:
             kept += [row | {"complete": not is_doubtful and not gaps.in_paper_of(row)} for row in added]
         found += kept
     papers = sorted(grouped(found, _paper).values(), key=lambda rows: _citation_order(rows[0]))
-    counted = {row["id"] for row in without_repeats(papers)}
-    yield from (row for row in found if row["id"] in counted)
+    counted = {row["id"]: row for row in without_repeats(papers)}
+    yield from (counted[row["id"]] for row in found if row["id"] in counted)
 
 
 def _citation_order(payment: Row) -> tuple[bool, dt.date]:

@@ -9,14 +9,16 @@ from functools import cached_property
 
 from agendaparse.archive.query.rows import Row
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.tables.cheques import labelled_cheques, serial_numbers
+from agendaparse.grammar.tables.cheques import is_paid_by_mandate, labelled_cheques, serial_numbers
 from agendaparse.matching.titles import Terms, terms_of, words_only
 from agendaparse.models.values import end_date
 from agendaparse.utils.grouping import group_pairs
 
 MAX_DELAY = dt.timedelta(days=70)  # from a decision to pay until the list of payments that has it
+MAX_CHEQUE_AGE = dt.timedelta(days=550)  # from a cheque to the accounts of its year; a later book may reuse its number
 MIN_SUMMARY_SPAN = dt.timedelta(days=150)  # of a list that sums up several meetings, although it is a paper of one
 
+_Period = tuple[dt.date, dt.date]
 _GENERAL_WORDS = terms_of(
     "ltd limited plc llp co uk son mr mrs ms miss cllr council service payment paid invoice vat "
     "cheque chq ch bacs dd so online direct debit standing order"
@@ -32,6 +34,9 @@ class _Payment:
 
     @cached_property
     def cheques(self) -> frozenset[int]:
+        """Its cheque numbers. A standing order has none, although its reference may be in their column."""
+        if is_paid_by_mandate(self.row["row_text"]):
+            return frozenset()
         return serial_numbers(self.row["cheque"] or "") | labelled_cheques(self.row["row_text"])
 
     @cached_property
@@ -55,34 +60,55 @@ class _Payment:
 
     def has_cheque_of(self, other: _Payment) -> bool:
         """Whether both have one number, which at least one calls a cheque. An account's number recurs each month."""
+        if self.date and other.date and abs(self.date - other.date) > MAX_CHEQUE_AGE:
+            return False
         if self.words & other.words:
             return bool(self.cheques & other.numbers or other.cheques & self.numbers)
         has_payees = self.row["payee"] and other.row["payee"]  # else one list may give only the purpose
         return not has_payees and bool(self.cheques & other.cheques)
 
+    def may_repeat(self, other: _Payment) -> bool:
+        """Whether it may be an earlier payment of the same amount, although nothing shows that it is."""
+        councils = {self.row["council"], other.row["council"]} - {None}
+        if len(councils) > 1 or not (self.words & other.words or self.cheques & other.cheques):
+            return False
+        if self.cheques and other.cheques and self.cheques.isdisjoint(other.cheques):
+            return False
+        if self.row["record_table"] == "minutes":
+            return self.printed_date is not None and self.printed_date == other.printed_date
+        return self.date is None or other.date is None or abs(self.date - other.date) <= MAX_DELAY
+
 
 def without_repeats(papers: Sequence[Sequence[Row]]) -> Iterator[Row]:
-    """Yield the payments of each paper, except those that an earlier paper has. Each is repeated once in a paper."""
-    earlier: dict[object, list[_Payment]] = {}
+    """Yield the payments of each paper, except those that an earlier paper has. Each is repeated once in a paper.
+
+    A payment that may be a repeat is kept, and is not `complete`.
+    """
+    earlier: dict[float, list[_Payment]] = {}
     for rows in papers:
         listed = [_Payment(row) for row in rows]
-        repeats = _repeats(listed, earlier)
-        for payment in listed:
-            if payment not in repeats:
-                earlier.setdefault(_key(payment), []).append(payment)
-                yield payment.row
+        period = _period_summed_up(listed)
+        repeats = _repeats(listed, earlier, period)
+        kept = [payment for payment in listed if payment not in repeats]
+        is_monthly_report = rows[0]["record_table"] != "minutes" and rows[0]["meeting_date"] and not period
+        for new in kept:
+            others = () if is_monthly_report else earlier.get(new.row["pounds"], ())
+            is_doubtful = any(new.may_repeat(old) for old in others if old not in repeats)
+            yield new.row | {"complete": False} if is_doubtful else new.row
+        for new in kept:
+            earlier.setdefault(new.row["pounds"], []).append(new)
 
 
-def _key(payment: _Payment) -> object:
-    return payment.row["council"], payment.row["pounds"]
+def _repeats(listed: Sequence[_Payment], earlier: dict[float, list[_Payment]], period: _Period | None) -> set[_Payment]:
+    """The payments of a paper that have the amount and payee of an earlier one, and its cheque number or its date.
 
-
-def _repeats(listed: Sequence[_Payment], earlier: dict[object, list[_Payment]]) -> set[_Payment]:
-    """The payments of a paper that have the amount and payee of an earlier one, and its cheque number or its date."""
+    The result also has the earlier payments that they repeat.
+    """
     repeats: set[_Payment] = set()
-    period = _period_summed_up(listed)
-    for key, equal in group_pairs((_key(payment), payment) for payment in listed).items():
-        pairs = [(new, old) for new in equal for old in earlier.get(key, ())]
+    for pounds, equal in group_pairs((payment.row["pounds"], payment) for payment in listed).items():
+        pairs = [
+            (new, old) for new in equal for old in earlier.get(pounds, ()) if new.row["council"] == old.row["council"]
+        ]
         by_cheque = [(new, old) for new, old in pairs if new.has_cheque_of(old)]
         for new, old in [*by_cheque, *(_nearest_in(period, pairs) if period else ())]:
             if new not in repeats and old not in repeats:
@@ -90,7 +116,7 @@ def _repeats(listed: Sequence[_Payment], earlier: dict[object, list[_Payment]]) 
     return repeats
 
 
-def _period_summed_up(listed: Sequence[_Payment]) -> tuple[dt.date, dt.date] | None:
+def _period_summed_up(listed: Sequence[_Payment]) -> _Period | None:
     """The first and last date of a list that should have every payment between them; None for a meeting's own list."""
     paper = listed[0].row
     if paper["record_table"] == "minutes":
@@ -101,9 +127,7 @@ def _period_summed_up(listed: Sequence[_Payment]) -> tuple[dt.date, dt.date] | N
     return min(dates), max(dates)
 
 
-def _nearest_in(
-    period: tuple[dt.date, dt.date], pairs: Sequence[tuple[_Payment, _Payment]]
-) -> list[tuple[_Payment, _Payment]]:
+def _nearest_in(period: _Period, pairs: Sequence[tuple[_Payment, _Payment]]) -> list[tuple[_Payment, _Payment]]:
     """The pairs whose earlier payment is in a period, nearest in date first. Two cheques are two payments."""
     first, last = period
     gaps = {
