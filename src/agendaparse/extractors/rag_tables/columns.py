@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from itertools import filterfalse, islice, pairwise
 from typing import TypeVar
@@ -11,12 +11,12 @@ from typing import TypeVar
 from agendaparse.document import Cell
 from agendaparse.extractors.common.printed_tables import BodyRow
 from agendaparse.extractors.rag_tables.cell_status import CellStatus, read_cell
-from agendaparse.extractors.rag_tables.cells import arrow_in, light_in
+from agendaparse.extractors.rag_tables.cells import arrow_in, fill_status, light_in, text_colour_status
 from agendaparse.extractors.rag_tables.legend import Key
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.names.parse import is_person_name
-from agendaparse.grammar.tables.colours import GRADES
+from agendaparse.grammar.tables.colours import GRADES, is_pale
 from agendaparse.grammar.tables.columns import ADDED_HEADERS, ColumnRole, column_role, names_rag
 from agendaparse.grammar.tables.indicator_values import are_comparable, split_status
 from agendaparse.grammar.tables.periods import Period, counts_down, financial_years_in, is_time, year_of
@@ -137,8 +137,20 @@ class RagColumn:
     def read(self, cell: Cell | None) -> CellStatus | None:
         """The status of one of its cells, read in the light of the others."""
         if id(cell) not in self._read:
-            self._read[id(cell)] = cell, read_cell(cell, self.key, header=self.header, initials=self.has_initials)
+            shown = replace(cell, fill=None) if cell and self._is_only_shaded(cell) else cell
+            self._read[id(cell)] = cell, read_cell(shown, self.key, header=self.header, initials=self.has_initials)
         return self._read[id(cell)][1]
+
+    def _is_only_shaded(self, cell: Cell) -> bool:
+        """Whether a cell's fill is a tint behind coloured text, in a column that rates by the colour of its text."""
+        is_tinted = cell.fill is not None and is_pale(cell.fill)
+        return is_tinted and text_colour_status(cell) is not None and self._rates_by_text_colour
+
+    @cached_property
+    def _rates_by_text_colour(self) -> bool:
+        return 2 * sum(bool(text_colour_status(cell)) and not fill_status(cell) for cell in self.cells) > len(
+            self.cells
+        )
 
     def status_in(self, row: BodyRow) -> Status | None:
         """The status that it gives a row."""

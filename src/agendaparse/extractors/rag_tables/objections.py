@@ -119,14 +119,20 @@ def _objection_to_colours(
     status: RagColumn, others: Sequence[RagColumn], columns: Sequence[RagColumn], rows: Sequence[BodyRow]
 ) -> Objection | None:
     """Why colours that no header or word calls a status may only tell categories apart."""
-    if status.variety == 1 and not status.header and len(status.cells) == len(rows) and any(c.header for c in others):
-        return Objection.HIGHLIGHTS  # a shaded margin for notes
+    if _is_margin(status, len(rows)) and any(c.header for c in others):
+        return Objection.HIGHLIGHTS
     is_palette = _has_other_colours(status, others) or _follows_groups(status, others, rows)
     if is_palette or _holds_group_codes(status) or _is_about_members(status, columns):
         return Objection.CATEGORIES
     if objection := _coloured_names(status, others):
         return objection
     return Objection.COLOURED_NAMES if status.variety < len(GRADES) and category_column(status, columns) else None
+
+
+def _is_margin(column: RagColumn, rows: int) -> bool:
+    """Whether a column without a header has one shade from top to bottom, and holds notes."""
+    has_notes = bool(column.texts) and all(reading.source == "colour" for reading in column.readings)
+    return has_notes and not column.header and column.variety == 1 and len(column.cells) == rows
 
 
 def is_heat_map(rated: Sequence[RagColumn], columns: Sequence[RagColumn]) -> bool:

@@ -12,6 +12,7 @@ from agendaparse.extractors.rag_tables.compound import header_parts
 from agendaparse.extractors.rag_tables.status_choice import UNCONTROLLED
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.tables.columns import ColumnRole, column_role
+from agendaparse.grammar.tables.rated_lists import REFERENCE
 from agendaparse.grammar.tables.status import GRADE_NAME, read_direction
 from agendaparse.grammar.values import has_digits
 
@@ -89,6 +90,8 @@ def _holds_directions(column: RagColumn) -> bool:
 
 def _value_role(column: RagColumn) -> ColumnRole | None:
     """Correct the role of a column that is headed as a period, a result, a status or a direction."""
+    if column.role == "actual" and column.index == 0 and not column.is_numeric and column.mostly(REFERENCE.fullmatch):
+        return "other"  # codes under a header such as "Performance" that spans the table
     if column.role in ("period", "actual"):  # "Quarter 2" heads numbers or commentary
         may_be_comment = column.role == "period" or not column.number_count  # "Latest position"
         is_comment = column.is_prose or (may_be_comment and _holds_comments(column))

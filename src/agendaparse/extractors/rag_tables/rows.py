@@ -187,7 +187,7 @@ class _BodyReader:
             self._add_inner_row(own, columns)
         elif len(own) == len(cells) and _heads_group(own, below):
             self._group = CONTINUED.sub("", " ".join(cell.text for cell in own if cell.text))
-        else:
+        elif not _is_subheader(own, below):
             self.rows.append(BodyRow(dict(cells), own, self._group))
             self._rows_since_header, self._row_length = self._rows_since_header + 1, len(own)
 
@@ -272,6 +272,18 @@ def _heads_group(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
     if len(row) == 2:
         return row[1].colspan > 1
     return len(below) > 1 and not below[1].bold
+
+
+def _is_subheader(row: Sequence[Cell], below: Sequence[Cell]) -> bool:
+    """Whether a row has a grey title and no reference, unlike the next, and at most names for the other columns."""
+    if min(len(row), len(below)) < MIN_GROUPED_COLUMNS or row[0].text or not below[0].text:
+        return False
+    title, *others = row[1:]
+    if not title.text or name_colour(title.fill) != "grey" or below[1].fill is not None:
+        return False
+    if any(cell.text and cell.fill == title.fill for cell in others):  # a band
+        return False
+    return not any(light_in(cell) or _is_figure(cell.text) or read_status(cell.text) for cell in others)
 
 
 def _remove_banding(rows: Sequence[BodyRow]) -> None:
