@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from itertools import accumulate
+
 import pytest
 
 from agendaparse.document import Tag
-from tests.layout.tables.build import Canvas
+from tests.layout.tables.build import PLAIN, Canvas
 from tests.layout.tables.spreadsheets import SPACER, parse_pages, parse_sheet, print_sheet, tables_of, workbook
 
 every_way = pytest.mark.parametrize("lines", ["none", "borders", "gridlines"])
@@ -311,3 +313,132 @@ def test_a_date_that_is_read_with_the_next_words_is_split_only_at_a_header(x, ex
         canvas.write(300, y, "840.00")
     (table,) = tables_of(parse_pages([canvas]))
     assert table[1].startswith(expected)
+
+
+def ruled_table(sheet, widths, merged=()):
+    """The table of a sheet in gridlines, without the rules in `merged`, each given by its row and its column."""
+    canvas = Canvas()
+    print_sheet(canvas, sheet, widths)
+    xs = list(accumulate(widths, initial=30.0))
+    for row in range(sheet.count("\n") + 1):
+        canvas.grid([x for n, x in enumerate(xs) if (row, n) not in merged], [150 + 14 * row, 164 + 14 * row])
+    (table,) = parse_pages([canvas]).sections[0].tables
+    return table
+
+
+FIGURES = "*Name|Budget|Actual\nHall hire|1,200|1,350\nAllotments|400|380"
+
+
+@pytest.mark.parametrize(
+    ("above", "merged", "title", "first"),
+    [
+        ("*|So far", [(0, 2)], None, "Name"),
+        ("*Park income\n*|So far", [(0, 1), (0, 2), (1, 2)], "Park income", "Name"),
+        ("*Park income\n*Service|So far", [(0, 1), (0, 2), (1, 2)], "Park income", "Service Name"),
+    ],
+)
+def test_the_header_of_a_group_of_figures_is_not_a_title(above, merged, title, first):
+    table = ruled_table(f"{above}\n{FIGURES}", [120, 60, 60], merged)
+    assert (table.title, table.columns) == (title, (first, "So far Budget", "So far Actual"))
+
+
+@pytest.mark.parametrize(
+    ("above", "merged"),
+    [("Owner|The clerk", [(0, 1), (0, 2), (1, 2)]), ("*Summer|Annex B", [(0, 1), (0, 2)])],
+)
+def test_a_field_or_a_note_above_figures_is_not_their_header(above, merged):
+    table = ruled_table(f"*Park income\n{above}\n{FIGURES}", [120, 60, 60], merged)
+    assert table.columns == ("Name", "Budget", "Actual")
+
+
+def test_a_title_may_start_in_a_second_column_of_words():
+    table = ruled_table(f"*|June list\n{PAYMENTS}", [60, 110, 110, 60, 60])
+    assert (table.title, table.columns[1]) == ("June list", "Payee")
+
+
+def test_a_bold_record_with_a_status_does_not_start_a_second_table():
+    sheet = "*Ref|Measure|Target|Status\nK1|Bins|95|Green\n*Housing\n*K2|Homes let|Monthly|Amber\nK3|Rent|97|Red"
+    assert tables_of(parse_sheet(sheet, [60, 110, 60, 60], "gridlines", tagged=False)) == [rows_of(sheet)]
+
+
+@pytest.mark.parametrize(
+    ("text", "size", "is_title"),
+    [
+        ("QUAY TRUST SPENDING PLAN", 10, True),
+        ("Quay trust plan for May", 12, True),
+        ("Sums for the first month", 10, False),
+        ("GENERAL REVENUE SPENDING", 10, False),
+    ],
+)
+def test_a_centred_title_directly_above_a_header_is_not_part_of_it(text, size, is_title):
+    canvas = Canvas()
+    canvas.write(223 - len(text) * size / 4, 147, text, PLAIN._replace(size=size))
+    print_sheet(
+        canvas, "Item|Budget|Actual\nWages|410.00|411.00\nAudit|180.00|190.00\nPost|120.00|140.00", [124, 100, 34]
+    )
+    (table,) = parse_pages([canvas]).sections[0].tables
+    assert (table.columns == ("Item", "Budget", "Actual")) == is_title
+
+
+@pytest.mark.parametrize("text", ["✓", "Green"])
+def test_a_status_without_a_header_may_be_green_in_every_row(text):
+    canvas = Canvas()
+    sheet = "*Project|Lead|\nHall roof|Clerk|<green>\nPlay area|Warden|<green>\nWebsite|Clerk|<green>"
+    print_sheet(canvas, sheet, [120, 60, 60], "gridlines")
+    for y in (175, 189, 203):
+        canvas.write(212, y, text)
+    (table,) = parse_pages([canvas]).rag_tables
+    assert [row.status for row in table.rows] == ["green"] * 3
+
+
+RED, GREEN, PEACH, GREY = 0xFF0000, 0x00B050, 0xFCE4D6, 0xD9D9D9
+
+
+def rated_rows(sheet, colours, fills, first="Ref"):
+    """The RAG rows of a sheet, given the colours of some texts and the fills of some cells by row and column."""
+    canvas = Canvas()
+    for (row, column), fill in fills.items():
+        canvas.area(30 + 100 * column, 150 + 14 * row, 130 + 100 * column, 164 + 14 * row, fill)
+    blocks = print_sheet(canvas, f"*{first}|Measure|Target|Actual\n{sheet}", [100] * 4, "gridlines")
+    for run in canvas.page.runs:
+        run.style = run.style._replace(colour=colours.get(run.text, 0))
+    (table,) = parse_pages([canvas], [workbook(blocks)]).rag_tables
+    return table.rows
+
+
+RESULTS = "K1|Bins emptied|90|81\nK2|Calls answered|70|75\nK3|Homes let|60|52\nK4|Rent collected|95|97"
+RESULT_COLOURS = {"81": RED, "75": GREEN, "52": RED, "97": GREEN}
+
+
+@pytest.mark.parametrize(
+    ("fills", "status"),
+    [
+        ({(1, 3): PEACH}, "red"),
+        ({(1, 3): 0xFFC000}, "amber"),
+        ({(1, 3): PEACH, (2, 3): 0xC6EFCE, (3, 3): 0xFFC7CE}, "amber"),
+    ],
+)
+def test_a_tint_is_only_shading_where_the_colour_of_the_text_is_the_rating(fills, status):
+    assert rated_rows(RESULTS, RESULT_COLOURS, fills)[0].status == status
+
+
+@pytest.mark.parametrize(
+    ("row", "shaded", "is_subheader"),
+    [
+        ("|Housing|Town|Rural", [(3, 1)], True),
+        ("|Housing||", [(3, 1)], True),
+        ("K9|Housing|Town|Rural", [(3, 1)], False),
+        ("|Housing|Town|Rural", [], False),
+        ("|Housing|Town|Rural", [(3, 1), (4, 1)], False),
+        ("|Housing|Town|Rural", [(3, 0), (3, 1), (3, 2), (3, 3)], False),
+        ("|Housing|40|Later", [(3, 1)], False),
+    ],
+)
+def test_a_shaded_subheader_is_not_a_measure(row, shaded, is_subheader):
+    rows = rated_rows(RESULTS.replace("K3", f"{row}\nK3"), RESULT_COLOURS, dict.fromkeys(shaded, GREY))
+    assert ("Housing" not in [row.title for row in rows]) == is_subheader
+
+
+def test_codes_in_the_first_column_are_not_commentary():
+    rows = rated_rows(RESULTS, RESULT_COLOURS, {}, first="Performance")
+    assert [row.commentary for row in rows] == [None] * 4

@@ -38,7 +38,9 @@ from agendaparse.layout.tables.header_rows import MIN_HEADERS
 MIN_ROWS = 3
 MAX_CELL_WORDS = 14  # running text has more
 MAX_HEADER_LINES = 12
+MIN_TITLE_WORDS = 4  # the header of a group of columns is usually shorter
 MAX_LINES_TO_HEADER = 3  # from the first row; the others are headings
+TITLE_SIZE_RATIO = 1.15  # to the size of the headers
 PAGE_NUMBER_SHARE = 0.8  # of the numbers are whole numbers, in a table of contents
 
 _DIGIT = regex.compile(r"\d")
@@ -250,12 +252,22 @@ def _count_lines_above(before: Sequence[ChunkRow], first: ChunkRow, numbers: Seq
         max_step = MAX_HEADER_STEP_LINES if len(over) > 1 or not count else WRAPPED_LINES * BLANK_LINE_LINES
         if below.y - row.y > max_step or (not over and split_label(row.line.text)[0]):
             break
-        if not all(_could_be_header(chunk, first, numbers) for chunk in row.chunks):
+        if not all(_could_be_header(chunk, first, numbers) for chunk in row.chunks) or (
+            count and _is_title(row, below)
+        ):
             break
         if over and len(row.chunks) == 1 and not _lines_up(over[0], numbers, [one.extent for one in below.chunks]):
             break
         count = distance if over else count
     return count
+
+
+def _is_title(row: ChunkRow, header: ChunkRow) -> bool:
+    """Whether a line is one long text that stands out from a full line of headers, by its capitals or its size."""
+    if len(row.chunks) > 1 or len(header.chunks) < MIN_HEADERS or len(row.line.text.split()) < MIN_TITLE_WORDS:
+        return False
+    size, header_size = (line.chunks[0].segment.runs[0].style.size for line in (row, header))
+    return size > TITLE_SIZE_RATIO * header_size or (row.line.text.isupper() and not header.line.text.isupper())
 
 
 def _could_be_header(chunk: Chunk, first: ChunkRow, numbers: Sequence[Interval]) -> bool:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
@@ -14,11 +14,11 @@ from agendaparse.layout.tables.header_rows import MIN_HEADERS
 _Row = Sequence[Cell]  # its cells with text
 
 
-def split_at_headers(table: Table) -> list[Table]:
+def split_at_headers(table: Table, is_status: Callable[[str], bool]) -> list[Table]:
     """The tables that are printed one below another in a table's columns; usually only the table itself."""
     if table.width < MIN_HEADERS:
         return [table]
-    starts = _starts([[cell for cell in row if cell.text] for row in table.rows])
+    starts = _starts([[cell for cell in row if cell.text] for row in table.rows], is_status)
     if not starts or any(cell.row < start < cell.row + cell.rowspan for start in starts for cell in table.cells):
         return [table]
     return [_part(table, start, end) for start, end in pairwise([0, *starts, len(table.rows)])]
@@ -30,7 +30,7 @@ def starts_with_title_and_header(table: Table) -> bool:
     return len(rows) == 2 and len(rows[0]) == 1 and _is_header(rows[1])
 
 
-def _starts(rows: Sequence[_Row]) -> list[int]:
+def _starts(rows: Sequence[_Row], is_status: Callable[[str], bool]) -> list[int]:
     """The first row of each later table. It has other headers than the table above, after a title or a blank row."""
     header = next((row for row in rows if len(row) >= MIN_HEADERS), [])
     if not _is_header(header):
@@ -39,6 +39,8 @@ def _starts(rows: Sequence[_Row]) -> list[int]:
     for index in range(header[0].row + 2, len(rows) - 1):
         row = rows[index]
         if len(rows[index - 1]) > 1 or not _is_header(row) or not _heads_amounts(row, rows[index + 1]):
+            continue
+        if any(is_status(cell.text) for cell in row):  # a record in bold
             continue
         has_body = any(is_amount(cell.text) for above in rows[header[0].row : index] for cell in above)
         if has_body and _names(row) != _names(header):
