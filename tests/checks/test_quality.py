@@ -42,6 +42,10 @@ def test_a_gap_in_the_minutes_is_a_reason(old, new, reason):
     ("start", "severity"),
     [
         ("As the committee agreed:", "warning"),
+        ("Our committee. Bo asked for a gate and Cy seconded.", "warning"),
+        ("Our committee. Matters arising were few.", "warning"),
+        ("A short report. Recommendation That we buy a gate.", "warning"),
+        ("A short report. It is recommended that the Committee buy a gate.", "warning"),
         ("Calendar of committee meetings.", "info"),
         ("Final report of a study of birds.", "info"),
         ("Agenda distribution list.", "info"),

@@ -43,12 +43,12 @@ MIN_SIMILARITY_WITH_FIRST_NAME = 0.8  # one letter in five may differ if the fir
 NAMES_SHOWN = 6
 
 _CHAIR = regex.compile(  # of this meeting: not a deputy, "the Chair" of a sentence, or "Chairman of the Cricket Club"
-    rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s|(?-i:\p{{Ll}}+\sof\sthe\s)) )
+    rf"""(?ix) \b (?={PRESIDER}) (?<! \b (?:{VICE}|is\s|(?:discretion|permission|consent|request)\sof\sthe\s) )
     (?: {CHAIR} | (?P<civic>{CIVIC_HEAD}) ) \b
     (?! \s of \s (?!the\s{OWN_BODY}) | \s \p{{Ll}}{{3,}} (?<=\bthe\s\w+\s(?-i:\p{{Ll}}+ed)) \b )"""
 )
 _TITLE_OR_LIST = regex.compile(rf"(?im)^(?P<title>minutes\b)|\b(?:present|attend|members|{CLLRS}|apolog)")
-_WITHOUT_ATTENDANCE = regex.compile(r"decision|\bextract|\bexcerpt")
+_WITHOUT_ATTENDANCE = regex.compile(r"decision|\b(?:extract|excerpt)s?\b")
 _OFFICERS = regex.compile(r"^(?:officers?|also present|(?:also )?in attendance)\b", regex.IGNORECASE | regex.MULTILINE)
 _FULL_NAME = regex.compile(
     r"(?<=^|[:;,\t] ?)\p{Lu}[\p{L}.]* \p{Lu}[\p{L}’'-]+(?= ?(?:[,;(–\t-]|and|$))", regex.MULTILINE

@@ -36,9 +36,12 @@ _MEETING_WORD = regex.compile(  # a study, a calendar or a notice has these too
 _BUSINESS = regex.compile(
     r"""(?ix) \b(?:
       apologies | present\ ?: | declarations?\ of\ interest | other\ business | ymddiheur     # the usual items
-    | resolved\ ?(?:that\b|:) | (?-i:RESOLVED) | seconded\ by | penderfyn                       # a decision
+    | matters\ arising | in\ attendance | attendees
+    | resolved\ ?(?:that\b|:) | (?-i:RESOLVED) | seconded | penderfyn                           # a decision
     | (?:was|were|council|committee|members)\ (?:agreed|approved|resolved)\b
-    | recommendation\S{0,3}\ ?: | (?:is|are)\ (?:asked|recommended)\ to\b | argymhell            # a report
+    | recommendation\S{0,3}\ ?(?::|(?-i:That|To)\b) | argymhell                                 # a report
+    | (?:is|are)\ (?:asked|recommended)\ to\b
+    | recommended\ that\ (?:the\ )?(?:council|committee|cabinet|members)
     | purpose\ of\ (?:the\ |this\ )?report | report\ (?:of|to|by|author)\ ?(?::|the\ (?:director|head|chief|clerk))
     )"""
 )

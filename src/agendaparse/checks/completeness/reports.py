@@ -20,6 +20,7 @@ from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.reports.label_words import REPORT_OF
 from agendaparse.grammar.reports.paper_lists import attached_name, is_appendix_entry
 from agendaparse.grammar.text import folded_words
+from agendaparse.matching.titles import terms_of
 from agendaparse.models import Diagnostic, Report, SectionBlock
 
 MAX_TITLE_WORDS = 60
@@ -240,8 +241,11 @@ def _check_title(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
 
 def _is_about_body(report: Report) -> bool:
     """Whether the body in a report's title is its subject: under a label, or a committee that reports to another."""
-    is_committee = _COMMITTEE_AT_END.search(report.title or "") is not None
-    return report.title in report.header.values() or (is_committee and report.committee is not None)
+    if report.title in report.header.values():
+        return True
+    if report.committee is None or not _COMMITTEE_AT_END.search(report.title or ""):
+        return False
+    return not terms_of(report.title) <= terms_of(report.committee)
 
 
 def _next_title_line(report: Report, blocks: Blocks) -> str | None:
