@@ -41,6 +41,8 @@ def lost_actions(blocks, *actions):
             1,
         ),
         ([line("Action points"), line("Clerk to write."), line("It rained."), line("AA to go.")], "Clerk to write.", 1),
+        ([line("Actions"), line("The Clerk and Bo agreed to go.")], "The Clerk and Bo agreed to go.", 1),
+        ([line("Actions"), line("Ask a firm to dig", kind="list_item")], "Ask a firm to dig", 1),
         ([line("Actions"), line("Clerk to write."), line("Plan to dig", kind="heading")], "Clerk to write.", 1),
         ([line("Action", 500), line("We agreed to dig."), line("Clerk", 490), line("Ann to ask", 490)], "Clerk", 2),
     ],
@@ -60,6 +62,11 @@ def test_actions_that_were_not_read_are_quoted_and_cited(blocks, first, count):
         [table("What|Who|Amount", "New gate|Fences Ltd|£40")],
         [line("Actions from the last meeting"), *[table("Action|Who", "Mend the stile|AA")] * 2],
         [line("Action", 500), line("We agreed to dig."), line("£40.00", 490), line("Cllr Ash, Chair", 490)],
+        [table("From whom|Subject|Action", "County|Road closure|No action")],
+        [table("Sent by|Subject|Action taken", "County|Road closure|Put on the website")],
+        [line("Action log"), line("The Clerk spoke to the log.")],
+        [line("Action log"), SectionBlock(kind="list_item", label="4.1", text="The Clerk spoke to the log.")],
+        [line("Actions"), line("Nothing to report.")],
         [line("Action plan for the park"), line("It is to be printed.")],
     ],
 )
@@ -114,6 +121,8 @@ def test_a_number_beyond_either_end_of_the_series(pattern, printed, lost):
     [
         ("AB declared an interest and left.", True),
         ("Ann again declared a personal interest.", True),
+        ("Norman declared an interest.", True),
+        ("None declared an interest.", False),
         ("Having declared an interest, she left.", False),
         ("She declared an interest in May.", False),
         ("No Councillor declared an interest.", False),
@@ -140,6 +149,8 @@ RESOLVED that the minutes of the last meeting be signed.
 
 {}
 """
+OPENING = [{"number": "@1^1. Minutes", "title": "@Minutes^1. Minutes"}]
+REPAIRS = {"number": "@2^2. Repairs", "title": "@Repairs"}
 TASKS = ["Mend the stile", "Oil the gate", "Cut the hedge"]
 UNREAD_TABLE = "| Tasks for the spring | Whose name is on it, and who helps |\n| --- | --- |\n" + "".join(
     f"| {task} | Bo Elm |\n" for task in TASKS
@@ -161,13 +172,43 @@ def test_corrections_clear_the_warning_only_when_little_is_left():
 
 def test_a_models_answer_clears_the_warning(tmp_path):
     actions = [{"text": f"@{task}"} for task in TASKS]
-    items = [
-        {"number": "@1^1. Minutes", "title": "@Minutes^1. Minutes"},
-        {"number": "@2^2. Repairs", "title": "@Repairs", "actions": actions},
-    ]
+    items = [*OPENING, REPAIRS | {"actions": actions}]
     pack = parse_with_answer(MINUTES.format(UNREAD_TABLE), {"kind": "minutes", "items": items}, tmp_path)
     assert [action.text for action in pack.minutes[0].items[1].actions] == TASKS
     assert "action-unclaimed" not in pack.quality.reasons
+
+
+@pytest.mark.parametrize(
+    ("text", "code", "records"),
+    [
+        (
+            "## 3. Action points\n\nAnn to dig.",
+            "action-unclaimed",
+            {"number": "@3^3. Act", "title": "@Action points", "actions": [{"text": "@Ann to dig."}]},
+        ),
+        (
+            "AB declared a personal interest and left.",
+            "declaration-unclaimed",
+            {"declarations": [{"name": "@AB", "interest": "@personal interest"}]},
+        ),
+        (
+            "## 3. Planning\n\nTwo storey side extension for the new owners of Fernlea",
+            "application-unclaimed",
+            {
+                "number": "@3^3. Plan",
+                "title": "@Planning",
+                "applications": [{"site": "@Fernlea"}],
+            },
+        ),
+        ("The new crest was adopted.", "decision-unclaimed", {"narrative_decisions": ["@The new crest was adopted."]}),
+        ("It leaks.\n\nA.O.B.\n\n## 3. Pier\n\nIt rusts.", "heading-unclaimed", {"title": "@A.O.B."}),
+    ],
+)
+def test_a_models_answer_clears_each_kind_of_warning(text, code, records, tmp_path):
+    paper = MINUTES.format(text)
+    assert agendaparse.parse(paper.encode()).quality.reasons == (code,)
+    items = [REPAIRS, records] if "title" in records else [REPAIRS | records]
+    assert parse_with_answer(paper, {"kind": "minutes", "items": OPENING + items}, tmp_path).quality.reasons == ()
 
 
 def talk(subject, sentences):
@@ -187,6 +228,13 @@ def test_a_hundred_words_of_prose_in_no_record(text, reasons):
     pack = agendaparse.parse(with_text_above_the_attendance(text))
     assert "unclaimed-text" in [note.code for note in pack.diagnostics]
     assert pack.quality.reasons == reasons
+
+
+def test_a_models_item_that_holds_the_text_clears_the_warning(tmp_path):
+    paper = with_text_above_the_attendance(f"Pumps\n\n{talk('pump', 12)}").decode()
+    assert agendaparse.parse(paper.encode()).quality.reasons == ("unclaimed-text",)
+    answer = {"kind": "minutes", "items": [{"title": "@Pumps"}, *OPENING, REPAIRS]}
+    assert parse_with_answer(paper, answer, tmp_path).quality.reasons == ()
 
 
 @pytest.mark.parametrize(("text", "flagged"), [(talk("pump", 12), False), ("It was late.", True)], ids=["all", "other"])

@@ -71,7 +71,12 @@ def test_a_row_of_a_long_list_names_no_committee(rows, count):
 
 @pytest.mark.parametrize(
     ("title", "committee", "count"),
-    [("Harbour Board", "Cabinet", 0), ("Harbour Board", None, 1), ("Alderwick District Council", "Cabinet", 1)],
+    [
+        ("Harbour Board", "Cabinet", 0),
+        ("Harbour Board", "Harbour and Ferry Board", 1),
+        ("Harbour Board", None, 1),
+        ("Alderwick District Council", "Cabinet", 1),
+    ],
 )
 def test_a_committees_report_to_another_may_have_its_name_as_title(title, committee, count):
     assert len(warnings(check_report(Report(title=title, committee=committee), ()))) == count
@@ -96,12 +101,44 @@ def test_a_decision_may_end_with_a_verb_if_nothing_follows(below, count):
 
 
 @pytest.mark.parametrize(
+    ("title", "text", "count"),
+    [
+        ("Village green", "New bench now approved.", 1),
+        ("Councillors' updates", "New bypass now approved.", 0),
+        ("Correspondence", "County Adopted Transport Plan.", 0),
+        ("Items to note", "New bypass now approved.", 0),
+        ("Reports from outside bodies", "A new roof for the hall was agreed.", 0),
+        ("Correspondence", "It was agreed to send a card.", 1),
+        ("Correspondence", "Members agreed to send a card.", 1),
+        ("Correspondence", "After a discussion is was resolved to send a card.", 1),
+    ],
+)
+def test_news_of_a_decision_is_no_lost_decision(title, text, count):
+    assert len(decision_warnings({"title": title, "paragraphs": [{"text": text}]})) == count
+
+
+@pytest.mark.parametrize(
+    ("text", "outcome", "count"),
+    [
+        ("As nobody else stood it was unanimously agreed", "carried", 0),
+        ("As nobody else stood it was unanimously agreed", None, 1),
+        ("It was agreed to buy a new chain of office.", "carried", 1),
+    ],
+)
+def test_bare_assent_is_the_outcome_of_a_motion(text, outcome, count):
+    item = {"paragraphs": [{"text": text}], "motions": [{"text": "That Ann Ash be elected", "outcome": outcome}]}
+    assert len(decision_warnings(item)) == count
+
+
+@pytest.mark.parametrize(
     ("line", "lacking"),
     [
         ("Minutes of the Parks Committee", ["members present"]),
         ("Extract from the minutes of the Parks Committee", []),
         ("Extract. Urgent business at the discretion of the Chair", []),
         ("Extract. Ann Ash in the Chair", ["chair"]),
+        ("Extract. In the absence of the Chair, Ann Ash led", ["chair"]),
+        ("Minutes of the Gravel Extraction Panel", ["members present"]),
     ],
 )
 def test_attendance_is_expected_only_where_it_is_printed(line, lacking):

@@ -11,6 +11,7 @@ from agendaparse.checks.completeness.printed import Blocks, key_of, without_igno
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_tables import MAX_HEADER_CHARS, column_kind, reviews_earlier_actions
 from agendaparse.grammar.text import contains_any
+from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, Evidence, Minutes, SectionBlock, Table
 
 SPARE_ROWS = 1  # of a table, which may be a remark or the rest of the row above
@@ -25,10 +26,15 @@ _HEADING = regex.compile(
     actions? (?: \ (?: points? | items | list | log | summary | by | required | arising | agreed
                       | to\ be\ taken ) ){0,2} \W*"""
 )
-_TASK_HEADER = regex.compile(r"(?i)\b(?:actions?|tasks?|what|to do)\b")
-_OWNER_HEADER = regex.compile(r"(?i)\b(?:whom?|by$|owner|lead|responsib|assigned)")
+_TASK_HEADER = regex.compile(r"(?i)\b(?:actions?(?! taken)|tasks?|what|to do)\b")
+_OWNER_HEADER = regex.compile(r"(?i)\b(?:(?<!from )whom?|by$|owner|lead|responsib|assigned)")
 _DONE = regex.compile(r"(?i)\b(?:completed?|done|closed|actioned)\b")
 _TASK = regex.compile(r"\b(?:to|will) \p{Ll}")
+_ASSIGNMENT = regex.compile(
+    r"""(?x) (?!No\b|None|Nothing) (?: (?:\p{Lu}\S*+|and|the|&)\  ){1,8}
+    (?: (?:was\ )? (?:agreed|asked|offered)\  )? (?:to|will)\ \p{Ll}     # Cllr Ash and the Clerk to write
+    """
+)
 _OWNER = regex.compile(r"(?:\p{Lu}{2,3}|Clerk|Cllr)\b")
 
 
@@ -110,10 +116,17 @@ def _longest(row: Sequence[str], columns: Sequence[int]) -> str:
 
 
 def _list_below(blocks: Blocks, heading: int) -> list[_Entry]:
-    """The tasks directly below a heading such as "Action points"."""
+    """The tasks directly below a heading such as "Action points". Under it may also be a discussion of the list."""
     below = (blocks[index] for index in range(heading + 1, len(blocks)))
-    tasks = takewhile(lambda block: block.kind != "heading" and _TASK.search(block.text), below)
-    return [_Entry(block.text, block.where) for block in tasks]
+    tasks = list(takewhile(lambda block: block.kind != "heading" and _TASK.search(block.text), below))
+    return [_Entry(block.text, block.where) for block in tasks] if any(map(_is_task, tasks)) else []
+
+
+def _is_task(block: SectionBlock) -> bool:
+    """Whether a block starts with who is to act, or is a point of a list without numbers."""
+    return _ASSIGNMENT.match(block.text) is not None or (
+        block.kind == "list_item" and not has_digits(block.label or "")
+    )
 
 
 def _column_below(header: SectionBlock, blocks: Blocks) -> list[_Entry]:

@@ -13,6 +13,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.applications.outcomes import ADVISORY
 from agendaparse.grammar.applications.references import find_references
 from agendaparse.grammar.debates.decision_sentences import (
+    Evidence,
     ItemContext,
     Objection,
     find_decision_sentences,
@@ -24,7 +25,7 @@ from agendaparse.grammar.debates.motion_lines import tail_start
 from agendaparse.grammar.debates.motions import has_move
 from agendaparse.grammar.debates.pairing import is_conduct_of_debate
 from agendaparse.grammar.debates.paragraph_kinds import is_operative
-from agendaparse.grammar.debates.predicates import has_past_form
+from agendaparse.grammar.debates.predicates import find_predicates, has_past_form
 from agendaparse.grammar.listed import IGNORED_DECISIONS
 from agendaparse.grammar.meetings.minutes_words import DECLARATIONS_TITLE
 from agendaparse.grammar.names.attendees import surname
@@ -40,6 +41,9 @@ REFERENCE_CHARS = 90  # searched for a planning reference at the start of a titl
 COMPARED_CHARS = 40  # at the start of a clause
 
 _OPEN_ENDINGS = (" be", " a", " an", " subject to", " by", " from", " was", " were", " should", " shall", " its")
+_ENDS_WITH_QUESTION = regex.compile(  # "to ask what the cost would be"
+    r"(?r)\b(?:what|when|where|who|how)\b[^,.;]{1,80} (?:be|was|were|from)$"
+)
 _CUE_WORDS = ("RESOLVED", "DECIDED", "ORDERED", "PENDERFYNWYD")  # the cues that need not start a text
 _DECISION_CUE = regex.compile(
     r"""
@@ -54,6 +58,11 @@ _DECISION_CUE = regex.compile(
 )
 _AGREED = regex.compile(r"(?i)\b(?:was|were|all) (?:\w+ly )?(?:agreed|approved)\b|\bresolved (?:that|to)\b")
 _NOT_DECIDED_HERE = set(Objection) - {Objection.NOT_A_STATEMENT, Objection.NO_OBJECT, Objection.NOT_BUSINESS}
+_NEWS_TITLE = regex.compile(
+    rf"""(?ix) correspondence | (?:items?\ )? (?:to\ note|for\ information) \W*$
+    | {ANY_CLLR}\S{{0,2}}\ (?:updates?|reports?) | (?:updates?|reports?)\ from   # Councillors' updates
+    """
+)
 _DECISIONS_HEADING = regex.compile(r"(?i)decisions\W{0,3}")
 _THAT_CLAUSE = regex.compile(
     r"""
@@ -67,7 +76,8 @@ _THAT_CLAUSE = regex.compile(
 _DECLARATION = regex.compile(
     rf"""
     (?: {ANY_CLLR}\.?\ \p{{Lu}}[^.]{{0,120}}?                                 # Councillor Brook
-      | (?<!\b[Nn]o\ (?:\w+\ )?) \b(?!Having|S?[Hh]e\b|No)\p{{Lu}}\w{{1,30}}\ (?:also\ |again\ )? )  # Ann; AB
+      | (?<!\b[Nn]o\ (?:\w+\ )?) \b(?!Having|S?[Hh]e\b|No(?:ne|body)?\b)
+        \p{{Lu}}\w{{1,30}}\ (?:also\ |again\ )? )                             # Ann; AB
     \b(?:declared|disclosed)\ (?:an?|his|her|their)\ [\w ,-]{{0,40}}interest  # declared a personal interest
     """,
     regex.VERBOSE,
@@ -119,7 +129,7 @@ def _check_extents(item: MinuteItem, texts: Sequence[str], headings: Sequence[st
         ends_item = bool(texts) and texts[-1].endswith(text.replace("• ", "")[-COMPARED_CHARS:])
         if ends_item:
             text = text.removesuffix(",")  # with nothing after it, a mistyped full stop
-        is_open = text.endswith(_OPEN_ENDINGS) and not ends_item  # "to ask what the cost would be"
+        is_open = text.endswith(_OPEN_ENDINGS) and not (ends_item and _ENDS_WITH_QUESTION.search(text))
         if is_cut_short(text) or is_open:
             yield implausible("resolution", resolution.text, "appears to be cut short", resolution.where)
         elif resolution.basis == "cue":
@@ -156,21 +166,34 @@ def _lost_sentences(item: MinuteItem, texts: Sequence[str], context: ItemContext
     """The sentences without a cue that may record a decision, and gave no record."""
     if not item.resolutions and not any(motion.outcome for motion in item.motions):
         sentences = (text[start:end] for text in texts for start, end, _ in find_decision_sentences(text, context))
-        if lost := [sentence for sentence in sentences if not is_conduct_of_debate(sentence)]:
+        if lost := [text for text in sentences if not (is_conduct_of_debate(text) or _is_news(text, context))]:
             return lost
     if any(resolution.basis == "cue" for resolution in item.resolutions):
         return []
     return _not_held(item, [sentence for text in texts for sentence in _agreements(text, item, context)])
 
 
+def _is_news(sentence: str, context: ItemContext) -> bool:
+    """Whether a sentence is in an item of news, and does not say who decided: "New bypass now approved"."""
+    if not _NEWS_TITLE.match(context.title):
+        return False
+    verbs = find_predicates(sentence, past_only=True)
+    return not any(verb.agent or verb.is_impersonal or verb.form == "operative" for verb in verbs)
+
+
 def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[str]:
-    """The sentences in which this meeting agreed some business, and which start no resolution and are no motion."""
+    """The sentences in which this meeting agreed some business, and which start no resolution and are no motion.
+
+    A bare "it was agreed" is the outcome of a motion if every motion has one.
+    """
+    has_outcomes = all(motion.outcome for motion in item.motions)
     for _, sentence in statements(text) if has_past_form(text) and _AGREED.search(text) else ():
         if not _AGREED.search(sentence) or not names_business(sentence) or is_conduct_of_debate(sentence):
             continue
         is_held = any(key_of(one.text)[:COMPARED_CHARS] in key_of(sentence) for one in item.resolutions)
         verdicts = {verdict for _, verdict in judge_verbs(sentence, context)}
-        if not (is_held or (item.motions and has_move(sentence))) and verdicts.isdisjoint(_NOT_DECIDED_HERE):
+        is_motion = bool(item.motions) and (has_move(sentence) or (has_outcomes and verdicts == {Evidence.ASSENT}))
+        if not (is_held or is_motion or _is_news(sentence, context)) and verdicts.isdisjoint(_NOT_DECIDED_HERE):
             yield sentence
 
 
