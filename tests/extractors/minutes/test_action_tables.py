@@ -24,6 +24,8 @@ def actions_of(*body, title="Repairs"):
         ["What", "Who", "When"],
         ["Task:", "Assigned to:", "Deadline:"],
         ["Action required", "By whom?", "By when?"],
+        ["Key actions", "Lead Councillor", "When"],
+        ["Action to take", "Who by", "When"],
         ["AGREED ACTIONS", "LEAD", "TARGET DATE"],
     ],
 )
@@ -33,7 +35,14 @@ def test_each_row_gives_a_task_its_owner_and_its_deadline(header):
 
 
 @pytest.mark.parametrize(
-    "header", [["Who", "What", "Amount"], ["Lead", "Action", "RAG"], ["Where", "What", "When"], ["Who", "", "When"]]
+    "header",
+    [
+        ["Who", "What", "Amount"],
+        ["Lead", "Action", "RAG"],
+        ["Owner", "Action", "Risk"],
+        ["Where", "What", "When"],
+        ["Who", "", "When"],
+    ],
 )
 def test_other_tables_give_no_actions(header):
     assert actions_of(table(header, ["AA", "Oil for the gate", "4"])) == []
@@ -88,12 +97,12 @@ REVIEW = table(
 
 
 def test_a_review_of_earlier_actions_gives_only_the_open_ones():
-    assert actions_of(REVIEW, title="Actions from the last meeting") == [OIL]
-    assert actions_of("Review of actions", REVIEW) == [OIL]
+    assert actions_of(REVIEW, title="Actions from the last meeting") == [OIL, PAY]
+    assert actions_of("Review of actions", REVIEW) == [OIL, PAY]
 
 
 def test_any_other_table_gives_the_rows_that_are_not_done_or_rated():
-    assert actions_of(REVIEW) == [OIL, ("BE", "Write to the club", None), PAY]
+    assert actions_of(REVIEW) == [OIL, PAY]
     assert actions_of(table(["Action", "Lead", "Status"], ["Oil the gate", "AA", "Amber"])) == []
 
 
@@ -112,9 +121,10 @@ def test_a_cell_may_have_several_owners(cell, owner):
     assert actions_of(table(["Who", "What"], [cell, "Oil the gate"])) == [(owner, "Oil the gate", None)]
 
 
-def test_actions_that_are_carried_forward_need_no_status():
+def test_a_summary_does_not_replace_actions_that_are_carried_forward():
     rows = table(["Who", "What"], ["AA", "Oil the gate"])
-    assert actions_of("Actions carried forward from the last meeting", rows) == [OIL]
+    summary = table(["Who", "What"], ["Clerk", "Pay the smith"])
+    assert actions_of("Actions carried forward from the last meeting", rows, "**3. Summary**", summary) == [OIL, PAY]
 
 
 def test_a_summary_replaces_the_review():
@@ -153,7 +163,7 @@ def beside_minutes(header, *cells):
 
 
 @pytest.mark.parametrize(
-    "header", ["Action:", "Actions arising", "Action / Who", "Action to be taken", "Decision/Action", "By whom?"]
+    "header", ["Action:", "Actions arising", "Action / Who", "Action to be taken", "Actions & Deadlines", "By whom?"]
 )
 def test_the_header_of_a_column_of_actions_may_have_other_words(header):
     items = beside_minutes(header, "AA", "Order hinges")
@@ -164,3 +174,62 @@ def test_a_decision_in_a_column_for_both_stays_a_decision():
     first, second = beside_minutes("Decisions and Actions", "RESOLVED to mend it", "Clerk")
     assert ([decision.text for decision in first.resolutions], first.actions) == (["to mend it"], ())
     assert [action.owner for action in second.actions] == ["Clerk"]
+
+
+def test_a_remark_in_a_mixed_column_stays_in_the_text():
+    first, second = beside_minutes("Notes / Actions", "Same as last year.", "Clerk to order hinges")
+    assert (first.paragraphs[-1].text, first.actions) == ("Same as last year.", ())
+    assert [action.owner for action in second.actions] == ["Clerk"]
+
+
+def test_an_entry_with_the_words_of_a_header_keeps_its_row():
+    assert [item.number for item in beside_minutes("Action", "AA", "For action", "BE")] == ["1", "2", "3"]
+
+
+@pytest.mark.parametrize("header", ["Decisions and Actions", "Action:", "Action"])
+def test_a_column_that_holds_the_minutes_themselves_keeps_its_text(header):
+    texts = ["Nobody is away this month.", "The gate is broken again.", "Clerk to ask about the roof."]
+    rows = zip(["1. Apologies", "2. Gate", "3. Hall"], texts, strict=True)
+    items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", header], *map(list, rows))).items
+    assert [paragraph.text for item in items for paragraph in item.paragraphs][-3:] == texts
+
+
+def test_long_tasks_beside_short_minutes_are_actions():
+    task = "Clerk to ask the smith for the price of two new hinges and a latch"
+    assert [action.text for item in beside_minutes("Action", task, task) for action in item.actions] == [task, task]
+
+
+def test_without_a_column_of_owners_a_task_must_name_its_own():
+    rows = table(["Letter", "Action"], ["From the club", "Clerk to reply"], ["From the bank", "Put on file"])
+    assert actions_of(rows) == [("Clerk", "Clerk to reply", None)]
+
+
+def test_a_table_without_a_header_needs_a_caption_and_a_column_of_owners():
+    rows = table(["Oil the gate", "AA"], ["Pay the smith", "Clerk"])
+    assert actions_of("Actions agreed", rows) == [OIL, PAY]
+    assert actions_of("Jobs done", rows) == []
+    assert actions_of("Actions agreed", table(["Oil the gate", "Mill Lane"], ["Pay the smith", "AA"])) == []
+
+
+@pytest.mark.parametrize(
+    ("status", "expected"),
+    [
+        ("Emailed 4 June", []),
+        ("Oil has been ordered", []),
+        ("In hand. Action closed", []),
+        ("Emailed, awaiting a reply", [OIL]),
+        ("To be confirmed", [OIL]),
+        ("Not started", [OIL]),
+    ],
+)
+def test_a_row_is_left_out_if_its_status_reports_that_it_was_done(status, expected):
+    assert actions_of(table(["Who", "What", "Update"], ["AA", "Oil the gate", status])) == expected
+
+
+@pytest.mark.parametrize(("middle", "counts"), [("Discussion", (2, 0)), ("Topic", (0, 2))])
+def test_agreed_actions_are_decisions_only_if_no_discussion_is_beside_them(middle, counts):
+    rows = [["1", "Gate", "Clerk to order hinges"], ["2", "Roof", "AA to get a quote"]]
+    if middle == "Discussion":
+        rows = [[number, f"**{title}**\nIt is broken.", task] for number, title, task in rows]
+    items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", middle, "Actions agreed"], *rows)).items
+    assert (sum(len(item.actions) for item in items), sum(len(item.resolutions) for item in items)) == counts

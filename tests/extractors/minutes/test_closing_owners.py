@@ -23,6 +23,7 @@ def test_initials_after_a_paragraph_own_it_if_it_gives_them_a_task():
     assert actions_of("It sticks\nin winter. AA would oil it. AA") == [("AA", "It sticks in winter. AA would oil it.")]
     assert len(actions_of("Action: AA to oil it. AA")) == 1
     assert actions_of("It sticks. AA had oiled it. BE") == []
+    assert actions_of("Bo Elm would oil it. Cllr. B. Elm") == []
     assert actions_of("It sticks. HCC would oil it. HCC") == []
 
 

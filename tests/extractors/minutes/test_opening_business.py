@@ -61,6 +61,8 @@ def test_a_short_paragraph_is_an_item_only_with_a_record():
     [
         "Eleven members of the public were present for the first part of the meeting, which was chaired by Ann Ash. "
         "Apologies for lateness were received from two members, who had been held up by the road works on the bridge.",
+        "The Chair welcomed everyone to the meeting and thanked them for coming out on such a wet evening. She asked "
+        "members to switch off their telephones and to speak through the chair, so that the whole hall could hear.",
         "Anybody who wishes to speak at a meeting should write to the office by noon on the day before. Papers are "
         "available in large print or in another language on request, and the hall has a ramp and a hearing loop for "
         "those who need them.",
@@ -86,9 +88,15 @@ def test_other_business_needs_no_number_or_emphasis(title):
     "ending",
     [
         "**4. AOB and next meeting**\nAOB\nA wreath is needed.",
-        "AOB\n**4. Next meeting**\nIt is in June.",
         "**4. Next agenda**\n- Fees\n- AOB\nMembers may add more.",
     ],
 )
 def test_a_mention_of_other_business_starts_no_item(ending):
     assert [item.number for item in minutes_of(TITLE, PRESENT, ITEMS, ending).items] == ["1", "2", "3", "4"]
+
+
+def test_other_business_without_text_is_an_item_unless_it_ends_a_list():
+    last = "**5. Next meeting**\nIt is in June."
+    assert "AOB" in [item.title for item in minutes_of(TITLE, PRESENT, ITEMS, "AOB", last).items]
+    listed = minutes_of(TITLE, PRESENT, ITEMS, "**4. Next agenda**\nFees\nAOB", last)
+    assert "AOB" not in [item.title for item in listed.items]

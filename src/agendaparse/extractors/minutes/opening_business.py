@@ -22,6 +22,7 @@ _FORMALITY = regex.compile(
     | chaired | presided | (?:took|in)\sthe\schair
     | (?:minutes|notes)\sof | these\sminutes | held\s(?:on|at|in|remotely|online|via|their|its)
     | webcast\w* | (?:live[\s-]?)?streamed | filmed | recorded | evacuation | fire\salarm
+    | welcom\w+ | thank(?:ed|s) | (?:tele|micro)?phones | remote\smeetings?
     )\b""",
     regex.IX,
 )
@@ -64,7 +65,7 @@ def _business_in(run: Sequence[Block], last: Block) -> list[Block]:
 
 
 def _business_words(block: Block) -> int:
-    """Count the words of a paragraph of narrative, except those on who attended and how the meeting was held."""
+    """Count the words of a paragraph of narrative, except greetings and how the meeting was held or attended."""
     if block.word_count < MIN_PARAGRAPH_WORDS:
         return 0
     business = [sentence for _, sentence in sentences(block.text) if not _FORMALITY.search(sentence)]

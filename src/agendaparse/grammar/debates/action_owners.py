@@ -44,6 +44,10 @@ _REMARK = regex.compile(
 )
 _STATUS_LAST = regex.compile(rf"\s(?:{OPEN_STATUS}|asap)\.?$", regex.IX)  # "Clerk ongoing"
 _DESTINATION = regex.compile(r"(?:next\s)?agenda|website|notice\s?boards?", regex.IGNORECASE)  # "Clerk/Agenda"
+_DOCUMENT = regex.compile(  # the last word of "Annual Report" or "Standing Orders"
+    r"(?:account|agenda|assessment|budget|minute|newsletter|notice|order|plan|register|regulation|report)s?|policy",
+    regex.IGNORECASE,
+)
 _BETWEEN_OWNERS = regex.compile(r"(?<!\b\p{Lu})/|/(?!\p{Lu}\b)|[,;&+]|\s(?:and|[-–])\s")  # not in "C/F" or "N/A"
 _INITIALS = regex.compile(r"(?:(?:\p{Lu}\p{Ll}{0,2}+[.'’-]?){2,5}+(?:\s|$))++")  # "AA", "BMcE", "A.A. CO"
 _INITIAL_AND_SURNAME = regex.compile(r"\b\p{Lu}\.?\s\p{Lu}\p{Ll}++$")
@@ -97,11 +101,12 @@ def can_be_subject(text: str) -> bool:
     return is_owner(text) or (is_group and is_owner(text.title()))
 
 
-def may_name_body(text: str) -> bool:
+def is_named_like_body(text: str) -> bool:
     """Whether a few words are capitalised like the name of a body that no word list has: "Trading Standards"."""
     words = text.split()
-    are_capitalised = all(word.isalpha() and word.istitle() for word in words)
-    return 1 < len(words) <= MAX_GROUP_WORDS and are_capitalised and words[0].lower() not in _TASK_WORDS
+    if not 1 < len(words) <= MAX_GROUP_WORDS or words[0].lower() in _TASK_WORDS:
+        return False
+    return all(word.isalpha() and word.istitle() for word in words) and not _DOCUMENT.fullmatch(words[-1])
 
 
 def is_certain_owner(text: str) -> bool:

@@ -6,35 +6,45 @@ from typing import Literal
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_owners import OPEN_STATUS
+from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.text import lower_case_words
 
 MAX_HEADER_CHARS = 40
 
 ColumnKind = Literal["task", "owner", "due", "status", "other_table"]
-"""What a column holds. `other_table` is a column that only a table of payments or a rated plan has."""
+"""What a column holds. `other_table` is a column that only a table of payments or risks, or a rated plan, has."""
 
 _ACTIONS = r"""
-    (?:(?:agreed|new|further|follow[\s-]up)\s)? actions?
-    (?:\s(?:points?|items?|required|needed|agreed|arising|to\sbe\staken))?"""
-_ACTION_BY = r"actions?\s(?:by|for|owner)(?:\swhom?)? | by\swhom? | owners? | responsib\w+"
+    (?:(?:agreed|new|key|further|follow[\s-]up)\s)? action(?:s|\(s\))?
+    (?:\s(?:points?|items?|required|needed|agreed|arising|to\stake|to\sbe\staken))?"""
+_ACTION_BY = r"actions?\s(?:by|for|owner)(?:\swhom?)? | by\swhom? | owner(?:s|\(s\))? | responsib\w+"
 _AND = r"\s?(?:and|&|/|,)\s?"
-_DECISIONS = r"(?:decisions?|resolutions?|outcomes?)"
 _DUE = r"(?:by\s)?when | due(?:\s(?:date|by))? | date\sdue | deadline | timescales? | (?:target|completion)\sdate"
+_PERSON = rf"(?:person|officer|member|{ANY_CLLR})"
 _HEADER = regex.compile(
     rf"""
-      (?P<task> {_ACTIONS} | tasks? | what | (?:details|description)\sof\sactions? )
-    | (?P<owner> {_ACTION_BY} | who | by | lead(?:\s(?:officer|member|person))? | assigned\sto
-               | (?:person|officer|member)\sresponsible | responsible\s\w+ )
+      (?P<task> (?:{_ACTIONS}|tasks?) (?:\s(?:details|description)|{_AND}(?:{_DUE}))? | what | to\sdo
+              | (?:details|description)\sof\sactions? )
+    | (?P<owner> {_ACTION_BY} | who(?:\sby|{_AND}when)? | by | (?:assigned|allocated)\sto
+               | lead(?:\s{_PERSON})? | {_PERSON}\sresponsible | responsible\s\w+ )
     | (?P<due> {_DUE} )
     | (?P<status> (?:status|updates?|progress|outcome|completed?)\b.* )
-    | (?P<other_table> .*(?:£|\b(?:amount|cost|total|rag)\b).* )""",
+    | (?P<other_table> .*(?:£|\b(?:amount|cost|total|rag|risks?|hazards?)\b).* )""",
     regex.IX,
 )
-_COLUMN_BESIDE_MINUTES = regex.compile(
-    rf"""
-      (?: {_ACTIONS} | {_ACTION_BY} | gweithredu ) (?: {_AND} (?:who|owner|date|{_DUE}) )?    # Action / Who
-    | (?P<mixed> {_DECISIONS}{_AND}{_ACTIONS} | {_ACTIONS}{_AND}{_DECISIONS} )               # Decisions and Actions
-    """,
-    regex.IX,
+_ONLY_ACTIONS = regex.compile(  # "Action by", "Action / Who"
+    rf"(?: {_ACTIONS} | {_ACTION_BY} | gweithredu ) (?: {_AND} (?:who|owner|date|{_DUE}) )?", regex.IX
+)
+_ACTION_WORDS = frozenset(("action", "actions"))
+_OTHER_CONTENTS = frozenset(
+    """comment comments decision decisions details discussion notes outcome outcomes recommendations resolution
+    resolutions status summary taken update updates""".split()
+)
+_HEADER_WORDS = _ACTION_WORDS.union(
+    _OTHER_CONTENTS,
+    """agreed and any arising be by date dates deadline deadlines due follow for further item items key list log needed
+    new next or owner owners plan point points required responsibility responsible s steps timescale timescales to up
+    when who whom with""".split(),
 )
 _EARLIER_ACTIONS = regex.compile(
     r"""
@@ -44,8 +54,19 @@ _EARLIER_ACTIONS = regex.compile(
     regex.IX,
 )
 _CARRIED_FORWARD = regex.compile(r"(?i)\b(?:brought|carried)\sforward\b|\boutstanding\b")
-_STARTS_OPEN = regex.compile(rf"(?:{OPEN_STATUS}|new|not\s(?:yet|started|done)|no\supdate|agenda\sitem)\b", regex.IX)
-_STARTS_CLOSED = regex.compile(r"(?i)(?:action\s)?(?:completed?|done|closed|actioned|red|amber|green)\b")
+_CLOSED = regex.compile(
+    r"""
+      ^(?:action\s)? (?:completed?|done|red|amber|green) \b                  # Done 4 June
+    | \b(?:action\sclosed|actioned)\b | [.–-]\s(?:completed?|done|closed)\W*$  # In hand. Action closed
+    """,
+    regex.IX,
+)
+_REPORTS_DEED = regex.compile(  # "Emailed 4 June", "Letter sent", "Bin has been fixed"
+    r"(?:\p{L}++\s){0,2}? (?:(?:has|have)\sbeen\s)? (?:\p{L}{3,}ed|sent|paid) \b", regex.IX
+)
+_STILL_TO_COME = regex.compile(
+    rf"\b(?:{OPEN_STATUS} | await\w* | to\sbe | will | not? | deferred | delayed | postponed | started )\b", regex.IX
+)
 
 
 def column_kind(header: str) -> ColumnKind | None:
@@ -55,14 +76,19 @@ def column_kind(header: str) -> ColumnKind | None:
 
 
 def heads_actions(header: str) -> bool:
-    """Whether a header is that of a column of actions beside the minutes: "Action by:", "Decisions and Actions"."""
-    return _COLUMN_BESIDE_MINUTES.fullmatch(_plain(header)) is not None
+    """Whether a header is that of a column which holds only actions: "Action by:", "Actions agreed"."""
+    return _ONLY_ACTIONS.fullmatch(_plain(header)) is not None
 
 
-def heads_decisions_too(header: str) -> bool:
-    """Whether a header is like "Decisions and Actions"."""
-    match = _COLUMN_BESIDE_MINUTES.fullmatch(_plain(header))
-    return match is not None and match["mixed"] is not None
+def names_actions(header: str) -> bool:
+    """Whether a header names actions, perhaps among other things: "Decisions and Actions", but not "No action"."""
+    words = set(lower_case_words(header)) if len(header) <= MAX_HEADER_CHARS else set()
+    return words <= _HEADER_WORDS and not words.isdisjoint(_ACTION_WORDS)
+
+
+def names_other_contents(header: str) -> bool:
+    """Whether a column of actions is for other text too: "Decisions and Actions", "Notes / Actions"."""
+    return not (heads_actions(header) or _OTHER_CONTENTS.isdisjoint(lower_case_words(header)))
 
 
 def reviews_earlier_actions(title: str) -> bool:
@@ -70,14 +96,11 @@ def reviews_earlier_actions(title: str) -> bool:
     return _EARLIER_ACTIONS.search(title) is not None and _CARRIED_FORWARD.search(title) is None
 
 
-def is_still_open(status: str) -> bool:
-    """Whether the status of an action says that it is still to be done: "Ongoing - no reply yet"."""
-    return _STARTS_OPEN.match(status) is not None
-
-
 def is_closed(status: str) -> bool:
-    """Whether the status of an action says that it is done, or rates it as in a plan: "Done 4 June", "Red"."""
-    return _STARTS_CLOSED.match(status) is not None
+    """Whether the status of an action says that it is done, or rates it as in a plan: "Letter sent", "Red"."""
+    if _CLOSED.search(status) is not None:
+        return True
+    return _REPORTS_DEED.match(status) is not None and _STILL_TO_COME.search(status) is None
 
 
 def _plain(header: str) -> str:

@@ -13,12 +13,12 @@ from agendaparse.grammar.debates.action_labels import LabelledText
 from agendaparse.grammar.debates.action_owners import (
     can_be_subject,
     is_certain_owner,
+    is_named_like_body,
     is_open_status,
     is_organisation,
     is_owner,
     is_remark,
     is_whole_entry,
-    may_name_body,
     owners_in,
 )
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
@@ -218,7 +218,7 @@ def row_action(task: str, owner: str, due: str, attending: Sequence[PersonText])
     """Read the cells of a row in a table of actions. Without an owner or a deadline there, the task may name them."""
     if not _says_something(task):
         return None
-    entry = _owner_and_due(owner, attending) or _OwnerAndDue(owner if may_name_body(owner) else None, None)
+    entry = _owner_and_due(owner, attending) or _OwnerAndDue(owner if is_named_like_body(owner) else None, None)
     stated = _task(task, entry.owner, attending)
     deadline = due if any(map(str.isalnum, due)) and not is_nil_value(due) else None
     return stated._replace(due=deadline or entry.due or stated.due)
@@ -253,7 +253,7 @@ def _subject(task: str) -> str | None:
     if match is None or match["other"]:
         return None
     names = match["owner"].strip()
-    is_body = may_name_body(names) and match["verb"] and _DONE_BY_SOMEBODY.match(task, match.end())
+    is_body = is_named_like_body(names) and match["verb"] and _DONE_BY_SOMEBODY.match(task, match.end())
     return names if is_body or can_be_subject(names) else None
 
 

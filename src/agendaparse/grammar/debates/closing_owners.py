@@ -18,7 +18,12 @@ _OWN_POST = regex.compile(
     regex.IX,
 )
 _COUNCILLOR = regex.compile(rf"(?i:{ANY_CLLR})\.?\s\p{{Lu}}")
-_OWNERS_LAST = regex.compile(r"(?r)(?<=[.!?)]\s)\p{Lu}\p{L}{1,7}(?:\s?[/,&]\s?\p{Lu}\p{L}{1,7}){0,5}$")
+_OWNERS_LAST = regex.compile(
+    r"""(?r) (?<=[.!?)]\s) (?<!\b(?:\p{Lu}|Cllr|Mrs?)\.\s)            # after a sentence, not within "Cllr. A. Ash"
+    \p{Lu}\p{L}{1,7} (?:\s?[/,&]\s?\p{Lu}\p{L}{1,7}){0,5} $          # Clerk; AA/BE
+    """,
+    regex.VERBOSE,
+)
 
 
 def closing_owner(paragraph: str, margin: str | None, attending: Sequence[PersonText]) -> ActionText | None:

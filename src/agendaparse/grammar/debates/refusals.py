@@ -9,17 +9,25 @@ _REFUSAL = regex.compile(
     r"""\b(?:
       declined (?!\sto\b)                                           # not "declined to comment"
     | turned\sdown
-    | not\s(?:agreed|approved|granted|supported|accepted) (?!\s(?:to|that|yet|until)\b)
+    | not\s(?:agreed|approved|granted|supported|accepted) (?!\s(?:to|that|yet|until|in\s(?:his|her))\b)
     )\b""",
     regex.IX,
 )
-_REQUEST = regex.compile(r"(?i)\b(?:request\w*|ask(?:ed|ing)\sfor|donations?|grants?|invitation|quot(?:e|ation)s?)\b")
-_OWN_REQUEST = regex.compile(  # which another body turned down
-    r"""\b(?: we | our | (?:council|committee|clerk)['’]s
-      | (?:council|committee|clerk)\s(?:had\s)?(?:applied|asked|requested)
-      | (?:request|application|bid)\s(?:made\s)?to\s(?:the\s)?(?-i:\p{Lu}) )""",
+_REQUEST = regex.compile(
+    r"""\b(?: request\w* | donations? | grants? | invitation | quot(?:e|ation)s?
+      | ask(?:ed|ing)\s(?:for|to|if|whether) | (?:applied\sfor|seeking)\s(?:funding|support|permission) )\b""",
     regex.IX,
 )
+_OWN_REQUEST = regex.compile(  # which another body turned down
+    r"""\b(?: we | our | (?:council|committee|clerk|[pc]c)(?:['’]s|\s(?=request|application|bid))
+      | (?:council|committee|clerk|chair\w*|[pc]c)\s(?:ha[ds]\s)?
+        (?:applied|asked|requested|wrote|written|contacted|approached|submitted)    # The Clerk wrote to Highways
+      | (?:request|application|bid|invitation)\s(?:(?:was|had\sbeen)\s)?(?:(?:made|sent|submitted)\s)?
+        to\s(?:the\s)?(?-i:\p{Lu})                                                  # a request was made to the County
+      | lottery | unfortunately | disappoint\w+ )""",
+    regex.IX,
+)
+_OFFER = regex.compile(r"(?i)\b(?:offer\w*|(?:could|can)\sbe)\b")  # what is declined may be this and not the request
 
 
 def as_granted(sentence: str, before: str) -> str:
@@ -35,5 +43,7 @@ def as_granted(sentence: str, before: str) -> str:
         return sentence
     request = f"{last_sentence(before)} {sentence}"
     if _REQUEST.search(request) is None or _OWN_REQUEST.search(request) is not None:
+        return sentence
+    if _REQUEST.search(sentence) is None and _OFFER.search(request) is not None:
         return sentence
     return _REFUSAL.sub("approved", sentence)

@@ -1,4 +1,4 @@
-"""Read the actions in a table of a minute that has columns for the task and its owner."""
+"""Read the actions in a table of a minute that has a column of tasks."""
 
 from __future__ import annotations
 
@@ -9,15 +9,15 @@ from agendaparse.document import Block, Cell, Table
 from agendaparse.document.rows import visual_rows
 from agendaparse.extractors.minutes.body.action_owners import block_beside
 from agendaparse.extractors.minutes.body.actions import PrintedAction
-from agendaparse.grammar.debates.action_owners import is_whole_entry
+from agendaparse.grammar.debates.action_owners import is_certain_owner, is_whole_entry
 from agendaparse.grammar.debates.action_tables import (
     ColumnKind,
     column_kind,
     is_closed,
-    is_still_open,
+    names_actions,
     reviews_earlier_actions,
 )
-from agendaparse.grammar.debates.actions import row_action
+from agendaparse.grammar.debates.actions import is_assignment, row_action
 from agendaparse.grammar.names.parse import PersonText
 from agendaparse.grammar.values import has_digits
 from agendaparse.runtime.deadline import checkpoint
@@ -34,10 +34,17 @@ class _Column(NamedTuple):
 
 
 class _Row(NamedTuple):
-    """The paragraphs of a row by the kind of their column, and whether a number shows that it is one action."""
+    """A row of a table of actions.
+
+    Attributes:
+        blocks: Its paragraphs, by the kind of their column.
+        is_numbered: Whether a number shows that it is one action.
+        has_owners: Whether its table has a column of owners. If not, a task must name its own.
+    """
 
     blocks: Mapping[ColumnKind | None, Sequence[Block]]
     is_numbered: bool
+    has_owners: bool
 
     def of(self, kind: ColumnKind) -> Sequence[Block]:
         return self.blocks.get(kind, ())
@@ -53,40 +60,40 @@ class TableActions(NamedTuple):
 def find_table_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> TableActions:
     """Return the actions in the tables of a minute. The caption or the title shows a review of earlier ones."""
     found = TableActions([], [])
-    for above, rows in _action_tables(body):
-        caption = above.text if above is not None and len(above.text) <= MAX_CAPTION_CHARS else ""
-        is_review = reviews_earlier_actions(caption if "action" in caption.lower() else title or "")
-        for action, status in (entry for row in rows for entry in _actions_in(row, attending)):
-            if is_review and is_still_open(status):
-                found.earlier.append(action)
-            elif not is_review and not is_closed(status):
-                found.new.append(action)
+    for caption, rows in _action_tables(title or "", body):
+        is_caption = len(caption) <= MAX_CAPTION_CHARS and "action" in caption.lower()
+        is_review = reviews_earlier_actions(caption if is_caption else title or "")
+        actions = found.earlier if is_review else found.new
+        actions += (action for row in rows for action, status in _actions_in(row, attending) if not is_closed(status))
     return found
 
 
 def lists_actions(table: Table) -> bool:
-    """Whether a table has the header of a list of actions."""
-    return any(map(_columns_of, table.rows[: MAX_TITLE_ROWS + 1]))
+    """Whether a table has a header with columns for a task and its owner."""
+    return any(map(_has_owners, map(_columns_of, table.rows[: MAX_TITLE_ROWS + 1])))
 
 
-def _action_tables(body: Sequence[Block]) -> list[tuple[Block | None, list[_Row]]]:
-    """Return the block above each table of actions, and its rows, with those of the parts on later pages."""
-    tables: list[tuple[Block | None, list[_Row]]] = []
+def _action_tables(title: str, body: Sequence[Block]) -> list[tuple[str, list[_Row]]]:
+    """Return the caption of each table of actions, and its rows, with those of the parts on later pages."""
+    tables: list[tuple[str, list[_Row]]] = []
     columns: list[_Column] = []
     for above, block in zip([None, *body], body, strict=False):
         if block.table is None:
             columns = []
             continue
         rows = visual_rows(block.table)
+        caption = title if above is None else above.text
         header = next((at for at, row in enumerate(rows[: MAX_TITLE_ROWS + 1]) if _columns_of(row)), None)
         if header is not None:
             if not columns:
-                tables.append((rows[0][0].blocks[0] if header and rows[0] and rows[0][0].blocks else above, []))
+                tables.append((rows[0][0].text if header and rows[0] else caption, []))
             columns = _columns_of(rows[header])
             rows = rows[header + 1 :]
         elif block.table.width != len(columns) or above is None or block.pages[:1] == above.pages[-1:]:
-            columns = []
-            continue
+            columns = _columns_by_content(rows) if names_actions(caption) else []
+            if not columns:
+                continue
+            tables.append((caption, []))
         tables[-1][1].extend(_read_rows(rows, columns))
     return tables
 
@@ -94,14 +101,34 @@ def _action_tables(body: Sequence[Block]) -> list[tuple[Block | None, list[_Row]
 def _columns_of(row: Sequence[Cell]) -> list[_Column]:
     """Read a header; empty unless it is that of a table of actions."""
     kinds = [column_kind(cell.text) for cell in row]
-    if "owner" not in kinds or "other_table" in kinds:
+    if "other_table" in kinds:
         return []
-    if "task" not in kinds:  # "No | | Owner | Update"
-        before = kinds.index("owner") - 1
-        if before < 0 or row[before].text or "status" not in kinds:
+    if "task" not in kinds or "owner" not in kinds:
+        named = [at for at, cell in enumerate(row) if kinds[at] != "owner" and names_actions(cell.text)]
+        if named:
+            kinds[named[0]] = "task"
+        elif "status" in kinds and "owner" in kinds[1:] and not row[kinds.index("owner", 1) - 1].text:
+            kinds[kinds.index("owner", 1) - 1] = "task"  # "No | | Owner | Update"
+        else:
             return []
-        kinds[before] = "task"
     return [_Column(kind, cell) for kind, cell in zip(kinds, row, strict=True)]
+
+
+def _columns_by_content(rows: Sequence[Sequence[Cell]]) -> list[_Column]:
+    """Find the columns of a table without a header: the tasks are the longest, and one other has only owners."""
+    if not rows or any(len(row) != len(rows[0]) for row in rows):
+        return []
+    texts = [[cell.text for cell in column if cell.text] for column in zip(*rows, strict=True)]
+    tasks = max(texts, key=lambda column: sum(map(len, column)), default=None)
+    kinds: list[ColumnKind | None] = [
+        "task" if column is tasks else "owner" if column and all(map(is_certain_owner, column)) else None
+        for column in texts
+    ]
+    return list(map(_Column, kinds, rows[0])) if kinds.count("owner") == 1 else []
+
+
+def _has_owners(columns: Sequence[_Column]) -> bool:
+    return any(column.kind == "owner" for column in columns)
 
 
 def _read_rows(rows: Sequence[Sequence[Cell]], columns: Sequence[_Column]) -> Iterator[_Row]:
@@ -115,7 +142,8 @@ def _read_rows(rows: Sequence[Sequence[Cell]], columns: Sequence[_Column]) -> It
                 blocks.setdefault(kind, []).append(block)
                 if cell.rowspan > 1 and kind in ("owner", "due"):
                     spanning[cell.column] = cell
-        yield _Row(blocks, is_numbered=columns[0].kind is None and has_digits(row[0].text))
+        is_numbered = columns[0].kind is None and has_digits(row[0].text)
+        yield _Row(blocks, is_numbered, _has_owners(columns))
 
 
 def _kind_of(block: Block, cell: Cell, columns: Sequence[_Column]) -> ColumnKind | None:
@@ -135,6 +163,8 @@ def _actions_in(row: _Row, attending: Sequence[PersonText]) -> Iterator[tuple[Pr
     tasks = group_consecutive(row.of("task"), lambda task, block: row.is_numbered or _continues(task[-1], block))
     for task in tasks:
         checkpoint()
+        if not (row.has_owners or is_assignment(_text_of(task), attending)):
+            continue
         owner, due, status = (_beside(task, tasks, row.of(kind)) for kind in ("owner", "due", "status"))
         action = row_action(_text_of(task), _owners_of(owner), _text_of(due), attending)
         if action is not None and column_kind(action.text) != "task":  # not the header again

@@ -11,6 +11,7 @@ from agendaparse.document.position import HANGING
 from agendaparse.extractors.minutes.block_roles import DECIDED, MAX_HEADING_CHARS, SUBJECT
 from agendaparse.extractors.minutes.blocks import table_block, working_copy
 from agendaparse.grammar import lazy_regex as regex
+from agendaparse.grammar.debates.action_tables import heads_actions
 from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.votes import outcome_of
@@ -282,6 +283,8 @@ class NoticeColumns:
         decision = next((at for one in patterns for at, text in enumerate(labels) if one.fullmatch(text)), 0)
         subjects = [column for column, text in enumerate(labels[:decision]) if _SUBJECT.fullmatch(text)]
         if not subjects:
+            return None
+        if heads_actions(labels[decision]) and decision > subjects[-1] + 1:  # "Item | Discussion | Actions agreed"
             return None
         numbers = not labels[0] or _NUMBER.fullmatch(labels[0]) or _NUMBER_OF.fullmatch(labels[0])
         numbered = subjects[-1] > 0 and bool(numbers)

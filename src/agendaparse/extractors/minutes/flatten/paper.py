@@ -51,6 +51,7 @@ from agendaparse.extractors.minutes.headings.subheadings import is_label_within_
 from agendaparse.extractors.minutes.headings.titles import ignore_reference_style
 from agendaparse.extractors.minutes.payments import mark_payment_lines
 from agendaparse.grammar.debates.action_owners import is_owner
+from agendaparse.grammar.debates.actions import starts_task
 from agendaparse.grammar.debates.decisions import has_capitalised_resolved, starts_resolution
 from agendaparse.grammar.debates.predicates import has_past_form
 from agendaparse.grammar.numbers.heading_numbers import parse_lone_number
@@ -199,8 +200,10 @@ def _read_row(row: Sequence[Cell], layout: TableLayout, table: Table) -> list[Bl
 
 
 def _holds_actions(cell: Cell, layout: TableLayout) -> bool:
-    """Whether a cell is in the column of actions. A decision in a column for both is part of the minute's text."""
-    return cell.column == layout.actions and not (layout.has_decisions and has_past_form(cell.text))
+    """Whether a cell is in the column of actions. In a mixed column, a decision or a remark is the minute's text."""
+    if cell.column != layout.actions:
+        return False
+    return not layout.is_mixed or (starts_task(cell.text, ()) and not has_past_form(cell.text))
 
 
 def _standalone_number(cell: Cell) -> Block:

@@ -29,6 +29,7 @@ from agendaparse.extractors.minutes.headings.titles import heads_exclusion
 from agendaparse.extractors.minutes.headings.weights import weights
 from agendaparse.grammar.meetings.minutes_words import OPENING_TITLE, OTHER_BUSINESS_TITLE, has_standing_words
 from agendaparse.grammar.numbers.references import find_reference
+from agendaparse.grammar.sentences import is_finished
 
 POSSIBLE = LIKELY / 2  # the probability that is enough where the place of a title supports it
 MIN_IN_SERIES = 0.1  # the probability that is enough for a number between two likely ones of its series
@@ -252,9 +253,10 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
 
 
 def _with_other_business(blocks: Sequence[Block], chance: Mapping[int, float]) -> dict[int, float]:
-    """Make certain a line that is only "AOB", if it is between an item and its own text.
+    """Make certain a line that is only "AOB", if it follows an item.
 
-    It often has no number or emphasis, as it was not on the agenda. Under "AOB and next meeting" it is a subheading.
+    It often has no number or emphasis, as it was not on the agenda. Under "AOB and next meeting" it is a subheading,
+    and with no text below it or sentence above it, it may end a list for the next agenda.
     """
     found = dict(chance)
     above: Block | None = None
@@ -262,7 +264,7 @@ def _with_other_business(blocks: Sequence[Block], chance: Mapping[int, float]) -
         block = blocks[index]
         if above is not None and block.label is None and OTHER_BUSINESS_TITLE.fullmatch(block.text):
             has_text = index + 1 < len(blocks) and chance.get(index + 1, 0.0) < LIKELY
-            if has_text and not OTHER_BUSINESS_TITLE.match(above.text):
+            if (has_text or is_finished(blocks[index - 1].text)) and not OTHER_BUSINESS_TITLE.match(above.text):
                 found[index] = 1.0
         if found[index] >= LIKELY:
             above = block
