@@ -127,10 +127,10 @@ def test_a_summary_does_not_replace_actions_that_are_carried_forward():
     assert actions_of("Actions carried forward from the last meeting", rows, "**3. Summary**", summary) == [OIL, PAY]
 
 
-def test_a_summary_replaces_the_review():
-    summary = table(["Who", "What"], ["AA", "Buy oil"])
-    found = actions_of("Review of actions", REVIEW, "**3. Gate**\nIt sticks. AA to see to it.\n**4. Summary**", summary)
-    assert found == [("AA", "Buy oil", None)]
+@pytest.mark.parametrize(("task", "kept"), [("Buy paint", [OIL]), ("Put oil on the gate", [])])
+def test_a_summary_replaces_the_review_except_for_outstanding_actions_that_it_omits(task, kept):
+    summary = table(["Who", "What"], ["AA", task])
+    assert actions_of("Review of actions", REVIEW, "**3. Summary**", summary) == [*kept, ("AA", task, None)]
 
 
 def test_a_summary_adds_only_what_the_text_does_not_mark():

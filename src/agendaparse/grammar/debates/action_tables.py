@@ -54,6 +54,7 @@ _EARLIER_ACTIONS = regex.compile(
     regex.IX,
 )
 _CARRIED_FORWARD = regex.compile(r"(?i)\b(?:brought|carried)\sforward\b|\boutstanding\b")
+_STARTS_OPEN = regex.compile(rf"(?:still\s)?(?:{OPEN_STATUS})\b", regex.IX)
 _CLOSED = regex.compile(
     r"""
       ^(?:action\s)? (?:completed?|done|red|amber|green) \b                  # Done 4 June
@@ -94,6 +95,11 @@ def names_other_contents(header: str) -> bool:
 def reviews_earlier_actions(title: str) -> bool:
     """Whether a title is about what an earlier meeting assigned, and does not say that it is still to be done."""
     return _EARLIER_ACTIONS.search(title) is not None and _CARRIED_FORWARD.search(title) is None
+
+
+def is_still_open(status: str) -> bool:
+    """Whether the status of an action says that it is still to be done: "Ongoing - no reply yet"."""
+    return _STARTS_OPEN.match(status) is not None
 
 
 def is_closed(status: str) -> bool:

@@ -38,20 +38,22 @@ def find_item_actions(title: str | None, body: Sequence[Block], attending: Seque
 def choose_actions(items: Sequence[ItemActions]) -> list[list[PrintedAction]]:
     """Return the actions of each minute.
 
-    A table of new actions usually summarises the whole meeting, with what earlier meetings left open. It then replaces
-    the review of earlier actions. A marked action stays, because it is under the minute that assigned it.
+    A table of new actions usually summarises the whole meeting, with what earlier meetings left open. A review of
+    earlier actions then adds only the outstanding ones that it omits. A marked action stays, because it is under the
+    minute that assigned it.
     """
+    if not any(item.rows.new or item.rows.earlier for item in items):
+        return [item.marked for item in items]
     has_summary = any(item.rows.new for item in items)
-    in_text = [item.marked for item in items]
-    in_tables = [item.rows.new if has_summary else item.rows.earlier for item in items]
-    if not any(in_tables):
-        return in_text
-    unmatched = [_topic_words(action) for actions in in_text for action, _ in actions]
-    return [[*stated, *_without_repeats(rows, unmatched)] for stated, rows in zip(in_text, in_tables, strict=True)]
+    unmatched = [_topic_words(action) for item in items for action, _ in item.marked]
+    current = [[*item.marked, *_without_repeats(item.rows.new, unmatched)] for item in items]
+    unmatched = [_topic_words(action) for actions in current for action, _ in actions]
+    reviews = (item.rows.outstanding if has_summary else item.rows.earlier for item in items)
+    return [[*actions, *_without_repeats(rows, unmatched)] for actions, rows in zip(current, reviews, strict=True)]
 
 
 def _without_repeats(rows: Sequence[PrintedAction], unmatched: list[set[str]]) -> list[PrintedAction]:
-    """Drop each row that rewords an action of the text, and remove the words of that action from `unmatched`."""
+    """Drop each row that rewords another action, and remove the words of that action from `unmatched`."""
     found = []
     for action, blocks in rows:
         checkpoint()

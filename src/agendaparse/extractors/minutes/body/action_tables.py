@@ -14,6 +14,7 @@ from agendaparse.grammar.debates.action_tables import (
     ColumnKind,
     column_kind,
     is_closed,
+    is_still_open,
     names_actions,
     reviews_earlier_actions,
 )
@@ -51,20 +52,31 @@ class _Row(NamedTuple):
 
 
 class TableActions(NamedTuple):
-    """The rows that this meeting assigned, and those of earlier meetings that are still open."""
+    """The rows of a minute's tables that are not said to be done.
+
+    Attributes:
+        new: Those that this meeting assigned.
+        earlier: Those in a review of earlier actions.
+        outstanding: Those of `earlier` whose status says that they are still open.
+    """
 
     new: list[PrintedAction]
     earlier: list[PrintedAction]
+    outstanding: list[PrintedAction]
 
 
 def find_table_actions(title: str | None, body: Sequence[Block], attending: Sequence[PersonText]) -> TableActions:
     """Return the actions in the tables of a minute. The caption or the title shows a review of earlier ones."""
-    found = TableActions([], [])
+    found = TableActions([], [], [])
     for caption, rows in _action_tables(title or "", body):
         is_caption = len(caption) <= MAX_CAPTION_CHARS and "action" in caption.lower()
         is_review = reviews_earlier_actions(caption if is_caption else title or "")
-        actions = found.earlier if is_review else found.new
-        actions += (action for row in rows for action, status in _actions_in(row, attending) if not is_closed(status))
+        for action, status in (entry for row in rows for entry in _actions_in(row, attending)):
+            if is_closed(status):
+                continue
+            (found.earlier if is_review else found.new).append(action)
+            if is_review and is_still_open(status):
+                found.outstanding.append(action)
     return found
 
 
