@@ -56,6 +56,7 @@ def test_works_without_a_clear_site_raise_the_flag():
         ("Reports", f"{NUMBERED}\n\n{NUMBERED}", 1),
         ("Planning", f"Ms Roe - {UNNUMBERED}", 1),
         ("Planning", f"{UNNUMBERED}\n\nConversion of the old dairy", 2),
+        ("Planning", "Ms Roe - Const. of 2 dwellings and demolition of a barn", 1),
         ("Reports", UNNUMBERED, 0),
         ("Reports", "Renewal of 31/00412/FUL for a new dwelling", 0),
         ("Reports", "(31/00412/FUL) Erection of a porch", 0),
@@ -97,6 +98,11 @@ def test_each_entry_that_is_in_no_record_has_a_warning(title, body, count):
 )
 def test_a_record_for_the_entry_clears_its_warning(body, application):
     assert warnings(body, application) == []
+
+
+@pytest.mark.parametrize(("known", "count"), [("K/31400", 1), ("31/00400/FUL", 0)])
+def test_a_number_like_that_of_another_application_is_a_reference(known, count):
+    assert len(warnings("K/31412\n\nCertificate for the use of a barn", Application(reference=known))) == count
 
 
 def test_the_same_works_at_another_site_do_not_clear_it():

@@ -27,11 +27,12 @@ SUBHEADING_CHARS = 30
 COMPARED_CHARS = 20  # of a site or a proposal
 MIN_COMPARED_CHARS = 5  # a shorter value occurs by chance
 
+_DIGIT = regex.compile(r"\d")
 _SERIAL_NUMBER = regex.compile(r"/\d{3}")
 _BEFORE_ENTRY = regex.compile(  # unlike the words before a number that is only cited: "Renewal of 31/0412/FUL"
     r"(?r)(?:^[^\p{Ll}(]*|^\(\w{1,3}\) |[.:•\t]\s*)"
 )
-_PART_BREAK = regex.compile(r" [-–—] ?|[:;•] |(?<=\p{Ll}{4})\. ")
+_PART_BREAK = regex.compile(r" [-–—] ?|[:;•] |(?<=\p{Ll}{4})\. (?!of )")  # but not in "Const. of a barn"
 _OTHER_CASE = regex.compile(rf"{OTHER_CASE.pattern} | \b(?:delegated|invitation|permitted\ development)", regex.IX)
 _DEBATE = regex.compile(
     r"""  ^The\ (?![Aa]pplication) | \b(?:is|are|will|would|should|too)\b  # "Two storeys would be too high"
@@ -69,12 +70,14 @@ def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Ite
     """The entries that start with a reference that no application has, alone or with works beside or below it."""
     lines = [(line if block.table else block.full_text, block.where) for block in blocks for line in lines_of([block])]
     known = {key_of(application.reference) for application in applications}
+    shapes = {_shape(application.reference) for application in applications if application.reference}
     for (line, where), (below, _) in pairwise([*lines, ("", ())]):
         references = find_references(line) if _SERIAL_NUMBER.search(line) else []
         if references and len(line) <= SHORT_LINE_CHARS and key_of(references[0].text) in known:
             continue  # any others on its line are its file numbers
         for reference in references:
-            if not reference.certain or reference.is_other_case or key_of(reference.text) in known:
+            is_certain = reference.certain or _shape(reference.text) in shapes
+            if not is_certain or reference.is_other_case or key_of(reference.text) in known:
                 continue
             text = f"{line} {below}" if len(line) <= SHORT_LINE_CHARS else line
             entry = text[reference.start : reference.start + ENTRY_CHARS]
@@ -87,6 +90,11 @@ def _lost_references(blocks: Blocks, applications: Sequence[Application]) -> Ite
             if not any(_is_described(application, printed) for application in applications):
                 known.add(key_of(reference.text))
                 yield entry, where
+
+
+def _shape(reference: str) -> str:
+    """What an authority's references have in common: "E/00000" for "E/31412"."""
+    return _DIGIT.sub("0", reference)
 
 
 def _is_alone(reference: str, line: str) -> bool:
