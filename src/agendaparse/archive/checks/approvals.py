@@ -21,7 +21,9 @@ _APPROVED = regex.compile(r"\b(?:approv|confirm|sign|agree|accept|adopt|(?:true|
 _MINUTES = regex.compile(r"\bminutes?\b", regex.IGNORECASE)
 _END_OF_PHRASE = regex.compile(r"\n|\b(?:agreed|approved|signed|circulated) on\b", regex.IGNORECASE)
 _COMMITTEE = regex.compile(rf"(?i)\b(?:{COMMITTEE_OR_CABINET}|(?:{regex.any_of(SERVICE_WORDS)}) meeting)\b")
-_NOT_IN_NAME = "the of minutes meeting meetings last previous ordinary extraordinary special draft".split()
+_NOT_IN_NAME = """the this that our its of to as minutes meeting meetings record last previous ordinary extraordinary
+    special draft approve approved confirm confirmed sign signed agree agreed accept accepted adopt adopted
+    receive received note noted""".split()
 _NAME_WORD = rf"(?!(?:{regex.any_of((*_NOT_IN_NAME, *MONTHS))})\b)[\p{{L}}&’'-]++\ "
 _BODY = regex.compile(
     rf"""(?ix) (?<!\S) (?:
