@@ -70,6 +70,7 @@ def parsed(text, title="Pier Lease"):
         ("Cllr Ash said that the item should be deferred.", False),
         ("Cllr Ash asked that the item be deferred.", False),
         ("The printing of the report was postponed.", False),
+        ("The Clerk has written. • The gates were mended. • The roof leaks. This item was deferred.", False),
         ("a. The gates were mended. b. The roof leaks. Postponed until March.", False),
     ],
 )
@@ -110,6 +111,7 @@ def test_all_applications_must_be_deferred(outcomes, is_deferred):
         ("Minutes", "They were not ready. This item was deferred to July.", True),
         ("Matters Arising from the Minutes", "The bench is broken. The matter was deferred to July.", False),
         ("Correspondence", "Bus survey – This item was deferred to July.", False),
+        ("Correspondence", "RESOLVED to reply.\n\nA bench was offered.\n\nThe matter was deferred until July.", False),
         ("Ideas for the Meeting in May", "RESOLVED to mow.\n\nRESOLVED to defer the mural to a later meeting.", False),
     ],
 )

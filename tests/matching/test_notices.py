@@ -7,7 +7,7 @@ import pytest
 import agendaparse
 from agendaparse.corrections import correct
 from agendaparse.display.parts import meeting_lines
-from agendaparse.matching.notices import change_in, notice_in
+from agendaparse.matching.notices import change_in, notice_in, with_status
 from tests.archive.papers import minutes
 from tests.corrections.changes import change
 
@@ -144,3 +144,16 @@ def test_a_notice_about_another_occasion_still_applies_to_the_date_that_it_gives
 @pytest.mark.parametrize(("name", "not_held"), [("Postponed.txt", "moved"), ("Agenda (postponed from May).txt", None)])
 def test_the_name_of_the_file_counts_unless_it_is_for_the_new_date(name, not_held):
     assert agendaparse.parse(agenda(), name=name).meeting.not_held == not_held
+
+
+def test_a_mark_beside_the_venue_cancels_the_meeting():
+    pack = agendaparse.parse(agenda("Guildhall - cancelled"), form="text")
+    meeting = pack.meeting.model_copy(update={"venue": "The Guildhall"})
+    assert notice_in(pack.model_copy(update={"meeting": meeting}), None)
+
+
+def test_another_committees_minutes_do_not_show_that_a_meeting_was_held():
+    pack = agendaparse.parse(agenda(CANCELLED), form="text")
+    items = [agendaparse.MinuteItem(title="Accounts")]
+    other = agendaparse.Minutes(committee="Audit Panel", date=pack.meeting.date, items=items)
+    assert with_status(pack.meeting, [pack], [other]).not_held == "cancelled"
