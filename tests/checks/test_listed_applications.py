@@ -73,6 +73,7 @@ def test_works_without_a_clear_site_raise_the_flag():
         ("Planning", "Two new dwellings have been approved.", 1),
         ("Planning", f"Object for these reasons:\n\nOverbearing extension\n\n{NUMBERED}\n\nNoted\n\n{UNNUMBERED}", 2),
         ("Planning", f"Appeals\n\n{UNNUMBERED}\n\nNew applications\n\nConversion of the old dairy", 1),
+        ("Planning applications decided under delegated powers", UNNUMBERED, 0),
         ("Planning", "Erection of a bus shelter", 0),
         ("Highways", "TRO/2031/0412 Mill Lane - 30mph extension", 0),
         ("Finance", "INV/31/0412 Replacement windows £450.00", 0),
@@ -140,3 +141,8 @@ def test_a_models_answer_clears_the_warning_for_its_entry_only(tmp_path):
     pack = parse(text, {"kind": "minutes", "items": [others[0], item, others[1]]}, tmp_path)
     (warning,) = (found for found in pack.diagnostics if found.code == "application-unclaimed")
     assert "old dairy" in warning.message
+
+
+def test_a_planning_authority_may_list_applications_that_it_does_not_decide():
+    text = MINUTES.format(title="Planning", body=UNNUMBERED).replace("Parish Council", "Borough Council")
+    assert "application-unclaimed" not in {found.code for found in agendaparse.parse_text(text).diagnostics}

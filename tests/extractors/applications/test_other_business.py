@@ -4,6 +4,7 @@ import pytest
 
 import agendaparse
 from tests.extractors.applications.parish_minute import GARAGE, PORCH, STABLE, applications, comments, subjects
+from tests.extractors.minutes.build import table
 
 FENCE = "Erection of a fence at 4 Mill Lane"
 MINUTES = """# Wickmere Parish Council
@@ -45,6 +46,11 @@ def parsed(*paragraphs):
         ("Planning", "An application for a grant towards a porch at the Village Hall was approved."),
         ("Applications", "Village Hall - replacement windows £500"),
         ("Applications for memorials", "Erection of a headstone at Church Lane Cemetery"),
+        ("Planning", "4 Mill Lane\nThe owner said that an application for a rear extension would follow."),
+        ("Planning", "Dwellings Survey, Mill Lane - rear extension"),
+        ("Planning", "Hill Farm - clerk to ask the owner about the caravans"),
+        ("Reports", "Planning:\nChurch Lane - speed limit - No objection"),
+        ("Reports", "31482/007 Fernlea, Mill Lane - removal of a wasps' nest\nThe hall porch leaks."),
         ("Finance", "2031/0412 Tree works at Church Lane"),
         ("Reports", f"Planning - nothing new.\n{FENCE}"),
     ],
@@ -133,3 +139,47 @@ def test_sites_are_unclear_if_they_are_both_above_and_below_the_references():
 
 def test_a_title_that_is_only_a_reference_is_an_application():
     assert [found.reference for found in parsed("31/00412/DISC", "The papers came late.")] == ["31/00412/DISC"]
+    assert parsed("2031/0412", "The papers came late.") == []
+
+
+@pytest.mark.parametrize("title", ["31/00412/FUL", PORCH])
+def test_a_verdict_below_a_title_is_for_that_application(title):
+    body = ("Approved", f"31/00500/FUL {GARAGE}")
+    assert "Approved" in comments(*body, title=f"Planning: {title}")[0]
+
+
+def test_verdicts_do_not_lead_if_the_last_ends_the_minute():
+    assert comments("Approved", PORCH, "Refused", GARAGE, "Withdrawn") == ["Refused", "Withdrawn"]
+
+
+def test_a_decision_that_cites_another_application_is_no_entry():
+    body = (f"31/00412/FUL {PORCH}", "Decision: Object, as for 29/00100/FUL, the extension")
+    assert [found.reference for found in applications(*body)] == ["31/00412/FUL"]
+
+
+def test_one_row_does_not_show_what_the_columns_of_several_hold():
+    rows = table(
+        ["31/00412/FUL", "Erection of a garage", "9 Mill Lane, Wickmere"],
+        ["31/00455/FUL", "Fernlea", "Ms Roe"],
+        ["31/00456/FUL", "Oakdene", "Mr Lee"],
+    )
+    assert [site for site, _ in subjects(rows)][1:] == ["Fernlea", "Oakdene"]
+
+
+def test_a_line_beside_a_labelled_proposal_is_no_other():
+    body = ("31/00412/F", "Location: 4 Mill Lane", "History: Erection of a shed", "Proposal: Erection of a porch")
+    assert subjects(*body)[0] == ("4 Mill Lane", "Erection of a porch")
+
+
+def test_an_address_below_a_comment_is_not_the_site():
+    assert subjects("31/00412/F Fernlea - rear extension", "Object", "6 Mill Lane")[0][0] == "Fernlea"
+
+
+def test_works_keep_a_bracket_with_more_works():
+    works = "Proposed Alterations (rear extension)"
+    assert subjects(f"31/00412/F {works}") == [(None, works)]
+
+
+def test_a_stray_address_leaves_a_regular_list_its_sites():
+    body = ("4 Mill Lane", "31/00412/F", "7 Quay Street", "No objection", "9 Ash Road", "31/00500/F")
+    assert applications(*body)[-1].site == "9 Ash Road"
