@@ -440,5 +440,47 @@ def test_a_shaded_subheader_is_not_a_measure(row, shaded, is_subheader):
 
 
 def test_codes_in_the_first_column_are_not_commentary():
-    rows = rated_rows(RESULTS, RESULT_COLOURS, {}, first="Performance")
+    rows = rated_rows(RESULTS.replace("K", "HSG-"), RESULT_COLOURS, {}, first="Performance")
     assert [row.commentary for row in rows] == [None] * 4
+
+
+def test_a_shaded_measure_is_no_subheader_among_others_without_references():
+    sheet = RESULTS.replace("K3", "|Housing|Town|Rural\n")
+    assert "Housing" in [row.title for row in rated_rows(sheet, RESULT_COLOURS, {(3, 1): GREY})]
+
+
+def test_the_upper_line_of_a_header_may_be_above_words():
+    assert ruled_table(f"*||Further\n{PAYMENTS}", [60, 110, 110, 60, 60]).columns[2] == "Further Details"
+
+
+def test_the_first_field_of_a_form_is_not_its_title():
+    assert ruled_table(f"Owner|The clerk\n{FIGURES}", [120, 60, 60], [(0, 2)]).title is None
+
+
+@pytest.mark.parametrize(
+    "rows",
+    [
+        "Wages|410|411\nRates|90|95\nPost|12|14\nFuel|30|31\n*Grants|Lottery|Borough\nAudit|180|190",
+        "Wages|410|411\n*Parks\n*Grants|Lottery|Borough\nAudit|Later|Later\nFuel|30|31\nPost|12|14",
+        "Wages|Later|Later\n*Parks\n*Grants|Lottery|Borough\nAudit|180|190",
+    ],
+    ids=["no heading above", "no amounts below", "no amounts above"],
+)
+def test_a_bold_row_of_words_is_not_always_a_second_header(rows):
+    pack = parse_sheet(f"*Item|Budget|Actual\n{rows}", [120, 60, 60], "gridlines", tagged=False)
+    assert len(tables_of(pack)) == 1
+
+
+@pytest.mark.parametrize(
+    "sheet",
+    [
+        "*Name|Role|Ward\nAnn Roe|Chair|North\n\n*Task|Owner|Due\nMend gate|Clerk|May",
+        "Name|Role|Ward\nAnn Roe|Chair|North\n\nTask|Owner|Due\nMend gate|Clerk|May",
+        "Wages|410|411\nAudit|180|190\n\nRents|310|320\nFees|12|14",
+        "*Item|Cost\nAudit|180\n\nRents|310\nFees|12",
+    ],
+    ids=["bold headers", "plain headers", "no header", "two columns"],
+)
+def test_grids_are_not_joined_without_one_header_over_several_columns(sheet):
+    widths = [120, 60, 60][: sheet.partition("\n")[0].count("|") + 1]
+    assert len(tables_of(parse_sheet(sheet, widths, "borders", tagged=False))) == 2
