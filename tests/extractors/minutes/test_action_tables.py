@@ -176,6 +176,11 @@ def test_a_decision_in_a_column_for_both_stays_a_decision():
     assert [action.owner for action in second.actions] == ["Clerk"]
 
 
+def test_a_decision_that_starts_like_a_task_stays_in_the_text():
+    first, _ = beside_minutes("Decisions and Actions", "Approved the new hinges.", "Clerk")
+    assert (first.paragraphs[-1].text, first.actions) == ("Approved the new hinges.", ())
+
+
 def test_a_remark_in_a_mixed_column_stays_in_the_text():
     first, second = beside_minutes("Notes / Actions", "Same as last year.", "Clerk to order hinges")
     assert (first.paragraphs[-1].text, first.actions) == ("Same as last year.", ())
@@ -183,7 +188,9 @@ def test_a_remark_in_a_mixed_column_stays_in_the_text():
 
 
 def test_an_entry_with_the_words_of_a_header_keeps_its_row():
-    assert [item.number for item in beside_minutes("Action", "AA", "For action", "BE")] == ["1", "2", "3"]
+    rows = [["1. Gate", "It is broken.", "AA"], ["2. Roof", "It leaks.", "For action"], ["3. Hall", "It is cold.", ""]]
+    items = minutes_of("**PRESENT: Cllrs Ash and Elm**", table(["Item", "", "Action"], *rows)).items
+    assert "It leaks." in [paragraph.text for item in items for paragraph in item.paragraphs]
 
 
 @pytest.mark.parametrize("header", ["Decisions and Actions", "Action:", "Action"])

@@ -1,5 +1,7 @@
 """Business without a usual heading: above the first item, and under an unnumbered "AOB"."""
 
+import json
+
 import pytest
 
 import agendaparse
@@ -62,7 +64,8 @@ def test_a_short_paragraph_is_an_item_only_with_a_record():
         "Eleven members of the public were present for the first part of the meeting, which was chaired by Ann Ash. "
         "Apologies for lateness were received from two members, who had been held up by the road works on the bridge.",
         "The Chair welcomed everyone to the meeting and thanked them for coming out on such a wet evening. She asked "
-        "members to switch off their telephones and to speak through the chair, so that the whole hall could hear.",
+        "members to switch off their telephones and to speak through the chair, so that the whole hall could hear. "
+        "She said that she was glad to welcome the new Clerk.",
         "Anybody who wishes to speak at a meeting should write to the office by noon on the day before. Papers are "
         "available in large print or in another language on request, and the hall has a ramp and a hearing loop for "
         "those who need them.",
@@ -100,3 +103,14 @@ def test_other_business_without_text_is_an_item_unless_it_ends_a_list():
     assert "AOB" in [item.title for item in minutes_of(TITLE, PRESENT, ITEMS, "AOB", last).items]
     listed = minutes_of(TITLE, PRESENT, ITEMS, "**4. Next agenda**\nFees\nAOB", last)
     assert "AOB" not in [item.title for item in listed.items]
+
+
+def test_a_correction_can_give_the_opening_business_a_title(tmp_path):
+    paper = "\n".join([TITLE, PRESENT, TALK, ITEMS]).replace("\n", "\n\n").encode()
+    pack = agendaparse.parse(paper)
+    item = pack.minutes[0].items[0].model_dump(mode="json")
+    scalars = {name: value for name, value in item.items() if not isinstance(value, list)}
+    change = {"action": "correct", "path": "minutes[0].items[0].title", "value": "Police", "record": scalars}
+    saved = tmp_path / "saved.json"
+    saved.write_text(json.dumps({"sha256": pack.source.sha256, "changes": [change | {"where": item["where"]}]}))
+    assert agendaparse.parse(paper, corrections=saved).minutes[0].items[0].title == "Police"
