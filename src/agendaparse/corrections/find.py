@@ -106,11 +106,17 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
         known: The candidates.
         sought: The other record's scalar fields, `where` and path.
     """
+    if sought.record and _is_blank(sought.record, sought.record):  # an item without number and title
+        return _only(found for found in known if is_nearby(found, sought) and _is_blank(found.record, sought.record))
     similar = [(similarity(sought.record, one.record), one) for one in known if _may_overlap(one, sought)]
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:
         return None
     return min((one for share, one in similar if share == best), key=lambda one: _distance(one, sought))
+
+
+def _is_blank(record: Json, names: Iterable[str]) -> bool:
+    return all(is_empty(record.get(name)) or is_provenance(name) for name in names)
 
 
 def _distance(found: Found, other: Found) -> tuple[list[bool], bool, Steps]:
