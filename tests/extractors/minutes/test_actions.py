@@ -451,7 +451,7 @@ def test_a_list_of_actions_continues_after_the_fields_of_a_task(labels, fields):
         ("Fire Service to follow up.", "Fire Service"),
         ("Annual Report to follow.", None),
         ("Standing Orders to say so.", None),
-        ("Summer Fair to follow.", None),
+        ("Annual Return to follow.", None),
         ("Annual Report to members.", None),
         ("Annual Report to Cllr Ash.", None),
         ("Annual Report - print it.", None),
