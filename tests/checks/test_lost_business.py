@@ -18,9 +18,11 @@ def line(text, left=72, kind="paragraph"):
     return SectionBlock(kind=kind, text=text, where=(Where(page=2, bbox=(left, 100, left + 50, 112)),))
 
 
-def table(*rows):
+def table(*rows, title=None):
     header, *cells = (tuple(row.split("|")) for row in rows)
-    return SectionBlock(kind="table", table=Table(columns=header, rows=tuple(cells)), where=(Where(page=2),))
+    return SectionBlock(
+        kind="table", table=Table(title=title, columns=header, rows=tuple(cells)), where=(Where(page=2),)
+    )
 
 
 def lost_actions(blocks, *actions):
@@ -67,11 +69,21 @@ def test_actions_that_were_not_read_are_quoted_and_cited(blocks, first, count):
         [line("Action log"), line("The Clerk spoke to the log.")],
         [line("Action log"), SectionBlock(kind="list_item", label="4.1", text="The Clerk spoke to the log.")],
         [line("Actions"), line("Nothing to report.")],
+        [table("Action|Who", "Mend the stile|AA", title="Actions from the last meeting")],
+        [table("The Clerk told the meeting what had been done about the pier|Who", "It still leaks|AA")],
         [line("Action plan for the park"), line("It is to be printed.")],
     ],
 )
 def test_other_tables_and_empty_columns_hold_no_actions(blocks):
     assert lost_actions(blocks) == []
+
+
+def test_a_list_that_the_profile_ignores_gives_no_warning(tmp_path):
+    paper = MINUTES.format("Questions and actions\n\nAnn to dig.").encode()
+    profile = tmp_path / "elmbury.toml"
+    profile.write_text('[ignore]\nheadings = ["Questions and actions"]\n', encoding="utf-8")
+    assert "action-unclaimed" in agendaparse.parse(paper).quality.reasons
+    assert "action-unclaimed" not in agendaparse.parse(paper, profile=profile).quality.reasons
 
 
 def test_a_summary_may_reword_the_actions_that_were_read():
@@ -95,6 +107,17 @@ def test_other_business_that_is_no_item(text, titles, count):
     items = [MinuteItem(title=title) for title in ("Pier", *titles)]
     found = check_headings(items, [line("Pier"), line(text)], "minutes")
     assert [warning.severity for warning in found] == ["warning"] * count
+
+
+def test_other_business_may_be_a_lettered_part_of_an_item():
+    part = SectionBlock(kind="list_item", label="(c)", text="Any other business")
+    assert list(check_headings([MinuteItem(title="Pier")], [line("Pier"), part], "minutes")) == []
+
+
+def test_two_numbers_are_no_series():
+    minutes = Minutes(items=tuple(MinuteItem(number=f"31/0{number}", title="Pier") for number in (5, 6)))
+    blocks = tuple(line(f"31/0{number}. Pier") for number in (4, 5, 6))
+    assert check_minutes([minutes], [Section(kind="minutes", blocks=blocks)]) == []
 
 
 @pytest.mark.parametrize(
@@ -201,7 +224,7 @@ def test_a_models_answer_clears_the_warning(tmp_path):
             },
         ),
         ("The new crest was adopted.", "decision-unclaimed", {"narrative_decisions": ["@The new crest was adopted."]}),
-        ("It leaks.\n\nA.O.B.\n\n## 3. Pier\n\nIt rusts.", "heading-unclaimed", {"title": "@A.O.B."}),
+        ("It leaks.\n\naob\n\nIt rusts.", "heading-unclaimed", {"title": "@aob"}),
     ],
 )
 def test_a_models_answer_clears_each_kind_of_warning(text, code, records, tmp_path):
@@ -243,6 +266,13 @@ def test_a_correction_that_holds_the_text_clears_the_warning(text, flagged):
     item = {"title": "Pumps", "paragraphs": [{"text": text}]}
     change = Change(action="add", path="minutes[0].items", value=item, record={"date": "2031-03-04"})
     assert correct(pack, [change]).quality.reasons == ("unclaimed-text",) * flagged
+
+
+def test_a_correction_that_leaves_a_hundred_words_does_not_clear_the_warning():
+    pack = agendaparse.parse(with_text_above_the_attendance(f"{talk('pump', 12)}\n\n{talk('well', 12)}"))
+    item = {"title": "Pumps", "paragraphs": [{"text": talk("pump", 12)}]}
+    change = Change(action="add", path="minutes[0].items", value=item, record={"date": "2031-03-04"})
+    assert correct(pack, [change]).quality.reasons == ("unclaimed-text",)
 
 
 @pytest.mark.parametrize(

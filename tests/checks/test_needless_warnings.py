@@ -63,6 +63,11 @@ def test_only_a_paper_for_a_meeting_needs_a_title_block(title, lines):
     assert len(warnings(check_report(Report(title=title), paragraphs(*lines, "wards affected: all")))) == 1
 
 
+def test_a_paper_with_recommendations_needs_a_title():
+    report = Report.model_validate({"recommendations": [{"text": "That the oaks be felled."}]})
+    assert len(warnings(check_report(report, ()))) == 1
+
+
 @pytest.mark.parametrize(("rows", "count"), [(12, 0), (2, 1)])
 def test_a_row_of_a_long_list_names_no_committee(rows, count):
     table = Table(columns=("No.", "Asset", "Place", "Year"), rows=(("1", "Notice Board", "Mill Lane", "2030"),) * rows)
