@@ -109,7 +109,9 @@ def _person_row(person: ArchivedPerson) -> Sequence[str | None]:
 def _person(person: ArchivedPerson) -> DisplayPart:
     rows = []
     for date, committee, parts in person.meetings:
-        citation = next(one.citation for one in person.mentions if (one.date, one.committee) == (date, committee))
+        citation = next(
+            mention.citation for mention in person.mentions if (mention.date, mention.committee) == (date, committee)
+        )
         rows.append(
             (str(date), committee, ", ".join(part.replace("_", " ") for part in parts), citation_line(citation))
         )
@@ -127,17 +129,25 @@ def _person(person: ArchivedPerson) -> DisplayPart:
 def _interests(person: ArchivedPerson) -> DisplayPart | None:
     """A table in which only the first row of a declaration describes it."""
     rows = []
-    for _, same in groupby(person.interests, key=lambda one: (one.declaration, one.number, one.title)):
-        for index, one in enumerate(same):
+    for _, same in groupby(
+        person.interests, key=lambda interest: (interest.declaration, interest.number, interest.title)
+    ):
+        for index, interest in enumerate(same):
             declared = (
-                str(one.date or ""), shortened(one.interest or ""), describe_interest(one.kind, one.withdrew),
-                joined((one.number, one.title)),
-            )  # fmt: skip
-            motion = one.vote and joined((f"motion {one.motion_outcome or 'put'}", one.motion_text))
-            result = (shortened(one.decision or motion or ""), one.vote, None if index else citation_line(one.citation))
+                str(interest.date or ""),
+                shortened(interest.interest or ""),
+                describe_interest(interest.kind, interest.withdrew),
+                joined((interest.number, interest.title)),
+            )
+            motion = interest.vote and joined((f"motion {interest.motion_outcome or 'put'}", interest.motion_text))
+            result = (
+                shortened(interest.decision or motion or ""),
+                interest.vote,
+                None if index else citation_line(interest.citation),
+            )
             rows.append((*(None if index else text for text in declared), *result))
     heading = ("date", "interest", "minuted as", "minute", "decision", "their vote", "page")
-    title = f"Interests ({len({one.declaration for one in person.interests})})"
+    title = f"Interests ({len({interest.declaration for interest in person.interests})})"
     return DisplayPart(title, [DisplayTable(heading, rows)]) if rows else None
 
 

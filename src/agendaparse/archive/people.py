@@ -59,7 +59,7 @@ def _joined_surnames(stated: tuple[tuple[str, str], ...]) -> dict[str, str]:
     """Map each surname in a profile to the first of those that the profile connects it with."""
     groups: dict[str, set[str]] = {}
     for pair in stated:
-        joined = {one for name in pair for one in groups.get(surname_of(name), {surname_of(name)})}
+        joined = {surname for name in pair for surname in groups.get(surname_of(name), {surname_of(name)})}
         groups |= dict.fromkeys(joined, joined)
     return {surname: min(group) for surname, group in groups.items()}
 
@@ -92,7 +92,12 @@ def resolve_people(mentions: Iterable[Mention], stated: Mapping[str, str] | None
     """
     spellings = sorted(
         _spellings(list(mentions), stated or {}),
-        key=lambda one: (-_FULLNESS[one.fullness], -len(one.mentions), -len(_initials(one.name)), one.name),
+        key=lambda spelling: (
+            -_FULLNESS[spelling.fullness],
+            -len(spelling.mentions),
+            -len(_initials(spelling.name)),
+            spelling.name,
+        ),
     )
     people: list[_Cluster] = []
     for spelling in spellings:
@@ -133,7 +138,7 @@ def _serving(joined: list[tuple[_Cluster, MergeEvidence]], spelling: _Spelling) 
     if not spelling.dates:
         return joined
     first, last = min(spelling.dates), max(spelling.dates)
-    spans = [(min(dates, default=first), max(dates, default=last)) for dates in (one.dates for one, _ in joined)]
+    spans = [(min(dates, default=first), max(dates, default=last)) for dates in (person.dates for person, _ in joined)]
     overlapping = [
         (pair, span) for pair, span in zip(joined, spans, strict=True) if span[0] <= last and first <= span[1]
     ]
@@ -146,8 +151,12 @@ def _person_ids(people: Sequence[_Cluster]) -> dict[_Cluster, str]:
     """An id is a hash of the council and the fullest spelling, so more mentions of a known person do not change it."""
     ids: dict[_Cluster, str] = {}
     seen: Counter[str] = Counter()
-    for person in sorted(people, key=lambda one: min(_order(spelling.mentions[0]) for spelling in one.spellings)):
-        fullest = max(person.spellings, key=lambda one: (_FULLNESS[one.fullness], len(one.name), one.name))
+    for person in sorted(
+        people, key=lambda cluster: min(_order(spelling.mentions[0]) for spelling in cluster.spellings)
+    ):
+        fullest = max(
+            person.spellings, key=lambda spelling: (_FULLNESS[spelling.fullness], len(spelling.name), spelling.name)
+        )
         mention = fullest.mentions[0]
         name = f"{_scope(mention.council, mention.citation.pack)}|{_plain(fullest.name)}"
         seen[name] += 1
@@ -268,10 +277,11 @@ class _Cluster:
             self.warnings.append(f"{self.name!r} is named as councillor and as officer.")
         mentions = [mention for spelling in self.spellings for mention in spelling.mentions]
         mentions.sort(key=_order)
+        names = [*(spelling.name for spelling in self.spellings), *(mention.name for mention in mentions)]
         return ArchivedPerson(
             self.name,
             next((mention.council for mention in mentions if mention.council), None),
-            tuple(dict.fromkeys([*(one.name for one in self.spellings), *(mention.name for mention in mentions)])),
+            tuple(dict.fromkeys(names)),
             tuple(self.evidence),
             tuple(dict.fromkeys(self.warnings)),
             tuple(mentions),
@@ -288,7 +298,7 @@ def _are_one_councillor(own: _Spelling, other: _Spelling, kind: str | None) -> b
         return False
     if kind != "initials":
         return own.is_at_full_council
-    return any(one.is_at_full_council or len(one.meetings) > 1 for one in (own, other))
+    return any(spelling.is_at_full_council or len(spelling.meetings) > 1 for spelling in (own, other))
 
 
 def _spellings(mentions: list[Mention], stated: Mapping[str, str]) -> Iterator[_Spelling]:
@@ -357,16 +367,17 @@ def _minutes_id(mention: Mention) -> str:
 
 def _with_evidence(spelling: _Spelling, stated: Mapping[str, str]) -> _Spelling:
     """Add evidence for the mentions whose spelling differs from the one that their meeting or a profile gives."""
-    others = group_pairs((one.name, one) for one in spelling.mentions if _plain(one.name) != _plain(spelling.name))
+    others = group_pairs(
+        (mention.name, mention) for mention in spelling.mentions if _plain(mention.name) != _plain(spelling.name)
+    )
     for name, mentions in others.items():
         meetings = len({mention.meeting_key or _minutes_id(mention) for mention in mentions})
         where = "a meeting" if meetings == 1 else f"{meetings} meetings"
-        kind, reason = (
-            _agree(spelling.name, name) or "surname",
-            f"named in the minutes of {where} whose list has nobody else of that name",
-        )
+        kind = _agree(spelling.name, name) or "surname"
+        reason = f"named in the minutes of {where} whose list has nobody else of that name"
         if _plain(name) in stated:
-            kind, reason = "profile", "the profile says so"
+            kind = "profile"
+            reason = "the profile says so"
         bodies = tuple(sorted({mention.committee for mention in mentions if mention.committee}))
         text = f"{name!r} is {spelling.name!r}: {reason}."
         spelling.evidence.append(MergeEvidence((spelling.name, name), kind, bodies, meetings, text))

@@ -66,7 +66,7 @@ _Finding = tuple[_Meeting, Diagnostic]
 def compare_meetings(archive: Archive) -> dict[str, list[Diagnostic]]:
     """Return what is missing from each pack of an archive, or before it. A pack without findings has an empty list."""
     meetings = _meetings(archive)
-    councils = _grouped((one for one in meetings if one.row["meeting_key"]), "council")
+    councils = _grouped((meeting for meeting in meetings if meeting.row["meeting_key"]), "council")
     accounted_for = _accounted_for(archive)
     findings = [*_nobody_present(meetings, archive), *_nothing_decided(meetings, archive)]
     for council in councils:
@@ -91,7 +91,7 @@ def _meetings(archive: Archive) -> list[_Meeting]:
     text_of = {row["id"]: row["text"] for row in texts.rows("id", "text")}
     for row in tables["minutes"].rows("id", "meeting", "number", "title", "page", "label", "first_line", "last_line"):
         meetings.get(row["meeting"], _Meeting({})).minutes.append(row | {"text": text_of.get(row["id"])})
-    return sorted(meetings.values(), key=lambda one: (one.date, one.row["id"]))
+    return sorted(meetings.values(), key=lambda meeting: (meeting.date, meeting.row["id"]))
 
 
 def _grouped(meetings: Iterable[_Meeting], *columns: str) -> list[list[_Meeting]]:
@@ -111,7 +111,7 @@ def _nobody_present(meetings: Sequence[_Meeting], archive: Archive) -> Iterator[
     files = archive.tables["files"].rows("pack", "review_reasons")
     incomplete = {row["pack"] for row in files if "field-missing" in (row["review_reasons"] or ())}
     for body in _grouped(meetings, "council", "committee"):
-        has_lists = any(one.row["attendance_read"] and one.row["council"] for one in body)
+        has_lists = any(meeting.row["attendance_read"] and meeting.row["council"] for meeting in body)
         for meeting in body:
             if not meeting.row["attendance_read"] and (has_lists or meeting.row["pack"] in incomplete):
                 yield _finding(meeting, "nobody-present", "Nobody was read as present.")
@@ -170,7 +170,11 @@ def _longest_first(name: str) -> tuple[int, str]:
 def _unlisted(surname: str, spellings: Sequence[str], listed: Sequence[str], top: str) -> list[str]:
     """The spellings of a surname that the top of some minutes has, and that no listed name accounts for."""
     if namesakes := [name for name in listed if surname == surname_of(name) or surname in folded_words(name)]:
-        others = (name for name in spellings if not any(same_person(name, one) or name in one for one in namesakes))
+        others = (
+            name
+            for name in spellings
+            if not any(same_person(name, namesake) or name in namesake for namesake in namesakes)
+        )
         return [name for name in others if regex.search(rf"(?<![\w.]\.? )\b{regex.escape(fold(name))}\b", top)]
     # A surname may be an ordinary word ("Village Hall"), so it must follow a title, a given name or a separator.
     given = "|".join(regex.escape(word) for name in spellings for word in fold(name).split()[:-1]) or "mr"
@@ -184,7 +188,9 @@ def _top_of(meeting: _Meeting, load: Callable[[str], AgendaPack]) -> str:
         passages = passages_of(load(meeting.row["pack"]))
     except (OSError, ValueError, KeyError):
         return ""
-    top = next((one for one in passages if one.section.kind == "minutes" and one.date == meeting.date), None)
+    top = next(
+        (passage for passage in passages if passage.section.kind == "minutes" and passage.date == meeting.date), None
+    )
     if top is None or top.starts_item:
         return ""
     text = "\n".join(block.full_text for block in top.blocks)[:MAX_TOP_CHARS].replace(meeting.row["venue"] or "\0", "")
@@ -248,14 +254,14 @@ def _may_be(printed: dt.date, real: dt.date) -> bool:
 
 def _number_gaps(council: Sequence[_Meeting]) -> Iterator[_Finding]:
     """The numbers between one meeting's last minute and the next one's first. Committees may share a series."""
-    dates = [one.date for one in council]
-    for body in _grouped((one for one in council if one.numbers), "committee"):
+    dates = [meeting.date for meeting in council]
+    for body in _grouped((meeting for meeting in council if meeting.numbers), "committee"):
         for before, meeting in pairwise(body):
             (stem, last), (next_stem, first) = before.numbers[-1], meeting.numbers[0]
             if stem != next_stem or not 1 < first - last <= MAX_MISSING_NUMBERS:
                 continue
             between = council[bisect_left(dates, before.date) : bisect(dates, meeting.date)]
-            used = {number for one in between for number in one.numbers}
+            used = {number for held in between for number in held.numbers}
             if missing := [number for number in range(last + 1, first) if (stem, number) not in used]:
                 subject = (
                     f"Minute {missing[0]} is" if len(missing) == 1 else f"Minutes {missing[0]} to {missing[-1]} are"

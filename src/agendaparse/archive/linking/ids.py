@@ -46,9 +46,9 @@ class Ids:
         packs = {sha256[:ID_HASH_CHARS]: sha256 for sha256 in tables["files"]["pack"].to_pylist() if sha256}
         filled = {name: self._with_items(table, packs) for name, table in tables.items() if name != "files"}
         filled["files"] = tables["files"]
-        files = {one: self.items.files[one] for one in _known(tables["files"]["id"], self.items.files)}
+        files = {file_id: self.items.files[file_id] for file_id in _known(tables["files"]["id"], self.items.files)}
         for column in ("item_id", "item_evidence", "url", "meeting"):
-            values = {one: file[column] for one, file in files.items() if column in file}
+            values = {file_id: file[column] for file_id, file in files.items() if column in file}
             filled["files"] = _updated(filled["files"], column, tables["files"]["id"], values)
         if "people" in filled:
             filled["people"] = _updated(filled["people"], "person_id", filled["people"]["id"], self.persons)

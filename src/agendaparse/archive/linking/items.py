@@ -67,7 +67,9 @@ class LinkedItems:
 
     def add_meeting(self, store: Store, meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> None:
         """Load and match the files of a meeting. A file whose JSON is damaged is left as it is."""
-        distinct = {_identity(one): one for one in sorted(members, key=lambda one: not one.file.is_duplicate)}
+        distinct = {
+            _identity(member): member for member in sorted(members, key=lambda member: not member.file.is_duplicate)
+        }
         files = self._load(store, distinct)
         packs = {key: file.pack for key, file in files.items()}
         items, matched = match_meeting(
@@ -82,7 +84,7 @@ class LinkedItems:
             self.items.append(
                 _item_row(meeting, item, position, ids) | held | {"cut_short": _is_cut_short(item, shortened)}
             )
-        appendices = {id(report) for one, pack in loaded if one.file.is_appendix for report in pack.reports}
+        appendices = {id(report) for member, pack in loaded if member.file.is_appendix for report in pack.reports}
         for member, pack in loaded:
             found = matches[_identity(member)]
             if not member.file.is_duplicate:
@@ -187,7 +189,9 @@ def _report_of(match: Match | None, appendices: set[int]) -> Report | None:
     reports = [report for report in match.item.reports if id(report) not in appendices] if match else []
     listing = [report for report in reports if report.appendices]
     recommending = [report for report in reports if report.recommendations]
-    return next((some[0] for some in (reports, listing, recommending) if len({one.title for one in some}) == 1), None)
+    return next(
+        (some[0] for some in (reports, listing, recommending) if len({report.title for report in some}) == 1), None
+    )
 
 
 def _record_ids(pack: AgendaPack) -> dict[int, tuple[str, str]]:
@@ -203,7 +207,8 @@ def _record_ids(pack: AgendaPack) -> dict[int, tuple[str, str]]:
 
 
 def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tuple[str, str]]) -> Row:
-    name, minute = meeting.name, next(iter(item.minutes), None)
+    name = meeting.name
+    minute = next(iter(item.minutes), None)
     first = (*item.entries, *item.minutes, *item.reports)[0]
     where = first.where[0] if first.where else None
     own = [report for report in item.reports if report.recommendations and same_body(report.committee, name.committee)]
@@ -216,7 +221,7 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
         "position": position,
         "number": item.number,
         "title": item.title,
-        "other_titles": sorted({*item.titles, *(one.title for one in own if one.title)} - {item.title or ""}),
+        "other_titles": sorted({*item.titles, *(report.title for report in own if report.title)} - {item.title or ""}),
         "reference": _reference(item, own),
         "minute": minute and ids[id(minute)][0],
         "taken_with": item.taken_with and f"{meeting.id}|{item.taken_with.key}",
@@ -231,8 +236,8 @@ def _item_row(meeting: Meeting, item: Item, position: int, ids: Mapping[int, tup
 
 def _reference(item: Item, reports: Sequence[Report]) -> str | None:
     """The decision or application number in its title, or else the only one in its reports and its minute."""
-    applications = [one.reference for minute in item.minutes for one in minute.applications]
-    applications += [one.reference for report in reports for one in report.applications]
+    applications = [application.reference for minute in item.minutes for application in minute.applications]
+    applications += [application.reference for report in reports for application in report.applications]
     found = references_in(item.titles) or references_in(
         (*applications, *(text for report in reports for text in (report.reference, report.title)))
     )
@@ -241,14 +246,15 @@ def _reference(item: Item, reports: Sequence[Report]) -> str | None:
 
 def _is_cut_short(item: Item, shortened: Sequence[Diagnostic]) -> bool | None:
     """Whether a saved page ends a minute before a whole decision; None if an older result does not say which."""
-    if not all(one.counts for one in shortened):
+    if not all(warning.counts for warning in shortened):
         return None
-    is_listed = any(f"item {item.number or '(unnumbered)'}" in one.counts for one in shortened)
+    is_listed = any(f"item {item.number or '(unnumbered)'}" in warning.counts for warning in shortened)
     is_whole = any(
-        (one.text.endswith(".") and not one.text.endswith("..")) or len(one.text.split()) >= MIN_DECISION_WORDS
+        (resolution.text.endswith(".") and not resolution.text.endswith(".."))
+        or len(resolution.text.split()) >= MIN_DECISION_WORDS
         for minute in item.minutes
-        for one in minute.resolutions
-        if one.basis != "narrative" or one.kind != "noted"
+        for resolution in minute.resolutions
+        if resolution.basis != "narrative" or resolution.kind != "noted"
     )
     return is_listed and not is_whole
 
@@ -261,6 +267,6 @@ def _other_bodies(item: Item, committee: str | None) -> list[str]:
     """The bodies that the item is referred to, or that its reports were also written for."""
     named = [resolution.to for minute in item.minutes for resolution in minute.resolutions]
     for report in item.reports:
-        named += [report.committee, *(one.to for one in report.recommendations)]
-        named += [one.body for one in report.also_considered_by]
+        named += [report.committee, *(recommendation.to for recommendation in report.recommendations)]
+        named += [consideration.body for consideration in report.also_considered_by]
     return sorted({body for body in named if body and not same_body(body, committee)})

@@ -55,7 +55,7 @@ class Listings:
             return None
         by_name = self._links.get(address_key(file.name), ())
         found = self._links.get(file.row["source"]) or [
-            one for one in by_name if len(by_name) <= MAX_CANDIDATES and self._is_target(file, one)
+            meeting for meeting in by_name if len(by_name) <= MAX_CANDIDATES and self._is_target(file, meeting)
         ]
         return _only_meeting(found, file, strict=not file.minutes and not file.is_appendix)
 
@@ -64,9 +64,10 @@ class Listings:
         council, _, date = meeting.name
         if file.council and council and file.council != council and not file.is_appendix:
             return False
-        if date and any(one.date and one.date > date for one in file.minutes.values()):
+        if date and any(minutes.date and minutes.date > date for minutes in file.minutes.values()):
             return False
-        name, pages = address_key(file.name), self._page_folders[meeting]
+        name = address_key(file.name)
+        pages = self._page_folders[meeting]
         if not pages.isdisjoint(self._namesakes[name]):
             return file.folder in pages
         if date and date in (file.written_for.date, file.path_date):

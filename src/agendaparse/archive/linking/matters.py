@@ -50,7 +50,9 @@ _CASE_WORDS = _CASE_KINDS | ROUTINE_WORDS | terms_of(
 """A title with a kind of case and only these words is a general heading. It does not say which case an item is."""
 _PLACE_WORDS = terms_of(" ".join(LIKELY_STREET_WORDS)) | terms_of("arms close farm hotel house inn land site")
 _PERIODIC_WORDS = terms_of("monitoring performance monthly quarterly q scorecard dashboard")
-_STANDING_SUBJECTS = [terms_of(one) for one in ("work programme", "work plan", "workplan", "forward plan", "minutes")]
+_STANDING_SUBJECTS = [
+    terms_of(title) for title in ("work programme", "work plan", "workplan", "forward plan", "minutes")
+]
 _MONTH_WORDS = terms_of(" ".join(MONTHS))
 _DECIDING_BODIES = terms_of("council cabinet executive policy")
 
@@ -102,7 +104,7 @@ class _Item:
             return True
         title = self.titles[0]
         is_general = title.words <= ROUTINE_WORDS and not (title.period and title.words)
-        return is_general or any(one <= title.words for one in _STANDING_SUBJECTS)
+        return is_general or any(subject <= title.words for subject in _STANDING_SUBJECTS)
 
     def refers_to(self, other: _Item) -> bool:
         return any(same_body(body, other.row["committee"]) for body in self.row["other_bodies"] or ())
@@ -143,29 +145,33 @@ def affected_by(changed: Sequence[Row], rows: Sequence[Row]) -> list[Row]:
     if len(ids) * MIN_ITEMS_PER_CHANGE > len(rows):
         return list(rows)
     items = sorted(map(_Item, rows), key=lambda item: item.date)
-    sharing = group_by((one for one in items if one.row["reference"]), lambda item: item.row["reference"])
+    sharing = group_by((item for item in items if item.row["reference"]), lambda item: item.row["reference"])
     reached = {item for item in items if item.row["id"] in ids}
     pending = [item for item in map(_Item, changed) if not item.is_routine]
     while pending:
         item = pending.pop()
-        near = (one for one in _around(item, items) if one not in reached and not item.words.isdisjoint(one.words))
-        similar = (one for one in near if not one.is_routine and _may_join(item, one))
+        near = (
+            candidate
+            for candidate in _around(item, items)
+            if candidate not in reached and not item.words.isdisjoint(candidate.words)
+        )
+        similar = (candidate for candidate in near if not candidate.is_routine and _may_join(item, candidate))
         found = {*sharing.get(item.row["reference"], ()), *similar} - reached
         reached |= found
         pending += found
     return [item.row for item in reached]
 
 
-def _may_join(one: _Item, other: _Item) -> bool:
-    return bool(_title_evidence(one, other) or _title_evidence(other, one))
+def _may_join(item: _Item, other: _Item) -> bool:
+    return bool(_title_evidence(item, other) or _title_evidence(other, item))
 
 
 def _around(item: _Item, items: Sequence[_Item]) -> Sequence[_Item]:
     """Those of some items, in order of date, that are near enough to an item for a title to join them."""
     if not item.row["meeting_date"]:
         return ()
-    start = bisect_left(items, item.date - MAX_GAP, key=lambda one: one.date)
-    return items[start : bisect_right(items, item.date + MAX_GAP, key=lambda one: one.date)]
+    start = bisect_left(items, item.date - MAX_GAP, key=lambda neighbour: neighbour.date)
+    return items[start : bisect_right(items, item.date + MAX_GAP, key=lambda neighbour: neighbour.date)]
 
 
 def _matter_id(first: _Item) -> str:
@@ -173,7 +179,7 @@ def _matter_id(first: _Item) -> str:
 
 
 def _by_reference(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item, str]]:
-    groups = group_by((one for one in items if one.row["reference"]), lambda item: item.row["reference"])
+    groups = group_by((item for item in items if item.row["reference"]), lambda item: item.row["reference"])
     return ((earlier, later, "reference") for same in groups.values() for earlier, later in pairwise(same))
 
 
@@ -182,7 +188,7 @@ def _with_similar_titles(items: Sequence[_Item]) -> Iterator[tuple[_Item, _Item,
     with_word = group_pairs((word, item) for item in items if item.row["meeting_date"] for word in item.words)
     counts = Counter({word: len(found) for word, found in with_word.items()})
     pairs: dict[tuple[_Item, _Item], None] = {}
-    for item in (one for one in items if one.row["meeting_date"]):
+    for item in (item for item in items if item.row["meeting_date"]):
         rare = (sorted(title.words, key=lambda word: (counts[word], word))[:RARE_WORDS] for title in item.titles)
         for found in (with_word[word] for words in rare for word in words):
             for other in _around(item, found):
@@ -206,7 +212,7 @@ def _title_evidence(earlier: _Item, later: _Item) -> str | None:
 
 def _is_business(*items: _Item) -> bool:
     """Without a report or a decision, the same title may be no more than the wording of the council's template."""
-    return any(one.row["reports"] or one.row["decided"] for one in items)
+    return any(item.row["reports"] or item.row["decided"] for item in items)
 
 
 def _evidence_at_one_body(earlier: _Item, later: _Item, pairs: Sequence[tuple[_Title, _Title]]) -> str | None:
@@ -221,7 +227,7 @@ def _evidence_across_bodies(earlier: _Item, later: _Item, pairs: Sequence[tuple[
     if (earlier.refers_to(later) or later.refers_to(earlier)) and any(_contains(a, b) for a, b in pairs):
         return "title, referral"
     # Two service committees each have their own "Fees and Charges", but what goes to the cabinet is the same business.
-    is_decided = any(terms_of(one.row["committee"]) & _DECIDING_BODIES for one in (earlier, later))
+    is_decided = any(terms_of(item.row["committee"]) & _DECIDING_BODIES for item in (earlier, later))
     same = (a for a, b in pairs if _say_the_same(a, b) and (len(a.words) > 1 or a.period & b.period))
     return (
         "title"
@@ -230,12 +236,12 @@ def _evidence_across_bodies(earlier: _Item, later: _Item, pairs: Sequence[tuple[
     )
 
 
-def _name_different_places(one: _Item, other: _Item) -> bool:
+def _name_different_places(item: _Item, other: _Item) -> bool:
     """Whether each has a title with an address or a site that the other lacks, such as those of their reports."""
     return all(
         any(title.words & _PLACE_WORDS and title.words - _PLACE_WORDS - _CASE_WORDS - b.words for title in a.titles)
-        for a, b in ((one, other), (other, one))
-    ) and not any(a == b and a.words & _PLACE_WORDS for a in one.titles for b in other.titles)
+        for a, b in ((item, other), (other, item))
+    ) and not any(a == b and a.words & _PLACE_WORDS for a in item.titles for b in other.titles)
 
 
 def _differ(a: Terms, b: Terms) -> bool:

@@ -62,7 +62,9 @@ class Moves:
 
     def apply(self, tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
         """Return the tables of a chunk with its relabelled files moved."""
-        files = [self.relabelled[one] for one in tables["files"]["id"].to_pylist() if one in self.relabelled]
+        files = [
+            self.relabelled[file_id] for file_id in tables["files"]["id"].to_pylist() if file_id in self.relabelled
+        ]
         if not files:
             return dict(tables)
         moved = {name: self.relabel(table) for name, table in tables.items() if name not in ("files", "meetings")}

@@ -45,7 +45,9 @@ def link_persons(parts: Mapping[str, pa.Table], packs: Collection[str] | None, a
     groups = group_pairs((namesakes_key(row, aliases), (chunk, row)) for chunk, row in _mentions(parts, packs, aliases))
     for key, rows in groups.items():
         mentions = [from_row(Mention, row, {}) for _, row in rows]
-        people = [one for one in resolve_people(mentions, stated_names(rows[0][1]["council"], aliases)) if one.id]
+        people = [
+            person for person in resolve_people(mentions, stated_names(rows[0][1]["council"], aliases)) if person.id
+        ]
         ids = {id(mention): person.id for person in people for mention in person.mentions}
         found.resolved.add(key)
         found.rows += map(_person_row, people)
@@ -81,5 +83,5 @@ def _person_row(person: ArchivedPerson) -> Row:
     return {
         "id": person.id, "pack": person.mentions[0].citation.pack, "council": person.council, "name": person.name,
         "spellings": list(person.spellings), "first_date": person.first, "last_date": person.last,
-        "evidence": [one.text for one in person.evidence], "warnings": list(person.warnings),
+        "evidence": [evidence.text for evidence in person.evidence], "warnings": list(person.warnings),
     }  # fmt: skip

@@ -80,9 +80,9 @@ def place_files(files: Sequence[StoredFile], catalogue: Catalogue) -> tuple[dict
 def digest(meeting: Meeting, members: Sequence[Member], not_held: NotHeld | None) -> str:
     """Return a hash of everything on which the links of a meeting depend."""
     inputs = [
-        (one.file.row["id"], one.file.json, one.file.council, sorted(one.file.replaces), one.file.for_old_date,
-         one.published, one.certain, one.minutes)
-        for one in members
+        (member.file.row["id"], member.file.json, member.file.council, sorted(member.file.replaces),
+         member.file.for_old_date, member.published, member.certain, member.minutes)
+        for member in members
     ]  # fmt: skip
     return hashlib.sha256(repr((meeting.name.committee, inputs, not_held)).encode()).hexdigest()[:ID_HASH_CHARS]
 
@@ -108,7 +108,9 @@ class _Folder:
         self.meetings = self._listed_meetings()
         found = {self.meetings.get(named.row) or named.in_council(file.council) for file, named in main}
         is_single = is_single and len({meeting.name.council for meeting in found}) == 1
-        self.meeting = max(found, key=lambda one: (len(one.name.committee or ""), one.id)) if is_single else None
+        self.meeting = (
+            max(found, key=lambda meeting: (len(meeting.name.committee or ""), meeting.id)) if is_single else None
+        )
         if self.meeting and not self._is_devoted_to(self.meeting.name):
             self.meeting = None
 
@@ -136,7 +138,7 @@ class _Folder:
         for file in self._files:
             if file.council is None:
                 own = _main_meeting(file)
-                peers = (one for one, named in by_date[own.date] if same_body(own.committee, named.committee))
+                peers = (peer for peer, named in by_date[own.date] if same_body(own.committee, named.committee))
                 file.council = _stated_council(list(peers)) or of_folder
 
     def _listed_meetings(self) -> dict[str, Meeting]:
@@ -148,7 +150,7 @@ class _Folder:
         found: dict[str, Meeting] = {}
         for file, named in (*agendas, *minutes):
             own = named.in_council(file.council)
-            same = [one for one in announced[named.date] if named.date and named.agrees(one.name)]
+            same = [meeting for meeting in announced[named.date] if named.date and named.agrees(meeting.name)]
             is_second_agenda = named is file.agenda and named.items > 1 and own.id != named.row
             found[named.row] = same[0] if len(same) == 1 and own not in same and not is_second_agenda else own
             if named is file.agenda and found[named.row] not in announced[named.date]:
@@ -162,7 +164,7 @@ def _main_meeting(file: StoredFile) -> NamedMeeting:
 
 def _are_one_meeting(named: Sequence[NamedMeeting]) -> bool:
     return bool(named) and all(
-        one.date == named[0].date and same_body(one.committee, named[0].committee) for one in named
+        document.date == named[0].date and same_body(document.committee, named[0].committee) for document in named
     )
 
 
@@ -192,7 +194,7 @@ def _place(file: StoredFile, folders: dict[str, _Folder], listings: Listings) ->
     if (meeting := folder.meeting) and _may_be_in(file, meeting.name):
         # Reports may give a shorter name of the committee than the agenda, which is in another folder.
         listed = listings.on_date(meeting.name.council, meeting.name.date) if not folder.has_agenda else []
-        same = [one for one in listed if same_body(one.name.committee, meeting.name.committee)]
+        same = [candidate for candidate in listed if same_body(candidate.name.committee, meeting.name.committee)]
         meeting = same[0] if len(same) == 1 else meeting
         return _Place(meeting, file.is_appendix or _is_dated(file, meeting.name))
     if file.agenda or file.minutes:
@@ -227,7 +229,7 @@ def _is_dated(file: StoredFile, meeting: MeetingName) -> bool:
 def _place_by_text(file: StoredFile, council: str | None, listings: Listings) -> _Place:
     own = file.written_for
     stated = own.in_council(file.council)
-    on_date = [one for one in listings.on_date(council, own.date or file.path_date) if own.agrees(one.name)]
+    on_date = [meeting for meeting in listings.on_date(council, own.date or file.path_date) if own.agrees(meeting.name)]
     if stated in on_date:
         return _Place(stated, certain=True)
     if listing := listings.listing(file, council):

@@ -77,9 +77,9 @@ class Schedule:
         dated = ((self.meetings[row], named) for row, (_, named) in self._documents.items())
         by_day = group_pairs((day, named) for day, named in dated if day.key and named.items)
         days = {day: documents for day, documents in by_day.items() if _may_be_several(documents)}
-        outlines = self._outlines([one.row for documents in days.values() for one in documents])
+        outlines = self._outlines([document.row for documents in days.values() for document in documents])
         for day, documents in days.items():
-            rows = {outlines[one.row]: one.row for one in documents}
+            rows = {outlines[document.row]: document.row for document in documents}
             sittings = find_sittings(rows)
             if len(sittings) < 2:
                 continue
@@ -122,9 +122,11 @@ class Schedule:
             self._in_folder[file.folder],
             self._in_folder[file.folder.rpartition("/")[0]],
             [self._listings.listing(file, day.name.council)],
-            (one for one, outlines in sittings.items() if has_item_for(titles, outlines)),
+            (meeting for meeting, outlines in sittings.items() if has_item_for(titles, outlines)),
         )
-        found = next((some[0] for one in evidence if len(some := [m for m in one if m and m in sittings]) == 1), None)
+        found = next(
+            (some[0] for indicated in evidence if len(some := [m for m in indicated if m and m in sittings]) == 1), None
+        )
         if found is None:
             return Meeting(file.row["pack"][:ID_HASH_CHARS], day.name)
         if not file.is_appendix:
@@ -200,13 +202,17 @@ class Schedule:
     def _with_business_of(self, old: Meeting, known: Iterable[Meeting]) -> Meeting | None:
         """The committee's next meeting, if it has the business of one that was postponed without a date."""
         date = old.name.date or dt.date.min
-        later = [one for one in known if one.name.date and date < one.name.date <= date + MAX_POSTPONEMENT]
+        later = [
+            meeting for meeting in known if meeting.name.date and date < meeting.name.date <= date + MAX_POSTPONEMENT
+        ]
         new = min(
-            (one for one in later if _on_date(one, date).id == key_of_day(old.id)), key=lambda one: one.id, default=None
+            (meeting for meeting in later if _on_date(meeting, date).id == key_of_day(old.id)),
+            key=lambda meeting: meeting.id,
+            default=None,
         )
         rows = {row: self.meetings[row] for row in self._documents if self.meetings[row] in (old, new)}
         outlines = self._outlines(rows)
-        before, after = ([outlines[row] for row in rows if rows[row] == one] for one in (old, new))
+        before, after = ([outlines[row] for row in rows if rows[row] == meeting] for meeting in (old, new))
         shares = (shared_business(a, b) or 0 for a in before for b in after)
         return new if max(shares, default=0) >= MIN_SHARED_BUSINESS else None
 
@@ -255,9 +261,10 @@ def _under_other_names(files: Sequence[StoredFile]) -> dict[str, Meeting]:
 
 def _may_be_several(documents: Sequence[NamedMeeting]) -> bool:
     """Whether the documents of a day give different times, or two of one kind give none."""
-    full = [one for one in documents if not one.is_supplement]
-    kinds = ([one.start for one in full if one.is_minutes == kind] for kind in (False, True))
-    return len({one.start for one in full} - {None}) > 1 or any(len(same) > 1 and None in same for same in kinds)
+    full = [document for document in documents if not document.is_supplement]
+    kinds = ([document.start for document in full if document.is_minutes == kind] for kind in (False, True))
+    times = {document.start for document in full} - {None}
+    return len(times) > 1 or any(len(same) > 1 and None in same for same in kinds)
 
 
 def _outline(named: NamedMeeting, items: Sequence[tuple[str | None, bool]]) -> Outline:

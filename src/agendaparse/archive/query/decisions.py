@@ -23,7 +23,11 @@ from agendaparse.matching.titles import share_in, term_list
 MIN_SHARED_WORDS = 0.6  # of the shorter text, if a resolution repeats a motion
 
 _DECIDER_LABEL: Final = regex.compile(
-    r"(?i)\b(?:(?:taken|made|decided) by|decision[- ](?:maker|taker)s?|(?:making|taking) (?:the )?decision)\b:?"
+    r"""(?ix) \b
+    (?: (?:taken|made|decided) \ by               # "Decision taken by:"
+      | decision [- ] (?:maker|taker) s?          # "Decision-maker"
+      | (?:making|taking) \ (?:the\ )? decision   # "Officer making the decision"
+    ) \b :?"""
 )
 _POST_LABEL: Final = regex.compile(r"(?i)(?:name of )?(?:officer|(?:cabinet|executive) member|portfolio holder)")
 _PLACE: Final = (
@@ -101,7 +105,7 @@ def _decided_by(report: Row) -> str | None:
             return str(cell["text"])
     # The label may be inside the cell of a form, at the start of its text.
     parts = (_DECIDER_LABEL.split(cell["text"] or "", maxsplit=1) for cell in report["header"] or ())
-    named = (one[1].strip() for one in parts if len(one) > 1 and len(one[0].split()) <= 1)
+    named = (halves[1].strip() for halves in parts if len(halves) > 1 and len(halves[0].split()) <= 1)
     posts = [cell["text"] for cell in report["header"] or () if _POST_LABEL.fullmatch(cell["column"])]
     return next(named, None) or report["written_for"] or (posts[0] if len(posts) == 1 else None)
 
@@ -154,8 +158,8 @@ def _repeated(resolutions: Sequence[Row], motions: Sequence[Row], *, by_order: b
     for share, index, key in sorted(shares):
         if -share >= MIN_SHARED_WORDS and index not in found and key not in found.values():
             found[index] = key
-    rest = [one for one in motions if one["id"] not in found.values() and one["kind"] != "procedural"]
-    vague = [one["id"] for one in reversed(rest) if by_order or not one["text"]]
+    rest = [motion for motion in motions if motion["id"] not in found.values() and motion["kind"] != "procedural"]
+    vague = [motion["id"] for motion in reversed(rest) if by_order or not motion["text"]]
     return {*found.values(), *vague[: len(resolutions) - len(found)]}
 
 
@@ -164,7 +168,7 @@ def _deciding(motions: Sequence[Row], *, has_resolution: bool) -> list[Row]:
     carried = [motion for motion in motions if motion["outcome"] == "carried"]
     main = [motion for motion in carried if motion["kind"] != "amendment"]
     is_settled = any(
-        one["kind"] in ("original", "substantive") and one["outcome"] in ("carried", "lost") for one in motions
+        motion["kind"] in ("original", "substantive") and motion["outcome"] in ("carried", "lost") for motion in motions
     )
     amendments = [motion for motion in carried if motion["kind"] == "amendment"]
     return main if is_settled or has_resolution else [*main, *amendments[-1:]]

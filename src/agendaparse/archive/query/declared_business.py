@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import pairwise
 
-from agendaparse.archive.query.parts import MinuteParts, Part
+from agendaparse.archive.query.parts import MinutePart, MinuteParts
 from agendaparse.archive.query.rows import Row
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.matching.titles import (
@@ -56,7 +56,7 @@ class Question:
 
     motions: list[Row] = field(default_factory=list)
     decisions: list[Row] = field(default_factory=list)
-    part: Part = field(default_factory=lambda: Part(0))
+    part: MinutePart = field(default_factory=lambda: MinutePart(0))
     section: str = ""
     lead: str = ""
 
@@ -106,7 +106,7 @@ def _by_application(questions: Sequence[Question], interest: str, parts: MinuteP
     return [question for question in questions if question.section and question.part.subject.application in named]
 
 
-def _by_cited_parts(questions: Sequence[Question], cited: Sequence[Part]) -> list[Question] | None:
+def _by_cited_parts(questions: Sequence[Question], cited: Sequence[MinutePart]) -> list[Question] | None:
     """The questions in the cited parts, such as "3b"; None if none is cited, or one has several subjects of its own."""
     if not cited:
         return None
@@ -138,15 +138,16 @@ def _questions(motions: Sequence[Row], decisions: Sequence[Row], *, split_amendm
 
 def _place(questions: Sequence[Question], parts: MinuteParts) -> None:
     """Give each question its part, and the text before it that can only be about it."""
-    positions = {one: parts.position(*one.motions, *one.decisions) for one in questions}
-    ends: dict[Part, int] = {}
+    positions = {question: parts.position(*question.motions, *question.decisions) for question in questions}
+    ends: dict[MinutePart, int] = {}
     for question, (part, before, _) in sorted(
         positions.items(), key=lambda pair: pair[1].part.start + len(pair[1].before)
     ):
-        question.part, question.lead = part, before[ends.get(part, 0) :].rpartition("\n")[2][-MAX_LEAD_CHARS:]
+        question.part = part
+        question.lead = before[ends.get(part, 0) :].rpartition("\n")[2][-MAX_LEAD_CHARS:]
         subject = part.subject
-        if (subject.heading or subject.application) and all(one.subject is not subject for one in ends):
-            above = (one.text for one in parts.parts if subject.start <= one.start < part.start)
+        if (subject.heading or subject.application) and all(earlier.subject is not subject for earlier in ends):
+            above = (earlier.text for earlier in parts.parts if subject.start <= earlier.start < part.start)
             question.section = "\n".join((*above, before + question.text))
         ends[part] = len(before) + len(question.text)
 
@@ -158,12 +159,12 @@ def _sub_items(declaration: Row, minute: Row) -> set[str]:
     return {key for key in keys if key != own and own and key.startswith(own) and not key[len(own)].isdecimal()}
 
 
-def _cited_parts(declaration: Row, minute: Row, parts: MinuteParts) -> list[Part]:
+def _cited_parts(declaration: Row, minute: Row, parts: MinuteParts) -> list[MinutePart]:
     """The parts that a declaration cites by a letter or number that no other part has."""
     own = number_key(minute["number"] or "")
-    numbered: dict[str, list[Part]] = defaultdict(list)
-    for part in (one for one in parts.parts if one.label):
-        labels = "".join(number_key(one.label) for one in part.path)
+    numbered: dict[str, list[MinutePart]] = defaultdict(list)
+    for part in (part for part in parts.parts if part.label):
+        labels = "".join(number_key(level.label) for level in part.path)
         numbered[own + labels if labels.isalpha() else labels].append(part)
     return [numbered[key][0] for key in _sub_items(declaration, minute) if len(numbered[key]) == 1]
 
@@ -175,7 +176,7 @@ def _names_application(interest: str, application: Row) -> bool:
 
 def _is_named(question: Question, declaration: Row, minute: Row) -> bool:
     """Whether a declaration has a question's paragraph number, its subheading, or the phrases of its subject."""
-    parts = [one for one in declaration["items"] or () if not one.isdecimal()]
+    parts = [number for number in declaration["items"] or () if not number.isdecimal()]
     if any(same_number(row["paragraph"], part) for row in question.motions[:1] for part in parts):
         return True
     interest = declaration["interest"] or ""
@@ -211,12 +212,14 @@ def _is_collective(title: str) -> bool:
 
 def _may_mean_other_business(declaration: Row, minute: Row, questions: Sequence[Question]) -> bool:
     """Whether a declaration may be about a part of the item that was withdrawn, or whose decision was not read."""
-    interest, title = declaration["interest"] or "", minute["title"] or ""
+    interest = declaration["interest"] or ""
+    title = minute["title"] or ""
     if (part := _NUMBERED_PART.search(interest)) and part[1] not in _NUMBERED_PART.findall(title):
         return True
-    wording = " ".join(f"{one.section} {one.lead} {one.text}" for one in questions).replace(interest, "")
+    texts = (f"{question.section} {question.lead} {question.text}" for question in questions)
+    wording = " ".join(texts).replace(interest, "")
     if references := references_in([interest]):
-        return not any(has_reference(f"{title} {wording}", one) for one in references)
+        return not any(has_reference(f"{title} {wording}", reference) for reference in references)
     if _sub_items(declaration, minute):
         return True
     details = words_only(terms_of(interest)) - _FUNCTION_WORDS - ROUTINE_WORDS - terms_of(title)

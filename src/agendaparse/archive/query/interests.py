@@ -74,7 +74,11 @@ class _Business:
             self._parts[minute],
         )
         if declaration["minute"] == minute:  # it is made when its subject is reached
-            later = [one for one in questions if not (one.decisions and _is_above(one.decisions[-1], declaration))]
+            later = [
+                question
+                for question in questions
+                if not (question.decisions and _is_above(question.decisions[-1], declaration))
+            ]
             questions = later or questions
         motions = {
             row["id"]: {
@@ -84,7 +88,7 @@ class _Business:
             for question in questions
             for row in question.motions
         }  # fmt: skip
-        decisions = [row for row in self._decisions[minute] if any(row in one.decisions for one in questions)]
+        decisions = [row for row in self._decisions[minute] if any(row in question.decisions for question in questions)]
         deciding = {row["motion"] for row in decisions}
         yield from (row for key, row in motions.items() if row["vote"] and key not in deciding)
         yield from ({"decision": row["text"], **motions.get(row["motion"], {})} for row in decisions)

@@ -49,7 +49,7 @@ _ROMAN = regex.compile(r"[ivx]+")
 
 
 @dataclass(eq=False)
-class Part:
+class MinutePart:
     """A part of a minute.
 
     Attributes:
@@ -66,17 +66,17 @@ class Part:
     heading: str = ""
     application: Row | None = None
     text: str = ""
-    parent: Part | None = None
+    parent: MinutePart | None = None
 
     @property
-    def path(self) -> list[Part]:
+    def path(self) -> list[MinutePart]:
         """The parts that it is in, outermost first, and itself."""
-        return [*(self.parent.path if self.parent else ()), self]
+        return [*self.parent.path, self] if self.parent else [self]
 
     @property
-    def subject(self) -> Part:
+    def subject(self) -> MinutePart:
         """The innermost part of its path that has a heading or an application, or else itself."""
-        return next((one for one in reversed(self.path) if one.heading or one.application), self)
+        return next((part for part in reversed(self.path) if part.heading or part.application), self)
 
     @property
     def opening(self) -> str:
@@ -96,7 +96,7 @@ class Position(NamedTuple):
         lead: The end of that text, without any earlier paragraph that has a decision of its own.
     """
 
-    part: Part
+    part: MinutePart
     before: str = ""
     lead: str = ""
 
@@ -116,9 +116,10 @@ class MinuteParts:
         self.applications = applications
         self._text = "\n".join(row["text"] for row in paragraphs)
         decided = dict(_locate(self._text, decisions))
-        self._decisions, self._spans = decided.values(), decided | dict(_locate(self._text, motions))
+        self._decisions = decided.values()
+        self._spans = decided | dict(_locate(self._text, motions))
         self.parts = list(self._divide(paragraphs))
-        for part, end in zip(self.parts, [*(one.start for one in self.parts[1:]), None], strict=True):
+        for part, end in zip(self.parts, [*(following.start for following in self.parts[1:]), None], strict=True):
             part.text = self._text[part.start : end].strip()
         for previous, part in pairwise(self.parts[1:]):
             part.parent = _parent(part, previous)
@@ -127,8 +128,8 @@ class MinuteParts:
         """Return the position of the first of some records that is in the text, or else a part of its own."""
         start = next((self._spans[row["id"]].start for row in records if row["id"] in self._spans), None)
         if start is None:
-            return Position(Part(0))
-        part = self.parts[bisect(self.parts, start, key=lambda one: one.start) - 1]
+            return Position(MinutePart(0))
+        part = self.parts[bisect(self.parts, start, key=lambda part: part.start) - 1]
         decided = (self._text.find("\n", span.start, start) for span in self._decisions)
         lead_start = max(part.start, start - MAX_LEAD_CHARS, *decided)
         above, _, own = self._text[lead_start:start].rpartition("\n")
@@ -136,19 +137,20 @@ class MinuteParts:
         lead = own if _END_OF_SENTENCE.search(own) else "\n".join((above.rpartition("\n")[2], own))
         return Position(part, self._text[part.start : start], lead)
 
-    def _divide(self, paragraphs: Sequence[Row]) -> Iterator[Part]:
+    def _divide(self, paragraphs: Sequence[Row]) -> Iterator[MinutePart]:
         labels = dict(_labels(self._text, paragraphs))
         lines = _LABEL.sub(lambda label: "\n" * len(label[0]), self._text)  # with the same offsets
         lines = lines.replace(" \n", "\n\n").replace("\n ", "\n\n")
         headings = {found.start(): found[0] for found in _HEADING.finditer(lines)}
         applications = dict(self._application_starts())
-        yield (part := Part(0))
+        yield (part := MinutePart(0))
         for start in sorted({*labels, *headings, *applications}):
-            label, application = labels.get(start, ""), applications.get(start)
+            label = labels.get(start, "")
+            application = applications.get(start)
             if self._is_clause(start) or (application and application is part.application and not label):
                 continue
             if label or application or not self._awaits_outcome(part, start):
-                yield (part := Part(start, label, headings.get(start, ""), application))
+                yield (part := MinutePart(start, label, headings.get(start, ""), application))
 
     def _application_starts(self) -> Iterator[tuple[int, Row]]:
         """The start of each sentence, motion or decision that names an application."""
@@ -163,7 +165,7 @@ class MinuteParts:
         """Whether an offset is inside a motion or a decision, whose clauses are not parts."""
         return any(start in span[1:] for span in self._spans.values())
 
-    def _awaits_outcome(self, part: Part, start: int) -> bool:
+    def _awaits_outcome(self, part: MinutePart, start: int) -> bool:
         """Whether a part is an application whose outcome is still to come, so that its subheadings do not end it."""
         outcome = (part.application or {}).get("outcome_raw") or ""
         return self._text.find(outcome[: LOCATING_CHARS[-1]], part.start) > start
@@ -190,11 +192,12 @@ def read_parts(
 
 def _locate(text: str, records: Sequence[Row]) -> Iterator[tuple[str, range]]:
     """Find each record after the one before it, since several may have the same words."""
-    text, after = text.replace("\n", " "), 0
-    for row in (one for one in records if one["text"]):
+    text = text.replace("\n", " ")
+    after = 0
+    for row in (record for record in records if record["text"]):
         wording = row["text"].replace("\n", " ")
         starts = (text.find(wording[:count], at) for at in (after, 0) for count in LOCATING_CHARS)
-        if (start := next((one for one in starts if one >= 0), None)) is not None:
+        if (start := next((offset for offset in starts if offset >= 0), None)) is not None:
             after = start + 1
             end = start + len(wording)
             if row.get("basis") == "cue":
@@ -215,14 +218,16 @@ def _labels(text: str, paragraphs: Sequence[Row]) -> Iterator[tuple[int, str]]:
     yield from ((found.end() + 1, found[0]) for found in _LABEL.finditer(text) if found.start() not in points)
 
 
-def _parent(part: Part, previous: Part) -> Part | None:
+def _parent(part: MinutePart, previous: MinutePart) -> MinutePart | None:
     """A list is under a label of another style, an application, or a heading that has no text of its own.
 
     A labelled heading on a line of its own covers the subheadings up to the next label.
     """
     if not part.label:
-        labelled = (one for one in previous.path if one.label)
-        return next((one for one in labelled if part.application or one.text.partition("\n")[0] == one.heading), None)
+        labelled = (outer for outer in previous.path if outer.label)
+        return next(
+            (outer for outer in labelled if part.application or outer.text.partition("\n")[0] == outer.heading), None
+        )
     follows_h = number_key(previous.label) + number_key(part.label) == "hi"
     for other in previous.path:
         if _style(other.label) == _style("h" if follows_h else part.label):

@@ -37,7 +37,11 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> Record
     stated = {surname_of(name) for names in aliases.values() for pair in names.items() for name in pair}
     surnames = stated if surname_of(wanted) in stated else {surname_of(wanted)}
     people = tables["all_people"].named("council", council)
-    printed = [one for one in pc.unique(people.to_arrow("name")["name"]).to_pylist() if surname_of(one) in surnames]
+    printed = [
+        spelling
+        for spelling in pc.unique(people.to_arrow("name")["name"]).to_pylist()
+        if surname_of(spelling) in surnames
+    ]
     rows = people.filter(is_in("name", printed)).rows()
     files = cited_files(tables.catalogue, {row["pack"] for row in rows})
     groups = group_pairs((namesakes_key(row, aliases), from_row(Mention, row, files)) for row in rows)
@@ -64,7 +68,7 @@ def find_people(tables: Tables, name: str, council: str | None = None) -> Record
 
 
 def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackFile]) -> tuple[DeclaredInterest, ...]:
-    records = [one.record for one in person.mentions if one.record_table == "declarations"]
+    records = [mention.record for mention in person.mentions if mention.record_table == "declarations"]
     if not records:
         return ()
     rows = combine_interests(tables["declarations"].filter(is_in("id", records)).rows(), tables, files).to_pylist()
@@ -74,7 +78,11 @@ def _interests(tables: Tables, person: ArchivedPerson, files: Mapping[str, PackF
 
 def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None:
     """The sums of a person's rows of `attendance_rates`."""
-    records = [one.record for one in person.mentions if one.record_table == "attendance" and one.part != "substituted"]
+    records = [
+        mention.record
+        for mention in person.mentions
+        if mention.record_table == "attendance" and mention.part != "substituted"
+    ]
     entries = tables["attendance"].filter(is_in("id", records)).rows()
     rates = list(AttendanceCounter(tables).rates(entries, person.first, person.last))
     totals = (sum(rate[name] for rate in rates) for name in ("attended", "expected", "not_read"))
@@ -83,13 +91,15 @@ def _attendance(tables: Tables, person: ArchivedPerson) -> AttendanceRate | None
 
 def _is_named(person: ArchivedPerson, wanted: str) -> bool:
     """Whether a name agrees with all of a person's spellings, or is one of them."""
-    kinds = [same_person(wanted, one) for one in person.spellings]
+    kinds = [same_person(wanted, spelling) for spelling in person.spellings]
     is_stated = any(
-        one.kind == "profile" and same_person(wanted, name) for one in person.evidence for name in one.names
+        evidence.kind == "profile" and same_person(wanted, name)
+        for evidence in person.evidence
+        for name in evidence.names
     )
     return all(kinds) or is_stated or ("initials" in kinds and wanted in person.spellings)
 
 
 def _without_copies(person: ArchivedPerson, copies: set[str]) -> ArchivedPerson:
-    mentions = tuple(one for one in person.mentions if not is_copy(one.record, copies))
+    mentions = tuple(mention for mention in person.mentions if not is_copy(mention.record, copies))
     return replace(person, mentions=mentions)

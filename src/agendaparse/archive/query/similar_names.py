@@ -62,9 +62,9 @@ def with_similar_names(persons: Sequence[Row], attendance: Sequence[Row]) -> lis
         councils[fold(row["council"] or row["pack"])].append(_Person(row, listed[row["id"]]))
     warnings: dict[str, list[str]] = defaultdict(list)
     for people in councils.values():
-        for one, other in _candidates(people):
-            if one.meetings.keys().isdisjoint(other.meetings) and (why := _likeness(one, other, people)):
-                for a, b in ((one, other), (other, one)):
+        for person, other in _candidates(people):
+            if person.meetings.keys().isdisjoint(other.meetings) and (why := _likeness(person, other, people)):
+                for a, b in ((person, other), (other, person)):
                     warnings[a.row["id"]].append(f"{b.row['name']!r} may be this person: {why}, and no list has both.")
     return [row | {"warnings": [*(row["warnings"] or ()), *warnings[row["id"]]]} for row in persons]
 
@@ -77,9 +77,9 @@ def _candidates(people: Sequence[_Person]) -> Iterator[tuple[_Person, _Person]]:
             if len(key.strip()) > 2:
                 groups[key].append(index)
     for first, second in sorted({pair for group in groups.values() for pair in combinations(group, 2)}):
-        one, other = people[first], people[second]
-        if one.surname != other.surname and (one.meetings or other.meetings):
-            yield one, other
+        person, other = people[first], people[second]
+        if person.surname != other.surname and (person.meetings or other.meetings):
+            yield person, other
 
 
 def _shortened(word: str) -> set[str]:
@@ -87,27 +87,28 @@ def _shortened(word: str) -> set[str]:
     return {word, *(word[:index] + word[index + 1 :] for index in range(len(word)))}
 
 
-def _likeness(one: _Person, other: _Person, council: Sequence[_Person]) -> str | None:
+def _likeness(person: _Person, other: _Person, council: Sequence[_Person]) -> str | None:
     """Why two people may be one, or None."""
-    agreement = same_person(f"{one.given} Ash".strip(), f"{other.given} Ash".strip())
+    agreement = same_person(f"{person.given} Ash".strip(), f"{other.given} Ash".strip())
     if agreement is None:
         return None
     if any(
-        a.surname in folded_words(b.row["name"])[1:] + b.surname.split("-") for a, b in ((one, other), (other, one))
+        a.surname in folded_words(b.row["name"])[1:] + b.surname.split("-")
+        for a, b in ((person, other), (other, person))
     ):
         return "one surname is part of the other"
-    is_long = max(len(one.surname), len(other.surname)) >= MIN_MISPRINT_LETTERS
-    if is_long and not _shortened(one.surname).isdisjoint(_shortened(other.surname)):
+    is_long = max(len(person.surname), len(other.surname)) >= MIN_MISPRINT_LETTERS
+    if is_long and not _shortened(person.surname).isdisjoint(_shortened(other.surname)):
         return "the surnames differ by a letter"
-    if len(one.first_name) > 1 and one.first_name == other.first_name and _is_handover(one, other, council):
+    if len(person.first_name) > 1 and person.first_name == other.first_name and _is_handover(person, other, council):
         return "one name replaces the other"
     return None
 
 
-def _is_handover(one: _Person, other: _Person, council: Sequence[_Person]) -> bool:
+def _is_handover(person: _Person, other: _Person, council: Sequence[_Person]) -> bool:
     """Whether one member is first listed just after the other is last, and alone, unlike those of an election."""
-    if one.span is None or other.span is None:
+    if person.span is None or other.span is None:
         return False
-    (_, left), (joined, _) = sorted((one.span, other.span))
-    newcomers = sum(person.span is not None and person.span[0] == joined for person in council)
+    (_, left), (joined, _) = sorted((person.span, other.span))
+    newcomers = sum(member.span is not None and member.span[0] == joined for member in council)
     return dt.timedelta() < joined - left <= MAX_HANDOVER and newcomers == 1

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 
-from agendaparse.archive.query.parts import Part, Position, read_parts
+from agendaparse.archive.query.parts import MinutePart, Position, read_parts
 from agendaparse.archive.query.rows import Row, grouped
 from agendaparse.archive.query.search.terms import Query
 from agendaparse.archive.query.tables import Tables
@@ -66,7 +66,7 @@ def _share_with_interests(decisions: Sequence[Row], interests: Sequence[Row]) ->
 def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
     """The texts that say what a motion or decision is about: its headings, and the sentences that lead up to it."""
     *outer, part = position.part.path
-    headings = (one.opening if one.application else one.heading for one in outer)
+    headings = (ancestor.opening if ancestor.application else ancestor.heading for ancestor in outer)
     lead = [text for _, text in sentences(position.lead) if len(money_in(text)) <= MAX_LEAD_AMOUNTS][
         -MAX_LEAD_SENTENCES:
     ]
@@ -77,12 +77,12 @@ def _context(record: Row, minute: Row, position: Position) -> tuple[str, ...]:
     return minute["title"] or "", *headings, part.opening if is_near else "", *lead
 
 
-def _is_other_subject(part: Part, with_words: Sequence[Part], title: str | None, query: Query) -> bool:
+def _is_other_subject(part: MinutePart, with_words: Sequence[MinutePart], title: str | None, query: Query) -> bool:
     """Whether a part has a subject of its own, while other parts of the minute open with the query's words.
 
     If the title has the words, every part is about them, unless the title also lists that part: "Drains and Benches".
     """
-    if not part.opening or not with_words or any(one in with_words for one in part.path):
+    if not part.opening or not with_words or any(level in with_words for level in part.path):
         return False
     if not query.is_in(title):
         return True

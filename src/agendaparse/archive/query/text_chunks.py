@@ -21,7 +21,11 @@ def archive_chunks(tables: Tables, max_chars: float) -> Iterator[TextChunk]:
     for sha256, row in files.items():
         pack = tables.catalogue.store.read_pack(row["json"])
         context = context_of_file(pack, row)
-        passages = (one for one in passages_of(pack) if not is_copy(f"{sha256[:ID_HASH_CHARS]}/{one.record}", copies))
+        passages = (
+            passage
+            for passage in passages_of(pack)
+            if not is_copy(f"{sha256[:ID_HASH_CHARS]}/{passage.record}", copies)
+        )
         yield from chunks_of(pack, max_chars, (_with_context(passage, context) for passage in passages))
 
 

@@ -63,7 +63,8 @@ def _conform(name: str, table: pa.Table, wanted: Collection[str] | None = None) 
     written.update(zip(table.column_names, table.columns, strict=True))
     found = (written[field.name] if field.name in written else pa.nulls(len(table), field.type) for field in schema)
     columns = [
-        one if one.type == field.type else one.cast(field.type) for one, field in zip(found, schema, strict=True)
+        column if column.type == field.type else column.cast(field.type)
+        for column, field in zip(found, schema, strict=True)
     ]
     return pa.Table.from_arrays(columns, schema=schema)
 

@@ -170,8 +170,8 @@ class RowNode:
 
     def add_contacts(self, people: Iterable[models.Contact | models.Signatory], part: str, path: str) -> None:
         """Add the mentions of contacts or signatories."""
-        for index, one in enumerate(people):
-            self.add_person(one, part, f"{path}/{index}", position=one.role)
+        for index, person in enumerate(people):
+            self.add_person(person, part, f"{path}/{index}", position=person.role)
 
     def add_tables(self, tables: Iterable[models.Table]) -> None:
         """Add the cells of its tables. Their words are indexed with the full text, if the pack has that."""

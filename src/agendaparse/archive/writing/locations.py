@@ -50,13 +50,13 @@ def update_locations(store: Store, moved: Mapping[str, str], restored: Collectio
         if new := duplicates.get(moved.get(row["id"], "")):
             was_at = {name: row[name] for name in (*_LOCATION, "added")}
             rows = [row | {name: new[name] for name in _LOCATION}, new | was_at]
-        for one in rows:
-            one["duplicate_of"] = moved.get(one["duplicate_of"], one["duplicate_of"])
-            one["added"] = now if one["id"] in latest else one["added"]
+        for file in rows:
+            file["duplicate_of"] = moved.get(file["duplicate_of"], file["duplicate_of"])
+            file["added"] = now if file["id"] in latest else file["added"]
         return rows
 
     def change(tables: Mapping[str, pa.Table]) -> dict[str, pa.Table]:
-        rows = [one for row in tables["files"].to_pylist() for one in updated(row)]
+        rows = [file for row in tables["files"].to_pylist() for file in updated(row)]
         return {**tables, "files": to_arrow("files", rows)}
 
     remove_files(store, duplicates, run)  # first, so that a killed run never leaves two rows with one id

@@ -25,7 +25,10 @@ _INFERRED_CODES: Final = ("council-from-text", "meeting-from-properties")
 _HEADING_LINES: Final = 6
 _SEPARATORS: Final = regex.compile(r"[-_+\s]+")
 _DATE: Final = regex.compile(
-    r"(?<!\d)(?P<year>(?:19|20)\d\d)(?P<sign>[-_. ]?)(?P<month>\d\d)(?P=sign)(?P<day>\d\d)(?!\d)"
+    r"""(?x) (?<!\d) (?P<year> (?:19|20) \d\d )
+    (?P<sign> [-_. ]? ) (?P<month> \d\d )   # "2024-03-12", "2024_03_12", "20240312"
+    (?P=sign) (?P<day> \d\d ) (?!\d)        # the same separator again
+    """
 )
 _BODY_SUFFIX: Final = regex.compile(r"\s+(?:committee|meeting)$", regex.IGNORECASE)
 _NOT_PLACE_NAME: Final = regex.compile(
@@ -170,7 +173,7 @@ def _council_of(pack: AgendaPack, given: str | None, source: str) -> tuple[str |
 def _council_in_title(pack: AgendaPack) -> str | None:
     """The council in the title of a saved page or at the head of a report. An appendix may be another body's paper."""
     if names := _council_names(pack):
-        is_mentioned = any(one.code == "council-from-text" for one in pack.diagnostics)
+        is_mentioned = any(diagnostic.code == "council-from-text" for diagnostic in pack.diagnostics)
         return names[0] if "html" in pack.source.media_type and not is_mentioned else None
     return _council_from_heading(pack) if (pack.reports or pack.work_plans) and not appendix_heading(pack) else None
 
@@ -182,7 +185,9 @@ def _council_names(pack: AgendaPack) -> list[str]:
 
 def _inferred_names(pack: AgendaPack) -> frozenset[str]:
     """The names of councils that the parser took from running text or file properties, as its diagnostics report."""
-    messages = [normalise_name(one.message) for one in pack.diagnostics if one.code in _INFERRED_CODES]
+    messages = [
+        normalise_name(diagnostic.message) for diagnostic in pack.diagnostics if diagnostic.code in _INFERRED_CODES
+    ]
     return frozenset(name for name in _council_names(pack) if any(normalise_name(name) in text for text in messages))
 
 

@@ -41,7 +41,9 @@ class PrintedText:
         found: list[tuple[int | None, Where]] = [*self._parts(text, evidence)] if len(evidence) > 1 else []
         if title and title != text and (heading := self._heading(title, evidence[0].page)):
             found.append((None, heading))
-        return [{"offset": at, "page": one.page, "label": one.label, "bbox": one.bbox} for at, one in found] or None
+        return [
+            {"offset": at, "page": where.page, "label": where.label, "bbox": where.bbox} for at, where in found
+        ] or None
 
     def is_wrapped(self, word: str, evidence: Sequence[Where]) -> bool:
         """Whether the cited pages print a word only in pieces, as a narrow column does."""

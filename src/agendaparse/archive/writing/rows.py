@@ -240,7 +240,7 @@ def _add_report(paper: RowNode, report: models.Report, path: str) -> None:
         "reports", path, report, context=context, written_for=report.committee, report_date=report.date,
         agenda_item=paper.agenda_item,
         portfolio_holders=[person.name for person in report.portfolio_holders],
-        contact_officers=[name for one in report.contact_officers if (name := one.name or one.role)],
+        contact_officers=[name for contact in report.contact_officers if (name := contact.name or contact.role)],
     )  # fmt: skip
     node.add_text("report", report.title, "title", number=report.agenda_item)
     for name in ("executive_summary", "reason_for_recommendation"):
@@ -254,7 +254,8 @@ def _add_report(paper: RowNode, report: models.Report, path: str) -> None:
         title = TITLE_SEPARATOR.join(name for name in (report.title, part.heading) if name) or None
         for index, paragraph in enumerate(part.paragraphs):
             if text := "\n".join([paragraph.text, *paragraph.bullets]).strip():  # else it only holds a table
-                path, where = f"content/{number}/paragraphs/{index}", paragraph.where or part.where
+                path = f"content/{number}/paragraphs/{index}"
+                where = paragraph.where or part.where
                 node.add_text("report", text, path, where=where, title=title, number=paragraph.number or part.number)
     for index, implication in enumerate(report.implications):
         node.add_text(

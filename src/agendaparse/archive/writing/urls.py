@@ -18,7 +18,7 @@ def with_url(pack: AgendaPack, source: str, redirected: str | None = None) -> Ag
     """
     if "://" not in source or source.startswith(("zip://", "file://")):
         return pack
-    url, base = (_CREDENTIALS.sub(r"\1", one) for one in (source, redirected or source))
+    url, base = (_CREDENTIALS.sub(r"\1", address) for address in (source, redirected or source))
     agenda = tuple(_with_full_links(item, base) if item.documents else item for item in pack.agenda)
     return pack.model_copy(update={"source": pack.source.model_copy(update={"url": url}), "agenda": agenda})
 

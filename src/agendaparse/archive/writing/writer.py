@@ -130,7 +130,7 @@ def rewrite_chunks(
             for name in catalogue.chunks[chunk].tables:
                 parts.setdefault(name, []).append(_full_part(catalogue.store, name, chunk))
         before = {
-            name: pa.concat_tables(one, promote_options="default").combine_chunks() for name, one in parts.items()
+            name: pa.concat_tables(tables, promote_options="default").combine_chunks() for name, tables in parts.items()
         }
         after = change(before)
         if any(name not in before or not table.equals(before[name]) for name, table in after.items()):
@@ -199,6 +199,6 @@ def _full_part(store: Store, name: str, chunk: str) -> pa.Table:
     table = upgrade(name, written) if name in TABLES else written
     if version_of(written.schema) == SCHEMA_VERSION:
         known = set(table.column_names)
-        for column in (one for one in written.column_names if one not in known):
+        for column in (column for column in written.column_names if column not in known):
             table = table.append_column(written.schema.field(column), written[column])
     return table

@@ -84,7 +84,8 @@ class Hit(Result):
     def difference(self) -> str | None:
         """Why it is only a near match, such as 'has "weir" for "wier"; lacks "cost"'. None for a match."""
         reasons = [f'has "{found}" for "{typed}"' for typed, found in self.spellings]
-        reasons += ["lacks " + ", ".join(f'"{word}"' for word in self.missing)] if self.missing else []
+        if self.missing:
+            reasons.append("lacks " + ", ".join(f'"{word}"' for word in self.missing))
         return "; ".join(reasons) or None
 
     @property

@@ -19,7 +19,7 @@ from agendaparse.archive.query.search.hits import SearchResults
 from agendaparse.archive.query.search.index import item_key
 from agendaparse.archive.query.search.index_file import is_damage
 from agendaparse.archive.query.search.ranking import Search, check_kind
-from agendaparse.archive.query.search.scope import Filters, Part, Scope, Searched
+from agendaparse.archive.query.search.scope import Filters, Scope, Searched, SearchedItem
 from agendaparse.archive.query.stored_files import FILE_COLUMNS, files_by_pack
 from agendaparse.archive.query.tables import Tables
 from agendaparse.archive.storage.migrations import read_part
@@ -79,18 +79,20 @@ class _ArchiveScope:
 
         @cache
         def passes(council: str, committee: str, date: str) -> bool:
-            pairs = ((one, name) for some, name in zip(names, (council, committee), strict=True) for one in some)
+            pairs = (
+                (pattern, name) for some, name in zip(names, (council, committee), strict=True) for pattern in some
+            )
             in_period = str(filters.since or "") <= date <= str(filters.until or dt.date.max)
-            return in_period and all(regex.compile(one, regex.IGNORECASE).search(name) for one, name in pairs)
+            return in_period and all(regex.compile(pattern, regex.IGNORECASE).search(name) for pattern, name in pairs)
 
         reprints = _reprints(index.tables, self._files.where(status="duplicate").rows(*_REPRINT_COLUMNS))
-        self.parts: dict[int, list[Part]] = {}
+        self.parts: dict[int, list[SearchedItem]] = {}
         for number, *values, is_minutes in index.db.execute("select * from parts"):
-            own = Part(*values)
+            own = SearchedItem(*values)
             parts = [own] if added is None or own.pack in added else []
             if own.pack in reprints and not is_minutes:  # minutes belong only to the meeting that they record
-                parts += [one for one in reprints[own.pack] if one.meeting != own.meeting]
-            if parts := [one for one in parts if passes(*one.meeting)]:
+                parts += [reprint for reprint in reprints[own.pack] if reprint.meeting != own.meeting]
+            if parts := [part for part in parts if passes(*part.meeting)]:
                 self.parts[number] = parts
 
     def read(self, row_ids: Iterable[int]) -> dict[int, Row]:
@@ -116,9 +118,9 @@ class _ArchiveScope:
         )  # fmt: skip
 
 
-def _reprints(tables: Tables, duplicates: list[Row]) -> dict[str, list[Part]]:
+def _reprints(tables: Tables, duplicates: list[Row]) -> dict[str, list[SearchedItem]]:
     """The meetings that duplicate files were published for, by pack. Their text is stored only for the first file."""
-    found: dict[str, list[Part]] = defaultdict(list)
+    found: dict[str, list[SearchedItem]] = defaultdict(list)
     if not duplicates:
         return found
     meetings = {row["meeting_key"]: row for row in tables["all_meetings"].rows("meeting_key", *_MEETING_COLUMNS)}
@@ -131,5 +133,5 @@ def _reprints(tables: Tables, duplicates: list[Row]) -> dict[str, list[Part]]:
             row: Row = file | names | {"agenda_item": item.get("number"), "item_title": item.get("title")}
             council, committee, date = (str(name or "") for name in names.values())
             key = item_key(row["item_id"], row["pack"], row["item_title"], date)
-            found[row["pack"]].append(Part(row["pack"], key, council, committee, date, row))
+            found[row["pack"]].append(SearchedItem(row["pack"], key, council, committee, date, row))
     return found

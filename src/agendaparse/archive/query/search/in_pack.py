@@ -14,7 +14,7 @@ from agendaparse.archive.query.search.hits import SearchResults
 from agendaparse.archive.query.search.index import index_rows
 from agendaparse.archive.query.search.index_file import make_tables
 from agendaparse.archive.query.search.ranking import Search, check_kind
-from agendaparse.archive.query.search.scope import Part, Searched
+from agendaparse.archive.query.search.scope import Searched, SearchedItem
 from agendaparse.archive.query.search.tokens import Tokenizer
 from agendaparse.archive.query.stored_files import PackFile
 from agendaparse.archive.writing.rows import rows_of
@@ -53,7 +53,7 @@ class _PackScope:
             make_tables(self.db)
             index_rows(self.db, self._rows, Tokenizer())
         self.size = len(self._rows)
-        self.parts = {number: [Part(*values)] for number, *values, _ in self.db.execute("select * from parts")}
+        self.parts = {number: [SearchedItem(*values)] for number, *values, _ in self.db.execute("select * from parts")}
         self.copies: frozenset[str] = frozenset()
         self.files = {file.sha256: PackFile(file.name, file.url) for file in (pack.source, *pack.source.files)}
         self.summary = _summary(pack, self._rows)
@@ -75,7 +75,8 @@ def _paragraphs(pack: AgendaPack) -> list[Row]:
 
 def _summary(pack: AgendaPack, rows: list[Row]) -> Searched:
     dates = {row["meeting_date"] for row in rows if row["meeting_date"]}
-    lacks_text = pack.source.text_layer == "none" or any(one.code == "no-text-layer" for one in pack.diagnostics)
+    codes = (diagnostic.code for diagnostic in pack.diagnostics)
+    lacks_text = pack.source.text_layer == "none" or "no-text-layer" in codes
     file_count = len(pack.source.files) or 1
     return Searched(
         papers=file_count if rows else 0,

@@ -34,8 +34,10 @@ def index_rows(db: sqlite3.Connection, new_rows: Iterable[Row], tokenizer: Token
     """Add rows of `paragraphs` under consecutive ids. Each must also have `iso_date`, its `meeting_date` as text."""
     rows = dict(enumerate(_with_owners(new_rows), first_id))
     texts = {row_id: tokenizer(row["text"]) for row_id, row in rows.items()}
-    overlaps, title_tokens = _overlaps(rows, texts), cache(tokenizer.__call__)
-    paragraphs, words = [], []
+    overlaps = _overlaps(rows, texts)
+    title_tokens = cache(tokenizer.__call__)
+    paragraphs = []
+    words = []
     parts: dict[tuple[object, ...], int] = {}
     for (row_id, row), titles in zip(rows.items(), _titles(rows.values()), strict=True):
         meeting = row["council"] or "", row["committee"] or "", row["iso_date"] or ""
@@ -45,7 +47,7 @@ def index_rows(db: sqlite3.Connection, new_rows: Iterable[Row], tokenizer: Token
         others = " ".join(map(str, overlaps[row_id])) if row_id in overlaps else ""
         paragraphs.append((row_id, part_id, row["kind"], _weight(row), row["paper"], *checksums, others))
         words.append((row_id, texts[row_id], *map(title_tokens, titles)))
-    db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((parts[one], *one) for one in parts))
+    db.executemany("insert into parts values (?, ?, ?, ?, ?, ?, ?)", ((parts[part], *part) for part in parts))
     db.executemany("insert into paragraphs values (?, ?, ?, ?, ?, ?, ?, ?)", paragraphs)
     db.executemany("insert into words (rowid, text, heading, context) values (?, ?, ?, ?)", words)
     db.executemany("insert or ignore into vocabulary values (?)", zip(tokenizer.new_words()))
@@ -102,16 +104,18 @@ def _titles(rows: Iterable[Row]) -> Iterator[tuple[str, str]]:
 def _overlaps(rows: Mapping[int, Row], texts: Mapping[int, str]) -> dict[int, set[int]]:
     """Pair each decision, or other record that is read from paragraphs, with the rows that have the same words."""
     by_owner = grouped(rows, lambda row_id: rows[row_id]["owner"])
-    tables = grouped((one for one in rows if rows[one]["kind"] == "table"), lambda one: _PAGE(rows[one]))
+    tables = grouped((row_id for row_id in rows if rows[row_id]["kind"] == "table"), lambda row_id: _PAGE(rows[row_id]))
     found: dict[int, set[int]] = defaultdict(set)
     for row_id, row in rows.items():
         is_summary = row["id"].endswith(("executive_summary/text", "reason_for_recommendation/text"))
         if texts[row_id] and (is_summary or row["kind"] in _EXTRACTED_KINDS):
             start = " ".join(texts[row_id].split(" ", MIN_OVERLAP_WORDS)[:MIN_OVERLAP_WORDS])
-            others = (one for one in by_owner[row["owner"]] if is_summary or rows[one]["kind"] != row["kind"])
-            same = [one for one in others if _repeats(texts[row_id], start, texts[one])]
+            others = (
+                other_id for other_id in by_owner[row["owner"]] if is_summary or rows[other_id]["kind"] != row["kind"]
+            )
+            same = [other_id for other_id in others if _repeats(texts[row_id], start, texts[other_id])]
         elif row["kind"] != "table" and len(row["text"]) >= MIN_PASSAGE_CHARS:  # it may be laid out in a table
-            same = [one for one in tables.get(_PAGE(row), ()) if texts[row_id] in texts[one]]
+            same = [table_id for table_id in tables.get(_PAGE(row), ()) if texts[row_id] in texts[table_id]]
         else:
             continue
         for other in same:

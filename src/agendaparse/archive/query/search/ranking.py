@@ -113,7 +113,9 @@ class Search:
             "and kind = coalesce(?, kind) and part in (select value from json_each(?)) order by score desc limit ?",
             [*values, *values, expression, self._kind, json.dumps(list(self._scope.parts)), limit],
         )
-        return sorted(map(_Match._make, rows), key=lambda one: (-one.score, one.record in self._scope.copies, one.id))
+        return sorted(
+            map(_Match._make, rows), key=lambda match: (-match.score, match.record in self._scope.copies, match.id)
+        )
 
     def _near(self, loose: Query) -> Iterator[_Match]:
         """The texts that have every term in some spelling, and then those that lack some.
@@ -130,7 +132,8 @@ class Search:
         found = " + ".join(f"{rarity} * (id in (select rowid from words where words match ?))" for rarity in rarities)
         expression = self._expression([term for term in loose.terms if term.is_required], loose.terms)
         partial = self._select(f"({expression}) NOT ({matching})", found, terms, MAX_NEAR_CANDIDATES)
-        yield from _spread(self._without_repeats(partial), lambda one: one.weight)  # so that they lack different words
+        # Spread them by weight, so that they lack different words.
+        yield from _spread(self._without_repeats(partial), lambda match: match.weight)
 
     def _suggestion(self, spellings: Mapping[str, Sequence[str]]) -> str | None:
         text = self._words
@@ -174,7 +177,7 @@ class Search:
                 Hit, row | location, {part.pack: PackFile(row["name"], row["url"])} if part.reprint else files,
                 score=match.score, words=words, snippet=snippet,
                 highlights=tuple(dict.fromkeys((start, end) for start, end, _ in query.find(snippet))),
-                other_items=tuple(one.item for one in others if one.reprint and one.reprint["item_id"]),
+                other_items=tuple(other.item for other in others if other.reprint and other.reprint["item_id"]),
             )  # fmt: skip
             yield hit if query is self._query else _with_differences(hit, self._query, query)
 
@@ -187,21 +190,25 @@ def _spread(matches: Iterable[_Match], group_of: Callable[[_Match], object]) -> 
         group = group_of(match)
         spread.append(match._replace(score=match.score / (1 + _REPEAT_PENALTY * better[group])))
         better[group] += 1
-    return sorted(spread, key=lambda one: -one.score)
+    return sorted(spread, key=lambda match: -match.score)
 
 
 def _respelt(term: Term, spellings: Mapping[str, Sequence[str]]) -> Term:
     """A term that close spellings of its words meet too."""
     forms = [(any_form(word), any_form(other)) for word in term.words for other in spellings.get(word, ())]
-    phrases = (tuple(new if one == old else one for one in phrase) for phrase in term.phrases for old, new in forms)
+    phrases = (
+        tuple(new if token == old else token for token in phrase) for phrase in term.phrases for old, new in forms
+    )
     return term if term.is_required else replace(term, phrases=tuple(dict.fromkeys((*term.phrases, *phrases))))
 
 
 def _with_differences(hit: Hit, query: Query, loose: Query) -> Hit:
     """Say which terms a near match lacks, and which it has in another spelling."""
     texts = (hit.title or "", hit.text)
-    exact = {one.term for text in texts for one in query.find(text)}
-    close = {one.term: text[one.start : one.end] for text in texts for one in loose.find(text)}
+    exact = {occurrence.term for text in texts for occurrence in query.find(text)}
+    close = {
+        occurrence.term: text[occurrence.start : occurrence.end] for text in texts for occurrence in loose.find(text)
+    }
     others = [(term.typed, close.get(index)) for index, term in enumerate(query.terms) if index not in exact]
     missing = tuple(typed for typed, found in others if not found)
     return replace(hit, missing=missing, spellings=tuple((typed, found) for typed, found in others if found))

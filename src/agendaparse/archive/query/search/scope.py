@@ -25,7 +25,7 @@ class Filters(NamedTuple):
     added: dt.datetime | None = None
 
 
-class Part(NamedTuple):
+class SearchedItem(NamedTuple):
     """The text of one item in one pack, at one meeting. `reprint` is the duplicate file that puts it there, if any."""
 
     pack: str
@@ -81,7 +81,7 @@ class Scope(Protocol):
 
     db: sqlite3.Connection
     size: int
-    parts: dict[int, list[Part]]
+    parts: dict[int, list[SearchedItem]]
     copies: frozenset[str]
     files: dict[str, PackFile]
 

@@ -17,32 +17,42 @@ MAX_WINDOW_WORDS: Final = 50
 
 def find_snippet(row: Row, query: Query) -> tuple[str, Row]:
     """Return the snippet of a row of `paragraphs`, and the columns of evidence to cite for it."""
-    text, stored = row["text"], row["locations"] or ()
-    locations = [one for one in stored if one["offset"] is not None] or [row | {"offset": 0}]
+    text = row["text"]
+    stored = row["locations"] or ()
+    locations = [location for location in stored if location["offset"] is not None] or [row | {"offset": 0}]
     found = query.find(text)
     if not found:
-        headings = [one for one in stored if one["offset"] is None]
+        headings = [location for location in stored if location["offset"] is None]
         return f"{row['title']}: {_cut(row, [(0, SNIPPET_CHARS)])}", _around([*headings, locations[0]])
-    offsets = [one["offset"] for one in locations]
-    printed = {one: locations[max(0, bisect_right(offsets, one.start) - 1)] for one in found}
-    by_page = grouped(found, lambda one: printed[one]["page"])
-    on_page = max(by_page.values(), key=lambda some: (len({one.term for one in some}), _merit(_window(some))))
+    offsets = [location["offset"] for location in locations]
+    printed = {occurrence: locations[max(0, bisect_right(offsets, occurrence.start) - 1)] for occurrence in found}
+    by_page = grouped(found, lambda occurrence: printed[occurrence]["page"])
+    on_page = max(
+        by_page.values(), key=lambda some: (len({occurrence.term for occurrence in some}), _merit(_window(some)))
+    )
     window = _window(on_page)
-    shown = {one.term: one for one in reversed([*window, *on_page, *found])}.values()
+    shown = {occurrence.term: occurrence for occurrence in reversed([*window, *on_page, *found])}.values()
     spare = max(CONTEXT_CHARS, (SNIPPET_CHARS - window[-1].end + window[0].start) // 2)
     start = max(0, min(window[0].start - spare, len(text) - SNIPPET_CHARS))
-    spans = [(start, start + SNIPPET_CHARS), *((one.start - CONTEXT_CHARS, one.end + CONTEXT_CHARS) for one in shown)]
-    return _cut(row, spans), _around([printed[one] for one in (*window, *shown)]) | _lines_of(row, [*window, *shown])
+    spans = [
+        (start, start + SNIPPET_CHARS),
+        *((occurrence.start - CONTEXT_CHARS, occurrence.end + CONTEXT_CHARS) for occurrence in shown),
+    ]
+    cited = [*window, *shown]
+    return _cut(row, spans), _around([printed[occurrence] for occurrence in cited]) | _lines_of(row, cited)
 
 
 def on_one_page(row: Row, query: Query) -> Row:
     """Cut a text that lacks a term to its sentences on the cited page, so that what it lacks is true of that page."""
-    text, locations = row["text"], [one for one in row["locations"] or () if one["offset"] is not None]
-    if len({one["page"] for one in locations}) < 2 or query.is_in(f"{row['title'] or ''}\n{text}"):
+    text = row["text"]
+    locations = [location for location in row["locations"] or () if location["offset"] is not None]
+    if len({location["page"] for location in locations}) < 2 or query.is_in(f"{row['title'] or ''}\n{text}"):
         return row
     page = find_snippet(row, query)[1]["page"]
-    ends = [*(one["offset"] for one in locations[1:]), len(text)]
-    spans = [(one["offset"], end) for one, end in zip(locations, ends, strict=True) if one["page"] == page]
+    ends = [*(location["offset"] for location in locations[1:]), len(text)]
+    spans = [
+        (location["offset"], end) for location, end in zip(locations, ends, strict=True) if location["page"] == page
+    ]
     if not query.find(text):  # only its heading has the words
         return row
     start = text.rfind(". ", 0, spans[0][0]) + 1
@@ -50,7 +60,7 @@ def on_one_page(row: Row, query: Query) -> Row:
     start += len(part) - len(part.lstrip())
     if not Query(tuple(term for term in query.terms if term.is_required)).is_in(part):
         return row
-    locations = [one | {"offset": one["offset"] - start} for one in locations]
+    locations = [location | {"offset": location["offset"] - start} for location in locations]
     row_lines = [lines | {"offset": lines["offset"] - start} for lines in row["row_lines"] or ()]
     return row | {"text": part.strip(), "locations": locations, "row_lines": row_lines}
 
@@ -60,7 +70,11 @@ def _window(found: Sequence[Occurrence]) -> list[Occurrence]:
     windows = []
     for at, first in enumerate(found):
         last = first.start + SNIPPET_CHARS - 2 * CONTEXT_CHARS
-        nearest = {one.term: one for one in reversed(found[at : at + MAX_WINDOW_WORDS]) if one.start < last}
+        nearest = {
+            occurrence.term: occurrence
+            for occurrence in reversed(found[at : at + MAX_WINDOW_WORDS])
+            if occurrence.start < last
+        }
         windows.append(sorted(nearest.values()))
     return max(windows, key=_merit)
 
@@ -102,5 +116,5 @@ def _lines_of(row: Row, found: Sequence[Occurrence]) -> Row:
 def _around(locations: Sequence[Row]) -> Row:
     """The page of the first location, with the box around all that are on it."""
     page, label = locations[0]["page"], locations[0]["label"]
-    boxes = [Box(*one["bbox"]) for one in locations if one["page"] == page and one["bbox"]]
+    boxes = [Box(*location["bbox"]) for location in locations if location["page"] == page and location["bbox"]]
     return {"page": page, "label": label, "bbox": Box.around(boxes) if boxes else None}

@@ -271,8 +271,8 @@ def _joined_with_neighbours(typed: Sequence[_Typed], at: int, vocabulary: Vocabu
     """The compounds that a word makes with those beside it: "footbridge" meets both "foot" and "bridge"."""
     for start in range(max(0, at + 1 - MAX_COMPOUND_PARTS), at + 1):
         for end in range(max(at + 1, start + 2), min(len(typed), start + MAX_COMPOUND_PARTS) + 1):
-            words = [word for one in typed[start:end] for word in one.words]
-            is_open = all(one.kind in ("plain", "reference") and one.text != "OR" for one in typed[start:end])
+            words = [word for token in typed[start:end] for word in token.words]
+            is_open = all(token.kind in ("plain", "reference") and token.text != "OR" for token in typed[start:end])
             if is_open and _is_compound(words) and vocabulary.has_phrase(joined := (any_form("".join(words)),)):
                 yield joined
             if is_open:

@@ -49,7 +49,7 @@ class Vocabulary:
     def regular_forms(self, verb: str) -> list[str]:
         """Return the tokens of a verb and of those of its forms that only add an ending."""
         others = [] if is_irregular_past(verb) else self.starting(verb[:-1])
-        forms = (one for one in others if any_form(one) == any_form(verb) and not is_irregular_past(one))
+        forms = (word for word in others if any_form(word) == any_form(verb) and not is_irregular_past(word))
         return sorted(map(token_of, {verb, *forms}))
 
     def has_phrase(self, phrase: Sequence[str]) -> bool:
@@ -74,12 +74,12 @@ class Vocabulary:
         if not edits or len(word) < CHARS_PER_EDIT or not word.isalpha():
             return []
         sql = "select word from vocabulary where word >= 'a' and abs(length(word) - ?) <= ?"
-        words = [one for (one,) in self._db.execute(sql, [len(word), edits])]
+        words = [candidate for (candidate,) in self._db.execute(sql, [len(word), edits])]
         found = process.extract(word, words, scorer=distance.OSA.distance, score_cutoff=edits, limit=None)
         others = [
-            (one, apart)
-            for one, apart, _ in found
-            if any_form(one) != any_form(word) and apart * CHARS_PER_EDIT <= max(len(one), len(word))
+            (candidate, apart)
+            for candidate, apart, _ in found
+            if any_form(candidate) != any_form(word) and apart * CHARS_PER_EDIT <= max(len(candidate), len(word))
         ]
-        closest = [one for one, apart in others if apart == others[0][1]]
-        return sorted(closest, key=lambda one: -self.count([[any_form(one)]]))[:MAX_SPELLINGS]
+        closest = [candidate for candidate, apart in others if apart == others[0][1]]
+        return sorted(closest, key=lambda candidate: -self.count([[any_form(candidate)]]))[:MAX_SPELLINGS]

@@ -28,5 +28,5 @@ class Gaps:
         found = self._diagnostics[row["pack"]]
         for section in self._sections[row["pack"]]:
             if row["page"] in (pages := range(section["first_page"] or 0, (section["last_page"] or 0) + 1)):
-                return [one for one in found if one["page"] is None or one["page"] in pages]
+                return [diagnostic for diagnostic in found if diagnostic["page"] is None or diagnostic["page"] in pages]
         return found

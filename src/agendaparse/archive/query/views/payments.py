@@ -120,8 +120,9 @@ def _not_repeated(listed: Sequence[Row], earlier: Sequence[Row]) -> Iterator[Row
     """The rows that no earlier one matches in its amount and a word. Each earlier row matches only once."""
     by_amount = grouped(earlier, "pounds")
     for row in listed:
-        words, others = words_only(terms_of(row["row_text"])), by_amount[row["pounds"]]
-        if same := next((one for one in others if not words or words & terms_of(one["row_text"])), None):
+        words = words_only(terms_of(row["row_text"]))
+        others = by_amount[row["pounds"]]
+        if same := next((payment for payment in others if not words or words & terms_of(payment["row_text"])), None):
             others.remove(same)
         else:
             yield row

@@ -31,7 +31,7 @@ _SCHEDULING_NOTE = regex.compile(  # it comes and goes from plan to plan, while 
 
 
 @dataclass(eq=False)
-class _Entry:
+class _PlanEntry:
     """A planned item.
 
     Attributes:
@@ -98,11 +98,11 @@ def plan_outcomes(tables: Readers) -> Iterator[Row]:
             yield row | outcome | {"taken_on": _date(taken), "item_title": taken["title"]}
 
 
-def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
+def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_PlanEntry]:
     """Match one council's entries on their planned dates, drop the repeats, and look for the rest on other dates."""
     committees = sorted({item["committee"] for item in items if item["committee"]})
-    entries = [_Entry(row, _body(row, committees)) for row in rows]
-    entries.sort(key=lambda one: (one.issued or dt.date.min, one.plan), reverse=True)
+    entries = [_PlanEntry(row, _body(row, committees)) for row in rows]
+    entries.sort(key=lambda entry: (entry.issued or dt.date.min, entry.plan), reverse=True)
     _mark_latest_plans(entries, committees)
     for entry in entries:
         if date := entry.row["planned_date"]:
@@ -113,13 +113,16 @@ def _matched(rows: Sequence[Row], items: Sequence[Row]) -> list[_Entry]:
     for entry in entries:
         if entry.taken is None and entry.due and entry.row["council"]:  # without a council, only the date is evidence
             entry.taken = next(
-                (one for one in _on_other_dates(entry, entry.due, items) if one["id"] not in claimed), None
+                (item for item in _on_other_dates(entry, entry.due, items) if item["id"] not in claimed), None
             )
-            claimed |= {entry.taken["id"]: entry} if entry.taken else {}
+            if entry.taken:
+                claimed[entry.taken["id"]] = entry
     return _without_relisted(_without_reworded(entries, claimed), subjects)
 
 
-def _without_relisted(entries: Sequence[_Entry], listings: Mapping[object, Sequence[_Entry]]) -> list[_Entry]:
+def _without_relisted(
+    entries: Sequence[_PlanEntry], listings: Mapping[object, Sequence[_PlanEntry]]
+) -> list[_PlanEntry]:
     """Merge each entry that its meeting deferred into the entry that gives it a new date.
 
     Args:
@@ -138,7 +141,7 @@ def _without_relisted(entries: Sequence[_Entry], listings: Mapping[object, Seque
     return [entry for entry in entries if entry not in relisted]
 
 
-def _is_deferred_to(entry: _Entry, following: _Entry, listings: Sequence[_Entry]) -> bool:
+def _is_deferred_to(entry: _PlanEntry, following: _PlanEntry, listings: Sequence[_PlanEntry]) -> bool:
     """Whether the next entry with a title is there because a meeting deferred this one.
 
     If it was already planned by then, it is the next of a regular series, such as a quarterly report.
@@ -150,7 +153,7 @@ def _is_deferred_to(entry: _Entry, following: _Entry, listings: Sequence[_Entry]
     return following.first_date not in already_planned and following.first_date <= deferred_on + MAX_DELAY
 
 
-def _without_reworded(entries: Sequence[_Entry], claimed: Mapping[str, _Entry]) -> list[_Entry]:
+def _without_reworded(entries: Sequence[_PlanEntry], claimed: Mapping[str, _PlanEntry]) -> list[_PlanEntry]:
     """Drop the entries whose item a later plan lists under another title."""
     kept = []
     for entry in entries:
@@ -162,7 +165,7 @@ def _without_reworded(entries: Sequence[_Entry], claimed: Mapping[str, _Entry]) 
     return kept
 
 
-def _mark_latest_plans(entries: Sequence[_Entry], committees: Sequence[str]) -> None:
+def _mark_latest_plans(entries: Sequence[_PlanEntry], committees: Sequence[str]) -> None:
     """Set `in_latest_plan`. A register of who will decide what does not replace the committee's own work programme."""
     registers = {entry.plan for entry in entries if entry.row["decision_taker"]}
     series = grouped(entries, lambda entry: (_owner(entry.row, committees), entry.plan in registers))
@@ -191,7 +194,7 @@ def _between(items: Sequence[Row], first: dt.date, last: dt.date) -> Sequence[Ro
     return items[bisect_left(items, first, key=_date) : bisect_right(items, last, key=_date)]
 
 
-def _on_date(entry: _Entry, items: Sequence[Row]) -> Row | None:
+def _on_date(entry: _PlanEntry, items: Sequence[Row]) -> Row | None:
     """The only item that fits best. That of a body with another name needs nearly the same title."""
     own = [item for item in items if is_body_of(entry.body, item)]
     by_score = grouped(items if entry.row["council"] and not own else own, entry.score)
@@ -200,19 +203,19 @@ def _on_date(entry: _Entry, items: Sequence[Row]) -> Row | None:
     return by_score[best][0] if is_clear else None
 
 
-def _on_other_dates(entry: _Entry, due: dt.date, items: Sequence[Row]) -> list[Row]:
+def _on_other_dates(entry: _PlanEntry, due: dt.date, items: Sequence[Row]) -> list[Row]:
     """The items of its body with nearly the same title since the plan was issued, the nearest to its date first."""
     if entry.issued and due < entry.issued:
         return []  # the plan lists it as past business
     first = min(due, entry.issued + dt.timedelta(days=1)) if entry.issued else due
     near = _between(items, max(first, due - MAX_DELAY), due + MAX_DELAY)
-    found = (one for one in near if is_body_of(entry.body, one) and entry.score(one) >= MIN_REWORDED_SIMILARITY)
-    return sorted(found, key=lambda one: abs(_date(one) - due))
+    found = (item for item in near if is_body_of(entry.body, item) and entry.score(item) >= MIN_REWORDED_SIMILARITY)
+    return sorted(found, key=lambda item: abs(_date(item) - due))
 
 
-def _without_repeats(entries: Sequence[_Entry]) -> list[_Entry]:
+def _without_repeats(entries: Sequence[_PlanEntry]) -> list[_PlanEntry]:
     """Of the entries with one title, latest plan first, drop those that a later plan repeats or gives a new date."""
-    kept: list[_Entry] = []
+    kept: list[_PlanEntry] = []
     plans = grouped(entries, lambda entry: entry.plan).values()
     is_recurring = any(len({entry.row["planned_date"] for entry in plan}) > 1 for plan in plans)
     for plan in plans:
@@ -232,10 +235,10 @@ def _without_repeats(entries: Sequence[_Entry]) -> list[_Entry]:
     return kept
 
 
-def _rescheduled(entry: _Entry, later_entries: Sequence[_Entry]) -> _Entry | None:
+def _rescheduled(entry: _PlanEntry, later_entries: Sequence[_PlanEntry]) -> _PlanEntry | None:
     """The entry of a later plan that gives a new date to an item which was not taken: the nearest, if there are two."""
 
-    def delay(later: _Entry) -> dt.timedelta:
+    def delay(later: _PlanEntry) -> dt.timedelta:
         due = later.earlier_date or later.due
         return abs(due - entry.due) if due and entry.due else MAX_DELAY
 
@@ -243,7 +246,12 @@ def _rescheduled(entry: _Entry, later_entries: Sequence[_Entry]) -> _Entry | Non
     return nearest if nearest and entry.taken is None and delay(nearest) <= MAX_DELAY else None
 
 
-def _planned_meeting(entry: _Entry, minuted: Sequence[Row]) -> Row | None:
+def _planned_meeting(entry: _PlanEntry, minuted: Sequence[Row]) -> Row | None:
     return next(
-        (one for one in minuted if _date(one) == entry.row["planned_date"] and is_body_of(entry.body, one)), None
+        (
+            meeting
+            for meeting in minuted
+            if _date(meeting) == entry.row["planned_date"] and is_body_of(entry.body, meeting)
+        ),
+        None,
     )

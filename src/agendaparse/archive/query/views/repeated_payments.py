@@ -110,7 +110,8 @@ def _repeats(listed: Sequence[_Payment], earlier: dict[float, list[_Payment]], p
             (new, old) for new in equal for old in earlier.get(pounds, ()) if new.row["council"] == old.row["council"]
         ]
         by_cheque = [(new, old) for new, old in pairs if new.has_cheque_of(old)]
-        for new, old in [*by_cheque, *(_nearest_in(period, pairs) if period else ())]:
+        by_period = _nearest_in(period, pairs) if period else ()
+        for new, old in [*by_cheque, *by_period]:
             if new not in repeats and old not in repeats:
                 repeats.update((new, old))
     return repeats
