@@ -232,9 +232,9 @@ def _count_files(reporter: Progress, sources: Sequence[str], lines: Sequence[str
     def files_of(source: str) -> Iterable[FoundFile]:
         return [FoundFile(source, "")] if is_web(source) else find([source])
 
-    named = [one for source in sources for one in (listed_sources(lines) if source == "-" else [source])]
-    if not any(is_web_listing(one) or (is_web(one) and ".zip" in one.lower()) for one in named):
-        reporter.count(lambda: (file for one in named for file in files_of(one)))
+    named = [location for source in sources for location in (listed_sources(lines) if source == "-" else [source])]
+    if not any(is_web_listing(location) or (is_web(location) and ".zip" in location.lower()) for location in named):
+        reporter.count(lambda: (file for location in named for file in files_of(location)))
 
 
 def _find_tracking_empty(

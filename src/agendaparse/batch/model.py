@@ -122,7 +122,8 @@ class WaitingFiles(Generic[T]):
     def add(self, waiting: Waiting, value: T) -> None:
         """Send the requests of a job."""
         self._note_enclosed_files(waiting)
-        self._files[waiting.job.id] = waiting, value, {one.key: self._asker.submit(one) for one in waiting.requests}
+        futures = {request.key: self._asker.submit(request) for request in waiting.requests}
+        self._files[waiting.job.id] = waiting, value, futures
 
     def _note_enclosed_files(self, waiting: Waiting) -> None:
         """Record which files inside an e-mail were asked about, so that their requests are removed with it."""

@@ -90,8 +90,10 @@ class Progress:
         seconds = max(time.monotonic() - self._started, 1e-6)
         words = f"{self.finished / seconds:.1f} files/s, {self.pages / seconds:.0f} pages/s"
         if ocr := self._ocr:
-            units = " and ".join(sorted({f"{one.kind}s" for one in ocr}))
-            words += f", OCR: {sum(one.done for one in ocr)} of {sum(one.total for one in ocr)} {units}"
+            units = " and ".join(sorted({f"{progress.kind}s" for progress in ocr}))
+            done = sum(progress.done for progress in ocr)
+            total = sum(progress.total for progress in ocr)
+            words += f", OCR: {done} of {total} {units}"
         return f"{words}, {self.failed} failed" if self.failed else words
 
     def remaining(self) -> float | None:

@@ -271,8 +271,8 @@ class BatchRun:
         store = self._setup.store
         removed = {*papers_with_corrections(store), *corrected_papers(catalogue)} if reset else ()
         stored = update_corrections(store, self._setup.corrections, removed)
-        self._setup = replace(self._setup, corrections={pack: one for pack, one in stored.items() if one.changes})
-        return {pack: one.mark if one.changes else "" for pack, one in stored.items()}
+        self._setup = replace(self._setup, corrections={pack: saved for pack, saved in stored.items() if saved.changes})
+        return {pack: saved.mark if saved.changes else "" for pack, saved in stored.items()}
 
     def _run_jobs(self, planned: Iterator[Job | Outcome]) -> None:
         """Keep the engine busy until all planned jobs are finished."""
@@ -296,7 +296,8 @@ class BatchRun:
         if not hasattr(self._progress, "show_ocr"):  # a caller's own reporter need not derive from `Progress`
             return
         sources = {job.id: job.source for job in jobs}
-        self._progress.show_ocr({sources[one.file]: one.progress for one in latest_heartbeats() if one.file in sources})
+        heartbeats = (heartbeat for heartbeat in latest_heartbeats() if heartbeat.file in sources)
+        self._progress.show_ocr({sources[heartbeat.file]: heartbeat.progress for heartbeat in heartbeats})
 
     def _has_room(self) -> bool:
         is_model_busy = self._waiting is not None and self._waiting.is_full
@@ -340,7 +341,9 @@ class BatchRun:
 
     def _collect(self) -> None:
         """Wait briefly, then handle the jobs and commits that have finished."""
-        running: list[Future[Any]] = [*self._jobs, *self._commits, *(self._waiting.futures() if self._waiting else ())]
+        running: list[Future[Any]] = [*self._jobs, *self._commits]
+        if self._waiting:
+            running += self._waiting.futures()
         done, _ = wait(running, timeout=_POLL_SECONDS, return_when=FIRST_COMPLETED)
         self._show_ocr(job for job, _ in self._jobs.values())
         for future in done:

@@ -119,7 +119,7 @@ def commit(setup: Setup, chunk: str, outcomes: list[Outcome], replaces: tuple[st
         The ids of files whose JSON is damaged. They must be parsed again.
     """
     rows: list[Row] = []
-    for outcome in sorted(outcomes, key=lambda one: one.job.source):  # not in the order that workers finished
+    for outcome in sorted(outcomes, key=lambda outcome: outcome.job.source):  # not in the order that workers finished
         row = outcome.row()
         if outcome.status == "parsed" and outcome.job.pack and outcome.version:
             row["json"] = json_name(outcome.job.pack, outcome.version)
@@ -215,7 +215,7 @@ def _fuller_result(store: Store, name: str, pack: AgendaPack) -> AgendaPack | No
 
 
 def _unread_images(pack: AgendaPack) -> int:
-    return sum(one.counts["unread"] for one in pack.diagnostics if one.code == OUT_OF_TIME)
+    return sum(diagnostic.counts["unread"] for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME)
 
 
 def _parsed(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
@@ -225,9 +225,11 @@ def _parsed(job: Job, setup: Setup, version: str, pack: AgendaPack) -> Outcome:
         needs_review=None if pack.quality is None else pack.quality.needs_review,
         unmatched=unmatched_in(pack, setup.profile),
     )  # fmt: skip
-    if unread := [one.message for one in pack.diagnostics if one.code == OUT_OF_TIME]:
+    if unread := [diagnostic.message for diagnostic in pack.diagnostics if diagnostic.code == OUT_OF_TIME]:
         return replace(outcome, partial=True, message=" ".join(unread), remedy=_REMEDIES["timeout"])
-    return replace(outcome, pictured=form == "pdf" and any(one.code == "no-text-layer" for one in pack.diagnostics))
+    return replace(
+        outcome, pictured=form == "pdf" and any(diagnostic.code == "no-text-layer" for diagnostic in pack.diagnostics)
+    )
 
 
 def _failed(job: Job, setup: Setup, error: Exception) -> Outcome:
