@@ -123,7 +123,8 @@ def _closing_lines(summary: Summary, archive: str, council: str | None) -> Itera
     yield from _lines_on_unfinished_files(summary, archive)
     yield from _lines_on_stored_files(summary, council)
     yield from _lines_on_removals(summary, archive)
-    yield from usage_lines(summary.model) if summary.model else ()
+    if summary.model:
+        yield from usage_lines(summary.model)
     if summary.left:
         kinds = ", ".join(_counted(number, kind) for kind, number in sorted(summary.left.items()))
         yield f"Skipped because they are not papers: {kinds}."

@@ -84,12 +84,12 @@ def check(
             if output_format == "text":
                 stream.write(escape_controls(f"{report}\n{'' if review else _next_steps(report, sources)}"))
             elif report.comparison is not None:
-                changes = ([getattr(one, name) for name in _CHANGE_COLUMNS] for one in report.comparison.changes)
+                changes = ([getattr(change, name) for name in _CHANGE_COLUMNS] for change in report.comparison.changes)
                 write_rows(stream, _CHANGE_COLUMNS, changes, output_format)
                 print_message("\n\n".join(report.notes))
             else:
                 rows = (
-                    [*(getattr(paper, name) for name in _COLUMNS), [one.message for one in paper.findings]]
+                    [*(getattr(paper, name) for name in _COLUMNS), [finding.message for finding in paper.findings]]
                     for paper in report.needing_review
                 )
                 write_rows(stream, (*_COLUMNS, "findings"), rows, output_format)

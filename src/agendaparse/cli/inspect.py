@@ -114,7 +114,7 @@ def _listing(layout: DocumentLayout, number: int | None, *, roles: bool) -> str:
     if roles:
         return Roles(layout).text(number)
     numbers = [number] if number else [page.number for page in layout.pages]
-    return "\n".join(page_text(layout, one) for one in numbers)
+    return "\n".join(page_text(layout, page_number) for page_number in numbers)
 
 
 def _boxes(layout: DocumentLayout, number: int, *, roles: bool) -> tuple[list[Mark], dict[str, str]]:

@@ -24,7 +24,7 @@ Command = TypeVar("Command", bound=Callable[..., None])
 def with_model_options(command: Command) -> Command:
     """Give a command the model's options, which it receives as `**model_options`."""
     signature = inspect.signature(command, eval_str=True)
-    own = [one for one in signature.parameters.values() if one.kind is not one.VAR_KEYWORD]
+    own = [parameter for parameter in signature.parameters.values() if parameter.kind is not parameter.VAR_KEYWORD]
     shared = (_parameter(name, hint.__metadata__[0]) for name, hint in ModelOptions.__annotations__.items())
     command.__signature__ = signature.replace(parameters=[*own, *shared])  # type: ignore[attr-defined]
     return command

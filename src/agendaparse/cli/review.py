@@ -61,7 +61,7 @@ def review(
         target = Output(destination, file)
         with PageBar(stem(file[0]), has_model=reader is not None) as bar:
             text = write_review(
-                [sys.stdin.buffer if one == "-" else one for one in file],
+                [sys.stdin.buffer if name == "-" else name for name in file],
                 password=password,
                 ocr="auto" if ocr is None else ocr,
                 form=input_format,

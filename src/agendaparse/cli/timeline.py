@@ -97,7 +97,9 @@ def _lines(found: Timeline) -> Iterator[str]:
     yield " · ".join(filter(None, (found.title, found.council)))
     numbers = {} if found.matter_id else found.matter_numbers
     for matter, number in numbers.items():
-        first, *_, last = items = [one for one in found.events if one.kind == "item" and one.matter_id == matter]
+        first, *_, last = items = [
+            event for event in found.events if event.kind == "item" and event.matter_id == matter
+        ]
         yield f"  matter {number}: {first.text} · {len(items)} items, {first.date} to {last.date} · {matter}"
     for event in found.events:
         text = textwrap.shorten(event.text or "", MAX_TEXT_CHARS, placeholder=" …")
