@@ -46,11 +46,11 @@ class FactChange(Result):
     @property
     def page(self) -> int | None:
         """The first PDF page that it cites."""
-        return next((one.page for one in self.where), None)
+        return next((location.page for location in self.where), None)
 
     def __str__(self) -> str:
         """Its place, its subject and its values."""
-        values = " -> ".join(quoted(one) for one in (self.before, self.after) if one is not None)
+        values = " -> ".join(quoted(side) for side in (self.before, self.after) if side is not None)
         start = describe_start(self.where)
         place = f"{self.source}, {start}" if start else self.source
         return ": ".join(filter(None, (place, self.subject and quoted(self.subject), values)))
@@ -66,31 +66,34 @@ class _Fact(NamedTuple):
 def changes_between(before: AgendaPack, after: AgendaPack, source: str) -> Iterator[FactChange]:
     """Yield the records that only one result has, and the fields that differ in the others."""
     old, new = (list(_facts(pack, "", {})) for pack in (before, after))
-    for one, other in _pairs(old, new):
-        if one and other:
-            for name in one.values | other.values:
-                if (was := one.values.get(name)) != (now := other.values.get(name)):
+    for old_fact, new_fact in _pairs(old, new):
+        if old_fact and new_fact:
+            for name in old_fact.values | new_fact.values:
+                if (was := old_fact.values.get(name)) != (now := new_fact.values.get(name)):
                     change: Any = "gained" if was is None else "lost" if now is None else "changed"
-                    yield FactChange(change, f"{one.path}.{name}", other.subject, was, now, source, other.where)
-        elif only := one or other:
-            yield FactChange("lost" if one else "gained", only.path, only.subject, None, None, source, only.where)
+                    yield FactChange(
+                        change, f"{old_fact.path}.{name}", new_fact.subject, was, now, source, new_fact.where
+                    )
+        elif only := old_fact or new_fact:
+            yield FactChange("lost" if old_fact else "gained", only.path, only.subject, None, None, source, only.where)
 
 
 def _pairs(old: list[_Fact], new: list[_Fact]) -> Iterator[tuple[_Fact | None, _Fact | None]]:
     """Pair equal records, then those with one subject, then those with one number. The rest have no partner."""
     keys: tuple[Callable[[_Fact], object], ...] = (
-        lambda one: tuple(one.values.items()),
-        lambda one: one.subject,
-        lambda one: one.values.get("number", id(one)),
+        lambda fact: tuple(fact.values.items()),
+        lambda fact: fact.subject,
+        lambda fact: fact.values.get("number", id(fact)),
     )
     for key in keys:
         groups: dict[object, tuple[list[_Fact], list[_Fact]]] = defaultdict(lambda: ([], []))
         for side, facts in enumerate((old, new)):
-            for one in facts:
-                groups[one.path, key(one)][side].append(one)
+            for fact in facts:
+                groups[fact.path, key(fact)][side].append(fact)
         pairs = [pair for group in groups.values() for pair in zip_longest(*group)]
         yield from pairs if key is keys[-1] else filter(all, pairs)
-        old, new = [one for one, other in pairs if not other], [other for one, other in pairs if not one]
+        old = [old_fact for old_fact, new_fact in pairs if not new_fact]
+        new = [new_fact for old_fact, new_fact in pairs if not old_fact]
 
 
 def _facts(record: AgendaPack | Record, path: str, owner: dict[str, str]) -> Iterator[_Fact]:
@@ -124,12 +127,14 @@ class ProfileComparison(Result):
     @property
     def groups(self) -> dict[tuple[str, str], list[FactChange]]:
         """The changes by their `change` and `fact`: those lost, then those gained, then those changed."""
-        ordered = sorted(self.changes, key=lambda one: one.change, reverse=True)
-        return dict(group_by(ordered, lambda one: (one.change, one.fact)))
+        ordered = sorted(self.changes, key=lambda change: change.change, reverse=True)
+        return dict(group_by(ordered, lambda change: (change.change, change.fact)))
 
     def __str__(self) -> str:
         """The number of papers changed, the groups, and the entries without effect."""
-        lines = [f"The profile changes {len({one.source for one in self.changes}):,} of {self.papers:,} papers parsed."]
+        lines = [
+            f"The profile changes {len({change.source for change in self.changes}):,} of {self.papers:,} papers parsed."
+        ]
         lines += (f"{len(group):>5}  {' '.join(key)}\n{'':7}{group[0]}" for key, group in self.groups.items())
         if self.ineffective_entries:
             lines.append("\n  ".join(("\nThese entries are printed but had no effect:", *self.ineffective_entries)))

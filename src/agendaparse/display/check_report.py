@@ -71,13 +71,13 @@ class CheckedPaper(Result):
         """Its errors and warnings, most serious first. For an archive, this reads the stored result."""
         own = self._warnings if self._warnings is not None or self.load is None else self.load().diagnostics
         return RecordTuple.of(
-            Diagnostic, sorted(warnings_in((*self.findings, *(own or ()))), key=lambda one: _rank(one.code))
+            Diagnostic, sorted(warnings_in((*self.findings, *(own or ()))), key=lambda warning: _rank(warning.code))
         )
 
 
 def with_findings(paper: CheckedPaper, findings: Sequence[Diagnostic]) -> CheckedPaper:
     """Add findings to a paper, and put its reasons in the order of the report."""
-    reasons = sorted(dict.fromkeys((*paper.reasons, *(one.code for one in findings))), key=_rank)
+    reasons = sorted(dict.fromkeys((*paper.reasons, *(finding.code for finding in findings))), key=_rank)
     needs_review = bool(findings) or paper.needs_review
     return replace(paper, needs_review=needs_review, reasons=tuple(reasons), findings=tuple(findings))
 
@@ -107,9 +107,13 @@ class ReviewGroup(Result):
     def examples(self) -> list[tuple[str, str]]:
         """The place and the message of its first findings, or else of its worst paper's main warning."""
         worst = self.papers[0]
-        found = [(paper, one) for paper in sorted(self.papers, key=lambda one: one.source) for one in paper.findings]
-        shown = [_example(paper, one, self.folder) for paper, one in found[:MAX_FINDINGS_SHOWN]]
-        if all(one.code != self.reason for _, one in found):
+        found = [
+            (paper, finding)
+            for paper in sorted(self.papers, key=lambda paper: paper.source)
+            for finding in paper.findings
+        ]
+        shown = [_example(paper, finding, self.folder) for paper, finding in found[:MAX_FINDINGS_SHOWN]]
+        if all(finding.code != self.reason for _, finding in found):
             shown.insert(0, _example(worst, next(iter(worst.warnings), None), self.folder))
         more = len(found) - MAX_FINDINGS_SHOWN
         if more > 0:
@@ -197,7 +201,7 @@ class CheckReport(Result):
 def _beyond_parsing(flagged: Sequence[CheckedPaper]) -> list[str]:
     """Say why more papers need review than `batch` counted, if they do."""
     failed = sum(paper.error is not None for paper in flagged)
-    compared = sum(set(paper.reasons) <= {one.code for one in paper.findings} for paper in flagged)
+    compared = sum(set(paper.reasons) <= {finding.code for finding in paper.findings} for paper in flagged)
     others = {"could not be parsed": failed, "flagged only by comparing meetings": compared}
     listed = "; ".join(f"{why}: {count:,}" for why, count in others.items() if count)
     parsed = len(flagged) - failed - compared

@@ -84,7 +84,7 @@ def _spread(field: Column) -> Iterator[Column]:
 def _bare(annotation: Any) -> Any:
     """A type without its constraints and without `| None`."""
     if get_origin(annotation) in (Annotated, Union, UnionType):
-        types = [one for one in get_args(annotation) if one is not NoneType]
+        types = [argument for argument in get_args(annotation) if argument is not NoneType]
         if len(types) == 1 or get_origin(annotation) is Annotated:
             return _bare(types[0])
     return annotation
@@ -110,5 +110,7 @@ def one_line(value: object) -> str:
     name = next(filter(None, (getattr(value, attribute, None) for attribute in _NAMING)), None)
     if name:
         return one_line(name)
-    texts = ((one.name, one_line(one.value(value))) for one in columns_of(kind) if not is_internal(one.name))
+    texts = (
+        (column.name, one_line(column.value(value))) for column in columns_of(kind) if not is_internal(column.name)
+    )
     return ", ".join(f"{name}: {text}" for name, text in texts if text)

@@ -68,7 +68,7 @@ class Fields:
 
     def of(self, block: Block) -> list[str]:
         """The paths of the values that contain a block's text or are contained in it, best match first."""
-        fields = (field for _, field in sorted(self._holding(block), key=lambda one: -one[0]))
+        fields = (field for _, field in sorted(self._holding(block), key=lambda scored: -scored[0]))
         return list(dict.fromkeys(field.path for field in fields if not self._only_mentions(block, field)))
 
     def hold(self, block: Block) -> bool:
@@ -107,7 +107,8 @@ class Fields:
         """The values whose records cite a block, and the group headings on its pages; each with whether it does."""
         yield from ((field, True) for field in self._by_block.get(number_of(block), ()))
         for page, box in block.where:
-            for field in (*self._by_page.get(page, ()), *(self._by_page.get(None, ()) if page is not None else ())):
+            without_page = self._by_page.get(None, ()) if page is not None else ()
+            for field in (*self._by_page.get(page, ()), *without_page):
                 is_cited = _cites(field, page, box)
                 if is_cited or field.is_group:
                     yield field, is_cited
@@ -164,7 +165,7 @@ def _cites(field: Field, page: int | None, box: Box | None) -> bool:
     boxes = [Box(*place.bbox) for place in field.where if place.page == page and place.bbox is not None]
     if box is None or not boxes:
         return True
-    return any(_contains_centre(one, box) or _contains_centre(box, one) for one in boxes)
+    return any(_contains_centre(cited_box, box) or _contains_centre(box, cited_box) for cited_box in boxes)
 
 
 def _contains_centre(box: Box, other: Box) -> bool:

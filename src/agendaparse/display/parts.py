@@ -140,8 +140,10 @@ def coloured_blocks(pack: AgendaPack) -> Iterator[list[SectionBlock]]:
     held = {table.rows for report in pack.reports for table in report.tables}
     held |= {table.rows for minutes in pack.minutes for item in minutes.items for table in item.tables}
     for section in pack.sections:
-        found = (one for one in section.blocks if one.table and one.table.colours and one.table.rows not in held)
-        yield [one for one in found if rated.isdisjoint((place.file, place.page) for place in one.where)]
+        found = (
+            block for block in section.blocks if block.table and block.table.colours and block.table.rows not in held
+        )
+        yield [block for block in found if rated.isdisjoint((place.file, place.page) for place in block.where)]
 
 
 def describe_quality(quality: Quality | None) -> str:
@@ -162,13 +164,16 @@ def describe_model(pack: AgendaPack) -> str:
 
 def _diagnostics_part(diagnostics: Sequence[Diagnostic]) -> DisplayPart:
     """One row for each code, most serious first, with its first message. The summary only names the notes."""
-    counts = Counter(one.code for one in diagnostics)
+    counts = Counter(diagnostic.code for diagnostic in diagnostics)
     first: dict[str, Diagnostic] = {}
-    for one in (*warnings_in(diagnostics), *diagnostics):
-        first.setdefault(one.code, one)
-    rows = [(str(counts[code]), one.severity, code, one.message, cited(one.where)) for code, one in first.items()]
+    for diagnostic in (*warnings_in(diagnostics), *diagnostics):
+        first.setdefault(diagnostic.code, diagnostic)
+    rows = [
+        (str(counts[code]), diagnostic.severity, code, diagnostic.message, cited(diagnostic.where))
+        for code, diagnostic in first.items()
+    ]
     heading = ("count", "severity", "code", "first message", "")
-    notes = [code for code, one in first.items() if one.severity == "info"]
+    notes = [code for code, diagnostic in first.items() if diagnostic.severity == "info"]
     summary: list[Content] = [DisplayTable(heading, rows[: len(rows) - len(notes)])]
     if notes:
         named = ", ".join(code if counts[code] == 1 else f"{code} ({counts[code]})" for code in notes)
@@ -246,8 +251,11 @@ def _minutes(minutes: Minutes) -> DisplayPart:
 def _report(report: Report) -> DisplayPart:
     opening = [("Summary", report.executive_summary), ("Purpose", report.purpose)]
     proposals: list[tuple[str, Cell]] = [
-        ("Recommendation", [f"To {one.to}:", one.full_text] if one.to else one.full_text)
-        for one in report.recommendations
+        (
+            "Recommendation",
+            [f"To {recommendation.to}:", recommendation.full_text] if recommendation.to else recommendation.full_text,
+        )
+        for recommendation in report.recommendations
     ]
     proposals.append(("Decision", report.decision))
     header: list[tuple[str, Cell]] = [
@@ -263,7 +271,7 @@ def _report(report: Report) -> DisplayPart:
     if report.applications:
         body.append(applications_table(report.applications, "recommended"))
     if report.implications:
-        implications = DisplayTable((), [(one.kind, one.text) for one in report.implications])
+        implications = DisplayTable((), [(implication.kind, implication.text) for implication in report.implications])
         body.append(DisplayPart("Implications", [implications]).folded())
     brief = [(label, shortened(text, MAX_SUMMARY_CHARS)) for label, text in opening if text][:1]
     about = Line(joined(f"{label}: {one_line(value)}" for label, value in header if value), "faint")
@@ -306,8 +314,14 @@ def _work_plan(plan: WorkPlan) -> DisplayPart:
     as_at = f"as at {plan.as_at}" if plan.as_at else None
     meetings = DisplayTable(("meeting", "items"), rows)
     decisions = [
-        (str(one.date or one.date_raw or ""), one.title, one.decision_taker, one.lead_officer, cited(one.where))
-        for one in plan.register
+        (
+            str(entry.date or entry.date_raw or ""),
+            entry.title,
+            entry.decision_taker,
+            entry.lead_officer,
+            cited(entry.where),
+        )
+        for entry in plan.register
     ]
     register = DisplayTable(("date", "decision", "taken by", "lead", ""), decisions)
     return DisplayPart(joined((titled("Work plan", plan.title), as_at)), [meetings, register], [meetings])

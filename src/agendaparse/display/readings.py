@@ -14,7 +14,9 @@ MAX_READINGS = 5  # shown for one decision
 
 def describe_choice(subject: str, choice: Choice[object]) -> str:
     """The reading that was used with its margin, then the others from the highest score down."""
-    others = sorted((one for one in choice.readings if one is not choice.best), key=lambda one: -one.score)
+    others = sorted(
+        (reading for reading in choice.readings if reading is not choice.best), key=lambda reading: -reading.score
+    )
     margin = "unopposed" if choice.margin is None else f"margin {choice.margin:.2f}"
     shown = [f"{_describe(choice.best)} (used, {margin})", *map(_describe, others[: MAX_READINGS - 1])]
     more = f"; and {len(others) + 1 - MAX_READINGS} more" if len(others) >= MAX_READINGS else ""
@@ -23,7 +25,7 @@ def describe_choice(subject: str, choice: Choice[object]) -> str:
 
 def describe_scores(scores: HeadingScores) -> str:
     """How many candidates for the headings of minutes were chosen, and with what confidence."""
-    chosen = sum(one.chosen for one in scores.candidates)
+    chosen = sum(candidate.chosen for candidate in scores.candidates)
     return f"outline: {chosen} of {len(scores.candidates)} candidates chosen, confidence {scores.confidence:.2f}"
 
 

@@ -69,7 +69,9 @@ def members_table(members: Sequence[Member]) -> DisplayTable:
 
 
 def _attendance_table(entries: Sequence[Attendance]) -> DisplayTable:
-    return DisplayTable(("status", "person", ""), [(one.status, attendee(one), cited(one.where)) for one in entries])
+    return DisplayTable(
+        ("status", "person", ""), [(entry.status, attendee(entry), cited(entry.where)) for entry in entries]
+    )
 
 
 def items_table(items: Sequence[MinuteItem]) -> DisplayTable:
@@ -92,12 +94,17 @@ def applications_table(applications: Sequence[Application], outcome_header: str)
 
 
 def _decisions_table(decisions: Sequence[Resolution]) -> DisplayTable:
-    rows = [(one.kind, one.to, one.text, one.basis, cited(one.where)) for one in decisions]
+    rows = [
+        (decision.kind, decision.to, decision.text, decision.basis, cited(decision.where)) for decision in decisions
+    ]
     return DisplayTable(("kind", "to", "decision", "basis", ""), rows)
 
 
 def _declarations_table(declarations: Sequence[Declaration]) -> DisplayTable:
-    rows = [(declarer(one), *interest_details(one), one.interest, cited(one.where)) for one in declarations]
+    rows = [
+        (declarer(declaration), *interest_details(declaration), declaration.interest, cited(declaration.where))
+        for declaration in declarations
+    ]
     return DisplayTable(("declared by", "kind", "in", "", "interest", ""), rows)
 
 
@@ -107,7 +114,10 @@ def _recommendations_table(recommendations: Sequence[Recommendation]) -> Display
 
 
 def _diagnostics_table(diagnostics: Sequence[Diagnostic]) -> DisplayTable:
-    rows = [(one.severity, one.code, one.message, cited(one.where)) for one in diagnostics]
+    rows = [
+        (diagnostic.severity, diagnostic.code, diagnostic.message, cited(diagnostic.where))
+        for diagnostic in diagnostics
+    ]
     return DisplayTable(("severity", "code", "message", ""), rows)
 
 
@@ -115,14 +125,14 @@ def sections_table(sections: Iterable[Section]) -> DisplayTable:
     """The sections of a pack, each with its main reason for review if it has one."""
     rows = [
         (
-            "-".join(dict.fromkeys(str(page) for page in (one.first_page, one.last_page) if page)),
-            "-".join(map(str, line_span(one.where) or ())),
-            one.kind.replace("_", " "),
-            one.agenda_item,
-            one.title,
-            next(iter(one.quality.reasons), None) if one.quality else None,
+            "-".join(dict.fromkeys(str(page) for page in (section.first_page, section.last_page) if page)),
+            "-".join(map(str, line_span(section.where) or ())),
+            section.kind.replace("_", " "),
+            section.agenda_item,
+            section.title,
+            next(iter(section.quality.reasons), None) if section.quality else None,
         )
-        for one in sections
+        for section in sections
     ]
     return DisplayTable(("PDF pages", "lines", "kind", "item", "title", "needs review"), rows)
 
@@ -156,23 +166,31 @@ def _short_header(header: str) -> str:
 
 def paragraphs_table(paragraphs: Sequence[MinuteParagraph]) -> DisplayTable:
     """The full text of a minute."""
-    return DisplayTable((), [(one.label, one.text) for one in paragraphs])
+    return DisplayTable((), [(paragraph.label, paragraph.text) for paragraph in paragraphs])
 
 
 def _report_paragraphs_table(paragraphs: Sequence[ReportParagraph]) -> DisplayTable:
-    return DisplayTable((), [(one.number, [one.text, *(f"• {text}" for text in one.bullets)]) for one in paragraphs])
+    return DisplayTable(
+        (),
+        [
+            (paragraph.number, [paragraph.text, *(f"• {text}" for text in paragraph.bullets)])
+            for paragraph in paragraphs
+        ],
+    )
 
 
 def _blocks_table(blocks: Sequence[SectionBlock]) -> DisplayTable:
-    rows = [(cited(one.where), one.kind.replace("_", " "), shortened(one.full_text).splitlines()) for one in blocks]
+    rows = [
+        (cited(block.where), block.kind.replace("_", " "), shortened(block.full_text).splitlines()) for block in blocks
+    ]
     return DisplayTable(("", "kind", "text"), rows)
 
 
 def _chunks_table(chunks: Sequence[TextChunk]) -> DisplayTable:
     names = ("item_number", "section_kind", "first_page", "first_line")
     rows = [
-        (*(str(one.metadata.get(name) or "") for name in names), shortened(" ".join(one.text.split())))
-        for one in chunks
+        (*(str(chunk.metadata.get(name) or "") for name in names), shortened(" ".join(chunk.text.split())))
+        for chunk in chunks
     ]
     return DisplayTable((*names, "text"), rows)
 

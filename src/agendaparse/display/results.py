@@ -37,7 +37,7 @@ def view_of(result: object) -> DisplayPart:
     if isinstance(result, Profile):
         entries = result.model_dump(exclude_defaults=True)
         return DisplayPart(
-            "Profile", [labelled((key, _cell(None, one, MAX_FIELD_CHARS)) for key, one in entries.items())]
+            "Profile", [labelled((key, _cell(None, setting, MAX_FIELD_CHARS)) for key, setting in entries.items())]
         )
     return part_of(result) or fields_view(result)
 

@@ -76,9 +76,11 @@ class Roles:
         self._roles = self._labelled.source_roles()
         items = [item for page in self._layout.pages for item in page.items]
         self._rag_roles = cell_roles(stitch(items, is_status)) if self._pack.rag_tables else {}
-        scored = (one for _, outline in self._labelled.minutes for one in outline.scores.candidates)
-        self._probabilities = {id(source): one.probability for one in scored for source in one.block.sources}
-        vetoes = (one for _, outline in self._labelled.minutes for one in outline.scores.vetoes)
+        scored = (candidate for _, outline in self._labelled.minutes for candidate in outline.scores.candidates)
+        self._probabilities = {
+            id(source): candidate.probability for candidate in scored for source in candidate.block.sources
+        }
+        vetoes = (veto for _, outline in self._labelled.minutes for veto in outline.scores.vetoes)
         self._vetoes = {id(source): reason for block, reason in vetoes for source in block.sources}
 
     def role_of(self, block: Block) -> Role | None:
@@ -91,7 +93,7 @@ class Roles:
 
     def on(self, page: int | None) -> list[ExplainedBlock]:
         """The blocks of a PDF page in reading order, or all blocks if `page` is None."""
-        blocks = (block for one in self._layout.pages for block in blocks_in(one.items))
+        blocks = (block for page_layout in self._layout.pages for block in blocks_in(page_layout.items))
         found = (block for block in blocks if page is None or page in block.pages)
         return [
             ExplainedBlock(number, page, block, self.role_of(block), self._fields.of(block))
@@ -150,14 +152,16 @@ class Roles:
             number = int(query)
             return self.on(page or (1 if self._layout.paged else None))[max(number - 1, 0) : number]
         words = f" {' '.join(words_in(query.casefold()))} "
-        pages = [page] if page or not self._layout.paged else [one.number for one in self._layout.pages]
+        pages = [page] if page or not self._layout.paged else [page_layout.number for page_layout in self._layout.pages]
         blocks = [explained for number in pages for explained in self.on(number)]
         holding = [explained for explained in blocks if query in explained.fields]
         if holding:
             return sorted(holding, key=lambda explained: explained.fields.index(query))
         if "[" in query and (cited := [found for found in blocks if self._fields.cites(query, found.block)]):
             return cited  # a whole record, or a value that is not printed, such as a kind
-        return [one for one in blocks if words in f" {' '.join(words_in(_text(one.block).casefold()))} "]
+        return [
+            explained for explained in blocks if words in f" {' '.join(words_in(_text(explained.block).casefold()))} "
+        ]
 
     def _details(self, explained: ExplainedBlock) -> Iterator[tuple[str, str]]:
         block = explained.block
@@ -227,14 +231,19 @@ class Roles:
     def _verbs(self, block: Block) -> Iterator[str]:
         """Say why each verb of deciding in the narrative of a minute does or does not record a decision."""
         for item in (item for _, outline in self._labelled.minutes for item in outline.items):
-            cued = {at for one in item.decisions if one.basis == "cue" for at in range(one.start, one.end)}
+            cued = {
+                at
+                for decision in item.decisions
+                if decision.basis == "cue"
+                for at in range(decision.start, decision.end)
+            }
             for at, part in enumerate(item.body):
                 if at not in cued and any(source is block for source in part.sources):
                     yield from starmap(_describe_verdict, judge_verbs(part.text, item.context))
 
     def _papers(self, page: int | None) -> list[Paper]:
         """The papers that a page belongs to."""
-        return [one for one in self._labelled.papers if page is None or one.first_page <= page <= one.last_page]
+        return [paper for paper in self._labelled.papers if page is None or paper.first_page <= page <= paper.last_page]
 
     def _readings(self, page: int | None) -> Iterator[str]:
         """Describe each decision between competing readings in the papers that a page belongs to."""
@@ -259,7 +268,7 @@ class Roles:
         if not pages or (not self._layout.paged and len(self._labelled.papers) > 1):
             return f"{where}{name}"
         title = paper.title if paper.bookmarked else None
-        first = paper is next(one for one in self._labelled.papers if one.items)
+        first = paper is next(candidate for candidate in self._labelled.papers if candidate.items)
         ranked = kinds_of(pages, first=first, title=title)
         likeliest, share = ranked[0]
         if paper.kind != likeliest:
@@ -285,7 +294,9 @@ def _describe_marks(block: Block) -> str:
 def _describe_start(paper: Paper) -> Iterator[str]:
     """Say why a paper starts where it does. The start of the document needs no reason."""
     reasons = (
-        ["the numbers of earlier minutes continue"] if paper.resumes_minutes else [one.reason for one in paper.starts]
+        ["the numbers of earlier minutes continue"]
+        if paper.resumes_minutes
+        else [start.reason for start in paper.starts]
     )
     if reasons and paper.place > (1, 0) and (first := next(paper.blocks, None)):
         yield f"at {_text(first, 40)}: {'; '.join(dict.fromkeys(reasons))}"
@@ -311,7 +322,9 @@ def _wrapped(name: str, text: str) -> str:
 def _collapsed(fields: list[str]) -> list[str]:
     """Collapse paths that differ only in their indices."""
     alike = group_by(fields, lambda field: _INDEX.sub("", field))
-    return [f"{one[0]} (and {len(one) - 1} more like it)" if len(one) > 1 else one[0] for one in alike.values()]
+    return [
+        f"{paths[0]} (and {len(paths) - 1} more like it)" if len(paths) > 1 else paths[0] for paths in alike.values()
+    ]
 
 
 def _reason(explained: ExplainedBlock) -> str:

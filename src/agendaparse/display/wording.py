@@ -34,7 +34,7 @@ def outcome_lines(item: MinuteItem) -> Iterator[str]:
     for declared in item.declarations:
         details = "; ".join(filter(None, interest_details(declared)))
         yield f"Declared by {declarer(declared)}{details and f' ({details})'}: {declared.interest or 'an interest'}"
-    recorded = {one.motion_index: one.text.casefold() for one in item.resolutions}
+    recorded = {resolution.motion_index: resolution.text.casefold() for resolution in item.resolutions}
     for index, motion in enumerate(item.motions):
         is_repeated = (motion.text or "").casefold().rstrip(".") in recorded.get(index, "")
         yield _motion_line(motion, "" if is_repeated else motion.text or "")
@@ -64,7 +64,7 @@ def interest_details(declaration: Declaration) -> tuple[str | None, str | None, 
 
 
 def _motion_line(motion: Motion, text: str) -> str:
-    movers = " / ".join(str(one) for one in (motion.proposer, motion.seconder) if one is not None)
+    movers = " / ".join(str(person) for person in (motion.proposer, motion.seconder) if person is not None)
     result: list[str] = [motion.outcome] if motion.outcome else []
     if motion.vote is not None:
         sides = (("for", motion.vote.ayes), ("against", motion.vote.noes), ("abstaining", motion.vote.abstentions))
@@ -92,8 +92,10 @@ def attendees(entries: Iterable[Attendance]) -> str:
 def attendee(entry: Attendance) -> str:
     """A person at a meeting, with their role."""
     notes = [{"chair": "Chair", "vice_chair": "Vice-Chair"}[entry.role]] if entry.role else []
-    notes += [entry.position] if entry.position else []
-    notes += [f"for {entry.substituting_for!s}"] if entry.substituting_for else []
+    if entry.position:
+        notes.append(entry.position)
+    if entry.substituting_for:
+        notes.append(f"for {entry.substituting_for!s}")
     return str(entry.person) + (f" ({', '.join(notes)})" if notes else "")
 
 

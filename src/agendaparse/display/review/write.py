@@ -84,7 +84,7 @@ def review(
     block_numbers = count(1)
     with using_profile(profile), reader_of(model_options) as reader:
         given = source if isinstance(source, list | tuple) else [cast("SourceLike | Source", source)]
-        for file in (paper for one in given for paper in papers_in(open_source(one))):
+        for file in (paper for part in given for paper in papers_in(open_source(part))):
             document = read(file, password=password, ocr=ocr, form=form)
             images: Iterator[tuple[int, str]] = iter(())
             if document.media_type == FORMS["pdf"]:
@@ -119,11 +119,12 @@ def _saved_changes(pack: AgendaPack, corrections: str | os.PathLike[str] | None)
     changes = []
     for verdict in verdicts:
         if verdict.state in ("wrong", "otherwise") and verdict.found is not None:
-            change, steps = verdict.change, verdict.found.steps
+            change = verdict.change
+            steps = verdict.found.steps
             if change.action != "strike":
                 steps += split_path(change.path)[1] if change.action == "correct" else steps_of(change.path)[-1:]
             changes.append({"action": change.action, "steps": steps, "value": _value_of(verdict)})
-            changes += [{"action": "strike", "steps": one.steps, "value": None} for one in verdict.replaces]
+            changes += [{"action": "strike", "steps": replaced.steps, "value": None} for replaced in verdict.replaces]
     follows = (*saved.follows, saved.saved) if saved else ()
     return {"changes": changes, "settled": resolved, "follows": follows}
 
