@@ -12,7 +12,9 @@ def agenda_item_blocks(item: AgendaItem, depth: int = 1) -> Iterator[str]:
     """The entry of an item on the agenda."""
     yield md.heading(" ".join(filter(None, (item.number, item.title))), depth)
     yield md.paragraph(item.description or "")
-    contacts = (filter(None, (one.name, one.role, one.telephone, one.email)) for one in item.contacts)
+    contacts = (
+        filter(None, (contact.name, contact.role, contact.telephone, contact.email)) for contact in item.contacts
+    )
     yield md.fields([
         ("Pages", str(item.pages) if item.pages else None),
         ("Exempt", item.exemption or "Yes" if item.exempt else None),
@@ -69,7 +71,7 @@ def minute_blocks(item: MinuteItem, depth: int = 1) -> Iterator[str]:
 
 def _is_printed(resolution: Resolution, title: str, body: str) -> bool:
     """Whether a minute's text has a decision. One without a cue may start in the heading, or with a row's label."""
-    texts = [md.comparable(one.text) for one in resolution.clauses] or [md.comparable(resolution.text)]
+    texts = [md.comparable(clause.text) for clause in resolution.clauses] or [md.comparable(resolution.text)]
     if resolution.basis == "cue":
         return all(text in body for text in texts)
     return all(text[len(text) // 4 :] in title + body for text in texts)
