@@ -230,7 +230,7 @@ def _from_json(text: bytes, source: str) -> CheckedPaper | None:
         problems = error.errors()
     else:
         return _from_stored(pack)
-    if problems[0]["type"] != "json_invalid" and any(one["loc"] in _NOT_A_RESULT for one in problems):
+    if problems[0]["type"] != "json_invalid" and any(problem["loc"] in _NOT_A_RESULT for problem in problems):
         return None
     return _failed(source, DamagedError(f"The stored result is damaged: {problems[0]['msg']}."))
 
@@ -248,7 +248,7 @@ def _from_stored(pack: AgendaPack) -> CheckedPaper:
 def _from_pack(
     pack: AgendaPack, source: str, load: Callable[[], AgendaPack], review: Callable[[], str]
 ) -> CheckedPaper:
-    council = next((one.council for one in (pack.meeting, *pack.minutes) if one and one.council), None)
+    council = next((record.council for record in (pack.meeting, *pack.minutes) if record and record.council), None)
     quality = pack.quality
     if quality is None:
         return CheckedPaper(source, council, load=load, review=review)
@@ -257,10 +257,13 @@ def _from_pack(
         load=load, review=review, _warnings=tuple(warnings_in(pack.diagnostics)),
     )  # fmt: skip
     unread = [
-        one for one in pack.minutes if not any(entry.status in ("present", "virtual") for entry in one.attendance)
+        minutes
+        for minutes in pack.minutes
+        if not any(entry.status in ("present", "virtual") for entry in minutes.attendance)
     ]
     findings = [
-        Diagnostic(code="nobody-present", message="Nobody was read as present.", where=one.where) for one in unread
+        Diagnostic(code="nobody-present", message="Nobody was read as present.", where=minutes.where)
+        for minutes in unread
     ]
     return with_findings(paper, findings if "field-missing" in quality.reasons else ())
 

@@ -25,13 +25,13 @@ class Comparer:
         changes = list(changes_between(parse(None), pack, source))
         unmatched = set(unmatched_in(pack, self.profile) or ())
         entries = (Entry(key, text) for key, text, _ in self.profile.entries())
-        untried = [one for one in entries if str(one) not in unmatched and not self.is_needed.get(one)]
+        untried = [entry for entry in entries if str(entry) not in unmatched and not self.is_needed.get(entry)]
 
         def is_same_without(removed: Sequence[Entry]) -> bool:
             return not changes or not any(changes_between(parse(self.profile.edited(remove=removed)), pack, source))
 
         needless = _removable(untried, [], is_same_without)
-        self.is_needed |= {one: one not in needless for one in untried}
+        self.is_needed |= {entry: entry not in needless for entry in untried}
         self.changes += changes
         self.papers += 1
 
