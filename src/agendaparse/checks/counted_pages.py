@@ -44,13 +44,14 @@ def check_counted_pages(papers: Iterable[Paper], ctx: Context) -> None:
 
 def _documents(pages: Sequence[PageLayout]) -> Iterator[tuple[int, list[_Counted]]]:
     """Group pages into documents. A new one starts when the total changes or the numbers restart."""
-    total, counted = 0, list[_Counted]()
+    total = 0
+    counted: list[_Counted] = []
     for page in pages:
         printed = next((found for f in page.furniture if (found := counted_page(f.text)) is not None), None)
         if printed is None:
             continue
         here = _Counted(page.number, printed[0], opening_texts(page))
-        restarts = here.number == 1 and any(one.number == 1 and one.texts != here.texts for one in counted)
+        restarts = here.number == 1 and any(earlier.number == 1 and earlier.texts != here.texts for earlier in counted)
         if counted and (printed[1] != total or restarts):
             yield total, counted
             counted = []
@@ -62,9 +63,10 @@ def _documents(pages: Sequence[PageLayout]) -> Iterator[tuple[int, list[_Counted
 
 def _faults(total: int, counted: Sequence[_Counted], span: range) -> list[str]:
     """Describe what is wrong with the numbers. `span` is the PDF pages between the neighbouring documents."""
-    numbers = [one.number for one in counted]
+    numbers = [page.number for page in counted]
     printed = set(numbers)
-    is_excerpt, is_fixed_footer = 2 * len(printed) <= total, len(printed) == 1 and total > 1
+    is_excerpt = 2 * len(printed) <= total
+    is_fixed_footer = len(printed) == 1 and total > 1
     if is_excerpt or is_fixed_footer:
         return []
     found: list[str] = []
@@ -74,7 +76,7 @@ def _faults(total: int, counted: Sequence[_Counted], span: range) -> list[str]:
     missing = sorted(set(range(1, total + 1)) - printed)
     if len(missing) > unnumbered:
         found.append(f"{_page_list(missing)} missing")
-    twice = sorted({a.number for a, b in pairwise(sorted(counted, key=lambda one: one.number)) if a[1:] == b[1:]})
+    twice = sorted({a.number for a, b in pairwise(sorted(counted, key=lambda page: page.number)) if a[1:] == b[1:]})
     if twice:
         found.append(f"{_page_list(twice)} repeated")
     if any(a > b for a, b in pairwise(numbers)):

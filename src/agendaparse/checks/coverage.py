@@ -30,7 +30,8 @@ MIN_CAPITALISED_SHARE = 0.6  # of the words in a list of names
 MAX_LABEL_WORDS = 2  # a longer label may include names
 # Coverage below these shares is low. A front sheet has notes for the public, and a letter its greetings, that are no
 # records. The same allowance is made wherever few words are lost.
-MIN_COVERAGE, MIN_COVERAGE_WITH_NOTES = 0.5, 0.3
+MIN_COVERAGE = 0.5
+MIN_COVERAGE_WITH_NOTES = 0.3
 MIN_COVERAGE_BY_KIND = {"minutes": 0.7, **dict.fromkeys(FRONT_KINDS, MIN_COVERAGE_WITH_NOTES)}
 FEW_WORDS = 100
 MIN_PROSE_WORDS = 12  # in lower case, which a title or a list of names does not have
@@ -85,7 +86,7 @@ class Coverage(NamedTuple):
 
 def total_coverage(coverages: Sequence[Coverage]) -> Coverage:
     """The coverage of several papers together."""
-    return Coverage(sum(one.words for one in coverages), sum(one.unclaimed for one in coverages))
+    return Coverage(sum(coverage.words for coverage in coverages), sum(coverage.unclaimed for coverage in coverages))
 
 
 def check_coverage(pack: AgendaPack, papers: Iterable[Paper], roles: SourceRoles, ctx: Context) -> list[Coverage]:

@@ -51,12 +51,12 @@ def check_minutes(minutes: Sequence[Minutes], sections: Iterable[Section] = ()) 
     """
     return [
         diagnostic
-        for one, blocks in with_blocks(minutes, sections, "minutes")
+        for meeting_minutes, blocks in with_blocks(minutes, sections, "minutes")
         for diagnostic in (
-            *number_gaps(one, blocks),
-            *_numbers_beyond(one, blocks),
-            *attendance_conflicts(one),
-            *check_votes(one),
+            *number_gaps(meeting_minutes, blocks),
+            *_numbers_beyond(meeting_minutes, blocks),
+            *attendance_conflicts(meeting_minutes),
+            *check_votes(meeting_minutes),
         )
     ]
 
@@ -250,7 +250,7 @@ def _gap_message(before: MinuteItem, item: MinuteItem, last: int, number: int) -
 def _same(a: Attendance, b: Attendance) -> bool:
     """Whether two entries can be one person. A shared surname is not enough under different honorifics."""
     evidence = same_person(a.person.name, b.person.name)
-    titles = {one.person.name.partition(" ")[0].lower().rstrip(".") for one in (a, b)}
+    titles = {attendee.person.name.partition(" ")[0].lower().rstrip(".") for attendee in (a, b)}
     honorifics = titles.intersection(HONORIFICS)
     is_other_style = len(honorifics) > 1 or (
         honorifics and any(len(title) == 1 for title in titles)

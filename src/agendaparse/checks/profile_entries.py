@@ -27,9 +27,10 @@ def unmatched_in(pack: AgendaPack, profile: Profile | None) -> tuple[str, ...] |
     if profile is None or pack.parts is not None:
         return None
     blocks = [block for section in pack.sections for block in section.blocks]
-    aliases = (one.message for one in pack.diagnostics if one.code == "committee-from-profile")
+    aliases = (diagnostic.message for diagnostic in pack.diagnostics if diagnostic.code == "committee-from-profile")
     words = folded_words("\n".join((*lines_of(blocks), *texts_in(pack), *aliases)))  # records also hold running heads
-    known, text = set(words), f" {' '.join(words)} "
+    known = set(words)
+    text = f" {' '.join(words)} "
 
     def is_printed(phrase: str) -> bool:
         wanted = folded_words(phrase)
@@ -52,7 +53,7 @@ def unmatched_in(pack: AgendaPack, profile: Profile | None) -> tuple[str, ...] |
 
 def _headings_in(lines: Sequence[str], headings: Sequence[str]) -> set[object]:
     """The keys of the headings that start a line or follow its number, whatever their own numbers and punctuation."""
-    with using(Vocabulary({"headings": {one: one for one in headings}})):
+    with using(Vocabulary({"headings": {heading: heading for heading in headings}})):
         texts = (text for line in lines if headings for text in (line, line.partition(" ")[2]))
         return {HEADINGS.key(text[:end]) for text in texts for end in HEADINGS.ends(text)}
 

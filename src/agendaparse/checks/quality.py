@@ -61,14 +61,14 @@ def merged_quality(pack: AgendaPack) -> Quality:
 
 def assess(diagnostics: Iterable[Diagnostic], coverage: float | None) -> Quality:
     """A result needs review if it has a warning or an error."""
-    reasons = tuple(dict.fromkeys(one.code for one in warnings_in(diagnostics)))
+    reasons = tuple(dict.fromkeys(diagnostic.code for diagnostic in warnings_in(diagnostics)))
     return Quality(needs_review=bool(reasons), reasons=reasons, coverage=coverage)
 
 
 def warnings_in(diagnostics: Iterable[Diagnostic]) -> list[Diagnostic]:
     """The errors and warnings, most serious first."""
-    serious = (one for one in diagnostics if one.severity != "info")
-    return sorted(serious, key=lambda one: seriousness(one.code, one.severity))
+    serious = (diagnostic for diagnostic in diagnostics if diagnostic.severity != "info")
+    return sorted(serious, key=lambda diagnostic: seriousness(diagnostic.code, diagnostic.severity))
 
 
 def seriousness(code: str, severity: Severity | None = None) -> int:
@@ -99,12 +99,16 @@ def sections_of(diagnostic: Diagnostic, sections: Sequence[Section]) -> list[int
     the code among their reasons. Failing that, it may concern any section of its file.
     """
     files = {where.file for where in diagnostic.where if where.file}
-    candidates = {index: one for index, one in enumerate(sections) if not files or file_of(one) in files}
+    candidates = {index: section for index, section in enumerate(sections) if not files or file_of(section) in files}
     in_order = list(candidates.values())
     cited = {id(section_at(in_order, where)) for where in diagnostic.where}
     indexes = (
         [index for index in candidates if id(sections[index]) in cited]
-        or [index for index, one in candidates.items() if one.quality and diagnostic.code in one.quality.reasons]
+        or [
+            index
+            for index, section in candidates.items()
+            if section.quality and diagnostic.code in section.quality.reasons
+        ]
         or candidates
     )
     return [index for index in indexes if sections[index].kind != "blank"]

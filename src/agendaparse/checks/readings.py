@@ -19,7 +19,8 @@ if TYPE_CHECKING:
     from agendaparse.extractors.reports.title_block.readings import ReportHead
 
 NARROW_MARGIN = 0.5  # a lead in outline score; ten numbered bold headings score about 7
-WEAK_SCORE, WEAK_UNNUMBERED_SCORE = 0.8, 1.5  # most outlines that score less are wrong or incomplete
+WEAK_SCORE = 0.8  # most outlines that score less are wrong or incomplete
+WEAK_UNNUMBERED_SCORE = 1.5  # the same limit for an outline without numbers
 MIN_CONFIDENCE = 0.9  # in the headings of minutes; chosen on bodies that were left out of training
 MIN_CITED_ERROR = 0.2  # the probability that the decision on a heading is wrong, from which it is cited
 MIN_UNHEADED_PARAGRAPHS = 4  # fewer may be the whole of a meeting with one item
@@ -32,8 +33,9 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
 
     Uncertainty about sub-items and at most one item is only `info`, because most of the result then holds either way.
     """
-    candidates, confidence = outline.scores.candidates, outline.scores.confidence
-    found = sum(one.chosen for one in candidates)
+    candidates = outline.scores.candidates
+    confidence = outline.scores.confidence
+    found = sum(candidate.chosen for candidate in candidates)
     unheaded = sum(
         len(item.paragraphs)
         for item in outline.items
@@ -44,18 +46,22 @@ def check_minute_headings(outline: Outline, paper: Paper, ctx: Context) -> list[
         return [Diagnostic(code="items-unreadable", message=message, where=ctx.cite_page(paper.first_page))]
     if not found or confidence >= MIN_CONFIDENCE:
         return []
-    worst_first = sorted(candidates, key=lambda one: -one.error_probability)
-    uncertain = [one for one in worst_first if one.error_probability >= MIN_CITED_ERROR] or worst_first[:1]
-    main = sum(one.block.number is None or not one.block.number.depth for one in uncertain)
+    worst_first = sorted(candidates, key=lambda candidate: -candidate.error_probability)
+    cited = [candidate for candidate in worst_first if candidate.error_probability >= MIN_CITED_ERROR]
+    uncertain = cited or worst_first[:1]
+    main = sum(candidate.block.number is None or not candidate.block.number.depth for candidate in uncertain)
     shown = uncertain[:HEADINGS_SHOWN]
-    named = (f"{quoted(one.block.full_text)} ({'an item' if one.chosen else 'not an item'})" for one in shown)
+    named = (
+        f"{quoted(candidate.block.full_text)} ({'an item' if candidate.chosen else 'not an item'})"
+        for candidate in shown
+    )
     return [
         Diagnostic(
             code="outline-uncertain",
             severity="info" if main <= 1 < found else "warning",
             message=f"The confidence in the items of the minutes is {confidence:.2f}. "
             f"Least certain: {', '.join(named)}.",
-            where=tuple(dict.fromkeys(where for one in shown for where in ctx.where(one.block.sources))),
+            where=tuple(dict.fromkeys(where for candidate in shown for where in ctx.where(candidate.block.sources))),
             counts={"items": found, "uncertain": len(uncertain)},
         )
     ]
@@ -96,7 +102,7 @@ def _is_weak(outline: Reading[Sequence[HeadingCandidate]]) -> bool:
     """Whether an outline scores too little. The few numbered items of a supplement cannot score more."""
     if outline.score >= WEAK_UNNUMBERED_SCORE:
         return False
-    if not any(one.number for one in outline.value):
+    if not any(heading.number for heading in outline.value):
         return True
     return outline.score < WEAK_SCORE and len(outline.value) >= MIN_JUDGED_HEADINGS
 
@@ -118,7 +124,7 @@ def check_title_block(choice: Choice[ReportHead], paper: Paper, ctx: Context) ->
 def check_attendance(outline: Outline, paper: Paper, ctx: Context) -> list[Diagnostic]:
     """Report names in the attendance lists that belong to no attendee, and lists and statuses that are uncertain."""
     roster = outline.attendance
-    listed = tuple(f" {one.person.name}" for one in roster.entries if " " in one.person.name)
+    listed = tuple(f" {attendee.person.name}" for attendee in roster.entries if " " in attendee.person.name)
     unaccounted = [name for name in roster.unaccounted if name not in roster.rejected and not name.endswith(listed)]
     unaccounted = [name for name in unaccounted if name not in IGNORED_PEOPLE]
     findings = (

@@ -21,11 +21,12 @@ def check_votes(minutes: Minutes) -> Iterator[Diagnostic]:
             if (vote := motion.vote) is None:
                 continue
             for mismatch in _count_mismatches(vote, minute):
-                if vote.ayes.people or not any(any(find_dissent(one.text)) for one in item.paragraphs):
+                if vote.ayes.people or not any(any(find_dissent(paragraph.text)) for paragraph in item.paragraphs):
                     yield mismatch  # not if only those who asked are named
-            yield from _voters_on_two_sides(vote, [one.person.name for one in minutes.attendance], minute)
+            yield from _voters_on_two_sides(vote, [attendee.person.name for attendee in minutes.attendance], minute)
             for mismatch in _outcome_mismatch(motion, vote, minute):
-                if motion.outcome != "lost" or not any(names_special_majority(one.text) for one in item.paragraphs):
+                texts = (paragraph.text for paragraph in item.paragraphs)
+                if motion.outcome != "lost" or not any(map(names_special_majority, texts)):
                     yield mismatch
 
 
@@ -42,7 +43,7 @@ def _count_mismatches(vote: Vote, minute: str) -> Iterator[Diagnostic]:
 
 def _voters_on_two_sides(vote: Vote, attending: Iterable[str], minute: str) -> Iterator[Diagnostic]:
     """Report a name on several sides, unless as many people of that name attend."""
-    appearances = Counter(name for side in _sides(vote).values() for name in {one.name for one in side.people})
+    appearances = Counter(name for side in _sides(vote).values() for name in {person.name for person in side.people})
     for name, count in sorted(appearances.items()):
         if count > 1 and sum(same_person(name, other) is not None for other in attending) < count:
             message = f"{minute}: {name} is named on more than one side of a vote."

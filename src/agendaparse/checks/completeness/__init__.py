@@ -48,12 +48,14 @@ def check_completeness(pack: AgendaPack, earlier: Sequence[Diagnostic] = ()) -> 
         )
     for report, blocks in with_blocks(pack.reports, pack.sections, "report"):
         found += about("reports", check_report(report, blocks))
-    found += [one for paper in pack.sections if paper.kind != "minutes" for one in check_payment_tables(paper)]
+    found += [
+        diagnostic for paper in pack.sections if paper.kind != "minutes" for diagnostic in check_payment_tables(paper)
+    ]
     found += check_scales(pack)
     found += check_tables(pack)
     if pack.parts is None:
         found += about("reports", check_forms(pack))
-        tables = (one for one in earlier if one.code == "table-unclaimed")
+        tables = (diagnostic for diagnostic in earlier if diagnostic.code == "table-unclaimed")
         reported = {(table.part, where.page) for table in tables for where in table.where}
         found += [lost for lost in check_parts(pack) if reported.isdisjoint((lost.part, w.page) for w in lost.where)]
     return found

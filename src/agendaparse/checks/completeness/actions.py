@@ -38,7 +38,7 @@ _ASSIGNMENT = regex.compile(
 _OWNER = regex.compile(r"(?:\p{Lu}{2,3}|Clerk|Cllr)\b")
 
 
-class _Entry(NamedTuple):
+class _PrintedAction(NamedTuple):
     """A printed task or its owner."""
 
     text: str
@@ -68,7 +68,7 @@ def check_actions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
         )
 
 
-def _tables(blocks: Blocks) -> Iterator[list[_Entry]]:
+def _tables(blocks: Blocks) -> Iterator[list[_PrintedAction]]:
     """The open tasks of each table of actions, unless it reviews those of an earlier meeting."""
     above = ""
     for block in blocks:
@@ -76,10 +76,10 @@ def _tables(blocks: Blocks) -> Iterator[list[_Entry]]:
             above = block.text
         elif not reviews_earlier_actions(caption := block.table.title or above):
             is_summary = _HEADING.fullmatch(caption) is not None
-            yield [_Entry(task, block.where) for task in _open_tasks(block.table, is_summary=is_summary)]
+            yield [_PrintedAction(task, block.where) for task in _open_tasks(block.table, is_summary=is_summary)]
 
 
-def _columns_and_lists(blocks: Blocks) -> Iterator[list[_Entry]]:
+def _columns_and_lists(blocks: Blocks) -> Iterator[list[_PrintedAction]]:
     """The entries below each heading such as "Action": a list if it is on the left, and a column if on the right."""
     has_column = False
     for index, block in enumerate(blocks):
@@ -115,11 +115,11 @@ def _longest(row: Sequence[str], columns: Sequence[int]) -> str:
     return max((cell for column, cell in enumerate(row) if column in columns), key=len, default="")
 
 
-def _list_below(blocks: Blocks, heading: int) -> list[_Entry]:
+def _list_below(blocks: Blocks, heading: int) -> list[_PrintedAction]:
     """The tasks directly below a heading such as "Action points". Under it may also be a discussion of the list."""
     below = (blocks[index] for index in range(heading + 1, len(blocks)))
     tasks = list(takewhile(lambda block: block.kind != "heading" and _TASK.search(block.text), below))
-    return [_Entry(block.text, block.where) for block in tasks] if any(map(_is_task, tasks)) else []
+    return [_PrintedAction(block.text, block.where) for block in tasks] if any(map(_is_task, tasks)) else []
 
 
 def _is_task(block: SectionBlock) -> bool:
@@ -129,11 +129,13 @@ def _is_task(block: SectionBlock) -> bool:
     )
 
 
-def _column_below(header: SectionBlock, blocks: Blocks) -> list[_Entry]:
+def _column_below(header: SectionBlock, blocks: Blocks) -> list[_PrintedAction]:
     """The tasks or owners below the header of a column of actions. Many such columns are left empty."""
     below = (block for block in blocks if _left(block) >= _left(header) - HEADER_INDENT_PT)
     entries = [
-        _Entry(block.text, block.where) for block in below if _TASK.search(block.text) or _OWNER.match(block.text)
+        _PrintedAction(block.text, block.where)
+        for block in below
+        if _TASK.search(block.text) or _OWNER.match(block.text)
     ]
     return entries if len(entries) >= MIN_COLUMN_ENTRIES else []
 

@@ -74,7 +74,7 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     preamble = "\n".join(lines_of(_preamble(minutes, blocks)))
     yield from missing_fields("attendance", _expected_entries(minutes, preamble), minutes.where)
     yield from lost_fields("attendance", _lost_roles(minutes, preamble), minutes.where)
-    yield from check_names(one.person for one in minutes.attendance)
+    yield from check_names(attendee.person for attendee in minutes.attendance)
     yield from _check_councillors(minutes, [preamble, *_apologies(minutes)])
     yield from _check_movers(minutes)
     yield from _check_number_voting(minutes)
@@ -83,7 +83,7 @@ def check_attendees(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
 
 def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
     """For each kind of attendee, whether one was found or none appears to be printed."""
-    statuses = {one.status for one in minutes.attendance}
+    statuses = {attendee.status for attendee in minutes.attendance}
     return {
         "members present": _number_present(minutes) >= MIN_PRESENT or not _should_list_members(minutes, preamble),
         "officers": bool(statuses & {"officer", "also_present"}) or not _names_officers(preamble),
@@ -93,10 +93,10 @@ def _expected_entries(minutes: Minutes, preamble: str) -> dict[str, bool]:
 
 def _lost_roles(minutes: Minutes, preamble: str) -> dict[str, str | None]:
     """The line that prints each role that nobody has. On a committee the mayor is an ordinary member."""
-    roles = {one.role for one in minutes.attendance}
+    roles = {attendee.role for attendee in minutes.attendance}
     text = _ABSENCE_LINE.sub("", _below_letterhead(preamble))
     is_committee = "committee" in (minutes.committee or "").lower()
-    chair = next((one for one in _CHAIR.finditer(text) if not (is_committee and one["civic"])), None)
+    chair = next((match for match in _CHAIR.finditer(text) if not (is_committee and match["civic"])), None)
     vice_chair = _line_of(VICE_CHAIR_MARK.search(preamble))
     if vice_chair and _is_presiding(vice_chair, minutes):
         roles.add("vice_chair")
@@ -142,19 +142,19 @@ def _names_officers(preamble: str) -> bool:
 def _names_absentees(minutes: Minutes, preamble: str) -> bool:
     """Whether the text under a label or title on apologies names somebody who is in no list."""
     items = [item for item in minutes.items[:MAX_ITEMS_BEFORE_APOLOGIES] if _ABSENCE_TITLE.fullmatch(item.title or "")]
-    texts = [*_ABSENCE_LINE.findall(preamble), *(one.text for item in items for one in item.paragraphs[:1])]
-    listed = {surname(one.person.name) for one in minutes.attendance}
+    texts = [*_ABSENCE_LINE.findall(preamble), *(paragraph.text for item in items for paragraph in item.paragraphs[:1])]
+    listed = {surname(attendee.person.name) for attendee in minutes.attendance}
     sentences = (first_sentence(text)[:MAX_APOLOGY_CHARS] for text in texts if not _PART_OF_MEETING.search(text))
     return any(
-        surname(one.name) not in listed
+        surname(person.name) not in listed
         for text in sentences
-        for one in people_listed(text)
-        if is_confirmed(one) and one.name not in IGNORED_PEOPLE
+        for person in people_listed(text)
+        if is_confirmed(person) and person.name not in IGNORED_PEOPLE
     )
 
 
 def _number_present(minutes: Minutes) -> int:
-    return sum(one.status in ("present", "virtual") for one in minutes.attendance)
+    return sum(attendee.status in ("present", "virtual") for attendee in minutes.attendance)
 
 
 def _is_name(text: str) -> bool:
@@ -168,7 +168,8 @@ def _preamble(minutes: Minutes, blocks: Blocks) -> Blocks:
     if not minutes.items:
         return ()
     first = next((item for item in minutes.items if item.number), minutes.items[0])
-    title, numbered = key_of(first.title), key_of(f"{first.number or ''} {first.title or ''}")
+    title = key_of(first.title)
+    numbered = key_of(f"{first.number or ''} {first.title or ''}")
     for index, block in enumerate(blocks[:MAX_PREAMBLE_BLOCKS]):
         key = key_of(f"{block.label or ''} {next(lines_of([block]), '')}")
         if key == title or key_of(block.text) == title or (first.number and key.startswith(numbered)):
@@ -185,7 +186,9 @@ def _apologies(minutes: Minutes) -> Iterator[str]:
 
 
 def _check_councillors(minutes: Minutes, texts: Iterable[str]) -> Iterator[Diagnostic]:
-    people = [person for one in minutes.attendance for person in (one.person, one.substituting_for) if person]
+    people = [
+        person for attendee in minutes.attendance for person in (attendee.person, attendee.substituting_for) if person
+    ]
     known = {word for person in people for word in folded_words(person.name) if len(word) > 1}
     names = dict.fromkeys(match[1].strip(" .") for text in texts for match in _COUNCILLOR.finditer(text))
     if missed := [name for name in names if known.isdisjoint(folded_words(name)) and _is_name(name)]:
@@ -198,7 +201,7 @@ def _check_councillors(minutes: Minutes, texts: Iterable[str]) -> Iterator[Diagn
 
 
 def _check_movers(minutes: Minutes) -> Iterator[Diagnostic]:
-    attending = [one.person for one in minutes.attendance if one.status not in ("apologies", "absent")]
+    attending = [attendee.person for attendee in minutes.attendance if attendee.status not in ("apologies", "absent")]
     if len(attending) < MIN_COMPARABLE:
         return
     known = {word for person in attending for word in folded_words(person.name)}

@@ -109,8 +109,13 @@ def check_decisions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a decision, declaration or application that gave no record, and implausible resolutions."""
     headings = {block.text for block in blocks if block.kind == "heading" and len(block.text) >= MIN_HEADING_CHARS}
     labels = sorted(text for text in headings if (text.isupper() and not has_digits(text)) or text.endswith(":"))
-    declarers = {surname(one.person.name) for item in minutes.items for one in item.declarations if one.person}
-    next_entries = _next_entries(blocks) if any(one.clauses for one in minutes.decisions()) else {}
+    declarers = {
+        surname(declaration.person.name)
+        for item in minutes.items
+        for declaration in item.declarations
+        if declaration.person
+    }
+    next_entries = _next_entries(blocks) if any(decision.clauses for decision in minutes.decisions()) else {}
     for item in minutes.items:
         texts = [paragraph.text.replace("• ", "") for paragraph in item.paragraphs]
         title = item.title or ""
@@ -187,10 +192,12 @@ def _agreements(text: str, item: MinuteItem, context: ItemContext) -> Iterator[s
     A bare "it was agreed" is the outcome of a motion if every motion has one.
     """
     has_outcomes = all(motion.outcome for motion in item.motions)
-    for _, sentence in statements(text) if has_past_form(text) and _AGREED.search(text) else ():
+    if not (has_past_form(text) and _AGREED.search(text)):
+        return
+    for _, sentence in statements(text):
         if not _AGREED.search(sentence) or not names_business(sentence) or is_conduct_of_debate(sentence):
             continue
-        is_held = any(key_of(one.text)[:COMPARED_CHARS] in key_of(sentence) for one in item.resolutions)
+        is_held = any(key_of(resolution.text)[:COMPARED_CHARS] in key_of(sentence) for resolution in item.resolutions)
         verdicts = {verdict for _, verdict in judge_verbs(sentence, context)}
         is_motion = bool(item.motions) and (has_move(sentence) or (has_outcomes and verdicts == {Evidence.ASSENT}))
         if not (is_held or is_motion or _is_news(sentence, context)) and verdicts.isdisjoint(_NOT_DECIDED_HERE):
@@ -210,20 +217,27 @@ def _next_entries(blocks: Blocks) -> dict[tuple[str, str], str]:
 
 def _check_clauses(item: MinuteItem, texts: Sequence[str], after: dict[tuple[str, str], str]) -> Iterator[Diagnostic]:
     """Report a resolution that starts at "(b)", or ends before the last clause of its list."""
-    for one in (one for one in item.resolutions if one.clauses):
-        first, last = one.clauses[0], one.clauses[-1]
+    for resolution in item.resolutions:
+        if not resolution.clauses:
+            continue
+        first, last = resolution.clauses[0], resolution.clauses[-1]
         following = after.get((last.label or "", last.text), "")
-        if first.label in ("b", "B", "ii", "2") and not _FIRST_CLAUSE.search(one.text) and one is item.resolutions[0]:
-            yield implausible("resolution", one.text, "starts at its second clause", one.where)
+        if (
+            first.label in ("b", "B", "ii", "2")
+            and not _FIRST_CLAUSE.search(resolution.text)
+            and resolution is item.resolutions[0]
+        ):
+            yield implausible("resolution", resolution.text, "starts at its second clause", resolution.where)
         elif is_operative(following) and any(following in text for text in texts) and _not_held(item, [following]):
-            yield implausible("resolution", one.text, f"lacks its next clause, {quoted(following)}", one.where)
+            fault = f"lacks its next clause, {quoted(following)}"
+            yield implausible("resolution", resolution.text, fault, resolution.where)
 
 
 def _not_held(item: MinuteItem, texts: Sequence[str]) -> list[str]:
     """The paragraphs that do not end in a resolution's words."""
     if not texts:
         return []
-    held = key_of(" ".join(one.text for one in item.resolutions))
+    held = key_of(" ".join(resolution.text for resolution in item.resolutions))
     return [text for text in texts if key_of(text)[-COMPARED_CHARS:] not in held]
 
 
@@ -264,7 +278,8 @@ def _stray_clauses(item: MinuteItem, texts: Sequence[str]) -> list[str]:
     clauses = [match for text in texts if (match := _THAT_CLAUSE.match(text))]
     if not clauses:
         return []
-    held = key_of(" ".join([*(one.text for one in item.resolutions), *(one.text or "" for one in item.motions)]))
+    recorded = [resolution.text for resolution in item.resolutions] + [motion.text or "" for motion in item.motions]
+    held = key_of(" ".join(recorded))
     wordings = {match.string: match.string[match.end() : tail_start(match.string)] for match in clauses}
     return [match.string for match in clauses if key_of(wordings[match.string][:COMPARED_CHARS]) not in held]
 
@@ -287,11 +302,13 @@ def _check_declarations(item: MinuteItem, texts: Sequence[str], declarers: Set[s
 
 
 def _check_applications(item: MinuteItem, texts: Sequence[str]) -> Iterator[Diagnostic]:
-    decided = any(_APPLICATION_OUTCOME.search(one.text) for one in item.resolutions if one.basis == "cue")
+    decided = any(
+        _APPLICATION_OUTCOME.search(resolution.text) for resolution in item.resolutions if resolution.basis == "cue"
+    )
     if decided and not item.applications and _names_application(item.title or ""):
         yield unclaimed("application-unclaimed", item, "a planning application", 1, 0)
     elif decided and any(map(_lacks_outcome, item.applications)):
-        found = sum(one.outcome is not None for one in item.applications)
+        found = sum(application.outcome is not None for application in item.applications)
         yield unclaimed("application-unclaimed", item, "the outcome of an application", len(item.applications), found)
 
 

@@ -15,7 +15,7 @@ from agendaparse.models import Diagnostic, MinuteItem, Minutes
 
 def check_declarers(minutes: Minutes) -> Iterator[Diagnostic]:
     """Report the members who are named under declarations of interest for no reason that is known."""
-    absent = [one.person.name for one in minutes.attendance if one.status in ("apologies", "absent")]
+    absent = [attendee.person.name for attendee in minutes.attendance if attendee.status in ("apologies", "absent")]
     for item in minutes.items:
         if DECLARATIONS_TITLE.search(item.title or ""):
             explained = {word for text in (*absent, *_recorded(item)) for word in folded_words(text)}
@@ -29,20 +29,24 @@ def check_declarers(minutes: Minutes) -> Iterator[Diagnostic]:
 
 def _recorded(item: MinuteItem) -> Iterator[str]:
     """The declarers, the interests, which may name a friend or a relative, and the movers."""
-    for one in item.declarations:
-        yield from (one.person.name if one.person else "", one.who or "", one.interest or "")
-    yield from (person.name for one in item.motions for person in (one.proposer, one.seconder) if person)
+    for declaration in item.declarations:
+        yield declaration.person.name if declaration.person else ""
+        yield declaration.who or ""
+        yield declaration.interest or ""
+    yield from (person.name for motion in item.motions for person in (motion.proposer, motion.seconder) if person)
 
 
 def _members(item: MinuteItem) -> Iterator[str]:
     """The members whom an item names, except in a reminder, a vote or a statement that they have no interest."""
     rows = (" – ".join(row) for table in item.tables for row in table.rows)
     is_nil = False
-    for text in (*(one.text for one in item.paragraphs), *rows):
-        for statement in find_statements(text) if parse_side(text) is None else ():
+    for text in (*(paragraph.text for paragraph in item.paragraphs), *rows):
+        if parse_side(text) is not None:
+            continue
+        for statement in find_statements(text):
             is_nil |= statement.denies_all
             if is_nil and statement.is_lead_in and not statement.mentions_interests:
                 return  # other business follows, whose heading was not recognised
             is_other_business = is_nil and statement.force is Force.UNCLEAR and not statement.mentions_interests
             if statement.force not in (Force.NIL, Force.PROCEDURE) and not is_other_business:
-                yield from (one.name for one in find_named(statement.text, ()) if one.office)
+                yield from (person.name for person in find_named(statement.text, ()) if person.office)

@@ -27,7 +27,8 @@ def missing_fields(
 ) -> Iterator[Diagnostic]:
     """Report `field-missing` for the values that are empty or false."""
     if names := [name for name, value in values.items() if not value]:
-        message, counts = f"Not found in the {record}: {', '.join(names)}.", {"fields": len(names)}
+        message = f"Not found in the {record}: {', '.join(names)}."
+        counts = {"fields": len(names)}
         yield Diagnostic(code="field-missing", severity=severity, message=message, where=where[:1], counts=counts)
 
 

@@ -59,14 +59,16 @@ def _is_called_off(heading: list[str], date: dt.date | None) -> bool:
 
 def _line_with_lost_member(pack: AgendaPack, lines: list[str]) -> str | None:
     """A line in or just below the membership list with a titled or initialled name that is no member's."""
-    surnames = {word for one in pack.membership for word in words_in(surname(one.person.name))}
+    surnames = {word for member in pack.membership for word in words_in(surname(member.person.name))}
     has_member = [not surnames.isdisjoint(folded_words(line)) for line in lines] if surnames else []
     for line, listed in zip(lines, pairwise([False, *has_member]), strict=False):
         label = read_list_label(line) if any(listed) else None
         if not any(listed) or (label is not None and label.role == "advising"):
             continue
         cells = (label.rest if label else line).split("\t")
-        people = (one for cell in cells for one in members_in(cell, trusted=True) if one.office or is_formal(one))
+        people = (
+            person for cell in cells for person in members_in(cell, trusted=True) if person.office or is_formal(person)
+        )
         names = (person.name for person in people if not person.position and person.name not in IGNORED_PEOPLE)
         if any(surnames.isdisjoint(folded_words(name)) for name in names):
             return line
@@ -77,7 +79,7 @@ def _unused_range(pack: AgendaPack, text: str) -> str | None:
     """A printed page range that no item has, if more are printed than were read."""
     starts = [str(item.pages.first) for item in pack.agenda if item.pages]
     printed: list[str] = _PAGE_RANGE.findall(text)
-    unused = (one for one in printed if set(starts).isdisjoint(words_in(one)))
+    unused = (page_range for page_range in printed if set(starts).isdisjoint(words_in(page_range)))
     return next(unused, None) if len(printed) > len(starts) else None
 
 

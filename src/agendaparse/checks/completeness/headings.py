@@ -150,7 +150,7 @@ def _is_title_case(text: str) -> bool:
 
 def _in_sequence(headings: Blocks, items: Sequence[AgendaItem | MinuteItem]) -> Blocks:
     """The headings whose number is next to that of an item or another heading, unlike a house or page number."""
-    labels = (*(one.label for one in headings), *(one.number for one in items))
+    labels = (*(heading.label for heading in headings), *(item.number for item in items))
     numbers = {tuple(integers_in(label or "")) for label in labels}
     return [block for block in headings if not numbers.isdisjoint(_neighbours(integers_in(block.label or "")))]
 

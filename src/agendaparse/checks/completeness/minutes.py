@@ -65,12 +65,14 @@ def _check_overfull_items(minutes: Minutes) -> Iterator[Diagnostic]:
         return
     lengths = [sum(paragraph.text.count(" ") + 1 for paragraph in item.paragraphs) for item in minutes.items]
     total = sum(lengths)
-    counts = [max(len(item.resolutions), sum(one.kind == "original" for one in item.motions)) for item in minutes.items]
+    counts = [
+        max(len(item.resolutions), sum(motion.kind == "original" for motion in item.motions)) for item in minutes.items
+    ]
     for item, words, decisions in zip(minutes.items, lengths, counts, strict=True):
         has_most = decisions >= MANY_DECISIONS and 2 * decisions > sum(counts)
         if has_most or 2 * words > total > MIN_WORDS:
             holds = f"{decisions} decisions" if has_most else "most of the text"
-            titles = [match[0] for one in item.paragraphs if (match := _POSSIBLE_TITLE.match(one.text))]
+            titles = [match[0] for paragraph in item.paragraphs if (match := _POSSIBLE_TITLE.match(paragraph.text))]
             example = f", such as {quoted(titles[0])}" if titles else ""
             yield Diagnostic(
                 code="heading-unclaimed",

@@ -42,7 +42,12 @@ _REFERENCE_BEFORE = regex.compile(  # "On a motion from Cllr Ash, |seconded"
     r"(?r)\b[Oo]n (?:a|the) (?:motion|amendment) (?:from|of|(?:moved|proposed) by) [^;]{3,50}"
 )
 _IMPERSONAL = regex.compile(
-    r"(?ri)\b(?:was|were|been|being|duly|another|member|(?:moved|proposed),?(?: and| &)?) (?:\w{2,20}ly )?"
+    r"""(?rix)
+    \b (?: was | were | been | being | duly       # "It was |seconded"
+         | another | member                       # "A member |seconded"
+         | (?:moved|proposed) ,? (?:\ and|\ &)?   # "Moved and |seconded"
+    ) \  (?:\w{2,20}ly\ )?                        # "It was formally |seconded"
+    """
 )
 _SECONDER_IN_BRACKETS = regex.compile(r"(?<=\p{L}\ )\(second(?:er|ed)?\)", regex.IGNORECASE)  # A. Brook (second)
 _NAMED_MOVER = regex.compile(r"\b(?i:proposed|moved):?\ (?:\p{Ll}{2}\ )?\p{Lu}")  # proposed by Brook
@@ -101,7 +106,11 @@ def check_motions(minutes: Minutes, blocks: Blocks) -> Iterator[Diagnostic]:
     """Report wording of a motion, an outcome, a count or a list of voters that no record accounts for."""
     yield from _check_totals(minutes, list(lines_of(blocks)))
     yield from _check_separated_votes(minutes)
-    surnames = {word for one in minutes.attendance for word in words_in(one.person.name.partition(",")[0].lower())[-1:]}
+    surnames = {
+        word
+        for attendee in minutes.attendance
+        for word in words_in(attendee.person.name.partition(",")[0].lower())[-1:]
+    }
     for item in minutes.items:
         texts = [paragraph.text for paragraph in item.paragraphs]
         yield from _check_unread_motions(item, texts)
@@ -266,8 +275,8 @@ def _surnames_under_sides(texts: Sequence[str], *, has_table: bool) -> Iterator[
         in_side = in_side or (has_table and is_person_name(text))  # a short last row may fall outside its table
         people = people_listed(side.names if side else text) if side or in_side else []
         in_side = bool(side or (people and people[0].start == 0 and not _STATEMENT.search(text)))
-        named = (one for one in people if in_side and (one.office or is_formal(one)))
-        yield from (surname(one.name) for one in named if not casts_no_vote(one.raw))
+        named = (person for person in people if in_side and (person.office or is_formal(person)))
+        yield from (surname(person.name) for person in named if not casts_no_vote(person.raw))
 
 
 def _voter_lists(texts: Sequence[str], surnames: AbstractSet[str]) -> Iterator[set[str]]:

@@ -125,6 +125,6 @@ def _are_complete_minutes(pack: AgendaPack) -> bool:
     """Whether the papers are all minutes, each with its own date, attendance and items."""
     return (
         not pack.reports
-        and all(one.date and one.attendance and one.items for one in pack.minutes)
+        and all(minutes.date and minutes.attendance and minutes.items for minutes in pack.minutes)
         and len(pack.minutes) > 1
     )

@@ -18,7 +18,11 @@ from agendaparse.models import AgendaItem, AgendaPack, Diagnostic, MinuteItem, S
 FRONT_LINES = 40  # at the start of a file, in which a front sheet that was not recognised has its lists
 KEY_CHARS = 30  # of a record's text, by which it is recognised in a line
 
-_OUTCOME = regex.compile(r"(?i)\b(?:resolved|carried|^agreed|^decision:|meeting (?:was )?(?:closed|ended|concluded))")
+_OUTCOME = regex.compile(  # not verbose, because `_MINUTED` embeds it
+    r"(?i)\b(?:resolved|carried"  # "The motion was carried"
+    r"|^agreed|^decision:"  # "Agreed to repair the gate", "Decision: approved"
+    r"|meeting (?:was )?(?:closed|ended|concluded))"  # "The meeting closed at 9 pm"
+)
 _MINUTED = regex.compile(rf"{_OUTCOME.pattern}|\b(?:minutes?|apologies|agreed)\b")
 _PROBLEMS: dict[MarkedPart, str] = {
     "membership": "A membership list seems to start at {}, but it gave no members.",

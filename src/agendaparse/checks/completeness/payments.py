@@ -125,7 +125,7 @@ def check_payment_tables(paper: Section) -> Iterator[Diagnostic]:
             lead_in = above.text.rpartition(". ")[2] if above else ""
             tables.append((block.table, lead_in if subject_of(lead_in) else paper.title))
     if any(_has_payments(table, title) for table, title in tables):
-        yield from _check_paper(tables, paper.blocks, {one.text for one in paper.blocks if one.kind == "heading"})
+        yield from _check_paper(tables, paper.blocks, {block.text for block in paper.blocks if block.kind == "heading"})
 
 
 def _has_amounts(table: Table) -> bool:
@@ -146,8 +146,9 @@ def _check_paper(
         return
     blocks = join_consecutive(blocks, lambda above, block: continues_other_sum([above.text], block.text), _join)
     listed = list(_under_payment_headings(blocks, titles))
-    seen = {id(one.block) for one in listed}
-    if listed := listed + [_Candidate(*one) for one in _like_payments(blocks, titles) if id(one[0]) not in seen]:
+    seen = {id(candidate.block) for candidate in listed}
+    listed += [_Candidate(block, row) for block, row in _like_payments(blocks, titles) if id(block) not in seen]
+    if listed:
         yield from _check_unclaimed(listed, tables)
 
 
@@ -358,10 +359,12 @@ class _Scope:
 
 def _like_payments(blocks: Blocks, titles: set[str | None]) -> Iterator[tuple[SectionBlock, str]]:
     """Yield each row of a list that looks like a payment, unless its item or its heading is about other amounts."""
-    start, under_finance = 0, False
+    start = 0
+    under_finance = False
     for index, block in enumerate(blocks):
         if block.text in titles:
-            start, under_finance = index, is_about_finance(block.text)
+            start = index
+            under_finance = is_about_finance(block.text)
         if block.table is None and not _is_listed_payment(blocks, index, under_finance=under_finance):
             continue
         texts = [text for text, _ in _texts(block)]
@@ -393,7 +396,7 @@ def _is_listed_payment(blocks: Blocks, index: int, *, under_finance: bool) -> bo
     text = blocks[index].text
     if not (has_money(text) and looks_like_payment(text, under_finance=under_finance)):
         return False
-    return sum(len(read_entries(one.text)) for one in blocks[max(index - 1, 0) : index + 2]) > 1
+    return sum(len(read_entries(nearby.text)) for nearby in blocks[max(index - 1, 0) : index + 2]) > 1
 
 
 def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
@@ -407,8 +410,11 @@ def _texts(block: SectionBlock) -> list[tuple[str, bool]]:
     for line in split_before_header(block.text):
         heading, rest = split_heading(line, in_list=False)
         header, rest = split_header(rest)
-        texts += [(one, False) for one in (heading, header) if one]
-        texts += [(rest, True)] if read_entries(rest) else [(one, False) for _, one in sentences(rest)]
+        texts += [(label, False) for label in (heading, header) if label]
+        if read_entries(rest):
+            texts.append((rest, True))
+        else:
+            texts += [(sentence, False) for _, sentence in sentences(rest)]
         if payments := after_other_sum(line):
             texts.append((payments, False))
     return texts
@@ -422,7 +428,7 @@ def _is_heading(text: str) -> bool:
 def _check_unclaimed(listed: Sequence[_Candidate], tables: Sequence[tuple[Table, str | None]]) -> Iterator[Diagnostic]:
     """Report the texts whose amounts are not payments, receipts, totals or the sum of a list."""
     ledger = _Ledger(tables)
-    missed = [(one.block, part) for one in listed for part in islice(ledger.unexplained(one), 1)]
+    missed = [(candidate.block, part) for candidate in listed for part in islice(ledger.unexplained(candidate), 1)]
     if missed:
         block, text = missed[0]
         more = f" and {len(missed) - 1} more" if len(missed) > 1 else ""
@@ -447,7 +453,9 @@ class _Ledger:
                 for payment in (number for _, cell, number in amounts if cell.payment):
                     paid.append(payment)
                     self._parts.update(abs(number) for *_, number in amounts)
-                    self._parts.update(abs(one) for one in money_in("\t".join(row)) if abs(one) <= abs(payment))
+                    self._parts.update(
+                        abs(amount) for amount in money_in("\t".join(row)) if abs(amount) <= abs(payment)
+                    )
             self._others.update(round(abs(sum(some)), 2) for some in (paid[start:], paid))
         self._unused = Counter(map(abs, paid))
 
@@ -458,7 +466,10 @@ class _Ledger:
         entries = read_entries(candidate.text) if candidate.is_listed else ()
         yield from [" ".join(chain(*entry)) for entry in entries if not self._claim(entry)]
         known = {
-            abs(one) for entry in entries for one in money_in("\t".join(chain(*entry))) if abs(one) <= abs(entry.pounds)
+            abs(amount)
+            for entry in entries
+            for amount in money_in("\t".join(chain(*entry)))
+            if abs(amount) <= abs(entry.pounds)
         }
         for _, sentence in sentences(candidate.text):
             amounts = set(map(abs, money_in(_NO_PAYMENT.sub("", _PART.sub("", sentence)))))
@@ -467,8 +478,8 @@ class _Ledger:
 
     def _claim(self, entry: Entry) -> bool:
         """Use up the payment of a row, or find that it needs none."""
-        amounts = [abs(one) for one in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
-        if (found := next((one for one in amounts if self._unused[one]), None)) is not None:
+        amounts = [abs(amount) for amount in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
+        if (found := next((amount for amount in amounts if self._unused[amount]), None)) is not None:
             self._unused[found] -= 1
             return True
         if read_amount(entry.amounts[entry.paid]) is None:  # a range or a misprint

@@ -78,7 +78,9 @@ def without_ignored(blocks: Blocks) -> Blocks:
     """The blocks that do not start with a heading that the profile ignores."""
     if not IGNORED_HEADINGS.added:
         return blocks
-    return [one for one in blocks if not any(map(IGNORED_HEADINGS.starts, (one.text, f"{one.label} {one.text}")))]
+    return [
+        block for block in blocks if not any(map(IGNORED_HEADINGS.starts, (block.text, f"{block.label} {block.text}")))
+    ]
 
 
 def lines_of(blocks: Blocks) -> Iterator[str]:

@@ -70,7 +70,13 @@ _EMAIL = regex.compile(r"\w\.\w+@[\w.-]+\.(?:uk|wales|scot|cymru)\b")
 _TWO_CAPITALISED_WORDS = regex.compile(r"\b\p{Lu}[\p{L}.]{0,20} \p{Lu}[\p{L}’'-]{1,30}")
 _PERSONAL_EMAIL = regex.compile(r"\b(\p{L}{2,30})\.(\p{L}{3,30})\d*@")
 _LEAD_IN = regex.compile(
-    r".{0,90}\b(?:recommends|(?:is|are) (?:recommended|asked|requested|invited)) (?:to|that)\b.{0,30}:"
+    r"""
+    .{0,90} \b
+    (?: recommends                                             # "The panel recommends that the council:"
+      | (?:is|are) \  (?:recommended|asked|requested|invited)  # "Members are asked to:"
+    ) \  (?:to|that) \b .{0,30} :
+    """,
+    regex.VERBOSE,
 )
 _NOT_TITLE_LINE = regex.compile(
     r"""
@@ -80,7 +86,13 @@ _NOT_TITLE_LINE = regex.compile(
     """,
     regex.VERBOSE,
 )
-_DATE = regex.compile(r"\b\d{1,2}(?:st|nd|rd|th)?\ \p{Lu}\p{L}{2,8},?\ (?:19|20)\d\d\b|\b\d\d?/\d\d?/(?:20)?\d\d\b")
+_DATE = regex.compile(
+    r"""
+      \b \d{1,2} (?:st|nd|rd|th)? \  \p{Lu}\p{L}{2,8} ,? \  (?:19|20)\d\d \b  # "4th June 2031"
+    | \b \d\d? / \d\d? / (?:20)?\d\d \b                                       # "4/6/31", "04/06/2031"
+    """,
+    regex.VERBOSE,
+)
 _DATE_LABEL = regex.compile(r"(?:^|\t)(?:meeting |decision )?date(?: of (?:meeting|decision))?\b", regex.IGNORECASE)
 _NAMES_MEETING = regex.compile(rf"{COMMITTEE}|meeting", regex.IGNORECASE)  # an application has other dates
 _COMMITTEE = regex.compile(
@@ -151,13 +163,13 @@ def check_report(report: Report, blocks: Blocks) -> Iterator[Diagnostic]:
     for contact in report.contact_officers:
         if contact.name and contact.email and _is_someone_elses(contact.email, contact.name):
             yield implausible("email address", contact.email, f"does not match {contact.name}", contact.where)
-    for one in report.recommendations:
-        if fault := _fault_in(one.text):
-            yield implausible("recommendation", one.text, fault, one.where)
-    if clause := _entry_left_out((one.text for one in report.recommendations), blocks):
+    for recommendation in report.recommendations:
+        if fault := _fault_in(recommendation.text):
+            yield implausible("recommendation", recommendation.text, fault, recommendation.where)
+    if clause := _entry_left_out((recommendation.text for recommendation in report.recommendations), blocks):
         message = f"{quoted(clause.full_text)} is listed with the recommendations but is not in them."
         yield Diagnostic(code="decision-unclaimed", message=message, where=clause.where)
-    papers = (*report.appendices, *(one.title for one in report.background_papers))
+    papers = (*report.appendices, *(paper.title for paper in report.background_papers))
     if report.appendices and (entry := _entry_left_out(papers, blocks[-END_BLOCKS:])):
         yield from lost_fields("report", {"one of the listed papers": entry.full_text}, entry.where)
 
@@ -199,7 +211,7 @@ def _printed_fields(report: Report, lines: list[str]) -> dict[str, str | None]:
         "committee": None if has_committee else first_line_with(_COMMITTEE, fields),
         "recommendations": None if report.recommendations else first_line_with(_RECOMMENDATIONS, starts),
         "key decision": first_line_with(_KEY_DECISION, on_key) if report.key_decision is None else None,
-        "contact officer": None if any(one.name for one in report.contact_officers) else _contact_line(lines),
+        "contact officer": None if any(officer.name for officer in report.contact_officers) else _contact_line(lines),
     }
 
 
@@ -286,14 +298,18 @@ def _fault_in(recommendation: str) -> str | None:
 def _entry_left_out(values: Iterable[str], blocks: Blocks) -> SectionBlock | None:
     """An entry of a printed list that the values lack, although they have the entry before or after it."""
     held = key_of(" ".join(values))
-    for pair in (pair for pair in pairwise(blocks if held else ()) if _are_consecutive_entries(*pair)):
+    if not held:
+        return None
+    for pair in pairwise(blocks):
+        if not _are_consecutive_entries(*pair):
+            continue
         for kept, lost in permutations(pair):
             start = kept.text[:COMPARED_CHARS]
             if key_of(start) not in held:
                 continue
             name = attached_name(lost.text)  # without any "Yes" that ticks it off
             if name and key_of(name[:COMPARED_CHARS]) not in held:
-                is_restated = sum(one.text.startswith(start) for one in blocks) > 1  # so this may be another list
+                is_restated = sum(block.text.startswith(start) for block in blocks) > 1  # so this may be another list
                 if not (is_restated or _INTRODUCES.search(lost.text[-8:])):
                     return lost
     return None

@@ -66,8 +66,8 @@ def is_cut_short(text: str) -> bool:
 
 def check_titles(items: Sequence[AgendaItem | MinuteItem]) -> Iterator[Diagnostic]:
     """Report an outline in which several titles are times, fragments of sentences or parts of motions."""
-    titles = ((one, (one.title or "").rstrip(":;-– ")) for one in items)
-    odd = [one for one, title in titles if _NOT_A_TITLE.match(title) or is_cut_short(title)]
+    titles = ((item, (item.title or "").rstrip(":;-– ")) for item in items)
+    odd = [item for item, title in titles if _NOT_A_TITLE.match(title) or is_cut_short(title)]
     if len(odd) >= max(MIN_ODD_TITLES, ODD_TITLE_SHARE * len(items)):
         why = f"is one of {len(odd)} that do not look like titles"
         yield implausible("item title", odd[0].title or "", why, odd[0].where)

@@ -95,7 +95,8 @@ def claims(lines: Sequence[PrintedLine], rows: RowIndex) -> dict[PrintedLine, Ra
         nearest = row or next(filter(None, map(rows.owner, reversed(plain))), current)
         plain.clear()
         if nearest is not current:
-            current, fields = nearest, set()
+            current = nearest
+            fields = set()
         if current is None:
             continue
         field = _field_name(line, current)
@@ -119,7 +120,8 @@ def headings_of_rows(lines: Sequence[PrintedLine], claimed: Mapping[PrintedLine,
 
 def _field_name(line: PrintedLine, row: RagRow) -> Hashable | None:
     """What the same field of every record has in common; None if the line is a record in its own right."""
-    mark, first = line.marks[0], line.parts[0]
+    mark = line.marks[0]
+    first = line.parts[0]
     name = first.text.partition(":")[0]
     labels = (*row.cells, *row.ratings, *(period.period for period in row.history))
     if any(f"{label} ".startswith(f"{name} ") for label in labels):
