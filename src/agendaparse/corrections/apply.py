@@ -52,7 +52,7 @@ def with_corrections(pack: AgendaPack, given: str | os.PathLike[str] | Mapping[s
         return correct(pack, saved.changes)
     if isinstance(given, Mapping) or Path(expand_home(given)).is_dir():
         return pack
-    names = ", ".join(repr(one.name or one.sha256[:12]) for one in by_hash.values())
+    names = ", ".join(repr(corrections.name or corrections.sha256[:12]) for corrections in by_hash.values())
     unplaced = Diagnostic(code="correction-unplaced", message=f"The corrections are for another paper: {names}.")
     return reassessed(pack.model_copy(update={"diagnostics": (*pack.diagnostics, unplaced)}))
 
@@ -88,7 +88,10 @@ def correct(pack: AgendaPack, changes: Iterable[Change]) -> AgendaPack:
     remaining = remaining_diagnostics(pack, corrected) if applied else pack.diagnostics
     update = {
         "diagnostics": (*remaining, *notes),
-        "corrections": (*pack.corrections, *(_correction_record(result, *one) for one in applied)),
+        "corrections": (
+            *pack.corrections,
+            *(_correction_record(result, verdict, record) for verdict, record in applied),
+        ),
     }
     return reassessed(corrected.model_copy(update=update))
 
@@ -122,8 +125,8 @@ def _validated(result: Json) -> AgendaPack:
 
 def _apply_all(result: Json, verdicts: list[Verdict]) -> list[tuple[Verdict, Json]]:
     """Change the result in place, and return the verdicts that changed it, each with its record."""
-    strikes = [one.found for one in verdicts if one.change.action == "strike" and one.found]
-    strikes += [found for one in verdicts for found in one.replaces]
+    strikes = [verdict.found for verdict in verdicts if verdict.change.action == "strike" and verdict.found]
+    strikes += [found for verdict in verdicts for found in verdict.replaces]
     for found in sorted(strikes, key=lambda found: len(found.steps), reverse=True):  # inner lists first, so paths hold
         rows = value_at(result, found.steps[:-1])
         rows[:] = [row for row in rows if row is not found.record]
@@ -138,7 +141,8 @@ def _is_added(result: Json, change: Change) -> bool:
 def _apply_change(verdict: Verdict) -> Json:
     """Correct a field or add a record, and return the record."""
     assert verdict.found is not None
-    record, change = verdict.found.record, verdict.change
+    record = verdict.found.record
+    change = verdict.change
     value: Any = deepcopy(change.value)
     if change.action == "correct":
         field = split_path(change.path)[1]
@@ -147,7 +151,8 @@ def _apply_change(verdict: Verdict) -> Json:
         if (holder := value_at(record, field[:-1])) is not None:  # another correction may have deleted it
             holder[field[-1]] = value
     elif change.action == "add":
-        rows, record = value_at(record, steps_of(change.path)[-1:]), value
+        rows = value_at(record, steps_of(change.path)[-1:])
+        record = value
         if len(verdict.replaces) == 1:
             parsed = verdict.replaces[0].record
             record |= {name: parsed[name] for name in _INHERITED if is_empty(record.get(name))}
@@ -158,25 +163,31 @@ def _apply_change(verdict: Verdict) -> Json:
 def _correction_record(result: Json, verdict: Verdict, target: Json) -> Correction:
     """The `Correction` that records an applied change, with its path after all changes."""
     assert verdict.found is not None
-    change, found = verdict.change, verdict.found
-    path, read = path_of(found.steps), verdict.now
+    change = verdict.change
+    found = verdict.found
+    path = path_of(found.steps)
+    read = verdict.now
     if change.action == "strike":
         read = found.record
     else:
         if change.action == "add":
-            read = [one.record for one in verdict.replaces] or None
+            read = [replaced.record for replaced in verdict.replaces] or None
         kind = found.steps if change.action == "correct" else (*steps_of(change.path), 0)
-        now = next((one.steps for one in records_like(result, kind) if one.record is target), kind)  # else struck
-        path = path_of((*now, *(split_path(change.path)[1] if change.action == "correct" else ())))
+        paths = (candidate.steps for candidate in records_like(result, kind) if candidate.record is target)
+        now = next(paths, kind)  # there is none if the record was struck
+        field = split_path(change.path)[1] if change.action == "correct" else ()
+        path = path_of((*now, *field))
     return Correction(action=change.action, path=path, read=None if read is None else as_text(read), where=change.where)
 
 
 def _diagnostic(verdict: Verdict) -> Diagnostic:
     change = verdict.change
     if verdict.state == "right":
-        code, finding = "correction-agreed", "is now parsed as it was corrected"
+        code = "correction-agreed"
+        finding = "is now parsed as it was corrected"
     elif change.action == "strike" and verdict.found is None:
-        code, finding = "correction-unplaced", "was deleted, but a similar record is in the result and was kept"
+        code = "correction-unplaced"
+        finding = "was deleted, but a similar record is in the result and was kept"
     elif change.action == "strike" and verdict.found is not None:
         code = "correction-outdated"
         finding = f"was deleted, although it is now parsed differently: {as_text(verdict.found.record)}"

@@ -39,33 +39,44 @@ def narrow_to_basis(known: list[Found], sought: Found) -> tuple[list[Found], Fou
     place. A record that was saved without a basis had a cue, and its index counted only such resolutions.
     """
     if "basis" not in sought.record:
-        cued = [one.steps for one in known if one.steps[:-1] == sought.steps[:-1] and _basis(one.record) == "cue"]
+        cued = [
+            resolution.steps
+            for resolution in known
+            if resolution.steps[:-1] == sought.steps[:-1] and _basis(resolution.record) == "cue"
+        ]
         sought = Found(
-            next((one for at, one in enumerate(cued) if at == sought.steps[-1]), sought.steps), sought.record
+            next((steps for at, steps in enumerate(cued) if at == sought.steps[-1]), sought.steps), sought.record
         )
     return [
-        one
-        for one in known
-        if _basis(one.record) == _basis(sought.record) or (is_nearby(one, sought) and _repeats(one, sought))
+        resolution
+        for resolution in known
+        if _basis(resolution.record) == _basis(sought.record)
+        or (is_nearby(resolution, sought) and _repeats(resolution, sought))
     ], sought
 
 
 def repeated_by(written: Found, known: Sequence[Found]) -> tuple[Found, ...]:
     """The decisions without a cue, in the same minute, that a resolution from a correction records too."""
-    others = [one for one in known if one.steps[:-1] == written.steps[:-1] and _basis(one.record) != "cue"]
-    others = [one for one in others if is_nearby(one, written)]
+    others = [
+        decision for decision in known if decision.steps[:-1] == written.steps[:-1] and _basis(decision.record) != "cue"
+    ]
+    others = [decision for decision in others if is_nearby(decision, written)]
     # A user who could see the decision in that place, and still added one, meant another.
     is_in_place = "basis" not in written.record and len(others) == 1 and overlap(others[0].where, written.where) > 0
-    return tuple(one for one in others if _repeats(one, written, MIN_SHARE_IN_PLACE if is_in_place else MIN_SIMILARITY))
+    return tuple(
+        decision
+        for decision in others
+        if _repeats(decision, written, MIN_SHARE_IN_PLACE if is_in_place else MIN_SIMILARITY)
+    )
 
 
 def _basis(resolution: Json) -> str:
     return resolution.get("basis") or "cue"
 
 
-def _repeats(one: Found, other: Found, min_share: float = MIN_SIMILARITY) -> bool:
+def _repeats(decision: Found, other: Found, min_share: float = MIN_SIMILARITY) -> bool:
     """Whether one decision has most of the words of the other, unless each has a name or number of its own."""
-    words = [words_in(str(found.record.get("text") or "")) for found in (one, other)]
+    words = [words_in(str(found.record.get("text") or "")) for found in (decision, other)]
     ours, theirs = map(_stems, words)
     particulars = (_stems([word for word in some[1:] if not word.islower()]) for some in words)
     if not (ours and theirs) or all(own - (ours & theirs) for own in particulars):
@@ -100,7 +111,7 @@ def follow_motions(item: Json, parsed: Sequence[tuple[Json, Json]], written: Map
         kept.append(resolution)
     item["resolutions"] = kept
     decided = {id(motion) for motion, before in parsed if _decides(before)}
-    new = [at for at, one in enumerate(item["motions"]) if id(one) in written and id(one) not in decided]
+    new = [at for at, motion in enumerate(item["motions"]) if id(motion) in written and id(motion) not in decided]
     _pair(item, new, written)
     _record_motions(item, new)
 
@@ -117,33 +128,38 @@ def _decides(motion: Json) -> bool:
 
 def _pair(item: Json, new_motions: Container[int], written: Mapping[int, str]) -> None:
     """Link resolutions to motions, where one of the two comes from a correction."""
-    derived = {one.get("motion_index"): one for one in item["resolutions"] if _is_derived(one, written)}
-    printed = [one for one in item["resolutions"] if not _is_derived(one, written)]
-    free = [one for one in printed if one.get("motion_index") is None]
-    taken = {one.get("motion_index") for one in printed}
-    motions: list[Json] = [{} if at in taken else one for at, one in enumerate(item["motions"])]
+    derived = {
+        resolution.get("motion_index"): resolution
+        for resolution in item["resolutions"]
+        if _is_derived(resolution, written)
+    }
+    printed = [resolution for resolution in item["resolutions"] if not _is_derived(resolution, written)]
+    free = [resolution for resolution in printed if resolution.get("motion_index") is None]
+    taken = {resolution.get("motion_index") for resolution in printed}
+    motions: list[Json] = [{} if at in taken else motion for at, motion in enumerate(item["motions"])]
     for resolution, index in zip(free, _recorded_motions(free, motions), strict=True):
         is_new = index in new_motions or written.get(id(resolution)) == "add"
         was_seen = index in derived and "basis" in resolution  # so the user meant another decision
         if index is not None and is_new and not was_seen:
             resolution["motion_index"] = index
-            item["resolutions"] = [one for one in item["resolutions"] if one is not derived.get(index)]
+            item["resolutions"] = [kept for kept in item["resolutions"] if kept is not derived.get(index)]
 
 
 def _recorded_motions(resolutions: Sequence[Json], motions: Sequence[Json]) -> list[int | None]:
     """The motion whose words each resolution repeats. A sole resolution may also record one without its own words."""
     moved = [
-        PrintedMotion(0, 0, one.get("kind", "original"), one.get("outcome"), one.get("text"), True) for one in motions
+        PrintedMotion(0, 0, motion.get("kind", "original"), motion.get("outcome"), motion.get("text"), True)
+        for motion in motions
     ]
     far = MAX_GAP_PARAGRAPHS + 1  # the paragraphs are not known, so being near is no evidence
-    printed = [PrintedResolution(far, far, one["text"]) for one in resolutions]
+    printed = [PrintedResolution(far, far, resolution["text"]) for resolution in resolutions]
     paired = pair_resolutions(moved, printed, nearby=len(printed))
     return pair_resolutions(moved, [PrintedResolution(1, 1, "")]) if paired == [None] else paired
 
 
 def _record_motions(item: Json, new_motions: Sequence[int]) -> None:
     """Add a resolution for each motion that a correction has carried, if nothing else records it."""
-    links = {one.get("motion_index") for one in item["resolutions"]}
+    links = {resolution.get("motion_index") for resolution in item["resolutions"]}
     for index in new_motions:
         motion = item["motions"][index]
         if _decides(motion) and motion.get("text") and index not in links:

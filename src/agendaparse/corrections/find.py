@@ -108,11 +108,11 @@ def find_same(known: list[Found], sought: Found) -> Found | None:
     """
     if sought.record and _is_blank(sought.record, sought.record):  # an item without number and title
         return _only(found for found in known if is_nearby(found, sought) and _is_blank(found.record, sought.record))
-    similar = [(similarity(sought.record, one.record), one) for one in known if _may_overlap(one, sought)]
+    similar = [(similarity(sought.record, found.record), found) for found in known if _may_overlap(found, sought)]
     best = max((share for share, _ in similar), default=0.0)
     if best < MIN_SIMILARITY:
         return None
-    return min((one for share, one in similar if share == best), key=lambda one: _distance(one, sought))
+    return min((found for share, found in similar if share == best), key=lambda found: _distance(found, sought))
 
 
 def _is_blank(record: Json, names: Iterable[str]) -> bool:
@@ -210,8 +210,10 @@ def has_other_wording(found: Found, sought: Found) -> bool:
         new = "".join(now[new_start:new_end])
         if old not in new and new not in old:
             return True
-        added += new_end - new_start if operation == "insert" else 0
-        removed += end - start if operation == "delete" else 0
+        if operation == "insert":
+            added += new_end - new_start
+        elif operation == "delete":
+            removed += end - start
     return min(added, removed) > len(before) - removed  # the few words that they share are a coincidence
 
 
@@ -257,16 +259,16 @@ def _filled_in_any(records: Any) -> Json | None:
     return filled if "text" in filled or "title" in filled else None
 
 
-def _may_overlap(one: Found, other: Found) -> bool:
+def _may_overlap(found: Found, other: Found) -> bool:
     """Whether two records overlap, or one of them has no position."""
-    return not (one.is_positioned and other.is_positioned) or overlap(one.where, other.where) > 0
+    return not (found.is_positioned and other.is_positioned) or overlap(found.where, other.where) > 0
 
 
-def is_nearby(one: Found, other: Found) -> bool:
+def is_nearby(found: Found, other: Found) -> bool:
     """Whether two records overlap or, in a format without positions, are in the same list."""
-    if one.is_positioned and other.is_positioned:
-        return overlap(one.where, other.where) > 0
-    return one.steps[:-1] == other.steps[:-1]
+    if found.is_positioned and other.is_positioned:
+        return overlap(found.where, other.where) > 0
+    return found.steps[:-1] == other.steps[:-1]
 
 
 def insert_in_order(rows: list[Json], added: Json) -> None:
@@ -289,9 +291,9 @@ def overlap(where: list[Json], other: list[Json]) -> float:
     return max((_intersection_over_union(*pair) for pair in both), default=0.0)
 
 
-def _intersection_over_union(one: list[float], other: list[float]) -> float:
-    both = _area([max(one[0], other[0]), max(one[1], other[1]), min(one[2], other[2]), min(one[3], other[3])])
-    union = _area(one) + _area(other) - both
+def _intersection_over_union(box: list[float], other: list[float]) -> float:
+    both = _area([max(box[0], other[0]), max(box[1], other[1]), min(box[2], other[2]), min(box[3], other[3])])
+    union = _area(box) + _area(other) - both
     return both / union if union else 0.0
 
 

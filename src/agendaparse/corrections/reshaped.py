@@ -33,16 +33,17 @@ def for_each_part(change: Change, known: Sequence[Found], saved: Found) -> list[
                 update |= {"action": "strike", "path": path_of(part.steps)}
         changes.append(Change.model_validate(dict(change) | update))
     added = set(words_of(change.value)) - set(words_of(change.read))
-    return changes if added.issubset(words_of([one.value for one in changes])) else []
+    return changes if added.issubset(words_of([part_change.value for part_change in changes])) else []
 
 
 def _parts(known: Sequence[Found], saved: Found, name: str) -> list[Found]:
     """The nearby records of the same person whose texts are each a different part of the saved text."""
-    whole, person = _word_pairs(saved.record[name]), _person(saved)
-    nearby = [one for one in known if is_nearby(one, saved) and _person(one) == person]
-    pairs = [(one, _word_pairs(one.record.get(name))) for one in nearby]
-    inside = [(one, own & whole) for one, own in pairs if own and len(own & whole) >= MIN_SIMILARITY * len(own)]
-    return [one for one, own in inside if not any(own <= theirs for other, theirs in inside if other is not one)]
+    whole = _word_pairs(saved.record[name])
+    person = _person(saved)
+    nearby = [found for found in known if is_nearby(found, saved) and _person(found) == person]
+    pairs = [(found, _word_pairs(found.record.get(name))) for found in nearby]
+    inside = [(part, own & whole) for part, own in pairs if own and len(own & whole) >= MIN_SIMILARITY * len(own)]
+    return [part for part, own in inside if not any(own <= theirs for other, theirs in inside if other is not part)]
 
 
 def _word_pairs(text: Any) -> set[tuple[str, str]]:
@@ -73,7 +74,8 @@ def _folded(words: Sequence[str]) -> list[str]:
 
 def for_table(change: Change, table: Json) -> Change:
     """Add to corrected `rows` or `columns` those that have only a colour, which tables lacked before JSON 1.5."""
-    rows, field = table["rows"], split_path(change.path)[1]
+    rows = table["rows"]
+    field = split_path(change.path)[1]
     columns = list(zip(*filter(None, [table["columns"], *rows]), strict=False))
     if width_of(change.read) is None or width_of(change.value) is None:
         return change

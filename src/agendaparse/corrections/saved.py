@@ -83,18 +83,24 @@ def load_corrections(place: str | os.PathLike[str]) -> dict[str, Corrections]:
         SourceError: A file cannot be read.
         UsageError: A file is not a corrections file.
     """
-    found = group_by(map(_read, _files(Path(expand_home(place)))), lambda one: one.sha256)
-    return {paper: _merged(sorted(several, key=lambda one: one.saved)) for paper, several in found.items()}
+    found = group_by(map(_read, _files(Path(expand_home(place)))), lambda corrections: corrections.sha256)
+    return {
+        paper: _merged(sorted(several, key=lambda corrections: corrections.saved)) for paper, several in found.items()
+    }
 
 
 def _merged(several: list[Corrections]) -> Corrections:
     """Merge the files for one paper, dropping repeated changes and files that a later one includes."""
     if len(several) == 1:
         return several[0]
-    followed = {earlier for one in several for earlier in one.follows if earlier}
-    kept = [one for one in several if one.saved not in followed]
-    changes = {change.model_dump_json(exclude={"where", "within"}): change for one in kept for change in one.changes}
-    follows = sorted(followed | {one.saved for one in several[:-1]})
+    followed = {earlier for corrections in several for earlier in corrections.follows if earlier}
+    kept = [corrections for corrections in several if corrections.saved not in followed]
+    changes = {
+        change.model_dump_json(exclude={"where", "within"}): change
+        for corrections in kept
+        for change in corrections.changes
+    }
+    follows = sorted(followed | {corrections.saved for corrections in several[:-1]})
     return several[-1].model_copy(update={"changes": tuple(changes.values()), "follows": tuple(follows)})
 
 

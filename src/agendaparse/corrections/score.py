@@ -80,19 +80,23 @@ def judge_all(result: Json, changes: Iterable[Change]) -> list[Verdict]:
     current = [with_current_path(result, change) for change in changes]
     verdicts = [judge(result, part) for change in current for part in _for_parts(result, change) or [change]]
     verdicts = _with_lost_judged_again(result, verdicts)
-    struck = [one.found.steps for one in verdicts if one.change.action == "strike" and one.found]
+    struck = [verdict.found.steps for verdict in verdicts if verdict.change.action == "strike" and verdict.found]
 
     def is_struck(found: Found | None) -> bool:
         return found is not None and any(found.steps[: len(steps)] == steps for steps in struck)
 
     verdicts = [
-        _missing(result, one.change) if one.change.action == "add" and is_struck(one.found) else one for one in verdicts
+        _missing(result, verdict.change) if verdict.change.action == "add" and is_struck(verdict.found) else verdict
+        for verdict in verdicts
     ]
     verdicts = [part for verdict in verdicts for part in _for_fields(result, verdict) or [verdict]]
     verdicts = _with_additions_found(result, verdicts)
-    reviewed = {one.found.steps for one in verdicts if one.found}
+    reviewed = {verdict.found.steps for verdict in verdicts if verdict.found}
     return [
-        replace(verdict, replaces=tuple(one for one in _repeated(result, verdict) if one.steps not in reviewed))
+        replace(
+            verdict,
+            replaces=tuple(decision for decision in _repeated(result, verdict) if decision.steps not in reviewed),
+        )
         for verdict in verdicts
     ]
 
@@ -167,7 +171,8 @@ def _for_parts(result: Json, change: Change) -> list[Change]:
 
 def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
     """The parsed decisions that a correction repeats, by adding a resolution or by lengthening one."""
-    change, found = verdict.change, verdict.found
+    change = verdict.change
+    found = verdict.found
     if found is None or verdict.state == "right":
         return ()
     steps = steps_of(change.path)
@@ -176,7 +181,7 @@ def _repeated(result: Json, verdict: Verdict) -> tuple[Found, ...]:
     if change.action == "correct" and is_resolution(steps[:-1]) and steps[-1] == "text":
         known = records_like(result, found.steps)
         before, after = (repeated_by(Found(found.steps, {"text": text}), known) for text in (verdict.now, change.value))
-        return tuple(one for one in after if one not in before)
+        return tuple(decision for decision in after if decision not in before)
     return ()
 
 
@@ -253,14 +258,14 @@ def _candidates(result: Json, steps: Steps, record: Json) -> tuple[list[Found], 
     return narrow_to_basis(known, sought) if is_resolution(steps) else (known, sought)
 
 
-def _is_same_interest(one: Found, added: Found) -> bool:
+def _is_same_interest(parsed: Found, added: Found) -> bool:
     """Whether a declaration that was added to a minute is one that the parser now quotes in more or fewer words."""
-    if one.steps[:-1] != added.steps[:-1] or "declarations" not in one.steps:
+    if parsed.steps[:-1] != added.steps[:-1] or "declarations" not in parsed.steps:
         return False
-    names = [set(words_of(value_at(found.record, ("person", "name")))) for found in (one, added)]
-    shorter, longer = sorted((set(words_of(found.record.get("interest"))) for found in (one, added)), key=len)
+    names = [set(words_of(value_at(found.record, ("person", "name")))) for found in (parsed, added)]
+    shorter, longer = sorted((set(words_of(found.record.get("interest"))) for found in (parsed, added)), key=len)
     stated = (name for name in ("kind", "items", "withdrew") if added.record.get(name) not in (None, []))
-    agrees = all(added.record[name] == one.record.get(name) for name in stated)
+    agrees = all(added.record[name] == parsed.record.get(name) for name in stated)
     return agrees and all(names) and names[0] == names[1] and len(shorter & longer) >= MIN_SIMILARITY * len(shorter)
 
 
@@ -303,7 +308,7 @@ def as_text(value: Any) -> str:
 
 def _filled(value: Any) -> Any:
     if isinstance(value, list):
-        return [_filled(one) for one in value]
+        return [_filled(element) for element in value]
     if not isinstance(value, dict):
         return value
-    return {name: _filled(one) for name, one in value.items() if name != "where" and not is_empty(one)}
+    return {name: _filled(child) for name, child in value.items() if name != "where" and not is_empty(child)}

@@ -36,19 +36,19 @@ def find_struck(known: list[Found], sought: Found) -> tuple[Match, Found | None]
         known: All records of its type.
         sought: Its saved fields, `where` and path.
     """
-    known = [one for one in known if not _names_another_person(one, sought)]
-    nearby = [one for one in known if is_nearby(one, sought)]
+    known = [found for found in known if not _names_another_person(found, sought)]
+    nearby = [found for found in known if is_nearby(found, sought)]
     same = find_same(nearby, sought)
-    changed = [same] if same else [one for one in nearby if _is_changed(one, sought)]
+    changed = [same] if same else [found for found in nearby if _is_changed(found, sought)]
     if any(_may_be_repaired(found, sought) for found in changed):
         return "uncertain", None
     if same:
         return "same" if _is_unchanged(same, sought) else "changed", same
-    moved = [one for one in known if _has_moved(one, sought)]
-    candidates = changed or [one for one in moved if not _are_positioned(one, sought)]
+    moved = [found for found in known if _has_moved(found, sought)]
+    candidates = changed or [found for found in moved if not _are_positioned(found, sought)]
     if len(candidates) == 1:
         return "changed", candidates[0]
-    return "uncertain" if candidates or moved or any(_is_related(one, sought) for one in nearby) else "gone", None
+    return "uncertain" if candidates or moved or any(_is_related(found, sought) for found in nearby) else "gone", None
 
 
 def _may_be_repaired(found: Found, sought: Found) -> bool:
@@ -69,18 +69,18 @@ def _is_unchanged(found: Found, sought: Found) -> bool:
     return not has_gained and similarity(sought.record, found.record) == 1.0
 
 
-def _names_another_person(one: Found, sought: Found) -> bool:
+def _names_another_person(found: Found, sought: Found) -> bool:
     """Whether two records are about different people. The people of one list share a position and most fields."""
-    ours, theirs = _name(one), _name(sought)
+    ours, theirs = _name(found), _name(sought)
     return not (ours <= theirs or theirs <= ours)
 
 
-def _is_changed(one: Found, sought: Found) -> bool:
+def _is_changed(found: Found, sought: Found) -> bool:
     """Whether a nearby record has the same printed words, or related ones in the same box."""
-    if similarity(sought.printed, one.record) >= MIN_SIMILARITY or _is_completed(one, sought):
+    if similarity(sought.printed, found.record) >= MIN_SIMILARITY or _is_completed(found, sought):
         return True
-    same_box = overlap(one.where, sought.where) >= MIN_OVERLAP
-    return same_box and _name(one) == _name(sought) and _is_related(one, sought)
+    same_box = overlap(found.where, sought.where) >= MIN_OVERLAP
+    return same_box and _name(found) == _name(sought) and _is_related(found, sought)
 
 
 def _is_completed(found: Found, sought: Found) -> bool:
@@ -95,17 +95,17 @@ def _is_completed(found: Found, sought: Found) -> bool:
     return before == (now[: len(before)] if was_cut else now)
 
 
-def _has_moved(one: Found, sought: Found) -> bool:
+def _has_moved(found: Found, sought: Found) -> bool:
     """Whether a record elsewhere has the same printed words. Positions rule out those in other lists."""
-    if _are_positioned(one, sought) and one.steps[:-1] != sought.steps[:-1]:
+    if _are_positioned(found, sought) and found.steps[:-1] != sought.steps[:-1]:
         return False
-    return similarity(sought.printed or sought.record, one.record) >= MIN_SIMILARITY
+    return similarity(sought.printed or sought.record, found.record) >= MIN_SIMILARITY
 
 
-def _is_related(one: Found, sought: Found) -> bool:
+def _is_related(found: Found, sought: Found) -> bool:
     """Whether one record could be a part of the other. Without words to compare, it could."""
     saved = sought.printed
-    ours, theirs = set(words_of(saved)), set(words_of(one.record, saved))
+    ours, theirs = set(words_of(saved)), set(words_of(found.record, saved))
     return len(ours & theirs) >= MIN_SHARED_WORDS * min(len(ours), len(theirs))
 
 

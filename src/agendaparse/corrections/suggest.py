@@ -26,8 +26,8 @@ def suggest_entries(verdicts: Sequence[Verdict], profile: Profile, parse: Callab
         profile: The profile so far.
         parse: Parses the paper with a profile.
     """
-    changes = [one.change for one in verdicts]
-    right = [one.change for one in verdicts if one.state == "right"]
+    changes = [verdict.change for verdict in verdicts]
+    right = [verdict.change for verdict in verdicts if verdict.state == "right"]
     found: list[Entry] = []
     for verdict in verdicts:
         for entry in (Entry(key, text) for key, text in _candidates(verdict) if text and isinstance(text, str)):
@@ -35,15 +35,17 @@ def suggest_entries(verdicts: Sequence[Verdict], profile: Profile, parse: Callab
                 break
             with suppress(UsageError):  # the text is not valid under that key
                 tried = judge_all(parse(profile.edited(add=[*found, entry])), changes)
-                now = [one.change for one in tried if one.state == "right"]
+                now = [retried.change for retried in tried if retried.state == "right"]
                 if all(change in now for change in (*right, verdict.change)):
-                    found, right = [*found, entry], now
+                    found = [*found, entry]
+                    right = now
     return found
 
 
 def _candidates(verdict: Verdict) -> Iterator[tuple[str, object]]:
     """The keys and texts that may repair one error."""
-    change, record = verdict.change, verdict.found.record if verdict.found else {}
+    change = verdict.change
+    record = verdict.found.record if verdict.found else {}
     *_, owner, field = ["", "", *(step for step in steps_of(change.path) if isinstance(step, str))]
     if change.action == "correct":
         yield from _for_field(owner, field, change.value, record)
@@ -75,9 +77,9 @@ def _for_field(owner: str, field: str, value: object, record: Json) -> Iterator[
 def as_toml(entries: Sequence[Entry]) -> str:
     """Write entries as a profile, with the plain keys first."""
     tables: dict[str, list[str]] = {"": []}
-    for key, group in groupby(sorted(entries), key=lambda one: one.key):
+    for key, group in groupby(sorted(entries), key=lambda entry: entry.key):
         table, _, name = key.rpartition(".")
-        texts = [json.dumps(one.text, ensure_ascii=False) for one in group]
+        texts = [json.dumps(entry.text, ensure_ascii=False) for entry in group]
         if key == "committees":
             tables[key] = ["[committees]", *(f"{text} = []" for text in texts)]
         else:
