@@ -33,7 +33,7 @@ def is_stripe(cells: Sequence[Cell]) -> bool:
     """Whether cells without text or icons only decorate a table: they have one colour, or only muted ones."""
     if any(cell.blocks or any(shape.kind == "drawing" for shape in cell.drawings) for cell in cells):
         return False
-    fills = {one.fill for cell in cells for one in cell.drawings} | {cell.fill for cell in cells}
+    fills = {shape.fill for cell in cells for shape in cell.drawings} | {cell.fill for cell in cells}
     return len({*map(plain_name, fills)} - {None, "grey"}) < 2 or not any(map(is_signal, fills))
 
 

@@ -13,7 +13,9 @@ from agendaparse.models.common import Contact
 def read_contacts(blocks: Sequence[Block], ctx: Context, *, is_column: bool = False) -> list[Contact]:
     """Build the contacts in the blocks of a cell or column for contacts, where a name alone is a contact."""
     lines = (ContactLine(text, [block]) for block in blocks for text in _segment_texts(block))
-    return [build_contact(one, ctx) for one in read_contact_lines(lines, only_contacts=True, is_column=is_column)]
+    return [
+        build_contact(contact, ctx) for contact in read_contact_lines(lines, only_contacts=True, is_column=is_column)
+    ]
 
 
 def _segment_texts(block: Block) -> Iterator[str]:

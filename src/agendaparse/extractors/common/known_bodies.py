@@ -60,6 +60,6 @@ def find_known_venue(lines: Sequence[Block], found: str | None) -> tuple[str, li
 def _printed(entries: Entries, lines: Sequence[Block]) -> Iterator[tuple[regex.Match[str], list[Block]]]:
     """Yield each entry that starts in one of the lines, with the lines that it is printed on."""
     for at, line in enumerate(lines if entries.added else ()):
-        for name in entries.find_added("\n".join(one.text for one in lines[at : at + MAX_NAME_LINES])):
+        for name in entries.find_added("\n".join(block.text for block in lines[at : at + MAX_NAME_LINES])):
             if name.start() < len(line.text):
                 yield name, list(lines[at : at + 1 + name.group().count("\n")])

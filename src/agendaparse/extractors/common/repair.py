@@ -263,7 +263,7 @@ def _join_number(upper: _Fragment, following: Sequence[Block], *, repeated: bool
 
 def _with_unwrapped(number: str, fragments: Sequence[Block], title: Block, text: str) -> Block:
     """A copy of `title` with this text, labelled with the number that the blocks `fragments` make."""
-    sources = tuple(source for one in fragments if one is not title for source in one.sources)
+    sources = tuple(source for fragment in fragments if fragment is not title for source in fragment.sources)
     lead = title.lead and text[: len(text) - len(title.text) + len(title.lead)]
     whole = Block(label=number, position=Position(number_left=fragments[0].number_left), sources=sources)
     return with_number(whole, replace(title, label=None, text=text, lead=lead))
@@ -399,12 +399,12 @@ def merge_blocks(blocks: Sequence[Block], text: str) -> Block:
     return replace(
         blocks[0],
         text=text,
-        lines=[line for one in blocks for line in one.lines],
+        lines=[line for block in blocks for line in block.lines],
         source_lines=source_lines_of(blocks),
-        pages=tuple(dict.fromkeys(page for one in blocks for page in one.pages)),
-        struck=tuple(words for one in blocks for words in one.struck),
-        sources=tuple(source for one in blocks for source in one.sources),
-        side_blocks=tuple(side for one in blocks for side in one.side_blocks),
+        pages=tuple(dict.fromkeys(page for block in blocks for page in block.pages)),
+        struck=tuple(words for block in blocks for words in block.struck),
+        sources=tuple(source for block in blocks for source in block.sources),
+        side_blocks=tuple(side for block in blocks for side in block.side_blocks),
     )
 
 

@@ -28,13 +28,13 @@ def propose_by_example(
         return []
     indices = [index for index, block in enumerate(blocks) if block.table is None and block.text]
     outlines = [*_numbered_like_example(blocks, indices, exclude), *_styled_like_example(blocks, indices, exclude)]
-    return [Proposal(BY_EXAMPLE, one) for one in dict.fromkeys(outlines) if one]
+    return [Proposal(BY_EXAMPLE, outline) for outline in dict.fromkeys(outlines) if outline]
 
 
 def example_bonus(headings: Sequence[HeadingCandidate], by_example: Sequence[Proposal]) -> float:
     """The score that an outline gains by agreeing with one that the examples proposed."""
-    indices = {one.index for one in headings} if by_example else set()
-    others = ({one.index for one in proposal.headings} for proposal in by_example)
+    indices = {heading.index for heading in headings} if by_example else set()
+    others = ({heading.index for heading in proposal.headings} for proposal in by_example)
     return LIKE_EXAMPLE * max((len(indices & other) / len(indices | other) for other in others), default=0.0)
 
 
@@ -43,10 +43,13 @@ def _numbered_like_example(
 ) -> Iterator[tuple[HeadingCandidate, ...]]:
     """The best sequence in each style, or only in the example's own style if its title is printed too."""
     found = (describe_heading(blocks, index) for index in indices if match_example_number(blocks[index].full_text))
-    numbered = [one for one in found if one.number and _is_title(one.title) and not exclude(one)]
-    printed = [one for one in numbered if one.title in EXAMPLE_TITLES]
-    for style in dict.fromkeys(one.style.ignoring_case() for one in printed or numbered):
-        yield tuple(find_series([one for one in numbered if one.style.ignoring_case() == style], ascending=True)[0])
+    numbered = [
+        candidate for candidate in found if candidate.number and _is_title(candidate.title) and not exclude(candidate)
+    ]
+    printed = [candidate for candidate in numbered if candidate.title in EXAMPLE_TITLES]
+    for style in dict.fromkeys(candidate.style.ignoring_case() for candidate in printed or numbered):
+        alike = [candidate for candidate in numbered if candidate.style.ignoring_case() == style]
+        yield tuple(find_series(alike, ascending=True)[0])
 
 
 def _styled_like_example(
@@ -54,16 +57,22 @@ def _styled_like_example(
 ) -> Iterator[tuple[HeadingCandidate, ...]]:
     """For each unnumbered example that is printed, the blocks in its style at its left edge."""
     candidates = (describe_heading(blocks, index, numbered=False) for index in indices)
-    short = [one for one in candidates if 0 < len(one.title) <= MAX_UNNUMBERED_CHARS]
+    short = [candidate for candidate in candidates if 0 < len(candidate.title) <= MAX_UNNUMBERED_CHARS]
     examples: dict[BlockStyle, HeadingCandidate] = {}
-    for one in short:
-        if one.title in EXAMPLE_TITLES:
-            examples.setdefault(one.style, one)
+    for candidate in short:
+        if candidate.title in EXAMPLE_TITLES:
+            examples.setdefault(candidate.style, candidate)
     for style, example in examples.items():
-        alike = [one for one in short if one.style == style and abs(one.left - example.left) <= EDGE_TOLERANCE]
+        alike = [
+            candidate
+            for candidate in short
+            if candidate.style == style and abs(candidate.left - example.left) <= EDGE_TOLERANCE
+        ]
         if style == body_style(blocks):  # only the lack of punctuation marks a plain heading
-            alike = [one for one in alike if one.index >= example.index and _is_phrase(one.title)]
-        yield tuple(one for one in alike if one is example or not exclude(one))
+            alike = [
+                candidate for candidate in alike if candidate.index >= example.index and _is_phrase(candidate.title)
+            ]
+        yield tuple(candidate for candidate in alike if candidate is example or not exclude(candidate))
 
 
 def _is_title(text: str) -> bool:

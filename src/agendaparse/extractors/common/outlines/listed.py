@@ -83,11 +83,11 @@ def _to_mark(printed: Mapping[int, Block], titles: Mapping[int, str], usual: set
 
     If some are items, or have the `usual` styles of items, those in other styles are references or subheadings.
     """
-    items = [one for at, one in printed.items() if at in titles]
+    items = [block for at, block in printed.items() if at in titles]
     styles = set(map(_style, items)) or usual.intersection(map(_style, printed.values()))
-    taken = {one.numeral for one in items} - {None}
-    for at, one in printed.items():
-        is_new = at not in titles and one.numeral not in taken and (not styles or _style(one) in styles)
+    taken = {item.numeral for item in items} - {None}
+    for at, block in printed.items():
+        is_new = at not in titles and block.numeral not in taken and (not styles or _style(block) in styles)
         if is_new or (at in titles and titles[at] not in HEADINGS):
             yield at
 

@@ -22,10 +22,10 @@ _WORD = regex.compile(r"\p{L}\.?\p{L}\.?\p{L}|\p{L} ?\d\d|\d/\d{4}/")  # also "A
 
 def objection_to(reading: Reading[Sequence[HeadingCandidate]]) -> str | None:
     """Why an outline of any kind of paper is worse than none; None if it may be right."""
-    headings = [one for one in reading.value if not one.level]
-    if not headings or (_counts_up(headings) and 2 * len({one.value for one in headings}) > len(headings)):
+    headings = [heading for heading in reading.value if not heading.level]
+    if not headings or (_counts_up(headings) and 2 * len({heading.value for heading in headings}) > len(headings)):
         return None  # one series, whatever its titles; the fields of a form restart in each item
-    titles = [one.title.casefold() for one in headings if one.title]
+    titles = [heading.title.casefold() for heading in headings if heading.title]
     if titles and 2 * len(set(filter(_WORD.search, titles))) <= len(titles):
         return "its titles repeat or are not words"
     is_weak = len(headings) >= MIN_JUDGED_HEADINGS and reading.score < MIN_PLAUSIBLE_SCORE

@@ -54,7 +54,7 @@ def propose_by_style(blocks: Sequence[Block]) -> list[Proposal]:
         and style_of(block).stands_out_from(body)
         and not _emphasises_first_word(block)
     )
-    candidates = [one for one in emphasised if _can_be_title(one.title)]
+    candidates = [candidate for candidate in emphasised if _can_be_title(candidate.title)]
     distinct: dict[tuple[HeadingCandidate, ...], Proposal] = {}
     for proposal in (*_numbered_outlines(candidates), *_unnumbered_outlines(candidates, blocks)):
         if len(proposal.headings) >= MIN_HEADINGS:
@@ -78,12 +78,12 @@ def starts_in_lower_case(text: str) -> bool:
 
 def _numbered_outlines(candidates: Sequence[HeadingCandidate]) -> Iterator[Proposal]:
     """The best sequence of each number shape and style, in one case and in any, at each left edge and at any."""
-    numbered = [one for one in candidates if one.number is not None]
+    numbered = [candidate for candidate in candidates if candidate.number is not None]
     groups: dict[tuple[str, BlockStyle, bool], list[HeadingCandidate]] = defaultdict(list)
-    for one in candidates:
-        if one.number is not None:
-            groups[one.number.shape, one.style, True].append(one)
-            groups[one.number.shape, one.style.ignoring_case(), False].append(one)
+    for candidate in candidates:
+        if candidate.number is not None:
+            groups[candidate.number.shape, candidate.style, True].append(candidate)
+            groups[candidate.number.shape, candidate.style.ignoring_case(), False].append(candidate)
     edges = (group for members in groups.values() for group in (*_by_alignment(members), tuple(members)))
     sequences = (find_series(group, ascending=True)[0] for group in dict.fromkeys(edges) if len(group) >= MIN_HEADINGS)
     for sequence in dict.fromkeys(map(tuple, sequences)):
@@ -97,27 +97,30 @@ def _with_gaps_filled(
     """Add the headings in another style, at the same edge, that have a number which the sequence skips."""
     filled = [sequence[0]]
     for following in sequence[1:]:
-        start = bisect(numbered, filled[-1].index, key=lambda one: one.index)
-        for one in islice(numbered, start, start + LOOK_BACK):
-            if one is following or continuity(filled[-1].number, following.number) == 1:
+        start = bisect(numbered, filled[-1].index, key=lambda heading: heading.index)
+        for candidate in islice(numbered, start, start + LOOK_BACK):
+            if candidate is following or continuity(filled[-1].number, following.number) == 1:
                 break
-            fits = continuity(filled[-1].number, one.number) == 1 and continuity(one.number, following.number) > 0
-            if fits and abs(one.left - following.left) <= EDGE_TOLERANCE:
-                filled.append(one)
+            fits = (
+                continuity(filled[-1].number, candidate.number) == 1
+                and continuity(candidate.number, following.number) > 0
+            )
+            if fits and abs(candidate.left - following.left) <= EDGE_TOLERANCE:
+                filled.append(candidate)
         filled.append(following)
     return tuple(filled)
 
 
 def _unnumbered_outlines(candidates: Sequence[HeadingCandidate], blocks: Sequence[Block]) -> Iterator[Proposal]:
     groups: dict[BlockStyle, list[HeadingCandidate]] = defaultdict(list)
-    for one in candidates:
-        block = blocks[one.index]
+    for candidate in candidates:
+        block = blocks[candidate.index]
         has_list_label = block.label is not None and (block.position.hanging or not block.label[-1].isalnum())
-        if not has_list_label and len(one.title) <= MAX_UNNUMBERED_CHARS:  # "14 Orchard Way" may be a title
-            groups[one.style].append(describe_heading(blocks, one.index, numbered=False))
+        if not has_list_label and len(candidate.title) <= MAX_UNNUMBERED_CHARS:  # "14 Orchard Way" may be a title
+            groups[candidate.style].append(describe_heading(blocks, candidate.index, numbered=False))
     for members in groups.values():
         for group in _by_alignment(members):
-            numbers = [number for one in group if (number := parse_number(one.title)) is not None]
+            numbers = [number for heading in group if (number := parse_number(heading.title)) is not None]
             if sum(continuity(before, after) == 1 for before, after in pairwise(numbers)) < MIN_HEADINGS:
                 yield Proposal("unnumbered headings of one style", group)
 
@@ -127,7 +130,7 @@ def _by_alignment(candidates: Sequence[HeadingCandidate]) -> list[tuple[HeadingC
     centred = (
         cluster
         for cluster in _clusters(candidates, attrgetter("centre"), CENTRE_TOLERANCE)
-        if max(one.left for one in cluster) - min(one.left for one in cluster) > EDGE_TOLERANCE
+        if max(candidate.left for candidate in cluster) - min(candidate.left for candidate in cluster) > EDGE_TOLERANCE
     )
     return [*_clusters(candidates, attrgetter("left"), EDGE_TOLERANCE), *centred]
 
@@ -137,5 +140,7 @@ def _clusters(
 ) -> list[tuple[HeadingCandidate, ...]]:
     """Cluster candidates by a horizontal position; each cluster is in reading order."""
     in_order = sorted(candidates, key=position)
-    clusters = group_consecutive(in_order, lambda cluster, one: position(one) - position(cluster[0]) <= tolerance)
+    clusters = group_consecutive(
+        in_order, lambda cluster, candidate: position(candidate) - position(cluster[0]) <= tolerance
+    )
     return [tuple(sorted(cluster, key=attrgetter("index"))) for cluster in clusters]

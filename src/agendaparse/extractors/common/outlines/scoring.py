@@ -27,7 +27,13 @@ ODD_ONE_OUT = -0.5  # for each of style, left edge and numbering in which it dif
 MIN_RUN_IN_CHARS = 20  # of the text that follows a title in the same block
 MAX_PHRASE_CHARS = 80  # a longer title that ends with a full stop is a sentence
 
-_FINITE_VERB = regex.compile(r"\b(?:was|were|had|has|have|would|been|said|asked|reported|noted|agreed|advised)\b")
+_FINITE_VERB = regex.compile(
+    r"""\b (?: was | were | had | has | have | would | been        # "The hall was closed"
+             | said | asked | reported | noted | agreed | advised  # "The Clerk reported a leak"
+           ) \b
+    """,
+    regex.VERBOSE,
+)
 
 TitleTest = Callable[[str], object]
 
@@ -62,7 +68,7 @@ class _Scorer:
         return following.index == heading.index + 1 and length < len(heading.title) + MIN_RUN_IN_CHARS
 
     def _title_evidence(self, headings: Sequence[HeadingCandidate]) -> float:
-        counts = Counter(one.title for one in headings if one.title)
+        counts = Counter(heading.title for heading in headings if heading.title)
         evidence = REPEATED_TITLE * (counts.total() - len(counts))
         for title in counts:
             if _title_reads_as_prose(title):
@@ -72,11 +78,13 @@ class _Scorer:
         return evidence
 
     def _style_evidence(self, headings: Sequence[HeadingCandidate]) -> float:
-        emphasised = sum(one.style.stands_out_from(self._body) for one in headings)
-        styles: Counter[BlockStyle] = Counter(one.style.ignoring_case() for one in headings)
+        emphasised = sum(heading.style.stands_out_from(self._body) for heading in headings)
+        styles: Counter[BlockStyle] = Counter(heading.style.ignoring_case() for heading in headings)
         misaligned = min(
-            _count_outliers([one.left for one in headings], EDGE_TOLERANCE),
-            _count_outliers([one.centre for one in headings], CENTRE_TOLERANCE) if headings[0].centre else math.inf,
+            _count_outliers([heading.left for heading in headings], EDGE_TOLERANCE),
+            _count_outliers([heading.centre for heading in headings], CENTRE_TOLERANCE)
+            if headings[0].centre
+            else math.inf,
         )
         return EMPHASISED * emphasised + ODD_ONE_OUT * (len(headings) - max(styles.values()) + misaligned)
 
@@ -92,7 +100,7 @@ def _count_outliers(positions: Sequence[float], tolerance: float) -> int:
 
 
 def _sequence_evidence(headings: Sequence[HeadingCandidate]) -> float:
-    numbers = [one.number for one in headings if one.number is not None]
+    numbers = [heading.number for heading in headings if heading.number is not None]
     unnumbered = len(headings) - len(numbers)
     in_sequence = sum(continuity(before, after) for before, after in pairwise(_without_misprints(numbers)))
     return IN_SEQUENCE * in_sequence + ODD_ONE_OUT * min(unnumbered, len(numbers))

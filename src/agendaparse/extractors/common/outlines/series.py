@@ -108,7 +108,8 @@ def with_gaps_filled(chain: list[HeadingCandidate], lines: Sequence[HeadingCandi
         start, end = before.index if before else -1, after.index if after else math.inf
         between = [line for line in lines if start < line.index < end and line.shape == neighbour.shape]
         found += _missing_after(before, after, between) if before else _missing_before(neighbour, between)
-        found += [after] if after else []
+        if after:
+            found.append(after)
     return _with_displaced(found, lines) or chain
 
 
@@ -151,8 +152,8 @@ def _missing_after(
         else:
             passed_over.add((line.column, line.ordinal))
     if after is not None and not found and after.ordinal - before.ordinal > 1:  # a misprint: "55, 6, 57"
-        alike = (one for one in between if one.emphasis == before.emphasis == after.emphasis)
-        return [one for one in alike if abs(one.left - before.left) <= EDGE_TOLERANCE][:1]
+        alike = (line for line in between if line.emphasis == before.emphasis == after.emphasis)
+        return [line for line in alike if abs(line.left - before.left) <= EDGE_TOLERANCE][:1]
     return found
 
 
@@ -293,11 +294,12 @@ def missing_between(a: HeadingCandidate, b: HeadingCandidate) -> list[str]:
 
 def end_of(series: Sequence[HeadingCandidate], lines: Sequence[HeadingCandidate]) -> int:
     """Where a series ends: after its last line, or where another list starts that it would run into."""
-    for length, (one, following) in enumerate(pairwise(series), 1):
-        listed = [line for line in lines if one.index < line.index < following.index]
+    for length, (current, following) in enumerate(pairwise(series), 1):
+        listed = [line for line in lines if current.index < line.index < following.index]
         between = [line for line in listed if (line.column, line.emphasis) == (following.column, following.emphasis)]
-        if length >= MIN_CERTAIN_LENGTH and {one.ordinal, one.ordinal - 1} <= {line.ordinal for line in between}:
-            return next(line.index for line in between if line.ordinal <= one.ordinal)
+        ordinals = {line.ordinal for line in between}
+        if length >= MIN_CERTAIN_LENGTH and {current.ordinal, current.ordinal - 1} <= ordinals:
+            return next(line.index for line in between if line.ordinal <= current.ordinal)
     return series[-1].index + 1
 
 
@@ -309,10 +311,12 @@ def cover_numbers(lines: Sequence[HeadingCandidate], opening: int) -> list[Headi
     above = [line for line in lines if line.index < opening]
     below = lines[len(above) :]
     alike = [line for line in below if above and (line.shape, line.emphasis) == (above[-1].shape, above[-1].emphasis)]
-    following, end = [*below[:1], *alike[:1]], opening
+    following = [*below[:1], *alike[:1]]
+    end = opening
     for line in reversed(above):
-        if any(continuity(line.number, one.number) >= SMALL_GAP for one in following):
-            following, end = [line], line.index
+        if any(continuity(line.number, later.number) >= SMALL_GAP for later in following):
+            following = [line]
+            end = line.index
     return [line for line in above if line.index < end]
 
 
@@ -324,11 +328,11 @@ def ranges_in_series(blocks: Sequence[Block]) -> dict[int, Label]:
             continue
         steps = {
             step_between(other, number) if at < index else step_between(number, other)
-            for at, one in enumerate(
+            for at, neighbour in enumerate(
                 blocks[max(0, index - RANGE_WINDOW) : index + RANGE_WINDOW], max(0, index - RANGE_WINDOW)
             )
-            if at != index and one.label and one.emphasised == block.emphasised
-            if (other := parse_lone_number(one.label)) is not None
+            if at != index and neighbour.label and neighbour.emphasised == block.emphasised
+            if (other := parse_lone_number(neighbour.label)) is not None
         }
         if 1 in steps and 0 not in steps:  # with an item 22 of its own, "22-24 Mill Lane" is an address
             found[index] = number
@@ -338,7 +342,7 @@ def ranges_in_series(blocks: Sequence[Block]) -> dict[int, Label]:
 def letter_and_roman_readings(letters: Sequence[HeadingCandidate]) -> list[list[HeadingCandidate]]:
     """Lettered lines read as letters and as Roman numerals, because "I." may be either."""
     readings = (
-        [replace(one, number=replace(one.number, kind=kind)) for one in letters if one.number]
+        [replace(line, number=replace(line.number, kind=kind)) for line in letters if line.number]
         for kind in ("letter", "roman")
     )
-    return [[one for one in reading if one.ordinal > 0] for reading in readings]
+    return [[line for line in reading if line.ordinal > 0] for reading in readings]

@@ -81,6 +81,8 @@ def body_style(blocks: Iterable[Block]) -> BlockStyle:
 
     The body is never taken to be bold or in capitals, although in short minutes most of the text may be headings.
     """
-    styles = (((one.size, one.italic, one.style.colour), len(one.text)) for one in blocks if one.style is not None)
+    styles = (
+        ((block.size, block.italic, block.style.colour), len(block.text)) for block in blocks if block.style is not None
+    )
     size, italic, colour = commonest(styles, default=(0, False, 0))
     return BlockStyle(size=size, italic=italic, colour=colour)
