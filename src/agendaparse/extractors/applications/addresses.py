@@ -39,7 +39,7 @@ def _split_below_works(line: FieldLine, margin: float) -> list[FieldLine]:
     """Split a paragraph in which layout joined works to the start of an address, where a line was ended by hand."""
     printed = line.source.lines if isinstance(line.source, Block) else []
     for start in range(1, len(printed)):
-        parts = [one.text for one in printed[start:]]
+        parts = [printed_line.text for printed_line in printed[start:]]
         address = join_lines(parts)
         works = line.text.removesuffix(f" {address}")
         is_cut = works != line.text and next_word_fitted(printed[start - 1], printed[start], margin)

@@ -96,9 +96,12 @@ class Draft:
     def add(self, line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> None:
         """Add a line and take the details that it gives."""
         if references and not self.references:
-            self.remarks_above, self.lines_above = len(self.remarks), len(self.lines)
-        known = {one.text for one in self.references} | file_numbers(line.text, references)
-        self.references += {one.text: one for one in references if one.text not in known}.values()
+            self.remarks_above = len(self.remarks)
+            self.lines_above = len(self.lines)
+        known = {reference.text for reference in self.references} | file_numbers(line.text, references)
+        self.references += {
+            reference.text: reference for reference in references if reference.text not in known
+        }.values()
         self.lines.append(line)
         self._read(line, references, is_title=is_title)
 
@@ -222,8 +225,8 @@ class Draft:
     def _applied_for(self, line: FieldLine) -> str | None:
         match = _APPLIED_FOR.search(line.text) if line.decision is None else None
         if match and self.references and match[0][0].isupper():  # a heading: "29/0100/F Hill Farm - Application for"
-            cited = {one.text for one in find_references(line.text[: match.start()]) if one.certain}
-            if cited and cited.isdisjoint(one.text for one in self.references):
+            cited = {reference.text for reference in find_references(line.text[: match.start()]) if reference.certain}
+            if cited and cited.isdisjoint(reference.text for reference in self.references):
                 return None
         return match["proposal"] if match else None
 

@@ -25,8 +25,8 @@ from agendaparse.extractors.applications.order import (
     LABELLED_DETAILS,
     MAIN_DETAILS,
     SUBJECT,
+    ClassifiedLine,
     ListOrder,
-    Part,
     classify,
     find_order,
 )
@@ -50,17 +50,17 @@ _SERIAL = regex.compile(r"\d+|\p{L}+")
 
 
 @dataclass
-class Entry:
+class ApplicationEntry:
     """The lines of one application, or of other business between applications."""
 
-    parts: list[Part] = field(default_factory=list)
+    parts: list[ClassifiedLine] = field(default_factory=list)
     unclear: tuple[str, ...] = ()  # the details that were left out, because they may be a neighbour's
 
 
 class _Seen:
     """What the entry that is being cut has so far."""
 
-    def __init__(self, parts: Iterable[Part] = ()) -> None:
+    def __init__(self, parts: Iterable[ClassifiedLine] = ()) -> None:
         self.first: FieldLine | None = None  # the first line below the title with a reference or a detail
         self.numbers: set[str] = set()
         self.file_numbers: set[str] = set()
@@ -72,14 +72,15 @@ class _Seen:
         for part in parts:
             self.add(part)
 
-    def add(self, part: Part) -> None:
+    def add(self, part: ClassifiedLine) -> None:
         line = part.line
         if self.first is None and (part.references or part.details) and not part.is_title:
             self.first = line
         if part.references and not self.numbers:
-            self.remarks, self.is_decided = 0, False  # those above it introduce the list
+            self.remarks = 0  # those above it introduce the list
+            self.is_decided = False
             self.is_led_by_number = not part.is_title and leads_line(part.references[0], line)
-        self.numbers.update(one.text for one in part.references)
+        self.numbers.update(reference.text for reference in part.references)
         self.file_numbers |= file_numbers(line.text, part.references)
         self.details |= part.details
         self.has_address |= not self.remarks and "site" in part.details and address_score(line.text) > 1
@@ -87,7 +88,9 @@ class _Seen:
         self.is_decided |= part.has_remark and (line.decision is not None or line.field == "decision")
 
 
-def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_consultee: bool) -> list[Entry]:
+def split_entries(
+    title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_consultee: bool
+) -> list[ApplicationEntry]:
     """Divide a minute among its applications. The title starts the first.
 
     Args:
@@ -96,7 +99,9 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
         is_consultee: Whether the body only comments. Such minutes list applications, often without their numbers,
             whereas a planning committee's bullets and addresses are part of its debate.
     """
-    entries = [Entry([classify(line, heading_references(line, is_title=True), is_title=True) for line in title])]
+    entries = [
+        ApplicationEntry([classify(line, heading_references(line, is_title=True), is_title=True) for line in title])
+    ]
     seen = _Seen(entries[0].parts)
     is_titled = bool(seen.numbers)
     is_list = is_consultee and not is_titled
@@ -106,7 +111,7 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
     for index, (line, below) in enumerate(zip_longest(lines, lines[1:])):
         introduced = _introduced(line, references[index], seen, is_titled=is_titled)
         if not introduced and seen.remarks > 1 and _continues_discussion(line, is_list=is_list):
-            part = Part(line, [], frozenset(), has_remark=True)
+            part = ClassifiedLine(line, [], frozenset(), has_remark=True)
         else:
             part = classify(line, introduced)
         if index in leading or (part.details & order.unclear and not part.references):
@@ -119,7 +124,7 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
         else:
             is_next = _repeats(part, seen) or (is_list and _is_next_in_list(part, below, seen))
         if is_next:
-            entries.append(Entry())
+            entries.append(ApplicationEntry())
             seen = _Seen()
         for own in (*above, part):
             entries[-1].parts.append(own)
@@ -129,15 +134,19 @@ def split_entries(title: Sequence[FieldLine], lines: Sequence[FieldLine], *, is_
     return list(map(_without_mixed_details, entries)) if is_list else entries
 
 
-def _without_mixed_details(entry: Entry) -> Entry:
+def _without_mixed_details(entry: ApplicationEntry) -> ApplicationEntry:
     """Keep only the references of rows that ran together: several numbers, and then an address for each."""
     for index, part in enumerate(entry.parts):
-        if len(part.references) < 2 or part.details or any(one.is_listed_building for one in part.references):
+        if (
+            len(part.references) < 2
+            or part.details
+            or any(reference.is_listed_building for reference in part.references)
+        ):
             continue
-        above_works = takewhile(lambda one: "proposal" not in one.details, entry.parts[index:])
-        sites = [one.line.text for one in above_works if one.details == {"site"} and is_address(one.line.text)]
+        above_works = takewhile(lambda later: "proposal" not in later.details, entry.parts[index:])
+        sites = [above.line.text for above in above_works if above.details == {"site"} and is_address(above.line.text)]
         if sum(starts_site(site) or names_street(site) for site in sites) > 1:
-            return Entry([part], unclear=("site", "proposal", "comment"))
+            return ApplicationEntry([part], unclear=("site", "proposal", "comment"))
     return entry
 
 
@@ -157,7 +166,7 @@ def _introduced(
     """The references that a line introduces. Under a title with its own, the rest are mostly the site's history."""
     if not references or references[0].text in seen.file_numbers:
         return []
-    if {one.text for one in references} <= seen.numbers:
+    if {reference.text for reference in references} <= seen.numbers:
         return references
     if is_titled and not (seen.is_decided and line.decision is None and (line.emphasised or line.field == "reference")):
         return []
@@ -177,7 +186,7 @@ def _follows_site(reference: ApplicationNumber, line: FieldLine) -> bool:
     return site is not None and proposal is None
 
 
-def _repeats(part: Part, seen: _Seen) -> bool:
+def _repeats(part: ClassifiedLine, seen: _Seen) -> bool:
     """Whether a line has a detail that the entry already has, or that comes too late for it."""
     line = part.line
     if part.references:
@@ -189,8 +198,8 @@ def _repeats(part: Part, seen: _Seen) -> bool:
     return seen.is_decided and line.decision is None and (is_heading or is_late)
 
 
-def _is_another_reference(part: Part, seen: _Seen) -> bool:
-    if {one.text for one in part.references} <= seen.numbers:
+def _is_another_reference(part: ClassifiedLine, seen: _Seen) -> bool:
+    if {reference.text for reference in part.references} <= seen.numbers:
         return False
     if not seen.numbers:  # under an address, its reference may come much later
         return seen.is_decided or (seen.remarks > 1 and not seen.has_address)
@@ -200,7 +209,7 @@ def _is_another_reference(part: Part, seen: _Seen) -> bool:
     return seen.remarks > 0 or "proposal" in seen.details or has_other_site
 
 
-def _numbers_entry_above(part: Part, below: FieldLine | None, seen: _Seen, order: ListOrder) -> bool:
+def _numbers_entry_above(part: ClassifiedLine, below: FieldLine | None, seen: _Seen, order: ListOrder) -> bool:
     """Whether a reference belongs to the entry above it, which has none."""
     if seen.first is None or part.details & seen.details:
         return False
@@ -214,7 +223,7 @@ def _numbers_entry_above(part: Part, below: FieldLine | None, seen: _Seen, order
     return seen.details >= SUBJECT and (order.ends_with_reference or not details_below)
 
 
-def _is_next_in_list(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
+def _is_next_in_list(part: ClassifiedLine, below: FieldLine | None, seen: _Seen) -> bool:
     """Whether a line starts the next entry of a consultee's list, or the business after it."""
     line, first = part.line, seen.first
     if first is None:  # only the introduction is above it
@@ -244,7 +253,7 @@ def _is_numbered_next(first: FieldLine, line: FieldLine) -> bool:
     return is_next_label(before or "", after or "")
 
 
-def _has_own_subject(part: Part) -> bool:
+def _has_own_subject(part: ClassifiedLine) -> bool:
     """Whether a bullet has a site, works or a heading, unlike "Out of keeping" or "Strongly object"."""
     text = part.line.text
     is_works = starts_proposal(text) and "seconded" not in text.lower()  # not "Proposed by Cllr Roe, seconded by"
@@ -257,7 +266,7 @@ def _is_on_same_application(text: str) -> bool:
     return not heading or (is_prose(heading) and not address_score(heading))
 
 
-def _describes_another(part: Part, below: FieldLine | None, seen: _Seen) -> bool:
+def _describes_another(part: ClassifiedLine, below: FieldLine | None, seen: _Seen) -> bool:
     """Whether a line, alone or with the next, is as complete as an entry, although the entry has its own site."""
     if part.details >= SUBJECT and part.has_remark and "proposal" in seen.details and seen.remarks:
         return True  # each has its own works and verdict, even if the site of the first was not recognised

@@ -23,9 +23,15 @@ from agendaparse.grammar.sentences import first_sentence, sentences, without_bra
 from agendaparse.grammar.tables.payments import has_money
 
 _BEFORE_REFERENCE = regex.compile(
-    r"\W*(?:(?:agenda )?item(?: no\.?)? \w{1,4}\W*|\w{1,3}[.)] |\d[\d.]* \W*)?(?:to (?:consider|discuss|note) )?"
-    r"(?:application for (?:\w+ ){1,2}(?:permission|consent) )?",
-    regex.I,
+    r"""\W*
+        (?: (?:agenda\ )? item (?:\ no\.?)? \ \w{1,4} \W*                  # "Agenda item 5: "
+          | \w{1,3} [.)] \                                                 # "b) "
+          | \d [\d.]* \ \W*                                                # "7.2 - "
+        )?
+        (?: to \ (?:consider|discuss|note) \  )?                           # "To consider "
+        (?: application\ for\ (?:\w+\ ){1,2} (?:permission|consent) \  )?  # "Application for outline permission "
+    """,
+    regex.IX,
 )
 NARRATIVE = regex.compile(
     rf"""\b(?: was|were|had|has|have|is|are|(?<!\bto\ )be|would|will|declared|considered|presented|spoke|noted|reported
@@ -35,8 +41,11 @@ NARRATIVE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NOT_A_DESCRIPTION = regex.compile(
-    rf"^(?:the|this|an?|{ANY_TITLE}|members|note|see|comments?|moved|seconded)\b|\b(?:report|officer|pages?|item)\b",
-    regex.I,
+    rf"""^ (?: the | this | an? | {ANY_TITLE}                            # "The site was visited", "Mr Ash spoke"
+             | members | note | see | comments? | moved | seconded ) \b  # "See the plans"
+       | \b (?: report | officer | pages? | item ) \b                    # "Late report circulated"
+    """,
+    regex.IX,
 )
 _MENTION = regex.compile(
     r"""\b(?: of|under|to|on|following|permission|approved|previous
@@ -76,15 +85,18 @@ def heading_references(line: FieldLine, *, is_title: bool = False) -> list[Appli
         labelled = line.field == "reference"
         if not (labelled or found[0].certain) and has_money(line.text):  # the number of a cheque
             return []
-        return [one._replace(certain=one.certain or labelled) for one in linked_references(line.text, found)]
+        return [
+            reference._replace(certain=reference.certain or labelled)
+            for reference in linked_references(line.text, found)
+        ]
     heading = line.text if is_title else split_remark(line.text)[0]
     if found[0].end > len(heading):  # the number follows the verdict: "4 Mill Lane - Approved (31/0412/F)"
         heading = line.text
-    found = [one for one in found if one.end <= len(heading)]
+    found = [reference for reference in found if reference.end <= len(heading)]
     if not (is_title or _is_heading(heading)):
         return []
     chosen = _own_references(line._replace(text=heading), found, is_title=is_title)
-    return [one for one in linked_references(heading, chosen) if one.certain or is_title]
+    return [reference for reference in linked_references(heading, chosen) if reference.certain or is_title]
 
 
 def leads_line(reference: ApplicationNumber, line: FieldLine) -> bool:
@@ -102,7 +114,7 @@ def _is_heading(text: str) -> bool:
 def _own_references(heading: FieldLine, found: list[ApplicationNumber], *, is_title: bool) -> list[ApplicationNumber]:
     """The numbers of a heading from its own onwards, without those of earlier applications that it cites."""
     text = heading.text
-    bracketed = [index for index, one in enumerate(found) if text[: one.start].rstrip().endswith("(")]
+    bracketed = [index for index, reference in enumerate(found) if text[: reference.start].rstrip().endswith("(")]
     if heading.field == "proposal" and not bracketed:
         return []
     if not (bracketed or is_title) and ((closing := _closing_reference(text, found)) or starts_proposal(text)):
@@ -131,8 +143,9 @@ def file_numbers(text: str, references: Sequence[ApplicationNumber]) -> set[str]
     if len(references) < 2 or text[references[0].end : references[1].start] not in (" ", " / "):
         return set()
     first, *others = references
-    untyped = (one for one in others if not one.is_planning or "." in one.text)  # the "F" of "EB.0645/F" is no type
-    return {one.text for one in untyped if one.leading_digits != first.leading_digits}
+    # The "F" of "EB.0645/F" is no type.
+    untyped = (reference for reference in others if not reference.is_planning or "." in reference.text)
+    return {reference.text for reference in untyped if reference.leading_digits != first.leading_digits}
 
 
 def without_references(text: str, references: Sequence[ApplicationNumber]) -> str:

@@ -88,7 +88,10 @@ def _label_is_detail(block: Block) -> bool:
     if not block.label:
         return False
     references = find_references(block.label) if "/" in block.label else []
-    if any(one.certain or one.leading_digits > SERIAL_DIGITS or _LONG_SERIAL.search(one.text) for one in references):
+    if any(
+        reference.certain or reference.leading_digits > SERIAL_DIGITS or _LONG_SERIAL.search(reference.text)
+        for reference in references
+    ):
         return True
     return has_house_number(block) or POSTCODE.fullmatch(block.full_text) is not None
 
@@ -239,7 +242,8 @@ def _reference_in(cell: Cell) -> str | None:
         return None
     for text in (cell.text, cell.text.replace(" ", "")):
         found = find_references(text)
-        if found and len(text) - sum(one.end - one.start for one in found) <= len(" and ") * (len(found) - 1):
+        other_chars = len(text) - sum(reference.end - reference.start for reference in found)
+        if found and other_chars <= len(" and ") * (len(found) - 1):
             return text
     return None
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import filterfalse, pairwise, zip_longest
 
-from agendaparse.extractors.applications.entries import Entry
+from agendaparse.extractors.applications.entries import ApplicationEntry
 from agendaparse.extractors.applications.headings import HEADS_LIST, heading_references, is_prose, split_remark
 from agendaparse.extractors.applications.lines import FieldLine
 from agendaparse.extractors.applications.order import SUBJECT
@@ -36,7 +36,11 @@ _LIST_HEADING = regex.compile(
 )
 _VERDICT = regex.compile(rf"\b(?:{NOTIFIED_OUTCOMES}|supported|no objections?)\b", regex.I)
 _UNDECIDED = regex.compile(
-    r"\b(?:not yet|to be approved|pending|awaiting|new application|permitted development)\b", regex.I
+    r"""\b (?: not\ yet | to\ be\ approved | pending | awaiting  # "not yet decided", "awaiting a decision"
+             | new\ application | permitted\ development         # "New application: porch"
+           ) \b
+    """,
+    regex.IX,
 )
 _DECIDED_LIST = regex.compile(
     rf"""(?:\w+\ )? (?:applications|permissions)\ (?:{NOTIFIED_OUTCOMES})
@@ -146,7 +150,7 @@ def _starts_entry(line: FieldLine) -> bool:
     return _is_entry(line.text) and not is_prose(split_remark(line.text)[0])
 
 
-def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[Entry]) -> dict[str | int, FieldLine]:
+def find_list_outcomes(lines: Sequence[FieldLine], entries: Sequence[ApplicationEntry]) -> dict[str | int, FieldLine]:
     """The heading, such as "Applications refused", of each reference, and by index of each entry that has none.
 
     A heading holds up to the first line that may end its list.

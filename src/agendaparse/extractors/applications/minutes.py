@@ -9,7 +9,7 @@ from typing import NamedTuple, Protocol
 from agendaparse.document import Block
 from agendaparse.extractors.applications.addresses import with_whole_addresses
 from agendaparse.extractors.applications.drafts import ApplicationText, Draft
-from agendaparse.extractors.applications.entries import Entry, split_entries
+from agendaparse.extractors.applications.entries import ApplicationEntry, split_entries
 from agendaparse.extractors.applications.headings import leads_line
 from agendaparse.extractors.applications.lines import FieldLine, block_lines, text_of, with_values
 from agendaparse.extractors.applications.list_headings import (
@@ -62,7 +62,11 @@ MAX_HOUSE_NAME_WORDS = 3  # "The Old Rectory"
 MAX_TAB_EM = 3  # a wider gap in a line separates columns
 _ATTENDANCE = regex.compile(rf"\b(?:present|in attendance|{ANY_CLLR})\b", regex.IGNORECASE)
 _PLANNING_SUBHEADING = regex.compile(
-    r"planning(?: applications?| decisions?| matters)? ?(?:[:;–-](?! ?(?:no|none|nothing|nil)\b)|\.?$)", regex.I
+    r"""planning (?: \ applications? | \ decisions? | \ matters )? \ ?
+        (?: [:;–-] (?! \ ? (?:no|none|nothing|nil) \b )  # "Planning: two were received", but not "Planning: none"
+          | \.? $ )                                      # "Planning matters."
+    """,
+    regex.IX,
 )
 _FUNDING = regex.compile(r"\b(?:grants?|funding)\b", regex.IGNORECASE)  # "Grant Applications"
 _KEYWORDS = ("plann", "licen", "applica", "cynllunio")
@@ -171,8 +175,14 @@ def label_applications(
                 for application in draft.applications(stated, " ".join(decisions))
             ]
             only_comments = powers.consultee and not (stated and stated.outcome)
-            found += [one._replace(outcome=None, conflicts=False) if only_comments else one for one in applications]
-    return [_with_list_outcome(one, headings.get(one.reference or "")) for one in _merge_duplicates(found)]
+            found += [
+                application._replace(outcome=None, conflicts=False) if only_comments else application
+                for application in applications
+            ]
+    return [
+        _with_list_outcome(application, headings.get(application.reference or ""))
+        for application in _merge_duplicates(found)
+    ]
 
 
 def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) -> ApplicationText:
@@ -184,7 +194,7 @@ def _with_list_outcome(application: ApplicationText, heading: FieldLine | None) 
 
 def _numbers_application(title: str) -> bool:
     """Whether a title is like "Application 310412, Land at Fernlea"."""
-    return title.lower().startswith("application") and any(one.start == 0 for one in find_references(title))
+    return title.lower().startswith("application") and any(reference.start == 0 for reference in find_references(title))
 
 
 def _is_titled_by_reference(draft: Draft, title: str) -> bool:
@@ -201,8 +211,8 @@ def _reprints_applications(title: str, blocks: Sequence[Block]) -> bool:
 def _lines(blocks: Sequence[Block], resolutions: Sequence[DecisionSpan]) -> Iterator[FieldLine]:
     inside = {
         index: number
-        for number, one in enumerate(resolutions)
-        for index in range(one.start, max(one.end, one.start + 1))
+        for number, resolution in enumerate(resolutions)
+        for index in range(resolution.start, max(resolution.end, resolution.start + 1))
     }
     end = 0  # of the blocks that have been read
     for index, block in enumerate(blocks):
@@ -227,7 +237,7 @@ def _is_tabbed_heading(first: Block, block: Block, beside: Block) -> bool:
     return is_near and bool(find_references(first.full_text.partition(" ")[0]))
 
 
-def _draft(entry: Entry) -> Draft:
+def _draft(entry: ApplicationEntry) -> Draft:
     """Read the fields of an entry."""
     draft = Draft()
     for part in entry.parts:
@@ -312,10 +322,14 @@ def _comment(draft: Draft, decisions: Sequence[str]) -> StatedOutcome | None:
 
 def _own_remarks(remarks: Sequence[FieldLine], references: Sequence[ApplicationNumber]) -> list[FieldLine]:
     """The remarks up to any subheading on another application, without an unlabelled firm or quoted conditions."""
-    own = {one.text for one in references}
+    own = {reference.text for reference in references}
     kept = []
     for line in remarks:
-        cited = {one.text for one in find_references(line.text) if one.certain} if line.emphasised else set()
+        cited = (
+            {reference.text for reference in find_references(line.text) if reference.certain}
+            if line.emphasised
+            else set()
+        )
         if own and cited and cited.isdisjoint(own) and not read_comment(line.text):
             break
         if not (is_firm(line.text) or starts_terms(line.text)):
@@ -331,11 +345,11 @@ def _mentioned_reference(draft: Draft, stated: StatedOutcome | None) -> list[App
     """For an application headed without its number, the only one in its decision or, failing that, its narrative."""
     if stated is None:
         return []
-    mentioned = [one for line in draft.remarks for one in find_references(line.text) if one.certain]
-    candidates = [one for one in mentioned if one.text in stated.raw] or [
-        one for one in mentioned if draft.subject.site or (stated.outcome and one.is_planning)
+    mentioned = [reference for line in draft.remarks for reference in find_references(line.text) if reference.certain]
+    candidates = [reference for reference in mentioned if reference.text in stated.raw] or [
+        reference for reference in mentioned if draft.subject.site or (stated.outcome and reference.is_planning)
     ]
-    return candidates[:1] if len({one.text for one in candidates}) == 1 else []
+    return candidates[:1] if len({reference.text for reference in candidates}) == 1 else []
 
 
 def _may_be_application(draft: Draft, decisions: Sequence[str]) -> bool:
@@ -389,15 +403,15 @@ def _decides_application(draft: Draft, stated: StatedOutcome, powers: BodyPowers
 def _merge_duplicates(applications: Sequence[ApplicationText]) -> list[ApplicationText]:
     """Merge an application that is listed first and decided later in the same minute."""
     merged: dict[object, ApplicationText] = {}
-    for number, one in enumerate(applications):
-        key = one.reference or number
+    for number, application in enumerate(applications):
+        key = application.reference or number
         if (first := merged.get(key)) is not None:
-            decided = one if one.outcome_raw else first
-            one = decided._replace(
-                site=max(first.site or one.site, one.site, key=lambda site: is_address(site or "")),
-                proposal=first.proposal or one.proposal,
-                applicant=first.applicant or one.applicant,
-                sources=[*first.sources, *one.sources],
+            decided = application if application.outcome_raw else first
+            application = decided._replace(
+                site=max(first.site or application.site, application.site, key=lambda site: is_address(site or "")),
+                proposal=first.proposal or application.proposal,
+                applicant=first.applicant or application.applicant,
+                sources=[*first.sources, *application.sources],
             )
-        merged[key] = one
+        merged[key] = application
     return list(merged.values())

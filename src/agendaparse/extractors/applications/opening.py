@@ -57,7 +57,13 @@ from agendaparse.utils.grouping import join_consecutive
 OPENING_LINES = 60  # at the start of a report, among which an application's details are printed
 _SUMMARY_HEADING = regex.compile(r"(?:background|introduction|(?:executive )?summary|purpose)\b.{0,30}", regex.I)
 _HISTORY_HEADING = regex.compile(
-    r"(?:relevant |planning |site )*(?:history|(?<= )background|consultations?)\b.{0,30}", regex.IGNORECASE
+    r"""(?: relevant\  | planning\  | site\  )*
+        (?: history             # "Relevant planning history"
+          | (?<=\ ) background  # "Site background", but not "Background"
+          | consultations?      # "Consultation responses"
+        ) \b .{0,30}
+    """,
+    regex.IX,
 )
 _UNKNOWN_LABEL = regex.compile(r"^(?:[\p{L} ./()]{2,30}: |(?:At|AT) )")  # "Property: 4 Mill Lane", "AT 4 Mill Lane"
 _EARLIER_CASES = regex.compile(r"(?:\w+ ){0,2}(?:history|previous|related)\b", regex.IGNORECASE)

@@ -28,7 +28,7 @@ LABELLED_DETAILS = SUBJECT | {*PARTY_FIELDS, "case_officer", "other"}
 MAX_DETAIL_LINES = 8  # on one side of a reference
 
 
-class Part(NamedTuple):
+class ClassifiedLine(NamedTuple):
     """A line, with the kinds of thing that it holds.
 
     Attributes:
@@ -55,15 +55,15 @@ class ListOrder(NamedTuple):
         ends_with_reference: Whether the last reference has no site or proposal beside or below it.
     """
 
-    leading: dict[int, list[Part]]
+    leading: dict[int, list[ClassifiedLine]]
     unclear: frozenset[str] = frozenset()
     ends_with_reference: bool = False
 
 
-def classify(line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> Part:
+def classify(line: FieldLine, references: list[ApplicationNumber], *, is_title: bool = False) -> ClassifiedLine:
     """Find which kinds of detail a line has, apart from the references that it introduces."""
     if line.field in LABELLED_DETAILS:
-        return Part(line, references, frozenset({str(line.field)}), has_remark=False, is_title=is_title)
+        return ClassifiedLine(line, references, frozenset({str(line.field)}), has_remark=False, is_title=is_title)
     details: frozenset[str] = frozenset()
     remark = ""
     if references or (line.field in (None, "reference") and not HEADS_LIST.search(line.text)):
@@ -72,7 +72,7 @@ def classify(line: FieldLine, references: list[ApplicationNumber], *, is_title: 
             is_named = bool(references) and line.field is None and leads_line(references[0], line)
             subject = read_subject(heading, named=is_named)
             details = frozenset(name for name, value in subject._asdict().items() if value)
-    return Part(line, references, details, bool(remark) or not (details or references or is_title), is_title)
+    return ClassifiedLine(line, references, details, bool(remark) or not (details or references or is_title), is_title)
 
 
 def find_order(lines: Sequence[FieldLine], references: Sequence[list[ApplicationNumber]]) -> ListOrder:
@@ -108,7 +108,7 @@ def find_order(lines: Sequence[FieldLine], references: Sequence[list[Application
     return ListOrder(leading, unclear, ends_with_reference)
 
 
-def _has_spare_address(gap: Sequence[FieldLine], leading: Sequence[Part]) -> bool:
+def _has_spare_address(gap: Sequence[FieldLine], leading: Sequence[ClassifiedLine]) -> bool:
     """Whether an address is directly below a reference, and is not among the lines that lead the next."""
     return len(gap) > len(leading) and is_address(gap[0].text) and classify(gap[0], []).details == {"site"}
 
@@ -120,7 +120,7 @@ def _starts_numbered_paragraph(lines: Sequence[FieldLine], index: int) -> bool:
     return is_first_line and isinstance(block, Block) and (block.label or "").endswith((".", ")"))
 
 
-def _phrases(lines: Iterable[FieldLine]) -> list[Part]:
+def _phrases(lines: Iterable[FieldLine]) -> list[ClassifiedLine]:
     """The lines up to the first sentence, comment or heading of a list."""
     return [classify(line, []) for line in takewhile(_is_phrase, islice(lines, MAX_DETAIL_LINES))]
 
@@ -132,19 +132,19 @@ def _is_phrase(line: FieldLine) -> bool:
     return not (HEADS_LIST.search(text) or split_remark(text)[1] or is_prose(text))
 
 
-def _is_certain(part: Part) -> bool:
+def _is_certain(part: ClassifiedLine) -> bool:
     """Whether a line is a detail, and not the name of an area or an authority above the list."""
     return part.line.field is not None or is_address(part.line.text) or starts_proposal(part.line.text)
 
 
-def _kinds(parts: Iterable[Part]) -> frozenset[str]:
+def _kinds(parts: Iterable[ClassifiedLine]) -> frozenset[str]:
     return frozenset(name for part in parts for name in part.details)
 
 
-def _leading(upwards: Sequence[Part], kinds: frozenset[str]) -> list[Part]:
+def _leading(upwards: Sequence[ClassifiedLine], kinds: frozenset[str]) -> list[ClassifiedLine]:
     """The lines above a reference that give some kinds of detail. One in unusual words gives the kind that is left."""
     missing = set(kinds & SUBJECT - _kinds(upwards))
-    taken: list[Part] = []
+    taken: list[ClassifiedLine] = []
     for part in upwards:
         if not part.details and len(missing) == 1 and not (read_comment(part.line.text) or names_party(part.line.text)):
             name: Field = "site" if missing.pop() == "site" else "proposal"

@@ -11,24 +11,24 @@ from agendaparse.models import Application
 
 def extract_applications(printed: Sequence[ApplicationText], ctx: Context) -> tuple[Application, ...]:
     """Build the applications of a minute or a report, and report the fields that were left empty."""
-    for one in printed:
-        name = one.reference or one.site or "without a reference"
-        if one.unclear:
-            fields = " or ".join(one.unclear)
+    for application in printed:
+        name = application.reference or application.site or "without a reference"
+        if application.unclear:
+            fields = " or ".join(application.unclear)
             message = f"Application {name} has no {fields}, because it is unclear where its entry in the list starts."
-            ctx.add_diagnostic("field-missing", message, one.sources)
-        if one.conflicts:
+            ctx.add_diagnostic("field-missing", message, application.sources)
+        if application.conflicts:
             message = f"Application {name} is both granted and refused, so it has no outcome."
-            ctx.add_diagnostic("application-outcome-conflict", message, one.sources)
+            ctx.add_diagnostic("application-outcome-conflict", message, application.sources)
     return tuple(
         Application(
-            reference=one.reference,
-            site=one.site,
-            proposal=one.proposal,
-            outcome=one.outcome,
-            outcome_raw=one.outcome_raw,
-            applicant=one.applicant,
-            where=ctx.where(one.sources),
+            reference=application.reference,
+            site=application.site,
+            proposal=application.proposal,
+            outcome=application.outcome,
+            outcome_raw=application.outcome_raw,
+            applicant=application.applicant,
+            where=ctx.where(application.sources),
         )
-        for one in printed
+        for application in printed
     )
