@@ -134,7 +134,7 @@ def _side_by_side(section: ReportSection) -> list[list[TextLine]]:
     """The details under each of several names that share the first line of a section; empty for any other."""
     lines = [(block, line) for block in section.blocks for line in block.lines]
     names = lines[0][1].segments if lines else []
-    has_details = any(max(len(find_emails(one.text)), len(find_telephones(one.text))) > 1 for _, one in lines)
+    has_details = any(max(len(find_emails(line.text)), len(find_telephones(line.text))) > 1 for _, line in lines)
     if len(names) < 2 or not has_details or not all(is_name(name.text) for name in names):
         return []
     edges = [name.box.x0 - _SAME_EDGE_PT for name in names[1:]]

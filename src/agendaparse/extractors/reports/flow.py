@@ -46,11 +46,11 @@ def flow_of(items: Sequence[Item]) -> Flow:
     builder = _FlowBuilder()
     for _, group in groupby(items, key=type):
         run = list(group)
-        printed = (one for one in run if isinstance(one, Block) and (one.text or one.label))
-        parts = (part for one in printed if not is_protective_marking(one.text) for part in _merged_sections(one))
+        printed = (item for item in run if isinstance(item, Block) and (item.text or item.label))
+        parts = (part for block in printed if not is_protective_marking(block.text) for part in _merged_sections(block))
         for block in join_numbers([working_copy(part) for part in parts], _is_lone_number):
             builder.add_block(block)
-        for table in (part for one in run if isinstance(one, Table) for part in split_table(one)):
+        for table in (part for item in run if isinstance(item, Table) for part in split_table(item)):
             builder.add_table(table)
     flow = with_committee_joined(_with_merged_lines_split(builder.flow))
     join_trailing_numbers(flow)

@@ -136,7 +136,9 @@ def _titled_tables(table: Table) -> list[Table] | None:
     starts = [index for index in titles if list(map(fold, texts[index + 1])) == header]
     if len(starts) < 2:
         return None
-    bounds = [*([0] if starts[0] else []), *starts, len(texts)]
+    bounds = [*starts, len(texts)]
+    if starts[0] > 0:
+        bounds.insert(0, 0)
     rows = [
         [replace(cell, colspan=table.width, header=True) for cell in row if cell.text]
         if index in starts

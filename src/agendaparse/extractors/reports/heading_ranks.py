@@ -68,11 +68,15 @@ class RankedHeading:
 
 def rank_headings(sections: Sequence[ReportSection]) -> list[RankedHeading]:
     """Rank the heading of each section that has one."""
-    headings = [RankedHeading(one, one.heading, _rank(one.heading), _depth(one)) for one in sections if one.heading]
+    headings = [
+        RankedHeading(section, section.heading, _rank(section.heading), _depth(section))
+        for section in sections
+        if section.heading
+    ]
     standalone = [heading for heading in headings if not heading.section.run_in]
     _correct_odd_styles(standalone)
     _mark_main_styles(headings)
-    if all((one.block.tag or "").startswith("H") for one in standalone):  # most authors tag only a few
+    if all((heading.block.tag or "").startswith("H") for heading in standalone):  # most authors tag only a few
         for heading in headings:
             heading.rank = heading.rank._replace(tag_level=-_level(heading.block))
     chapters = _chapters(headings)
@@ -135,11 +139,11 @@ def _mark_main_styles(headings: Sequence[RankedHeading]) -> None:
 
     A report with bold main headings may have subheadings that are underlined too, or are in capitals.
     """
-    usual = [one for one in headings if one.is_usual and one.block.lines and not one.section.run_in]
-    opening = {one.rank for one in usual if one.section.kind == "body"}
-    recommending = {one.rank for one in usual if one.section.kind == "recommendations"}
+    usual = [heading for heading in headings if heading.is_usual and heading.block.lines and not heading.section.run_in]
+    opening = {heading.rank for heading in usual if heading.section.kind == "body"}
+    recommending = {heading.rank for heading in usual if heading.section.kind == "recommendations"}
     if both := opening & recommending:
-        main = {one.rank for one in usual if one.rank >= max(both)}
+        main = {heading.rank for heading in usual if heading.rank >= max(both)}
         for heading in headings:
             heading.rank = heading.rank._replace(is_main_style=heading.rank in main)
 
@@ -183,5 +187,5 @@ def _are_inside_section(numbered: Sequence[RankedHeading], headings: Sequence[Ra
     positions = {id(heading): index for index, heading in enumerate(headings)}
     before, after = headings[: positions[id(numbered[0])]], headings[positions[id(numbered[-1])] :]
     highest = max(heading.rank for heading in numbered)
-    outer = {one.rank for one in before if one.section.kind in TEXT_SECTIONS and one.rank > highest}
-    return any(one.rank in outer and one.section.kind in (*TEXT_SECTIONS, "implications") for one in after)
+    outer = {heading.rank for heading in before if heading.section.kind in TEXT_SECTIONS and heading.rank > highest}
+    return any(heading.rank in outer and heading.section.kind in (*TEXT_SECTIONS, "implications") for heading in after)

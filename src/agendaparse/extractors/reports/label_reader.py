@@ -99,7 +99,7 @@ class LabelReader:
         label = block.field_label or (read_unknown_label(block.text) if is_unmarked else None)
         if label is None or label.field != "other" or not may_head_recommendations(label.label):
             return False
-        values = self._blocks_after(index, lambda one: one.value_of is block)
+        values = self._blocks_after(index, lambda later: later.value_of is block)
         if not starts_with_lead_in(label.value or (values[0].text if values else "")):
             return False
         inline = [with_text(block, label.value)] if label.value else []
@@ -120,7 +120,7 @@ class LabelReader:
         label = read_key_decision_line(block.text) or read_label(block.text)
         if label is None and not self.in_title_block:
             return False
-        beside = self._blocks_after(index, lambda one: _is_beside(one, block))
+        beside = self._blocks_after(index, lambda later: _is_beside(later, block))
         if label is None and beside and known_heading(block) is None:
             label = read_unknown_label(block.text)
         if label is None or _starts_section(block, label):
@@ -173,8 +173,11 @@ class LabelReader:
         if words > _MAX_WORDS_AT_END.get(label.field, 0) or (label.field == "wards" and names_member(label.value)):
             return False
         if label.field == "date":
-            return is_meeting_date_label(label.label) and sum(one.label == label.label for one in self._labels) == 1
-        count = sum(one.field == label.field for one in self._labels)
+            return (
+                is_meeting_date_label(label.label)
+                and sum(printed.label == label.label for printed in self._labels) == 1
+            )
+        count = sum(printed.field == label.field for printed in self._labels)
         return count == 1 or (count == 0 and label.field == "key_decision" and bool(beside))
 
     @cached_property
@@ -185,7 +188,7 @@ class LabelReader:
 
     def _read_value_below(self, index: int, block: Block, label: LabelText) -> bool:
         """Read a label that is set as a heading over a few words: "Wards Affected" / "Quay"."""
-        values = self._blocks_after(index, lambda one: not is_heading(one))
+        values = self._blocks_after(index, lambda later: not is_heading(later))
         if not 0 < sum(value.word_count for value in values) <= _MAX_WORDS_AT_END.get(label.field, 0):
             return False
         if sum(isinstance(item, Block) and item.text == block.text for item in self.flow) > 1:

@@ -194,7 +194,7 @@ class _PaperList:
             elif _is_column_header(entry):
                 has_header = True
             elif others:
-                self.add(first, first.full_text if has_header else " ".join(one.full_text for one in entry))
+                self.add(first, first.full_text if has_header else " ".join(block.full_text for block in entry))
                 if self.rest and self.rest[-1] is first:
                     self.rest.extend(others)
             elif not _is_appendix(first):
@@ -206,7 +206,8 @@ class _PaperList:
         if not text or names_the_law(text):
             return
         if lists_nothing(text):
-            self.rest.extend([block] if len(text.split()) > _MAX_NONE_WORDS else [])
+            if len(text.split()) > _MAX_NONE_WORDS:
+                self.rest.append(block)
         elif (not block.label and LEAD_IN.fullmatch(text)) or names_contact(text) or describes_list(text):
             self.rest.append(block)
         elif self.found and not block.links and _REMARK.fullmatch(text):

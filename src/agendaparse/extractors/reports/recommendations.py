@@ -86,10 +86,13 @@ def resolve_recommendations(sections: list[ReportSection]) -> list[ReportSection
     """
     first = next((section for section in sections if section.kind == "recommendations"), None)
     if first is None:
-        return [replace(one, kind="recommendations") if _is_proposal(one) else one for one in sections]
+        return [replace(section, kind="recommendations") if _is_proposal(section) else section for section in sections]
     if _is_given_in_full_later(first, sections):
         return [replace(section, kind="body") if section is first else section for section in sections]
-    return [replace(one, kind="body") if one is not first and _adds_conditions(one, first) else one for one in sections]
+    return [
+        replace(section, kind="body") if section is not first and _adds_conditions(section, first) else section
+        for section in sections
+    ]
 
 
 def _is_given_in_full_later(first: ReportSection, sections: Sequence[ReportSection]) -> bool:
@@ -282,12 +285,12 @@ def _clauses(parts: Sequence[Block]) -> list[LabelledText]:
     """The clauses of the outermost series. A deeper clause belongs to the text of the one above it."""
     outer = _outermost(parts)
     if not outer and len(parts) == 1:  # a converter ran the clauses of a table cell together
-        return [LabelledText(one.label, one.text, parts[0].sources) for one in split_clauses(parts[0].text)]
+        return [LabelledText(clause.label, clause.text, parts[0].sources) for clause in split_clauses(parts[0].text)]
     if len(outer) == 1 and outer[0] is not parts[0]:
         return []
     clauses: list[list[Block]] = []
     for part, following in zip(parts, [*parts[1:], None], strict=True):
-        if any(part is one for one in outer):
+        if any(part is outer_part for outer_part in outer):
             clauses.append([part])
         elif clauses and not _is_subheading(part, clauses[-1][-1], following):
             clauses[-1].append(part)

@@ -35,11 +35,12 @@ _MAX_ADDRESS_LINE_WORDS = 4
 def take_signatures(flow: Flow) -> list[ReportSignature]:
     """Remove the signatures from the flow of a report and return them. Only its end matter may follow them."""
     lines = [item for item in flow if isinstance(item, Block) and _DOTTED_LINE.fullmatch(item.sources[0].text)]
-    found, used = list(_under_dotted_lines(flow, lines)), lines
+    found = list(_under_dotted_lines(flow, lines))
+    used = lines
     if not found:
         found, below = _at_end([item for item in flow if item not in lines])
         used = [*lines, *below]
-    used = [*used, *(block for one in found for block in one.blocks)]
+    used = [*used, *(block for signature in found for block in signature.blocks)]
     for block in used:
         block.set_role(Role(RoleName.SIGNATURE, "names a signatory or their job title"))
     flow[:] = [item for item in flow if not any(item is block for block in used)]
@@ -49,7 +50,9 @@ def take_signatures(flow: Flow) -> list[ReportSignature]:
 def starts_signature(block: Block, below: Block | Table | None) -> bool:
     """Whether a block is a name with a senior officer's job title on its next line or in the block below."""
     lines = [line.text for line in block.lines] or [block.text]
-    name, *posts = [*lines, *([below.text] if isinstance(below, Block) else [])]
+    if isinstance(below, Block):
+        lines.append(below.text)
+    name, *posts = lines
     return block.label is None and bool(posts) and is_name(name) and line_kind(posts[0]) == "post"
 
 

@@ -21,19 +21,29 @@ _COUNCILLOR = regex.compile(rf"{CLLR}\b")
 
 def report_contacts(structure: ReportStructure, ctx: Context) -> tuple[Contact, ...]:
     """Build the officers to ask about a report. Someone who is named twice is one contact."""
-    found = [one for lines in structure.contacts for one in read_contact_lines(lines, only_contacts=True)]
-    if not any(one.reachable for one in found):
-        found.extend(one for one in read_contact_lines(structure.closing_lines) if one.name and one.reachable)
+    found = [contact for lines in structure.contacts for contact in read_contact_lines(lines, only_contacts=True)]
+    if not any(contact.reachable for contact in found):
+        found.extend(
+            contact for contact in read_contact_lines(structure.closing_lines) if contact.name and contact.reachable
+        )
     merged = merge_contacts(_with_own_addresses(merge_contacts(_with_details_named(found))))
-    return tuple(build_contact(one, ctx) for one in merged if one.reachable or _is_officer(one.name or "", len(found)))
+    return tuple(
+        build_contact(contact, ctx)
+        for contact in merged
+        if contact.reachable or _is_officer(contact.name or "", len(found))
+    )
 
 
 def _with_details_named(found: list[ContactFields[Block]]) -> list[ContactFields[Block]]:
     """Name the contact details that are printed apart from the only officer, under a heading of their own."""
-    names = {one.name for one in found if one.name}
-    if len(names) != 1 or any(one.name and one.reachable for one in found) or sum(not one.name for one in found) != 1:
+    names = {contact.name for contact in found if contact.name}
+    if (
+        len(names) != 1
+        or any(contact.name and contact.reachable for contact in found)
+        or sum(not contact.name for contact in found) != 1
+    ):
         return found
-    return [replace(one, name=min(names)) for one in found]
+    return [replace(contact, name=min(names)) for contact in found]
 
 
 def _with_own_addresses(found: list[ContactFields[Block]]) -> Iterator[ContactFields[Block]]:

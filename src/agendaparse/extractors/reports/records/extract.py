@@ -53,7 +53,7 @@ def extract_report(
         ctx: Cites the sources.
     """
     block = structure.title_block
-    tables = (extract_table(one, ctx) for one in (*structure.tables, *appendix_tables))
+    tables = (extract_table(table, ctx) for table in (*structure.tables, *appendix_tables))
     report = Report(
         title=report_title(block, paper),
         reference=block.reference,

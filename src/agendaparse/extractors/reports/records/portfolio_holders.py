@@ -29,5 +29,5 @@ def _members_in(text: str) -> list[PersonText]:
     """The people in a line. After a councillor, untitled words are a portfolio: "Cllr Ash, Parks and Clean Air"."""
     people = parse_people(text, listed=split_name_and_post(text)[0] is not None) or find_people(text)
     if people and people[0].office:
-        return [one for one in people if one.office or one.honorific or one.position]
+        return [person for person in people if person.office or person.honorific or person.position]
     return people

@@ -70,7 +70,9 @@ def read_fields(
     has_listed_title = any(entry.kind == "title" and entry.label in REPORT_LABELS for entry in labels)
     status, release = _status(labels, identity.committee)
     numbers = list(filter(None, (prefix, item, *_item_numbers(segments, identity))))
-    references = (one for one in _references(segments) if one and (one not in numbers or "/" in one))
+    references = (
+        reference for reference in _references(segments) if reference and (reference not in numbers or "/" in reference)
+    )
     block = TitleBlock(
         title_lines=identity.title_blocks,
         title=(item_title if item and not (prefix or has_listed_title) else title) or None,

@@ -95,7 +95,7 @@ def fragments_of(head: Flow) -> list[Fragment]:
 
 def in_reading_order(fragments: Sequence[Fragment]) -> list[Fragment]:
     """Sort fragments by their first lines: top to bottom, and left to right where they are level."""
-    rows = group_into_rows(fragments, lambda one: one.lines[0])
+    rows = group_into_rows(fragments, lambda fragment: fragment.lines[0])
     return [fragment for row in rows for fragment in row]
 
 
@@ -106,7 +106,7 @@ def _cut(line: Line) -> list[Line]:
 
 
 def _is_in_fragment(before: Sequence[Segment], segment: Segment) -> bool:
-    return not (_is_label_without_value(" ".join(one.text for one in before)) or _starts_field(segment.text))
+    return not (_is_label_without_value(" ".join(earlier.text for earlier in before)) or _starts_field(segment.text))
 
 
 def _is_label_without_value(text: str) -> bool:
@@ -120,7 +120,7 @@ def _starts_field(text: str) -> bool:
 
 def _starts_value(before: Sequence[Run], run: Run) -> bool:
     """Whether only the padding of two borderless cells separates a run from its label."""
-    words = [one for one in before if one.text.strip()]
+    words = [earlier for earlier in before if earlier.text.strip()]
     if not 0 < len(words) <= _MAX_LABEL_RUNS or not run.text.strip():
         return False
     return run.box.x0 - words[-1].box.x1 > _CELL_GAP * run.style.size and label_field(text_of(before)) is not None

@@ -77,13 +77,15 @@ class Identity:
 
 def read_identity(segments: Segmentation, listed_title: str | None, chooser: FieldChooser) -> Identity:
     """Read the title, committee and date: from their labels if those give them, otherwise from unlabelled lines."""
-    labels, loose = listed_first(segments.head_labels), segments.unlabelled
+    labels = listed_first(segments.head_labels)
+    loose = segments.unlabelled
     committee, date = _labelled_meeting([e for e in labels if not _names_later_body(e)], chooser)
     known = find_known_committee(loose, None) if committee is None else None
-    if known is not None and " ".join(one.text for one in known[1]) in COMMITTEES:
-        committee, loose = known[0], [line for line in loose if line not in known[1]]
+    if known is not None and " ".join(line.text for line in known[1]) in COMMITTEES:
+        committee = known[0]
+        loose = [line for line in loose if line not in known[1]]
     titles = (e for e in labels if e.kind == "title" and e.value and not read_item_value(e.value))
-    entry = chooser.choose("title", titles, lambda one: one.value)
+    entry = chooser.choose("title", titles, lambda labelled: labelled.value)
     lines = [*loose, *(e.label_block for e in labels if entry is None and _may_be_title(e, labels))]
     choice = choose_lines(
         lines, need_title=entry is None, committee=committee, listed_title=listed_title, has_site=bool(site_of(labels))
@@ -147,7 +149,7 @@ def _completed_from_other_labels(
     """Fill missing fields from the final decision maker, the date of writing, and "Report of the Clerk to Cabinet"."""
     later_committee, later_date = _labelled_meeting(list(filter(_names_later_body, labels)), chooser)
     authors = [parse_author_line(entry.value) for entry in labels if entry.kind == "author"]
-    dates = (identity.date, later_date, _writing_date(labels), *(one.date for one in authors))
+    dates = (identity.date, later_date, _writing_date(labels), *(author.date for author in authors))
     subjects = chain(
         (subject_after_form_name(f"{entry.label}: {entry.value}") for entry in labels),  # "Report" beside the title
         (subject_after_author(entry) for entry in labels if entry.kind == "author"),

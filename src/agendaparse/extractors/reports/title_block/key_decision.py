@@ -54,4 +54,6 @@ def _key_decision_rows(table: Table) -> Iterator[bool]:
     """The answers in rows such as "Key decision | Yes" of a table that is not all labels, such as an audit trail."""
     for row in filled_rows(table.rows):
         if len(row) == 2 and label_field(row[0].text) == "key_decision":
-            yield from [] if (answer := parse_yes_no(row[1].text)) is None else [answer]
+            answer = parse_yes_no(row[1].text)
+            if answer is not None:
+                yield answer

@@ -94,7 +94,7 @@ def _with_values(pairs: Sequence[_Pair], fragments: Sequence[Fragment]) -> list[
             free = [fragment for fragment in free if fragment not in pair.values]
     unanswered = [pair for pair in pairs if not (pair.values or pair.label.value or pair.label.marked)]
     pairs = [pair for pair in pairs if pair not in unanswered]
-    width = max(one.box.x1 for one in fragments) - min(one.box.x0 for one in fragments)
+    width = max(fragment.box.x1 for fragment in fragments) - min(fragment.box.x0 for fragment in fragments)
     loose = _join_wrapped(in_reading_order([*free, *(pair.fragment for pair in unanswered)]), width)
     return _to_blocks(pairs, loose)
 
@@ -156,13 +156,13 @@ def _starts_own_row(first: Fragment, line: Fragment, joined: str, fragments: Seq
 
 def _right_of(fragment: Fragment, fragments: Sequence[Fragment]) -> Fragment | None:
     """The nearest fragment to the right."""
-    return min(filter(fragment.is_left_of, fragments), key=lambda one: one.box.x0, default=None)
+    return min(filter(fragment.is_left_of, fragments), key=lambda other: other.box.x0, default=None)
 
 
 def _is_in_left_column(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
     """Whether a fragment has text to its right and none to its left."""
-    left = (one for one in fragments if one.box.x1 <= fragment.box.x0)
-    return _right_of(fragment, fragments) is not None and not any(one.is_left_of(fragment) for one in left)
+    left = (other for other in fragments if other.box.x1 <= fragment.box.x0)
+    return _right_of(fragment, fragments) is not None and not any(other.is_left_of(fragment) for other in left)
 
 
 def _read_label(fragment: Fragment, fragments: Sequence[Fragment], style: LabelStyle) -> LabelText | None:
@@ -212,17 +212,21 @@ def _has_style(fragment: Fragment, fragments: Sequence[Fragment], style: LabelSt
         return known and _right_of(fragment, fragments) is not None
     if not fragment.starts_bold:
         return False
-    in_row = [one for one in fragments if one.is_left_of(fragment) or fragment.is_left_of(one)]
+    in_row = [other for other in fragments if other.is_left_of(fragment) or fragment.is_left_of(other)]
     if known:
         return kind not in ("form", "status") or bool(in_row)  # "Report" on its own names the form
     right = _right_of(fragment, fragments)
     if right is not None and not right.starts_bold:
         return short
-    return short and any(one.bold and label_field(one.text) for one in in_row) and _has_plain_below(fragment, fragments)
+    return (
+        short
+        and any(other.bold and label_field(other.text) for other in in_row)
+        and _has_plain_below(fragment, fragments)
+    )
 
 
 def _has_plain_below(fragment: Fragment, fragments: Sequence[Fragment]) -> bool:
-    return any(fragment.wraps_to(one) and not one.starts_bold for one in fragments)
+    return any(fragment.wraps_to(other) and not other.starts_bold for other in fragments)
 
 
 def _open_pairs(pairs: Sequence[_Pair]) -> list[_Pair]:
@@ -247,8 +251,8 @@ def _take_beside(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragmen
         return
     next_label = _right_of(label, labels)
     right = next_label.box.x0 if next_label is not None else float("inf")
-    below = [one for one in labels if one.lines[0].box.mid_y > label.box.bottom]
-    bottom = min((one.box.top for one in below if one.box.x0 < right - ALIGNMENT_PT), default=float("inf"))
+    below = [other for other in labels if other.lines[0].box.mid_y > label.box.bottom]
+    bottom = min((other.box.top for other in below if other.box.x0 < right - ALIGNMENT_PT), default=float("inf"))
     reached = label.box.bottom
     for fragment in free:
         box = fragment.box
@@ -282,7 +286,7 @@ def _take_wrapped(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragme
             continue
         if in_one_paragraph and fragment.blocks[0] is not last.blocks[-1]:
             break
-        value = " ".join([pair.label.value, *(one.text for one in pair.values)]).strip()
+        value = " ".join([pair.label.value, *(part.text for part in pair.values)]).strip()
         complete = line_kind(value) in ("meeting", "date") or line_kind(fragment.text) in _SELF_CONTAINED
         if complete and not (ends_mid_phrase(value) or _ends_name(value, fragment.text)):
             break
@@ -294,7 +298,9 @@ def _take_below(pair: _Pair, free: Sequence[Fragment], labels: Sequence[Fragment
     if pair.label.value or pair.values:
         return
     last = pair.fragment
-    bottom = max(one.box.bottom for one in labels if one.box.top < last.box.bottom and last.box.top < one.box.bottom)
+    bottom = max(
+        label.box.bottom for label in labels if label.box.top < last.box.bottom and last.box.top < label.box.bottom
+    )
     for fragment in in_reading_order([*free, *labels]):
         box = fragment.box
         if box.mid_y < last.box.bottom or box.x0 >= last.box.x1 or box.x1 <= last.box.x0:

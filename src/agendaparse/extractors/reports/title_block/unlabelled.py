@@ -118,7 +118,9 @@ def choose_lines(
 
 def _letterhead_penalty(line: Block, lines: Sequence[Block]) -> float:
     """The evidence that a line is the department in a letterhead: its words, and its position by the meeting's."""
-    meeting_rows = [one.position.row for one in lines if one is not line and line_kind(one.text) in ("date", "meeting")]
+    meeting_rows = [
+        other.position.row for other in lines if other is not line and line_kind(other.text) in ("date", "meeting")
+    ]
     penalty = _IN_ROW_PENALTY if line.position.row in meeting_rows else 0.0
     if not is_department_name(line.text):
         return penalty
@@ -242,9 +244,9 @@ def resembles_listed_title(text: str, listed_title: str | None) -> bool:
     return _overlap(text, listed_title) >= _MIN_LISTED_OVERLAP if listed_title else False
 
 
-def _overlap(one: str, other: str) -> float:
+def _overlap(text: str, other: str) -> float:
     """The Dice coefficient of the words of two texts."""
-    a, b = set(words_of(one)), set(words_of(other))
+    a, b = set(words_of(text)), set(words_of(other))
     return 2 * len(a & b) / max(len(a) + len(b), 1)
 
 
