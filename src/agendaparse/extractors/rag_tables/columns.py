@@ -28,7 +28,11 @@ from agendaparse.grammar.vocabulary import cached
 T = TypeVar("T")
 
 RANK = regex.compile(
-    r"(?:very )?(?:high|medium|med|low|critical|significant|moderate|minor|major)(?: priority| risk)?|[HML\d]", regex.I
+    r"""(?:very\ )? (?:high|medium|med|low|critical|significant|moderate|minor|major)  # "Very high"
+        (?: \ priority | \ risk )?                                                     # "Low risk"
+      | [HML\d]                                                                        # "M", "3"
+    """,
+    regex.IX,
 )
 _SCORE_OR_ANSWER = regex.compile(r"\d\d|\d ?[x×] ?\d(?: ?= ?\d\d?)?|yes|no|\S", regex.I)
 _CREDIT_RATING = regex.compile(r"AAA|AA[+-]?|A[+-]")
@@ -119,7 +123,7 @@ class RagColumn:
         """Whether its figures have the units of another column's, and their size within a ratio, in half the rows."""
         beside = {cell.row: cell.text for cell in other.cells if has_digits(cell.text)}
         pairs = [(cell.text, beside[cell.row]) for cell in self.cells if cell.row in beside and is_value(cell.text)]
-        return 0 < len(pairs) <= 2 * sum(are_comparable(one, two, ratio) for one, two in pairs)
+        return 0 < len(pairs) <= 2 * sum(are_comparable(figure, other_figure, ratio) for figure, other_figure in pairs)
 
     @cached_property
     def has_initials(self) -> bool:
@@ -130,7 +134,7 @@ class RagColumn:
             return True
         if any(map(_CREDIT_RATING.fullmatch, self.texts)):
             return False
-        if agreements := [LETTERS[one] == light for one, light in lettered if light and one in LETTERS]:
+        if agreements := [LETTERS[letter] == light for letter, light in lettered if light and letter in LETTERS]:
             return 2 * sum(agreements) > len(agreements) or ("g" in letters and letters.isdisjoint("cdef"))
         return names_rag(self.header) or letters.isdisjoint("def" if "g" in letters else "bcdef")
 
@@ -160,7 +164,7 @@ class RagColumn:
     @cached_property
     def readings(self) -> list[CellStatus]:
         """The status of each cell that shows one."""
-        return [one for cell in self.cells if (one := self.read(cell)) is not None]
+        return [reading for cell in self.cells if (reading := self.read(cell)) is not None]
 
     @property
     def statuses(self) -> list[Status | None]:
@@ -175,14 +179,14 @@ class RagColumn:
     @cached_property
     def holds_ratings(self) -> bool:
         """Whether most of its cells are blank or say only how their row is rated: "Green", "High", "12", "No"."""
-        unknown = [cell.text for cell in self.cells if cell.text and not ((one := self.read(cell)) and one.raw)]
+        unknown = [cell.text for cell in self.cells if cell.text and not ((reading := self.read(cell)) and reading.raw)]
         return 2 * sum(not (RANK.fullmatch(t) or _SCORE_OR_ANSWER.fullmatch(t)) for t in unknown) <= len(self.cells)
 
     def agrees_with(self, other: RagColumn) -> bool:
         """Whether two columns have the same colours, or else the same statuses, row by row."""
         if self.lights and other.lights:
             return self.lights == other.lights
-        return [one.status for one in self.grades] == [one.status for one in other.grades]
+        return [grade.status for grade in self.grades] == [grade.status for grade in other.grades]
 
     @cached_property
     def grades(self) -> list[CellStatus]:

@@ -15,8 +15,10 @@ from agendaparse.grammar.tables.status import read_status
 from agendaparse.grammar.text import fold
 
 _COMMENT_LABEL = regex.compile(
-    r"(?:(?:latest|performance|service|management|q[1-4]) )?(?:comment(?:s|ary)?|narrative|notes?|update)\b\s*(?::|$)",
-    regex.IGNORECASE,
+    r"""(?: (?:latest|performance|service|management|q[1-4]) \ )?                 # "Q2 update"
+        (?: comment(?:s|ary)? | narrative | notes? | update ) \b \s* (?: : | $ )  # "Commentary: on track"
+    """,
+    regex.IX,
 )
 _NAME_OR_POST = regex.compile(r"\p{Lu}\p{Ll}+(?: (?:of |and )?\p{Lu}\p{Ll}+){1,3}")
 MIN_COMMENT_WORDS = 12  # of unlabelled text under a row; less may be a group heading

@@ -43,12 +43,14 @@ def split_compound_columns(header: TableHeader, rows: list[BodyRow]) -> tuple[Ta
             names = names[1:]
         cells = [row.cells.get(column) or Cell(0, column) for row in rows]
         parts = [_fields(cell, names) if names else _result_and_comment(cell) for cell in cells]
-        if 2 * sum(map(bool, parts)) < sum(bool(cell.text) for cell in cells) or not any(one[1:] for one in parts):
+        is_divided = any(cell_parts[1:] for cell_parts in parts)
+        if 2 * sum(map(bool, parts)) < sum(bool(cell.text) for cell in cells) or not is_divided:
             continue
         names = names or [name, COMMENTARY]
         header = header._replace(columns=(*header.columns[:column], *names, *header.columns[column + 1 :], ""))
         rows = [
-            _with_parts(row, column, names, one, len(header.columns) - 1) for row, one in zip(rows, parts, strict=True)
+            _with_parts(row, column, names, cell_parts, len(header.columns) - 1)
+            for row, cell_parts in zip(rows, parts, strict=True)
         ]
     return header, rows
 

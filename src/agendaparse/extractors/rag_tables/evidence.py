@@ -18,7 +18,11 @@ from agendaparse.grammar.text import fold
 from agendaparse.grammar.values import has_digits
 
 _ASSESSMENT = regex.compile(
-    r"\b(?:risk|progress|performance|assessment|assurance|deliver\w+|confidence|outcome|outlook)\b", regex.I
+    r"""\b (?: risk | progress | performance | assessment | assurance  # "Level of assurance"
+             | deliver\w+ | confidence | outcome | outlook             # "Deliverability"
+           ) \b
+    """,
+    regex.IX,
 )
 _OTHER_GREEN = regex.compile(  # headers under which "Green" or "G" is a name
     r"""(?ix) \b(?: colour | party | group | ward | location | site | route | zone | bin | band | epc | team )\b
@@ -133,7 +137,9 @@ def _shows_directions(column: RagColumn) -> bool:
     first = next(filter(column.read, column.cells), None)
     if first is None or not (arrow_in(first) or read_direction(first.text)):
         return False
-    shown = {(arrow_in(c) or read_direction(c.text), one.status) for c in column.cells if (one := column.read(c))}
+    shown = {
+        (arrow_in(c) or read_direction(c.text), reading.status) for c in column.cells if (reading := column.read(c))
+    }
     directions = {direction for direction, _ in shown}
     have_own_colours = len(shown) == len(directions)
     return None not in directions and not column.is_numeric and (column.role == "direction" or have_own_colours)
@@ -227,7 +233,7 @@ def _tracks_completion(column: RagColumn, rows: int, roles: Collection[str | Non
 
 def category_column(status: RagColumn, columns: Sequence[RagColumn]) -> RagColumn | None:
     """The column of words that grade nothing, if the colours only follow them: green "Statutory", amber "Optional"."""
-    is_stated = status.is_declared or names_rag(status.header) or any(one.source == "text" for one in status.grades)
+    is_stated = status.is_declared or names_rag(status.header) or any(grade.source == "text" for grade in status.grades)
     if is_stated or status.variety < 2:
         return None
     colours = {cell.row: light for cell in status.cells if (light := light_in(cell))}

@@ -124,8 +124,8 @@ def _result_for_status(results: Sequence[RagColumn], status: RagColumn) -> tuple
     return actual, before
 
 
-def _same_period(one: RagColumn, other: RagColumn) -> bool:
-    return one.period is not None and other.period is not None and one.period.key == other.period.key
+def _same_period(column: RagColumn, other: RagColumn) -> bool:
+    return column.period is not None and other.period is not None and column.period.key == other.period.key
 
 
 def _indexes(columns: Choices) -> Fields:

@@ -67,7 +67,7 @@ class Key:
 NO_KEY = Key()
 
 
-class _Entry(NamedTuple):
+class _KeyEntry(NamedTuple):
     """One entry of a key: a definition, and the symbol, colour, label or arrow that it defines."""
 
     definition: str
@@ -123,14 +123,14 @@ def _unambiguous(pairs: Iterable[tuple[K, V]]) -> dict[K, V]:
     return {name: meanings[0] for name, meanings in group_pairs(pairs).items() if len(set(meanings)) == 1}
 
 
-def _entries(item: Item) -> Iterator[_Entry]:
+def _entries(item: Item) -> Iterator[_KeyEntry]:
     if isinstance(item, Block):
         yield from _line_entries(f"{item.label or ''} {item.text}".strip())
     elif len((last := split_at_key(item)[-1]).rows) <= MAX_ROWS:
         yield from _table_entries(last)
 
 
-def _loose_entries(items: Sequence[Item]) -> Iterator[_Entry]:
+def _loose_entries(items: Sequence[Item]) -> Iterator[_KeyEntry]:
     """The entries of a key whose symbols are in other blocks than the words on their line."""
     blocks = [item for item in items if isinstance(item, Block) and len(item.lines) == 1]
     for number, block in enumerate(blocks):
@@ -139,23 +139,25 @@ def _loose_entries(items: Sequence[Item]) -> Iterator[_Entry]:
         line = block.lines[0]
         near = (other.lines[0] for other in blocks[max(number - MAX_ROWS, 0) : number + MAX_ROWS])
         beside = [other for other in near if other.page == line.page and other.box.overlap_y(line.box) > 0]
-        segments = sorted((segment for other in beside for segment in other.segments), key=lambda one: one.box.x0)
+        segments = sorted(
+            (segment for other in beside for segment in other.segments), key=lambda segment: segment.box.x0
+        )
         if segments and not has_words(segments[0].text):
             yield from _line_entries(" ".join(segment.text for segment in segments))
 
 
-def _line_entries(text: str) -> Iterator[_Entry]:
+def _line_entries(text: str) -> Iterator[_KeyEntry]:
     if len(text) > MAX_LINE:
         return
     for symbol, definition in symbol_entries(text):
-        yield _Entry(definition, symbol=symbol, arrow=ARROWS.get(symbol))
+        yield _KeyEntry(definition, symbol=symbol, arrow=ARROWS.get(symbol))
     for colour, definition in colour_entries(text):
-        yield _Entry(definition, colour=colour)
+        yield _KeyEntry(definition, colour=colour)
     for letter, definition in letter_entries(text):
-        yield _Entry(definition, label=letter)
+        yield _KeyEntry(definition, label=letter)
 
 
-def _table_entries(table: Table) -> Iterator[_Entry]:
+def _table_entries(table: Table) -> Iterator[_KeyEntry]:
     """Entries of a key table: each sample is beside its definition, above or below it, or in the same cell."""
     if any(cell.text[:1].isdecimal() and not has_words(cell.text) for cell in table.cells):
         return  # a table of numbers
@@ -183,35 +185,37 @@ def _adjacent_cells(table: Table) -> list[tuple[Cell, Cell]]:
     return pairs
 
 
-def key_strip(table: Table) -> list[_Entry]:
+def key_strip(table: Table) -> list[_KeyEntry]:
     """The entries of a key in one row or column whose words are each printed on their colour, after any heading."""
     texts = [cell for cell in table.cells if cell.text]
     cells = [cell for cell in texts if fill_name(cell)]
     if len(cells) < max(len(texts) - 1, len(GRADES)) or len({cell.fill for cell in cells}) < len(cells):
         return []
-    return [_Entry(cell.text, colour=fill_name(cell), fill=cell.fill) for cell in cells]
+    return [_KeyEntry(cell.text, colour=fill_name(cell), fill=cell.fill) for cell in cells]
 
 
-def _pair_entry(sample: Cell, words: Cell) -> _Entry | None:
+def _pair_entry(sample: Cell, words: Cell) -> _KeyEntry | None:
     """The entry that two adjacent cells make, if the first is a sample and the second has words."""
     if not has_words(words.text) or len(sample.text.split()) > MAX_LABEL_WORDS:
         return None
     colour = icon_colour(sample) or fill_name(sample) or text_colour_status(sample)
     if fold(sample.text) in COLOUR_WORDS:
-        return _Entry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
+        return _KeyEntry(words.text, colour=fold(sample.text)) if fold(words.text) not in COLOUR_WORDS else None
     symbol, arrow = symbol_in(sample), arrow_in(sample)
     if symbol or not sample.text:
-        return _Entry(words.text, symbol, colour, arrow=arrow, fill=sample.fill) if symbol or colour or arrow else None
+        return (
+            _KeyEntry(words.text, symbol, colour, arrow=arrow, fill=sample.fill) if symbol or colour or arrow else None
+        )
     if colour and sample.fill != words.fill:
         known = read_status(sample.text, leading=False)
         keeps_meaning = known is not None and known.status in _STAGES
         if keeps_meaning:
-            return _Entry(sample.text, colour=colour, fill=sample.fill)
-        return _Entry(words.text, colour=colour, label=sample.text, fill=sample.fill)
-    return _Entry(words.text, label=sample.text) if len(sample.text) == 1 and sample.text.isupper() else None
+            return _KeyEntry(sample.text, colour=colour, fill=sample.fill)
+        return _KeyEntry(words.text, colour=colour, label=sample.text, fill=sample.fill)
+    return _KeyEntry(words.text, label=sample.text) if len(sample.text) == 1 and sample.text.isupper() else None
 
 
-def _entries_fill_table(table: Table, entries: Sequence[_Entry]) -> bool:
+def _entries_fill_table(table: Table, entries: Sequence[_KeyEntry]) -> bool:
     """Whether the entries make up most of a table and define statuses; a RAG table has other columns besides."""
     if len({entry[1:] if entry.colour else entry[1:-1] for entry in entries}) < len(entries):
         return False  # a key defines each sample once

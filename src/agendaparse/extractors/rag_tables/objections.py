@@ -23,11 +23,21 @@ from agendaparse.grammar.values import has_digits
 from agendaparse.utils.grouping import group_pairs
 
 _SEVERITY: dict[str | None, int] = {"green": 0, "amber": 1, "red": 2}
-_DEFINES = regex.compile(r"(?i)\b(?:(?:definition|meaning|descriptor)s?|means|(?<!success )criteri\w+|legend)\b|^key$")
+_DEFINES = regex.compile(
+    r"""\b (?: (?:definition|meaning|descriptor)s? | means  # "Definition", "What it means"
+             | (?<!success\ ) criteri\w+                    # "Rating criteria", but not "Success criteria"
+             | legend ) \b
+      | ^ key $                                             # "Key", but not "Key actions"
+    """,
+    regex.IX,
+)
 _SCALE = regex.compile(r"(?i)(?:risk |assurance )?(?:category|level|priority|band|grade|opinion)")
 _DESCRIBES = regex.compile(r"description|detail|option", regex.I)
 _SUBJECT = regex.compile(
-    r"\b(?:risk|project|scheme|workstream|indicator|milestone|measure|kpi)s?(?: name| title| description)?$", regex.I
+    r"""\b (?:risk|project|scheme|workstream|indicator|milestone|measure|kpi) s?  # "Capital schemes"
+        (?: \ name | \ title | \ description )? $                                 # "Risk title"
+    """,
+    regex.IX,
 )
 _AIM = regex.compile(r"\b(?:task|objective|goal|priority|recommendation|service)s?$", regex.I)
 _RESPONSE = regex.compile(
@@ -36,7 +46,10 @@ _RESPONSE = regex.compile(
     regex.IX,
 )
 _NO_RESPONSE = regex.compile(
-    r"(?i)^(?:no (?:further )?action|none\b|carry on|do nothing)|\bas (?:usual|normal|planned)"
+    r"""^ (?: no\ (?:further\ )? action | none\b | carry\ on | do\ nothing )  # "No further action"
+      | \b as\ (?:usual|normal|planned)                                       # "Continue as planned"
+    """,
+    regex.IX,
 )
 _MEMBER = regex.compile(rf"(?:{CLLR}|member|candidate)s?\b\.?(?:$| (?-i:\p{{Lu}}))", regex.I)
 STAGE_OF_RISK = regex.compile(
@@ -257,7 +270,7 @@ def _lists_criteria(status: RagColumn, others: Sequence[RagColumn], rows: Sequen
     is_defined = any(map(_defines_bands, (status, *others)))
     is_named = any(_SUBJECT.search(c.header) for c in distinct) or (has_tasks and not is_defined)
     groupings = _subjects(status, [c for c in others if c not in distinct], rows, in_threes=is_defined and not is_named)
-    return any(_are_bands(one, is_defined=is_defined, is_named=is_named) for one in groupings)
+    return any(_are_bands(grouping, is_defined=is_defined, is_named=is_named) for grouping in groupings)
 
 
 def _defines_bands(column: RagColumn) -> bool:
@@ -299,7 +312,8 @@ def _are_bands(subjects: Sequence[Sequence[_Band]], *, is_defined: bool, is_name
     if evidence < MIN_CRITERIA or not (full or is_defined):  # pairs of ratings are often in order by chance
         return False
     counts = (
-        sum(len(one) for one in scales if one in full or one == sorted(one, reverse=down)) for down in (False, True)
+        sum(len(scale) for scale in scales if scale in full or scale == sorted(scale, reverse=down))
+        for down in (False, True)
     )
     return max(counts) >= CRITERIA_SHARE * sum(map(len, subjects))
 
@@ -324,7 +338,7 @@ def _are_bars(periods: Sequence[RagColumn]) -> bool:
 
 def _has_other_colours(status: RagColumn, others: Sequence[RagColumn]) -> bool:
     """Whether red, amber and green are only part of a palette. One more colour may mean "complete"."""
-    unexplained = (cell for cell in status.cells if not ((one := status.read(cell)) and one.raw))
+    unexplained = (cell for cell in status.cells if not ((reading := status.read(cell)) and reading.raw))
     extra = {*map(fill_name, unexplained)} - {None, "grey", *GRADES, *status.key.colours}
     colours = {cell.drawings[0].fill if cell.drawings else cell.fill for cell in status.cells}
     is_palette = bool(extra) or (not status.header and len(colours) >= MIN_PALETTE)

@@ -49,7 +49,7 @@ def split_refs(rows: Sequence[tuple[str, str | None]]) -> list[tuple[str | None,
     if len(distinct) < NUMBERED_SHARE * sum(bool(title) for title, _ in rows):
         return []
     pairs = zip(matches, rows, strict=True)
-    return [(_tidy(one["ref"]), one["title"]) if one else (None, title) for one, (title, _) in pairs]
+    return [(_tidy(match["ref"]), match["title"]) if match else (None, title) for match, (title, _) in pairs]
 
 
 def _tidy(ref: str) -> str:
@@ -89,9 +89,9 @@ def _in_usual_format(texts: Sequence[str]) -> list[_Ref | None]:
     usual = max(filter(None, formats), key=formats.count, default=None)
     return [
         _Ref(match["prefix"], number)
-        if match and one == usual and (number := parse_int(match["number"])) is not None
+        if match and ref_format == usual and (number := parse_int(match["number"])) is not None
         else None
-        for match, one in zip(matches, formats, strict=True)
+        for match, ref_format in zip(matches, formats, strict=True)
     ]
 
 

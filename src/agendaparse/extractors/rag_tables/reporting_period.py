@@ -86,7 +86,7 @@ class PeriodFinder:
         """The period in the report's opening lines, else the one it mentions more often than all others together."""
         for paper in self._papers:
             opening = list(_without_deadlines(islice(paper.blocks, OPENING_BLOCKS), self._ignored))
-            if named := [one for text in opening if len(text) < MAX_TITLE for one in periods_in(text)]:
+            if named := [label for text in opening if len(text) < MAX_TITLE for label in periods_in(text)]:
                 return _with_year(self._fullest(named), opening)
         by_period = group_pairs((period.key, label) for label, period in self._mentions()).values()
         total = sum(map(len, by_period))

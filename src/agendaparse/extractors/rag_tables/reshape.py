@@ -136,7 +136,7 @@ def status_from_sentences(header: TableHeader, rows: list[BodyRow], *, is_expect
         if sum(map(bool, stated)) < max(1 if is_expected else 2, STATED_SHARE * len(rows)):
             continue
         if is_expected or any(map(suggests_rating, (*header.columns, *(row.text(column) for row in rows)))):
-            return with_status(header, rows, [one.status if one else "" for one in stated])
+            return with_status(header, rows, [rated.status if rated else "" for rated in stated])
     return None
 
 
@@ -171,7 +171,7 @@ def _pivot_value_rows(header: TableHeader, rows: list[BodyRow]) -> HeadedRows | 
     if "actual" not in roles or len(roles) < 2 or not {*roles} <= {"actual", *_ADDED_HEADERS}:
         return None
     sets = [rows[start : start + len(roles)] for start in range(0, len(rows), len(roles))]
-    if any({_label_role(row, label) for row in one} != {*roles} for one in sets):
+    if any({_label_role(row, label) for row in row_set} != {*roles} for row_set in sets):
         return None
     added = [(role, n) for role in _ADDED_HEADERS if role in roles for n in periods]
     names = (f"{header.columns[n]} {_ADDED_HEADERS[role]}" for role, n in added)

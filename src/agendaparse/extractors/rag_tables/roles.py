@@ -17,7 +17,11 @@ from agendaparse.grammar.tables.status import GRADE_NAME, read_direction
 from agendaparse.grammar.values import has_digits
 
 _TARGET_SYNONYM = regex.compile(
-    r"(?:\S+ ){0,2}(?:plan(?:ned)?|goal|aim|expected|expectation|standard|profiled?|ambition|sla)", regex.I
+    r"""(?:\S+\ ){0,2}
+        (?: plan(?:ned)? | goal | aim | expected | expectation  # "Planned", "Year end goal"
+          | standard | profiled? | ambition | sla )             # "Service standard"
+    """,
+    regex.IX,
 )
 _NOT_A_RESULT = regex.compile(
     rf"""(?ix)

@@ -389,8 +389,8 @@ def _extend(above: BodyRow, cells: Mapping[int, Cell], own: Sequence[Cell]) -> N
     above.own = [*above.own, *own]
 
 
-def _same_cell(one: Cell, other: Cell | None) -> bool:
-    return other is not None and (one.row, one.column) == (other.row, other.column)
+def _same_cell(cell: Cell, other: Cell | None) -> bool:
+    return other is not None and (cell.row, cell.column) == (other.row, other.column)
 
 
 def _both_have_status(above: BodyRow, row: BodyRow, status: int) -> bool:

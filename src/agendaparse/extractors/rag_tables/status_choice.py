@@ -235,15 +235,17 @@ def _repeat_one_rating(columns: Sequence[RagColumn]) -> bool:
     return not may_be_chance and all(c.agrees_with(first) and not c.period for c in columns)
 
 
-def _rate_different_things(one: RagColumn, other: RagColumn) -> bool:
+def _rate_different_things(column: RagColumn, other: RagColumn) -> bool:
     """Whether two columns are aspects ("Time RAG", "Cost RAG"), and not periods or two forms of one rating."""
-    if one.period != other.period:
-        return not all(c.period or c.role == "status" or c.is_result or _CURRENT.search(c.header) for c in (one, other))
-    if one.role != "status" or other.role != "status":
+    if column.period != other.period:
+        return not all(
+            c.period or c.role == "status" or c.is_result or _CURRENT.search(c.header) for c in (column, other)
+        )
+    if column.role != "status" or other.role != "status":
         return True
-    words, others = {*folded_words(one.header)}, {*folded_words(other.header)}
+    words, others = {*folded_words(column.header)}, {*folded_words(other.header)}
     is_parallel = bool(words & others and words - others and others - words)
-    return is_parallel and one.is_numeric == other.is_numeric and not (one.is_cumulative or other.is_cumulative)
+    return is_parallel and column.is_numeric == other.is_numeric and not (column.is_cumulative or other.is_cumulative)
 
 
 def _previous_ratings(chosen: Sequence[RagColumn], columns: Sequence[RagColumn], rows: int) -> list[RagColumn]:

@@ -51,7 +51,10 @@ def _is_bold(row: BodyRow) -> bool:
 def _is_sum(row: BodyRow, section: Sequence[BodyRow]) -> bool:
     """Whether most of a row's amounts are the sums of those in a section."""
     amounts = {column: amount for column in row.cells if (amount := _amount(row, column))}
-    sums = sum(isclose(amount, sum(_amount(one, column) for one in section)) for column, amount in amounts.items())
+    sums = sum(
+        isclose(amount, sum(_amount(section_row, column) for section_row in section))
+        for column, amount in amounts.items()
+    )
     return 2 * sums > len(amounts)
 
 

@@ -88,7 +88,7 @@ def _row_values(structure: RagStructure) -> list[Values]:
         group = values.get("group") or group
         rows.append(values | {"group": row.group or group})
     if "ref" not in structure.fields:
-        numbered = split_refs([(one["title"] or "", one["group"]) for one in rows])
+        numbered = split_refs([(values["title"] or "", values["group"]) for values in rows])
         for values, (ref, title) in zip(rows, numbered, strict=False):
             values |= {"ref": ref, "title": title or None}
     return rows
