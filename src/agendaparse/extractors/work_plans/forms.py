@@ -132,7 +132,7 @@ def _is_title_labelled(fields: Sequence[_FormField]) -> bool:
     above = [
         _title(field.before) for field in fields if plan_role(field.label) == "title" and not _is_when(field.value.text)
     ]
-    return len(above) >= MIN_FORMS and 2 * sum(bool(one and _is_emphasised(one)) for one in above) <= len(above)
+    return len(above) >= MIN_FORMS and 2 * sum(bool(title and _is_emphasised(title)) for title in above) <= len(above)
 
 
 def _fields(items: Sequence[Item]) -> Iterator[_FormField]:
@@ -143,13 +143,14 @@ def _fields(items: Sequence[Item]) -> Iterator[_FormField]:
     for item in items:
         if isinstance(item, Block) and pending is not None:
             yield _FormField(pending, item, before)
-            pending, before = None, []
+            pending = None
+            before = []
         elif isinstance(item, Block) and counts[item.text] >= MIN_FORMS and _is_label(item.text):
             pending = item.text.rstrip(": ")
         else:
             for blocks in [[item]] if isinstance(item, Block) else [cell.blocks for cell in item.cells]:
                 before.append([])
-                for block in chain.from_iterable(split_at_labels(one, plan_role) for one in blocks):
+                for block in chain.from_iterable(split_at_labels(paragraph, plan_role) for paragraph in blocks):
                     label, _, value = block.text.partition(":")
                     if value.strip() and plan_role(label) is not None:
                         yield _FormField(label.strip(), block.excerpt(value.strip()), before)

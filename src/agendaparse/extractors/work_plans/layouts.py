@@ -222,5 +222,5 @@ def _beside(left: Block, right: Block) -> bool:
     """Whether a block starts on the same line as another, to its right."""
     if not left.lines or not right.lines or left.lines[0].page != right.lines[0].page:
         return False
-    one, other = left.lines[0].box, right.lines[0].box
-    return other.x0 > one.x1 and abs(other.top - one.top) < one.height / 2
+    left_box, right_box = left.lines[0].box, right.lines[0].box
+    return right_box.x0 > left_box.x1 and abs(right_box.top - left_box.top) < left_box.height / 2

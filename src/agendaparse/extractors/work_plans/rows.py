@@ -32,10 +32,14 @@ _SEVERAL = regex.compile(
 _DITTO = frozenset({'"', "“", "”", "〃", "ditto", "as above"})
 _ITEM_SEPARATOR = regex.compile(r"; | [•●▪\uf0b7] ")
 _PLACEHOLDER = regex.compile(
-    r"tb[acd]|to be (?:confirmed|agreed|determined|advised)|n/a|[-–—]+|(?:meeting )?cancelled|no meeting"
-    r"|(?:no (?:items?|business|reports?)|none|nothing)"
-    r"(?: (?:currently |yet )?(?:scheduled|planned|identified))?(?: (?:as )?yet| at present)?",
-    regex.IGNORECASE,
+    r"""tb[acd] | to\ be\ (?:confirmed|agreed|determined|advised)         # "TBC", "To be agreed"
+      | n/a | [-–—]+
+      | (?:meeting\ )? cancelled | no\ meeting                            # "Meeting cancelled"
+      | (?: no\ (?:items?|business|reports?) | none | nothing )           # "No items"
+        (?: \ (?:currently\ |yet\ )? (?:scheduled|planned|identified) )?  # "Nothing currently planned"
+        (?: \ (?:as\ )? yet | \ at\ present )?                            # "None as yet"
+    """,
+    regex.IX,
 )
 
 
@@ -136,9 +140,11 @@ class _RegisterReader:
             self.group = row.date
         others = (cells[column] for column in self.header.more_titles if column in cells)
         rows = [row, *(replace(row, cells={**row.cells, "title": cell}) for cell in others)]
-        planned = [one for one in rows if one.text("title") and not is_placeholder(one.text("title"))]
-        dated = (copy for one in planned for copy in _for_each_date(one, self.header))
-        self.rows += [item for one in dated for item in _split_items(one, listed=len(rows) > 1)]
+        planned = [
+            candidate for candidate in rows if candidate.text("title") and not is_placeholder(candidate.text("title"))
+        ]
+        dated = (copy for planned_row in planned for copy in _for_each_date(planned_row, self.header))
+        self.rows += [item for dated_row in dated for item in _split_items(dated_row, listed=len(rows) > 1)]
         if not planned and row.text("title") and row.text("date"):
             self.rows.append(PlanRow({"date": row.cells["date"]}))
 
@@ -194,7 +200,7 @@ def _split_items(row: PlanRow, *, listed: bool) -> list[PlanRow]:
     """
     titles = cell_parts(row.cells["title"])
     officers = cell_parts(row.cells["lead_officer"], len(titles)) if "lead_officer" in row.cells else []
-    if len(titles) > 1 and len(officers) == len(titles) and all(is_person_name(one.text) for one in officers):
+    if len(titles) > 1 and len(officers) == len(titles) and all(is_person_name(officer.text) for officer in officers):
         return [_with_cells(row, {"title": a, "lead_officer": b}) for a, b in zip(titles, officers, strict=True)]
     if not titles or not (listed or _lists_items(row)):
         return [row]
@@ -210,7 +216,7 @@ def _without_sub_points(cell: Cell) -> Cell:
     if not any(lettered) or lettered[0] or sum(not block.text.endswith(":") for block in items) < 2:
         return cell
     introduce = {id(block) for block, is_point in zip(cell.blocks, lettered[1:], strict=False) if is_point}
-    blocks = [replace(one, text=one.text.rstrip(":")) if id(one) in introduce else one for one in items]
+    blocks = [replace(block, text=block.text.rstrip(":")) if id(block) in introduce else block for block in items]
     return replace(cell, blocks=blocks)
 
 
