@@ -54,7 +54,7 @@ def blocks_from_lines(
                 paragraph.add(candidate)
         paragraphs += started
         baseline = line.segments[0].runs[0].baseline
-        still_open = [one for one in still_open + started if _stays_open(one, baseline, margins)]
+        still_open = [paragraph for paragraph in still_open + started if _stays_open(paragraph, baseline, margins)]
     return [_finish(paragraph, page) for paragraph in _in_reading_order(paragraphs)]
 
 
@@ -90,8 +90,12 @@ def _offset_neighbour(segment: Segment, paragraphs: Sequence[OpenParagraph]) -> 
     if not segment.text.endswith(":"):
         return None
     baseline = baseline_of(segment)
-    beside = [one for one in paragraphs if one.left > segment.box.x1 and baseline - one.baseline < one.size]
-    return min((one.left for one in beside), default=None)
+    beside = [
+        paragraph
+        for paragraph in paragraphs
+        if paragraph.left > segment.box.x1 and baseline - paragraph.baseline < paragraph.size
+    ]
+    return min((paragraph.left for paragraph in beside), default=None)
 
 
 def _with_labels(
@@ -118,7 +122,10 @@ def _with_labels(
 def _ends_broken_word(segment: Segment, paragraphs: Sequence[OpenParagraph], margins: Margins) -> bool:
     """Whether what looks like a label is the end of a range or bracket above it: "(Pages 5 - / 12)"."""
     baseline = baseline_of(segment)
-    return any(is_next_line(baseline, one, margins) and completes_broken_word(segment, one) for one in paragraphs)
+    return any(
+        is_next_line(baseline, paragraph, margins) and completes_broken_word(segment, paragraph)
+        for paragraph in paragraphs
+    )
 
 
 def _start(line: NextSegment, started: Sequence[OpenParagraph], above: Sequence[OpenParagraph]) -> OpenParagraph:
@@ -127,7 +134,9 @@ def _start(line: NextSegment, started: Sequence[OpenParagraph], above: Sequence[
     if started:
         row_label = started[0]
     else:  # a later paragraph of a row's value shares the label of the first
-        row_label = next((one.row_label for one in reversed(above) if abs(one.left - left) <= 2 * ALIGNED_PT), None)
+        row_label = next(
+            (paragraph.row_label for paragraph in reversed(above) if abs(paragraph.left - left) <= 2 * ALIGNED_PT), None
+        )
     neighbour = started[-1] if started else None
     return OpenParagraph(
         [line.segment], line.label, left, line.baseline, line.size, line.next_left, row_label, neighbour
@@ -146,6 +155,6 @@ def _in_reading_order(paragraphs: Sequence[OpenParagraph]) -> list[OpenParagraph
     """Sort from top to bottom, and paragraphs that start in one row from left to right."""
     if len(paragraphs) < 2:  # most cells of tables
         return list(paragraphs)
-    from_top = sorted(paragraphs, key=lambda one: one.top)
-    rows = group_consecutive(from_top, lambda row, one: one.top - row[0].top <= SAME_ROW_EM * row[0].size)
-    return [paragraph for row in rows for paragraph in sorted(row, key=lambda one: one.segments[0].box.x0)]
+    from_top = sorted(paragraphs, key=lambda paragraph: paragraph.top)
+    rows = group_consecutive(from_top, lambda row, paragraph: paragraph.top - row[0].top <= SAME_ROW_EM * row[0].size)
+    return [paragraph for row in rows for paragraph in sorted(row, key=lambda paragraph: paragraph.segments[0].box.x0)]

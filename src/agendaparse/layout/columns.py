@@ -55,9 +55,13 @@ def find_columns(lines: Sequence[Line]) -> list[Band]:
     for edge in _edges(lines):
         for start, end, rows in _two_column_bands(lines, edge):
             before, after = lines[:start], lines[end:]
-            two = Band([_part_of_line(row.line, row.left) for row in rows if row.left], [])
-            two.right = [_part_of_line(row.line, row.right) for row in rows if row.right]
-            return [*(find_columns(before) if before else []), two, *(find_columns(after) if after else [])]
+            band = Band([_part_of_line(row.line, row.left) for row in rows if row.left], [])
+            band.right = [_part_of_line(row.line, row.right) for row in rows if row.right]
+            bands = find_columns(before) if before else []
+            bands.append(band)
+            if after:
+                bands += find_columns(after)
+            return bands
     return [Band(list(lines), [])]
 
 

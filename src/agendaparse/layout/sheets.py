@@ -59,9 +59,9 @@ def take_furniture_from_halves(
     found: list[Furniture] = []
     for part, copy in zip(parts, counted, strict=True):
         part.runs = copy.runs
-        for one in by_number[copy.number]:
-            kind = "page_number" if one.kind == "page_stamp" and part.number in halves else one.kind
-            found.append(replace(one, kind=kind, page=part.number))
+        for furniture in by_number[copy.number]:
+            kind = "page_number" if furniture.kind == "page_stamp" and part.number in halves else furniture.kind
+            found.append(replace(furniture, kind=kind, page=part.number))
     for page in pages:
         page.runs = [run for part in halves.get(page.number, [page]) for run in part.runs]
     return found

@@ -117,8 +117,8 @@ def _lay_out_pages(document: Document, halves: dict[int, list[Page]], wording: W
                 rest = without(rest, text_tables)
             ruled = find_ruled_tables(part, rest, tagged.table_boxes[page.number], grids)
             found = _items_by_geometry(part, rest, ruled, rated_tables, typed_tables, wording)
-            for one in text_tables:
-                _insert(found, one.table)
+            for text_table in text_tables:
+                _insert(found, text_table.table)
             found = _with_source_tables(found, part, document.paged) if part.tables else found
             found = _merge(with_typed_tables(join_labels(tagged.items.pop(page.number, [])), wording), found)
             grids.forget(page)
@@ -201,7 +201,7 @@ def _items_by_geometry(
     if rest != unruled:
         lines = lines_of(rest, page.number)
     partly_ruled = any(table.is_partly_ruled for table in ruled)
-    if not partly_ruled and (typed := [one for one in typed_tables.find(lines) if not _surrounds(one, ruled)]):
+    if not partly_ruled and (typed := [table for table in typed_tables.find(lines) if not _surrounds(table, ruled)]):
         ruled = [*ruled, *typed]
         rest = without(rest, typed)
         lines = lines_of(rest, page.number)
@@ -261,7 +261,7 @@ def _first_box(item: Item) -> Box | None:
 
 def _page_layout(page: Page, items: list[Item], furniture: list[Furniture]) -> PageLayout:
     def value_of(kind: str) -> str | None:
-        return next((one.value for one in furniture if one.kind == kind), None)
+        return next((stamp.value for stamp in furniture if stamp.kind == kind), None)
 
     return PageLayout(
         page.number,
@@ -298,5 +298,6 @@ def _surrounds(found: FoundTable, others: Sequence[FoundTable]) -> bool:
     box = found.table.box
     inner = (other.table.box for other in others if other.table.box)
     return box is not None and any(
-        box.top < one.top and one.bottom < box.bottom and box.overlap_x(one) > 0 for one in inner
+        box.top < inner_box.top and inner_box.bottom < box.bottom and box.overlap_x(inner_box) > 0
+        for inner_box in inner
     )

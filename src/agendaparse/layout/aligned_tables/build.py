@@ -115,7 +115,7 @@ class _CellBuilder:
         lines: list[list[Line]] = [[] for _ in range(self._columns.count)]
         for column, segment in _assign_headers(header, self._columns):
             lines[column].append(Line(self._page, [segment]))
-        self._add([[make_block(one)] if one else [] for one in lines], header, is_header=True)
+        self._add([[make_block(cell_lines)] if cell_lines else [] for cell_lines in lines], header, is_header=True)
 
     def add_row(self, start: int, end: int) -> None:
         """Add one row for some lines of the body."""

@@ -154,7 +154,9 @@ class ChunkRow:
         """Whether a slightly lower line is beside this one."""
         if below.y - self.y >= SAME_ROW_LINES:
             return False
-        return all(one.end < other.start or other.end < one.start for one in self.chunks for other in below.chunks)
+        return all(
+            chunk.end < other.start or other.end < chunk.start for chunk in self.chunks for other in below.chunks
+        )
 
     def merged(self, other: ChunkRow) -> ChunkRow:
         """Both lines as one row."""

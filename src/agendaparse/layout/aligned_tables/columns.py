@@ -106,7 +106,7 @@ class TableColumns:
         """Whether several headers are each centred on a column. The outer columns have no known centre."""
         centres = [(left + right) / 2 for (_, left), (right, _) in pairwise(self.gaps)]
         inner = [chunk for chunk in headers if 0 < self.at(chunk.middle) < len(self.gaps)]
-        return len(inner) > 1 and all(any(abs(one.middle - x) <= ALIGNED_CHARS for x in centres) for one in inner)
+        return len(inner) > 1 and all(any(abs(chunk.middle - x) <= ALIGNED_CHARS for x in centres) for chunk in inner)
 
 
 def find_columns(
@@ -155,7 +155,7 @@ def _is_marker_of(left: Chunk, chunk: Chunk, *, among_numbers: bool) -> bool:
 
 def _has_own_header(symbol: Chunk, text: Chunk, header: Sequence[ChunkRow]) -> bool:
     """Whether a symbol is under a header that does not reach the text beside it, as "●" under "Status" is."""
-    return any(one.overlaps(symbol) and one.end < text.start for row in header for one in row.chunks)
+    return any(chunk.overlaps(symbol) and chunk.end < text.start for row in header for chunk in row.chunks)
 
 
 def _occupied(chunk: Chunk, starts: Counter[int]) -> Sequence[int]:

@@ -216,7 +216,9 @@ def _continues_last_column(row: ChunkRow, table: Sequence[ChunkRow]) -> bool:
 
 
 def _fits_an_inner_column(row: ChunkRow, header: ChunkRow) -> bool:
-    return any(abs(row.start - one.start) <= 1 and row.end < after.start for one, after in pairwise(header.chunks[1:]))
+    return any(
+        abs(row.start - chunk.start) <= 1 and row.end < after.start for chunk, after in pairwise(header.chunks[1:])
+    )
 
 
 def _trimmed_body(body: list[ChunkRow], columns: TableColumns) -> list[ChunkRow]:

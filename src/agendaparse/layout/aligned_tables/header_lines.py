@@ -139,7 +139,7 @@ def _extends_header(row: ChunkRow, header: Sequence[ChunkRow], wording: Wording)
     if not header:
         return mostly_known and 2 * sum(chunk.text[0].islower() for chunk in row.chunks) <= len(row.chunks)
     above = header[-1]
-    is_spanned = any(len(spanned_headers(one, [row])) == len(row.chunks) for one in above.chunks)
+    is_spanned = any(len(spanned_headers(chunk, [row])) == len(row.chunks) for chunk in above.chunks)
     if not (mostly_known or is_spanned or (known and len(row.chunks) > 1 and _is_between(row, above))):
         return False
     return row.y - above.y <= BLANK_LINE_LINES and not _is_body_line(row, _widest(header), wording)

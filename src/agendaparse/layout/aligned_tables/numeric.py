@@ -235,7 +235,11 @@ def _numeric_columns(body: Sequence[ChunkRow]) -> list[Interval]:
     full = [chunks for chunks in members.values() if len(chunks) >= MIN_ROWS]
     if not full or (len(full) == 1 and _are_page_numbers(full[0])):
         return []
-    return [one for one in extents if len(members[one]) > 1 or not any(_overlapped(word, [one]) for word in words)]
+    return [
+        column
+        for column in extents
+        if len(members[column]) > 1 or not any(_overlapped(word, [column]) for word in words)
+    ]
 
 
 def _are_page_numbers(chunks: Sequence[Chunk]) -> bool:
@@ -256,7 +260,7 @@ def _count_lines_above(before: Sequence[ChunkRow], first: ChunkRow, numbers: Seq
             count and _is_title(row, below)
         ):
             break
-        if over and len(row.chunks) == 1 and not _lines_up(over[0], numbers, [one.extent for one in below.chunks]):
+        if over and len(row.chunks) == 1 and not _lines_up(over[0], numbers, [chunk.extent for chunk in below.chunks]):
             break
         count = distance if over else count
     return count
@@ -274,15 +278,15 @@ def _could_be_header(chunk: Chunk, first: ChunkRow, numbers: Sequence[Interval])
     """Whether a chunk is short or spans only columns of numbers. One that is also above words is a title."""
     columns = _overlapped(chunk, numbers)
     # The header of a single column may extend over the words to the right of its numbers.
-    below = first.chunks if len(columns) > 1 else takewhile(lambda one: not one.is_numeric, first.chunks)
-    if columns and any(_overlapped(chunk, [one.extent]) for one in below if not one.is_numeric):
+    below = first.chunks if len(columns) > 1 else takewhile(lambda other: not other.is_numeric, first.chunks)
+    if columns and any(_overlapped(chunk, [other.extent]) for other in below if not other.is_numeric):
         return False
     return len(columns) > 1 or chunk.text.count(" ") < MAX_HEADER_WORDS
 
 
 def _lines_up(chunk: Chunk, *column_sets: Sequence[Interval]) -> bool:
     """Whether a chunk shares its left edge, right edge or centre with the columns below it, in any of the sets."""
-    for columns in filter(None, (_overlapped(chunk, one) for one in column_sets)):
+    for columns in filter(None, (_overlapped(chunk, column_set) for column_set in column_sets)):
         left, right = chunk.start - columns[0][0], chunk.end - columns[-1][1]
         if min(abs(left), abs(right), abs(left + right) / 2) < HEADER_ALIGNED_CHARS:
             return True

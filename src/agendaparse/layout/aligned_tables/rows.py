@@ -39,7 +39,12 @@ MIN_COLUMN_WEIGHT = 0.15  # of a column that is nearly always empty
 MIN_IMPROVEMENT = 0.01  # by which centred cells must score better than cells at the top
 
 _CONTINUATION = regex.compile(r"[\p{Ll}&(),;]")
-_DATE_START = regex.compile(r"\p{L}+day,?(?: \d{1,2}(?:st|nd|rd|th)?(?: \p{L}+)?)?|\d{1,2}(?:st|nd|rd|th)? \p{L}+")
+_DATE_START = regex.compile(
+    r"""\p{L}+day ,? (?: \ \d{1,2} (?:st|nd|rd|th)? (?:\ \p{L}+)? )?  # "Monday,", "Monday 3rd March"
+      | \d{1,2} (?:st|nd|rd|th)? \ \p{L}+                             # "3 March"
+    """,
+    regex.VERBOSE,
+)
 _PART_OF_DATE = regex.compile(r"\p{L}+day \d\d?|\p{Lu}\p{Ll}+ 20\d\d|[\d.]+ ?[ap]m")
 _REFERENCE = regex.compile(
     r"""  (?=.*\d)[\p{Lu}\d][\p{L}\d./ -]{0,11}     # KPI 4a

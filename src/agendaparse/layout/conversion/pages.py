@@ -77,9 +77,9 @@ def _return_earlier_stamps(page: _OpenPage, before: _OpenPage, furniture: Sequen
     """Of two items' stamps in a row, the first is of the page before. A wide page has it at the side, so it is last."""
     items = {remnant.value for remnant in furniture if remnant.kind == "item_stamp" and remnant.value}
     if items and not page.items:
-        earlier = [one for one in page.furniture if one.kind == "item_stamp" and one.value not in items]
+        earlier = [remnant for remnant in page.furniture if remnant.kind == "item_stamp" and remnant.value not in items]
         before.furniture.extend(earlier)
-        page.furniture = [one for one in page.furniture if one not in earlier]
+        page.furniture = [remnant for remnant in page.furniture if remnant not in earlier]
 
 
 def _is_empty(item: Item) -> bool:
@@ -116,7 +116,7 @@ def _page_layout(page: _OpenPage, number: int) -> PageLayout:
         Furniture(found.kind, found.text, number, NO_BOX, value=found.value, source_lines=found.source_lines)
         for found in page.furniture
     ]
-    printed_numbers = {one.value for one in furniture if one.kind == "page_stamp" and one.value}
+    printed_numbers = {stamp.value for stamp in furniture if stamp.kind == "page_stamp" and stamp.value}
     return PageLayout(
         number,
         0.0,
@@ -124,7 +124,7 @@ def _page_layout(page: _OpenPage, number: int) -> PageLayout:
         [on_page(item, number) for item in page.items],
         furniture,
         printed_number=printed_numbers.pop() if len(printed_numbers) == 1 else None,
-        stamped_item=next((one.value for one in furniture if one.kind == "item_stamp" and one.value), None),
+        stamped_item=next((stamp.value for stamp in furniture if stamp.kind == "item_stamp" and stamp.value), None),
         blank=not page.items,
         images=page.images,
         items_after_stamp=None if page.items_up_to_stamp is None else len(page.items) - page.items_up_to_stamp,

@@ -125,5 +125,5 @@ def _counts_lines_not_items(numbering: _Numbering) -> bool:
     return wrapped + own_numbers >= 2 and 2 * own_numbers <= len(texts)
 
 
-def _is_same_column(one: _Numbering, other: _Numbering) -> bool:
-    return one.step == other.step and one.numbers[-1].box.overlap_x(other.numbers[-1].box) > 0
+def _is_same_column(numbering: _Numbering, other: _Numbering) -> bool:
+    return numbering.step == other.step and numbering.numbers[-1].box.overlap_x(other.numbers[-1].box) > 0

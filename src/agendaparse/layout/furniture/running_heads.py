@@ -153,10 +153,10 @@ def _title_copies(copies: Sequence[MarginStrip], pages: Mapping[int, Page], word
     if len(copies) < 2 or not copies[0].at_top or copies[0].on_tagged_page:
         return set()
     heads: set[int] = set()
-    for strip in sorted(copies, key=lambda one: -one.page):  # so only the last page of a run is examined
+    for strip in sorted(copies, key=lambda strip: -strip.page):  # so only the last page of a run is examined
         if strip.page + 1 in heads or not _is_in_title_block(strip, pages, wording):
             heads.add(strip.page)
-    return {one.page for one in copies if one.page not in heads and not heads >= {one.page - 2, one.page - 1}}
+    return {strip.page for strip in copies if strip.page not in heads and not heads >= {strip.page - 2, strip.page - 1}}
 
 
 def _is_in_title_block(strip: MarginStrip, pages: Mapping[int, Page], wording: Wording) -> bool:
@@ -287,7 +287,7 @@ def _are_template_text(copies: Sequence[MarginStrip], pages: Mapping[int, Page],
     first = copies[0]
     if not first.at_top or first.on_tagged_page or any(b.page - a.page == 1 for a, b in pairwise(copies)):
         return False
-    is_text = all(_is_above_text(one, pages[one.page]) and _is_set_like_text(one, pages) for one in copies)
+    is_text = all(_is_above_text(strip, pages[strip.page]) and _is_set_like_text(strip, pages) for strip in copies)
     return wording.is_section_heading(first.text) or (is_text and not wording.mentions_issuer(first.text))
 
 
@@ -397,7 +397,7 @@ def _take_head(page: PageLayout, head: Sequence[Block]) -> None:
 
 def _is_first_page(page: PageLayout, wording: Wording) -> bool:
     """Whether a page has the number 1, or starts with the fields of a title block."""
-    if any(one.kind == "page_number" and one.value == "1" for one in page.furniture):
+    if any(furniture.kind == "page_number" and furniture.value == "1" for furniture in page.furniture):
         return True
     fields = (_FIELD.match(block.text) for block in islice(blocks_in(page.items), MAX_HEAD_BLOCKS))
     return sum(wording.is_field_name(field[0]) for field in fields if field) > 1
@@ -432,7 +432,7 @@ def _are_copies(blocks: tuple[Block, Block]) -> bool:
 
 def _continues_paper(page: PageLayout, before: PageLayout, head: Sequence[Block]) -> bool:
     """Whether a page has a number after 1 or a running or typed head, and no stamp of another item."""
-    values = {one.kind: one.value for one in page.furniture}
+    values = {furniture.kind: furniture.value for furniture in page.furniture}
     if values.get("page_number") == "1" or page.stamped_item not in (None, before.stamped_item):
         return False
     return "page_number" in values or "running_head" in values or all(_is_typed_head(block, page) for block in head)

@@ -48,7 +48,7 @@ def single_heads(
     by_number = {page.number: page for page in pages}
     at_top = (strip for strip in strips if strip.at_top and not strip.rotation and not strip.on_tagged_page)
     for number, group in groupby(at_top, key=lambda strip: strip.page):
-        kinds = {one.kind: one for one in found.get(number, ())}
+        kinds = {furniture.kind: furniture for furniture in found.get(number, ())}
         page = by_number[number]
         previous = by_number.get(number - 1)
         page_number = kinds.get("page_number")

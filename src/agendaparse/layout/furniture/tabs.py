@@ -42,7 +42,12 @@ def paper_heads(strips: Sequence[MarginStrip], found: Mapping[int, Sequence[Furn
         strips: The strips that are not furniture yet.
         found: The furniture so far, by PDF page.
     """
-    heads = {(one.text, round(one.box.top)) for page in found.values() for one in page if one.kind == "running_head"}
+    heads = {
+        (furniture.text, round(furniture.box.top))
+        for page in found.values()
+        for furniture in page
+        if furniture.kind == "running_head"
+    }
     prefixes = Counter((text.partition(" - ")[0], top) for text, top in heads)
     shared = {key for key, count in prefixes.items() if count >= MIN_PAPERS and len(key[0].split()) >= MIN_PREFIX_WORDS}
     for strip in strips if shared else ():

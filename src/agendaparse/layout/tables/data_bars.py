@@ -16,7 +16,8 @@ MIN_LENGTHS = 3  # different ones, among the bars of a column
 def without_data_bars(page: Page) -> list[Shape]:
     """The shapes of a page, except fills of one colour that start at one edge and end where no cell does."""
     columns: dict[tuple[int, int], list[Box]] = defaultdict(list)
-    for shape in [one for one in page.shapes if one.kind == "area" and one.fill and is_coloured(one.fill)][:MAX_MARKS]:
+    coloured = [shape for shape in page.shapes if shape.kind == "area" and shape.fill and is_coloured(shape.fill)]
+    for shape in coloured[:MAX_MARKS]:
         if shape.box.width <= MAX_MARK_WIDTH and shape.box.height > MAX_LINE_THICKNESS:
             columns[round(shape.box.x0), shape.fill or 0].append(shape.box)
     uneven = [boxes for boxes in columns.values() if len({round(box.x1) for box in boxes}) >= MIN_LENGTHS]
@@ -33,8 +34,8 @@ def _are_bars(boxes: Sequence[Box], page: Page) -> bool:
     ]
     beside: dict[int, Box] = {}  # the number of each length of bar
     for box in boxes:
-        number = min((one for one in numbers if box.top < one.mid_y < box.bottom), default=None)
+        number = min((number_box for number_box in numbers if box.top < number_box.mid_y < box.bottom), default=None)
         if number is not None and abs(number.mid_x - box.mid_x) > SNAP and round(box.x1) not in borders:
             beside[round(box.x1)] = number
-    edges = zip(*((one.x0, one.mid_x, one.x1) for one in beside.values()), strict=True)
+    edges = zip(*((number_box.x0, number_box.mid_x, number_box.x1) for number_box in beside.values()), strict=True)
     return len(beside) >= MIN_LENGTHS and any(max(xs) - min(xs) <= SNAP for xs in edges)  # a chart's labels are ragged

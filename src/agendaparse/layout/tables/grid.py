@@ -193,9 +193,10 @@ def _extent(edges: list[Edge], crossing: list[float]) -> tuple[float, float]:
     def confirmed(ends: list[float], default: float) -> float:
         if len(ends) == 1:
             return ends[0]
-        return next((one for one, other in pairwise(ends) if abs(one - other) <= SNAP), default)
+        return next((end for end, other in pairwise(ends) if abs(end - other) <= SNAP), default)
 
-    starts, ends = sorted([edge.start for edge in edges]), sorted([edge.end for edge in edges], reverse=True)
+    starts = sorted([edge.start for edge in edges])
+    ends = sorted([edge.end for edge in edges], reverse=True)
     return confirmed(starts, crossing[0]), confirmed(ends, crossing[-1])
 
 

@@ -189,5 +189,5 @@ def _pages_of_rows(cells: Sequence[TaggedCell]) -> dict[int, int]:
     page = min(page for cell in cells for page in cell.runs)
     pages: dict[int, int] = {}
     for number, row in sorted(by_row(cells).items()):
-        pages[number] = page = min([one for cell in row for one in cell.runs], default=page)
+        pages[number] = page = min([run_page for cell in row for run_page in cell.runs], default=page)
     return pages

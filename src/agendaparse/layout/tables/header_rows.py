@@ -77,7 +77,7 @@ def count_repeated_rows(above: Table, below: Table) -> int:
 def _repeats(repeat: Sequence[str], header: Sequence[str]) -> bool:
     if len(header) != len(repeat) or not all(map(str.endswith, header, repeat)):
         return False
-    identical = sum(bool(one) and one == other for one, other in zip(header, repeat, strict=True))
+    identical = sum(bool(text) and text == other for text, other in zip(header, repeat, strict=True))
     return identical > 0 and identical >= IDENTICAL_SHARE * sum(map(bool, header))
 
 

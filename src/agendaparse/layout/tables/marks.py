@@ -89,9 +89,14 @@ def _blank_columns(table: Table) -> set[int]:
 
 def _unplaced(shapes: Sequence[Shape], table: Table, cells: Sequence[Cell]) -> list[Shape]:
     """The shapes that are not yet the fill or an icon of one of these cells."""
-    fills, icons = {cell.fill for cell in cells}, {id(shape) for cell in cells for shape in cell.drawings}
+    fills = {cell.fill for cell in cells}
+    icons = {id(shape) for cell in cells for shape in cell.drawings}
     is_complete = sum(cell.rowspan * cell.colspan for cell in table.cells) >= table.width * len(table.rows)
-    return [one for one in shapes if id(one) not in icons and not (is_complete and one.fill in fills and _is_fill(one))]
+    return [
+        shape
+        for shape in shapes
+        if id(shape) not in icons and not (is_complete and shape.fill in fills and _is_fill(shape))
+    ]
 
 
 def _rows_of(shape: Shape, rows: Mapping[int, Interval], table: Table) -> list[int]:

@@ -52,7 +52,8 @@ def _fit_rows(rows: Sequence[Sequence[Cell]], model: Sequence[Cell]) -> list[Cel
         for cell, span in sorted(zip(row, spans, strict=True), key=lambda pair: not _has_content(pair[0])):
             if span and taken.isdisjoint(span):
                 taken.update(span)
-                cells += [replace(cell, column=span.start, colspan=len(span))] if cell.row == index else []
+                if cell.row == index:
+                    cells.append(replace(cell, column=span.start, colspan=len(span)))
             elif _has_content(cell):
                 return None
     return sorted(cells, key=lambda cell: (cell.row, cell.column))

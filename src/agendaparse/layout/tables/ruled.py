@@ -44,9 +44,9 @@ def find_ruled_tables(
         _upright(replace(table, is_partly_ruled=table.has_undrawn_columns)) for table in tables if _is_table(table)
     ]
     if rules or strips:
-        boxes = [one.table.box for one in found if one.table.box and len(one.table.rows) > 1]
+        boxes = [ruled.table.box for ruled in found if ruled.table.box and len(ruled.table.rows) > 1]
         found += find_horizontally_ruled_tables(page, without(list(runs), found), rules, strips, boxes)
-        found.sort(key=lambda one: (one.table.box.top, one.table.box.x0) if one.table.box else (0.0, 0.0))
+        found.sort(key=lambda ruled: (ruled.table.box.top, ruled.table.box.x0) if ruled.table.box else (0.0, 0.0))
     return found
 
 
@@ -96,7 +96,7 @@ def _is_table(found: FoundTable) -> bool:
 def _upright(found: FoundTable) -> FoundTable:
     """Put the rows and columns of a table that is printed sideways in reading order. Its boxes are unchanged."""
     rotations = [run.rotation for run in found.runs]
-    rotation = next((one for one in SIDEWAYS if rotations.count(one) >= ROTATED_SHARE * len(rotations)), None)
+    rotation = next((angle for angle in SIDEWAYS if rotations.count(angle) >= ROTATED_SHARE * len(rotations)), None)
     if rotation is None:
         return found
     table = found.table

@@ -61,7 +61,10 @@ def _spanning_headers(
     """
     unruled = [run for run in _centred_texts(grid, first_line, new_xs) if not is_numeric(run.text)]
     are_different = len({run.text.strip() for run in unruled}) > 1
-    return [*_centred_texts(grid, above, new_xs), *(unruled if are_different else ())]
+    headers = list(_centred_texts(grid, above, new_xs))
+    if are_different:
+        headers += unruled
+    return headers
 
 
 def _centred_texts(grid: RuledGrid, runs: Sequence[Run], new_xs: Sequence[float]) -> Iterator[Run]:
