@@ -13,7 +13,10 @@ from agendaparse.grammar.tables.money_columns import counts_or_measures, is_iden
 
 _LEADING_ZERO = regex.compile(r"0\d")
 _QUANTITY_HEADER = regex.compile(
-    r"(?i)\b(?:qty|quantity|count|hours|days|average|total|change in|(?:number|no\.?) of)\b"
+    r"""\b (?: qty | quantity | count | hours | days | average | total  # "Days lost"
+             | change\ in | (?:number|no\.?) \ of                       # "Change in year", "No. of visits"
+           ) \b""",
+    regex.IX,
 )
 _OUTLINE_NUMBER = regex.compile(r"\(?([0-9]{1,9})(?:\.([0-9]{1,9}))?[.)]?")  # "2", "2.10", "(3)"
 _NO_AMOUNT = " -–—"

@@ -54,9 +54,9 @@ def split_status(text: str) -> tuple[str, StatusText | None]:
     return match["value"], status
 
 
-def are_comparable(one: str, other: str, ratio: float) -> bool:
+def are_comparable(figure: str, other: str, ratio: float) -> bool:
     """Whether two figures are both money, both percentages or both plain, and are within a ratio of each other."""
-    first, second = _QUANTITY.search(one), _QUANTITY.search(other)
+    first, second = _QUANTITY.search(figure), _QUANTITY.search(other)
     if first is None or second is None or first["money"] != second["money"]:
         return False
     low, high = sorted(parse_float(match["number"].replace(",", "")) or 0.0 for match in (first, second))

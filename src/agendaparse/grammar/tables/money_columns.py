@@ -56,7 +56,10 @@ _MONEY_HEADER = regex.compile(
     """
 )
 _TOTAL_HEADER = regex.compile(
-    r"(?i)(?:sub[\s-]?)?(?:totals?|cyfanswm)(?:\W+(?:paid|due|payable|(?:inc|ex)\w*\W*vat))?\W*"
+    r"""(?: sub [\s-]? )? (?: totals? | cyfanswm )                          # "Sub-total"
+        (?: \W+ (?: paid | due | payable | (?:inc|ex) \w* \W* vat ) )? \W*  # "Total due", "Total (incl. VAT)"
+    """,
+    regex.IX,
 )
 _COUNTS = regex.compile(r"(?i)\b(?:numbers?|no\.?)\s+of\b|\b(?:count|votes|headcount|fte)\b")
 _MENTIONS_MONEY = regex.compile(
@@ -71,7 +74,11 @@ _MEASURE_HEADER = regex.compile(
     | ^(?: (?: total | new )\  )? (?: posts | jobs | homes | dwellings | units | places | pupils | years | notes? )$"""
 )
 _STAFF_HEADER = regex.compile(r"(?i)(?:total )?(?:staff|employees|officers|people|workforce)")
-_KIND_OF_COST = regex.compile(r"(?i)\b(?:premises|transport|supplies|running|other|non|overheads|income)\b|^total$")
+_KIND_OF_COST = regex.compile(
+    r"""  \b (?:premises|transport|supplies|running|other|non|overheads|income) \b  # "Running costs", "Non-pay"
+        | ^total$""",
+    regex.IX,
+)
 _PRICE_HEADER = regex.compile(r"(?i)\b(?:hourly|day|daily|weekly|hire) rate\b|\brate per\b")
 _WHOLE_TABLE = regex.compile(r"(?i)\(?all (?:figures|amounts|values)\b")
 _NAMES_YEAR = regex.compile(r"(?i)\d\d|\w year\b")  # accounts may put last year's figures before the names
@@ -82,10 +89,19 @@ _MEASURE_LABEL = regex.compile(  # "Tax base", "Staff (FTE)"; but "Delete 2 FTE"
     | ^ full [\ -] time \ equivalents?\b
     | \( (?: {_MEASURE} | number | no\.? ) s? \)$"""
 )
-_LABEL_UNIT = regex.compile(r"(?i)^(?:%|percentage\b)|\bas an? (?:%|percentage)|(?<!\d )(?<![^ (])(?:%\)?|£.{0,10})$")
+_LABEL_UNIT = regex.compile(
+    r"""  ^ (?: % | percentage\b )                      # "% collected"
+        | \b as\ an?\ (?: % | percentage )              # "Debt as a percentage of income"
+        | (?<!\d\ ) (?<![^ (]) (?: %\)? | £.{0,10} ) $  # "Rate (%)", "Reserves £000", not "Rise of 2 %"
+    """,
+    regex.IX,
+)
 _OTHER_CURRENCY = regex.compile(r"[$€](?! ?[1-9])|\(p\)|\bp/\w{3}|(?<!\d )\b[Pp]ence\b")
 _PAYEE_HEADER = regex.compile(
-    r"(?i)\b(?:payees?|paid\s+to(?!\s+date)|payable\s+to|creditors?|cheques?|chq|invoices?|vouchers?)\b"
+    r"""\b (?: payees? | paid\s+to (?!\s+date) | payable\s+to | creditors?  # "Paid to", not "Paid to date"
+             | cheques? | chq | invoices? | vouchers?                       # "Chq no."
+           ) \b""",
+    regex.IX,
 )
 _FIRM_HEADER = regex.compile(r"(?i)(?:firm|company|supplier|contractor|tenderer|bidder)s?\b")
 _COMPARING_HEADER = regex.compile(
@@ -103,17 +119,31 @@ _FINANCIAL_YEAR = regex.compile(r"(?<![\d/-])(?:20)?\d\d[/–-](?:20)?\d\d(?![\d
 _STATISTIC = regex.compile(r"(?i)\b(?:average|median|compar(?:e[sd]?|ison))\b")  # in the words above a table
 _YEAR = regex.compile(r"\b20\d\d\b")
 _NOT_PAID_HEADER = regex.compile(
-    r"(?i)\b(?:vat|taw|balance|receipts?|income|credits?|in|budget|variance|running|cumulative)\b"
+    r"""\b (?: vat | taw                                     # the tax, in English and Welsh
+             | balance | receipts? | income | credits? | in  # "Bank balance", "Money in"
+             | budget | variance | running | cumulative      # "Running total"
+           ) \b""",
+    regex.IX,
 )
 _PAID_HEADERS = (  # the column that has the amount paid, best first
     regex.compile(r"(?i)\b(?:gross|total|cyfanswm|inc\w*\W*vat)\b"),
-    regex.compile(r"(?i)\b(?:amount|amt|payments?|paid|payable|debits?|out|expenditure|value|cost|sum|swm)\b"),
+    regex.compile(
+        r"""\b (?: amount | amt | payments? | paid | payable | debits? | out  # "Amount due", "Money out"
+                 | expenditure | value | cost | sum | swm                     # "Invoice value"
+               ) \b""",
+        regex.IX,
+    ),
     regex.compile(r"(?i)\bnett?\b"),
 )
 _CASH_BOOK_HEADERS = (  # without dates, income and expenditure may be a budget or a year's accounts
     regex.compile(r"(?i)date"),
     regex.compile(r"(?i)(?:(?:paid\s|money\s|payments?\s)?in|credits?|income|receipts?)[\s£()]*"),
-    regex.compile(r"(?i)(?:(?:paid\s|money\s|payments?\s)?out|debits?|expenditure|outgoings?)[\s£()]*"),
+    regex.compile(
+        r"""(?: (?: paid\s | money\s | payments?\s )? out  # "Paid out"
+              | debits? | expenditure | outgoings?         # "Debit (£)"
+            ) [\s£()]*""",
+        regex.IX,
+    ),
 )
 _STARTS_HEADING = regex.compile(r"(?:\(?[a-z]\)|To) \p{L}")  # "b) Receipts", "To note income"
 _TYPED_HEADER = regex.compile(  # the end of a header whose cells only spaces separate
@@ -297,8 +327,8 @@ def ends_with_purpose(header: str) -> bool:
 
 def are_payment_headers(cells: Sequence[str]) -> bool:
     """Whether the cells of a line are the headers of a list of payments: one for the payee, another for the amount."""
-    amounts = [one for one in cells if names_money(one)]
-    return bool(amounts) and names_payees([one for one in cells if one not in amounts])
+    amounts = [cell for cell in cells if names_money(cell)]
+    return bool(amounts) and names_payees([cell for cell in cells if cell not in amounts])
 
 
 def _headings_that_count(
@@ -320,7 +350,7 @@ def _subject(
     if _compares_amounts(headers, (*captions, *context[:1])):
         return "other"
     above = _headings_that_count(headers, rows, context)
-    if own := next(filter(None, (subject_under(one, *above) for one in captions)), None):
+    if own := next(filter(None, (subject_under(caption, *above) for caption in captions)), None):
         return own
     around = next(filter(subject_of, context), None)
     return "payments" if names_payees(headers) and may_head_payees(around) else subject_of(around)
@@ -471,12 +501,18 @@ class _MoneyColumns:
     def paid_column(self) -> int | None:
         """In a list of payments, the column with the amount paid: the gross amount if it also has net and VAT."""
         headers = self._headers
-        columns = [one for one in self._money_columns() if not _NOT_PAID_HEADER.search(_WITH_VAT.sub("", headers[one]))]
+        columns = [
+            column
+            for column in self._money_columns()
+            if not _NOT_PAID_HEADER.search(_WITH_VAT.sub("", headers[column]))
+        ]
         if not self._payments or not columns:
             return None
         named = (column for pattern in _PAID_HEADERS for column in reversed(columns) if pattern.search(headers[column]))
         # Columns that each have a header of their own, such as a year or a place, compare amounts.
-        compares = len(columns) > 1 and not names_payees(headers) and all(_names_case(headers[one]) for one in columns)
+        compares = (
+            len(columns) > 1 and not names_payees(headers) and all(_names_case(headers[column]) for column in columns)
+        )
         return next(named, None if compares else max(reversed(columns), key=self._size))
 
     def _size(self, column: int) -> tuple[int, float]:
@@ -602,5 +638,5 @@ class _MoneyColumns:
         if any(_COUNTS.search(text) for text in (*self._captions, *self._headers) if text):
             return True
         others = [column for column, numbers in enumerate(self._numbers) if numbers and column != total_column]
-        counts = [one for one in others if not self._is_identifier(one) and not unit_of(self._headers[one])]
+        counts = [column for column in others if not self._is_identifier(column) and not unit_of(self._headers[column])]
         return len(counts) >= MIN_COUNT_COLUMNS and not any(map(self._looks_like_money, counts))

@@ -22,10 +22,18 @@ _PAYEE_HEADERS = (  # best first
         | (?: paid | pay | payable | payments? | cheque | made\ payable ) \ to \W*
         | to\ whom (?: \ paid | \ payable )? \W*"""
     ),
-    regex.compile(r"(?i)(?:(?:company|contractor|firm|organisation)(?: name)?|name|to|who|invoice from)\W*"),
+    regex.compile(
+        r"""(?: (?:company|contractor|firm|organisation) (?:\ name)?  # "Company name"
+              | name | to | who | invoice\ from                       # "To:", "Invoice from"
+            ) \W*""",
+        regex.IX,
+    ),
 )
 _DETAILS_HEADER = regex.compile(
-    r"(?i)(?:(?:payee|supplier)(?! ref| no| code)|details?|description|item|particulars|payments?)\b"
+    r"""(?: (?:payee|supplier) (?! \ ref | \ no | \ code )           # "Supplier name", not "Supplier code"
+          | details? | description | item | particulars | payments?  # "Details of payment"
+        ) \b""",
+    regex.IX,
 )
 _DITTO = regex.compile(r"(?i)\W*(?:ditto|as above|n/a)?\W*")
 _REFERENCE = regex.compile(  # before the words of a row, in their cell or in its own

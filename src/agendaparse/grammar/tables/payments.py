@@ -78,7 +78,10 @@ _OTHER_PAYER = regex.compile(
 )
 _EXPENDITURE = regex.compile(r"(?i)(?:expenditure|expenses|outgoings)\W*")
 _BUDGET = regex.compile(
-    r"(?i)(?<!(?:within|from|finance\W{1,3}(?:and\s)?)\s?)\b(?:budgets?|estimates|forecast|out-?turn)\b"
+    r"""(?<! (?: within | from | finance \W{1,3} (?:and\s)? ) \s? )  # not "within budget", not "Finance and Budget"
+        \b (?: budgets? | estimates | forecast | out-?turn ) \b      # "Draft budget", "Projected out-turn"
+    """,
+    regex.IX,
 )
 _PAYMENTS = regex.compile(r"(?i)payments\W*")
 _BUDGET_ALONE = regex.compile(  # unlike "Budget and Accounts", it leaves no room for a list of payments
@@ -88,7 +91,13 @@ _BUDGET_ALONE = regex.compile(  # unlike "Budget and Accounts", it leaves no roo
       | the\ following\ (?:draft\ )? budget\ was\ \w+ \W*"""
 )
 _POINTS_DOWN = regex.compile(r"(?i)\b(?:following|follows|below(?! (?:the|budget|£|(?:agenda )?item \d)))\b")
-_POINTS_UP = regex.compile(r"(?i)\b(?:the\s+above|these)\s+(?:payments|cheques|invoices|bills|(?:be|were)\s+paid)\b")
+_POINTS_UP = regex.compile(
+    r"""\b (?: the\s+above | these ) \s+
+        (?: payments | cheques | invoices | bills  # "the above cheques were signed"
+          | (?:be|were) \s+ paid                   # "that these be paid"
+        ) \b""",
+    regex.IX,
+)
 _METHOD = regex.compile(
     r"""(?x) \b(?i: (?: chq | cheque | siec | ch (?=\.\sno) ) \.? (?: \s (?: no | number | rhif )\b \.? )? \s? \d{3}
               | direct \s debit\b )
@@ -111,7 +120,10 @@ _PURPOSE = regex.compile(  # what small councils pay for
                  | wreath )"""
 )
 _INCOME = regex.compile(
-    r"(?i)\b(?:precept|interest|vat\s(?:refund|reclaim)|wayleave|burial|interment|allotment\srents?|raised)\b"
+    r"""\b (?: precept | interest | vat \s (?:refund|reclaim)                # "Bank interest", "VAT refund"
+             | wayleave | burial | interment | allotment \s rents? | raised  # "Burial fee", "raised at the fair"
+           ) \b""",
+    regex.IX,
 )
 _MAY_BE_INCOME = regex.compile(r"(?i)\b(?:refund|grant|donation|contribution|share|plot|sale|from)s?\b")
 _PAYEE = regex.compile(
@@ -124,7 +136,12 @@ _REFERENCE = regex.compile(  # the number of a cheque or an invoice; a short one
     r"^\d{6}\s\p{Lu}|^\d{3}\t[^\t]+\t|\b(?i:inv|invoice)\b\.?(?:\s(?i:no)\b\.?)?\s?\d"
 )
 _ODD_PENCE = regex.compile(r"\d\.(?!00)\d\d")
-_ANNOUNCES = regex.compile(r"(?i)\b(?:(?P<several>payments|cheques|invoices|bills)|(?:for|in)\s+payment|to\s+pay)\b")
+_ANNOUNCES = regex.compile(
+    r"""\b (?: (?P<several> payments | cheques | invoices | bills )  # "Cheques were signed"
+             | (?:for|in) \s+ payment | to \s+ pay                   # "approved for payment", "agreed to pay"
+           ) \b""",
+    regex.IX,
+)
 _FOLLOWING = regex.compile(r"(?i)\bfollowing\b")
 _PAYMENT_OR_INVOICE = regex.compile(r"(?i)\b(?:invoices?|bills?|pay|paid|payment|payable|refund\s+to|goods)\b")
 _RECEIPT = regex.compile(  # "Hall income" and "Income from lettings", but not "Income survey" or "Audit of income"
@@ -279,12 +296,14 @@ def subject_of(text: str | None) -> Subject | None:
     """What a heading or a paragraph says that the amounts under it are; None if it does not say."""
     sentence = sentence_on_money(text or "")
     following = _FOLLOWING.search(sentence)
-    found = [one.lastgroup for one in (following and _subjects(sentence[following.start() :])) or _subjects(sentence)]
+    found = [
+        match.lastgroup for match in (following and _subjects(sentence[following.start() :])) or _subjects(sentence)
+    ]
     if "payments" in found and _OTHER_PAYER.search(sentence):
         return "other"
     if "other" in found or {"payments", "receipts"} <= set(found):
         return "other"
-    subject = next((one for one in found if one != "received"), "receipts" if found else None)
+    subject = next((kind for kind in found if kind != "received"), "receipts" if found else None)
     ends_with_holdings = found[-1:] == ["holdings"]  # "After these payments, the reserves consist of:"
     if subject == "holdings" or (ends_with_holdings and not following):
         return "balances"
@@ -310,7 +329,7 @@ def is_expenditure_heading(text: str | None) -> bool:
 def sentence_on_money(text: str) -> str:
     """The last sentence of a text that mentions a kind of money; empty if none does."""
     starts = [match.start() for match in _subjects(text)]
-    return [one for start, one in sentences(text) if start <= starts[-1]][-1] if starts else ""
+    return [sentence for start, sentence in sentences(text) if start <= starts[-1]][-1] if starts else ""
 
 
 @lru_cache(maxsize=1024)
@@ -435,7 +454,7 @@ def is_vat_on(vat: float, net: float) -> bool:
 
 def rules_out_payments(heading: str) -> bool:
     """Whether a heading is about a budget, quotations or receipts. "Income and expenditure" leaves it open."""
-    found = [one.lastgroup for one in _subjects(heading)]
+    found = [match.lastgroup for match in _subjects(heading)]
     only_receipts = subject_of(heading) == "receipts" and not may_mention_payments(_SUBJECT.sub("", heading))
     return "other" in found or only_receipts
 
@@ -473,7 +492,8 @@ def is_unpaid_label(text: str) -> bool:
 
 def may_head_payees(text: str | None) -> bool:
     """Whether a table of payees under a text is of payments: the text is no heading of other amounts."""
-    subject, sentence = subject_of(text), sentence_on_money(text or "")
+    subject = subject_of(text)
+    sentence = sentence_on_money(text or "")
     is_remark = has_finite_verb(sentence) and not introduces_list(sentence)
     if subject == "receipts":
         return not rules_out_payments(sentence) or (is_remark and has_money(sentence))
@@ -504,7 +524,7 @@ def split_off_total(entry: Entry) -> list[Entry]:
 def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
     """Whether an amount is the sum of the last two or more of some amounts."""
     sums = list(accumulate(reversed(amounts[-MAX_LIST_ROWS:])))
-    return any(abs(one - total) < PENNY for one in sums[1:])
+    return any(abs(running_sum - total) < PENNY for running_sum in sums[1:])
 
 
 def has_money(text: str) -> bool:
@@ -572,7 +592,7 @@ def read_entries(line: str) -> Sequence[Entry]:
         return []
     listed = _blanked(_REMARK, line)
     groups = _groups(line, list(_MONEY.finditer(_blanked(_BRACKETS, listed))) or list(_MONEY.finditer(listed))[:1])
-    in_cells = [group for group in groups if "\t" in line and any(_is_cell(line, one) for one in group)]
+    in_cells = [group for group in groups if "\t" in line and any(_is_cell(line, amount) for amount in group)]
     if not groups:
         return []
     groups = in_cells or _without_parts(line, groups)
@@ -615,7 +635,7 @@ def _blanked(pattern: regex.Pattern[str], text: str) -> str:
 
 def _is_in_sentence(line: str, group: _Group, start: int, end: int) -> bool:
     """Whether some amounts are part of running text. A remark that follows them after punctuation does not count."""
-    *parts, gross = (pounds_of(one[0]) for one in group)
+    *parts, gross = (pounds_of(amount[0]) for amount in group)
     if is_sum_of_last(gross, parts) and not _WORD.search(line, group[0].end(), group[-1].start()):
         return False  # columns of net, VAT and gross
     clause = _END_OF_CLAUSE.search(line, group[-1].end(), end)
@@ -645,7 +665,7 @@ def _is_same_payment(line: str, group: _Group, match: regex.Match[str]) -> bool:
     between = _WITHIN_ROW.fullmatch(line, group[-1].end(), match.start())
     if between is None or len(group) >= MAX_ROW_AMOUNTS:
         return False
-    values = [pounds_of(one[0]) for one in group]
+    values = [pounds_of(amount[0]) for amount in group]
     if is_sum_of_last(values[-1], values[:-1]):
         return False
     return "total" not in between[0].casefold() or is_sum_of_last(pounds_of(match[0]), values)
@@ -657,10 +677,10 @@ def _is_smaller(first: regex.Match[str], second: regex.Match[str]) -> bool:
 
 def _without_parts(line: str, groups: list[_Group]) -> list[_Group]:
     """Keep only the sum, if a line gives one payment and its parts: "Clerk £320.00, salary £300.00, travel £20.00"."""
-    amounts = [one for group in groups for one in group]
+    amounts = [amount for group in groups for amount in group]
     if len(groups) < 2 or not 2 < len(amounts) <= MAX_ROW_AMOUNTS or ";" in line or "total" in line.casefold():
         return groups
-    values = [pounds_of(one[0]) for one in amounts]
+    values = [pounds_of(amount[0]) for amount in amounts]
     at = next((at for at in (0, -1) if abs(sum(values) - 2 * values[at]) < PENNY), None)
     return groups if at is None else [[amounts[at]]]
 
@@ -683,7 +703,7 @@ def _entry(line: str, group: _Group, start: int, end: int) -> Entry:
         if before.endswith("\t("):  # a credit, as in accounts
             return Entry(_cells(before[:-1]), (f"({group[0][0]})",), _cells(after[1:]))
         before, after = before[:-1], after[1:]
-    return Entry(_cells(before), tuple(one[0] for one in group), _cells(after.removeprefix("p ")))
+    return Entry(_cells(before), tuple(amount[0] for amount in group), _cells(after.removeprefix("p ")))
 
 
 def _cells(text: str) -> tuple[str, ...]:

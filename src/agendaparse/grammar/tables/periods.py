@@ -77,7 +77,12 @@ _TOKEN = regex.compile(
     )""",
     regex.IX,
 )
-_QUARTER = regex.compile(r"\b(?:q|quarter|qtr|chwarter)\s*([1-4])\b|\b([1-4])(?:st|nd|rd|th)?\s*(?:q\b|quarter|qtr)")
+_QUARTER = regex.compile(
+    r"""  \b (?:q|quarter|qtr|chwarter) \s* ([1-4]) \b               # "q2", "quarter 2"
+        | \b ([1-4]) (?:st|nd|rd|th)? \s* (?: q\b | quarter | qtr )  # "2q", "2nd quarter"
+    """,
+    regex.VERBOSE,
+)
 _CALENDAR = regex.compile(rf"\b{MONTH}|\b{YEAR}\b|\b\d\d/\d\d\b")
 _FULL_YEAR = regex.compile(rf"(?<!\d){YEAR}(?!\d)")
 _NUMBER_OR_SCORE = regex.compile(r"(?!(?:199|20[0-5])\d$)[\d,]+|\d\d?[/–-]\d\d?|\d{1,3} \(\d+\)")

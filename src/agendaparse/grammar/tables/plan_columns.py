@@ -130,15 +130,22 @@ _AS_AT = regex.compile(
     regex.IX,
 )
 _UNCERTAIN = regex.compile(
-    r"\b(?:not before|no earlier|between|from|week (?:commencing|beginning)|w/c|provisional|tb[cda]"
-    r"|to be (?:fixed|confirmed)|before|by|after|on or after|or|onwards)\b",
-    regex.IGNORECASE,
+    r"""\b (?: not\ before | no\ earlier | between | from           # "Not before 3 May"
+             | week\ (?:commencing|beginning) | w/c                 # "w/c 3 May"
+             | provisional | tb[cda] | to\ be\ (?:fixed|confirmed)  # "3 May (tbc)"
+             | before | by | after | on\ or\ after | or | onwards   # "By 3 May", "3 May onwards"
+           ) \b""",
+    regex.IX,
 )
 _WORD = regex.compile(r"\p{L}{2,}")
 _SEASON = regex.compile(
-    rf"(?:early |mid |late |end of )?(?:{_MONTH}|spring|summer|autumn|winter|q[1-4]|quarter [1-4])"
-    rf"(?:\s*(?:/|-|–|to|or|and)\s*{_MONTH})?\s+(?:20)\d\d(?:\s*[/–-]\s*(?:20)?\d\d)?(?:\s*\(.{{2,40}}\))?",
-    regex.IGNORECASE,
+    rf"""(?: early\  | mid\  | late\  | end\ of\  )?
+         (?: {_MONTH} | spring | summer | autumn | winter | q[1-4] | quarter\ [1-4] )  # "Late spring 2026"
+         (?: \s* (?:/|-|–|to|or|and) \s* {_MONTH} )?                                   # "May or June 2026"
+         \s+ (?:20) \d\d (?: \s* [/–-] \s* (?:20)? \d\d )?                             # "Q3 2026/27"
+         (?: \s* \( .{{2,40}} \) )?                                                    # "May 2026 (provisional)"
+    """,
+    regex.IX,
 )
 _ONLY_MONTH = regex.compile(rf"{_MONTH}(?:\s+'?(?:20)?\d\d)?", regex.IGNORECASE)
 _KEY_FLAG = regex.compile(r"(?P<no>non[ -]?key|not (?:a )?key)(?: decision)?|key(?: decision)?", regex.IGNORECASE)
@@ -164,7 +171,7 @@ def plan_role(header: str) -> PlanRole | None:
         return next(filter(None, map(plan_role, words.split(" / "))), None)
     unbracketed = without_brackets(words) or words
     found = (
-        next((role for role, one in _KEYWORDS if one.search(unbracketed)), None)
+        next((role for role, pattern in _KEYWORDS if pattern.search(unbracketed)), None)
         if len(unbracketed.split()) <= 12
         else None
     )

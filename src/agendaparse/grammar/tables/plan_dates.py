@@ -29,9 +29,12 @@ _TIME = regex.compile(r"\b\d{1,2}(?:[.:]\d\d)?\s?[ap]\.?m\b|\b\d\d:\d\d\b", rege
 _MONTH_NAME = regex.compile(rf"\b{MONTH}\b", regex.IGNORECASE)
 _VENUE = regex.compile(r"\b(?:Hall|Chamber|Room|Centre|Offices|Suite|Virtual|Remote|Hybrid|Teams)\b")
 _MEETING_WORDS = regex.compile(
-    rf"\b(?:meetings?|dates?|{COMMITTEE_OR_CABINET}|scrutiny|overview|sub|select|special|joint"
-    r"|additional|session|agenda|items?|for|of|the|on|at|and|provisional|one|two|three|four|five|six)\b",
-    regex.IGNORECASE,
+    rf"""\b (?: meetings? | dates? | {COMMITTEE_OR_CABINET}
+              | scrutiny | overview | sub | select | special | joint | additional  # "Joint Scrutiny Committee"
+              | session | agenda | items? | for | of | the | on | at | and         # "Items for the agenda"
+              | provisional | one | two | three | four | five | six                # "Meeting Two (provisional)"
+            ) \b""",
+    regex.IX,
 )
 _WORD = regex.compile(r"\p{L}{2,}")
 _UNSCHEDULED = regex.compile(
@@ -138,7 +141,7 @@ def infer_dates(
 def _month_days(texts: Sequence[str], full: Mapping[str, datetime.date]) -> dict[str, _MonthDay]:
     """The month and day of each text that is one definite date, with or without a year."""
     parsed = (_MonthDay(full[text].month, full[text].day, None) if text in full else _month_day(text) for text in texts)
-    return {text: one for text, one in zip(texts, parsed, strict=True) if one is not None}
+    return {text: month_day for text, month_day in zip(texts, parsed, strict=True) if month_day is not None}
 
 
 def _candidate_dates(
@@ -154,14 +157,14 @@ def _candidate_dates(
     in_order = list(dates.values())
     offsets = dict(zip(dates, _year_offsets(in_order), strict=True))
     period = next((found for title in titles if (found := find_period(title)) and found.whole_year), None)
-    for text, one in dates.items():
+    for text, month_day in dates.items():
         neighbour = min(full, key=lambda other: abs(texts.index(other) - texts.index(text)), default=None)
         years = [
-            _year_in_period(one, offsets[text], period, in_order) if period else None,
+            _year_in_period(month_day, offsets[text], period, in_order) if period else None,
             full[neighbour].year + offsets[text] - offsets[neighbour] if neighbour else None,
             _first_year(in_order, max(offsets.values()), plan_date) + offsets[text] if plan_date else None,
         ]
-        candidates = [date for year in years if year and (date := make_date(year, one.month, one.day))]
+        candidates = [date for year in years if year and (date := make_date(year, month_day.month, month_day.day))]
         if candidates and text not in full:
             yield text, candidates
 

@@ -44,11 +44,17 @@ _NAMES_SUBJECT = regex.compile(
     regex.IX,
 )
 _INTRODUCES_KEY = regex.compile(r"(?im)\b(?:key(?: to\b|\W*$)|legend|definitions?|criteria|means?|scale)")
-_THRESHOLD = regex.compile(r"(?i)^(?:[<>≤≥\d]|(?:(?:more|less|fewer) than|up to|within|over|under|above|below|not?)\b)")
+_THRESHOLD = regex.compile(
+    r"""^ (?: [<>≤≥\d]                                          # "<5% late", "10 days or more"
+            | (?: (?:more|less|fewer) \ than | up\ to | within  # "Within 5% of target"
+                | over | under | above | below | not? ) \b      # "Below target", "No progress"
+          )""",
+    regex.IX,
+)
 _SCALES = (list(RAG_NAMES), list(reversed(RAG_NAMES)))
 
 
-class _Entry(NamedTuple):
+class _RatedEntry(NamedTuple):
     """A line of a list. `before` and `after` are the texts on either side of its status."""
 
     line: int
@@ -77,7 +83,7 @@ def find_rated_lists(lines: Sequence[str], cues: Sequence[int]) -> Iterator[Type
             yield _table(group, lines)
 
 
-def _unrated_between(above: _Entry, below: _Entry, lines: Sequence[str]) -> _Entry | None:
+def _unrated_between(above: _RatedEntry, below: _RatedEntry, lines: Sequence[str]) -> _RatedEntry | None:
     """The only line between two entries, if it has their bullet or the number between theirs: "4. Mow - no news"."""
     between = [index for index in range(above.line + 1, below.line) if lines[index].strip()]
     if len(between) != 1 or not above.before:
@@ -91,7 +97,7 @@ def _unrated_between(above: _Entry, below: _Entry, lines: Sequence[str]) -> _Ent
         is_listed = _is_next_ref(above.ref, ref) and _is_next_ref(ref, below.ref)
     else:
         is_listed = all(lines[entry.line].startswith(start.group()) for entry in (above, below))
-    return _Entry(between[0], ref, line[start.end() :].strip(), "", "") if is_listed else None
+    return _RatedEntry(between[0], ref, line[start.end() :].strip(), "", "") if is_listed else None
 
 
 def _is_next_ref(ref: str, following: str) -> bool:
@@ -102,7 +108,7 @@ def _is_next_ref(ref: str, following: str) -> bool:
     return list(integers_in(following)) == [*numbers[:-1], numbers[-1] + 1]
 
 
-def _are_items(entries: Sequence[_Entry], above: str, lines: Sequence[str]) -> bool:
+def _are_items(entries: Sequence[_RatedEntry], above: str, lines: Sequence[str]) -> bool:
     """Whether entries are some of the items of an agenda or minutes: "1. Apologies", "2. Pier (Red)", "3. ..."."""
     first = entries[0]
     last = entries[-1]
@@ -134,7 +140,7 @@ def _may_continue_table(line: str, status: str, above: str) -> bool:
     return " | " in above or (is_in_column and (_GAP.search(above) is not None or not _NAMES_SUBJECT.search(above)))
 
 
-def _entry(index: int, line: str) -> _Entry | None:
+def _entry(index: int, line: str) -> _RatedEntry | None:
     """A line that has a title, and a status that is set apart from it."""
     line = line.replace("**", "").strip()
     start = _START.match(line) if len(line) <= MAX_LINE_CHARS else None
@@ -145,25 +151,25 @@ def _entry(index: int, line: str) -> _Entry | None:
     if not stated:
         return None
     field = next((field for field in stated if rag_grade(field["words"])), stated[-1])
-    entry = _Entry(index, start["ref"] or "", text[: field.start()], field["words"], text[field.end("end") :])
+    entry = _RatedEntry(index, start["ref"] or "", text[: field.start()], field["words"], text[field.end("end") :])
     if "\t" in entry.before.strip() or "\t" in entry.after.strip():  # a row of a wider table
         return None
     return entry if 0 < len(entry.title.split()) <= MAX_TITLE_WORDS and not _has_fields(entry) else None
 
 
-def _has_fields(entry: _Entry) -> bool:
+def _has_fields(entry: _RatedEntry) -> bool:
     """Whether a line belongs to a card with labelled values: "Overall RAG: Red", "Owner: Clerk - Status: Red"."""
     is_label = entry.title.count(" ") < 3 and column_role(entry.title) in ("status", "previous_status")
     return (is_label and is_known_header(entry.title)) or ": " in entry.before
 
 
-def _follows(above: _Entry, entry: _Entry, lines: Sequence[str]) -> bool:
+def _follows(above: _RatedEntry, entry: _RatedEntry, lines: Sequence[str]) -> bool:
     """Whether two entries are alike, with only empty lines and the rest of the first between them."""
     between = lines[above.line + len(_wrapped_lines(above, lines)) + 1 : entry.line]
     return bool(above.before) == bool(entry.before) and not any(line.strip(" ") for line in between)
 
 
-def _wrapped_lines(entry: _Entry, lines: Sequence[str]) -> range:
+def _wrapped_lines(entry: _RatedEntry, lines: Sequence[str]) -> range:
     """The indices of the lines on which the text after a status continues."""
     end = entry.line + 1
     while entry.after and end < len(lines) and lines[end].lstrip()[:1].islower() and not _entry(end, lines[end]):
@@ -171,7 +177,7 @@ def _wrapped_lines(entry: _Entry, lines: Sequence[str]) -> range:
     return range(entry.line + 1, end)
 
 
-def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
+def _rates_subjects(entries: Sequence[_RatedEntry], above: str) -> bool:
     """Whether the colours are ratings. They could be parties, bins or weather warnings, so something must say so."""
     grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
     if len(grades) < max(2, len(entries) / 2):
@@ -188,7 +194,7 @@ def _rates_subjects(entries: Sequence[_Entry], above: str) -> bool:
     return "amber" in grades and (is_introduced or all(entry.ref for entry in entries))
 
 
-def _is_key(entries: Sequence[_Entry], above: str) -> bool:
+def _is_key(entries: Sequence[_RatedEntry], above: str) -> bool:
     """Whether each status occurs once, beside its meaning or count: "Red: 4", "Up to a month late - Amber"."""
     grades = [grade for entry in entries if (grade := rag_grade(entry.status))]
     defining = [entry for entry in entries if _THRESHOLD.match(entry.title) or read_status(entry.title)]
@@ -202,7 +208,7 @@ def _is_key(entries: Sequence[_Entry], above: str) -> bool:
     return is_announced or list(dict.fromkeys(grades)) in _SCALES or len(grades) < MIN_ENTRIES
 
 
-def _table(entries: Sequence[_Entry], lines: Sequence[str]) -> TypedTable:
+def _table(entries: Sequence[_RatedEntry], lines: Sequence[str]) -> TypedTable:
     """The entries as rows. Text before the status is split at dashes or bars if every line has as many."""
     is_split = len({len(_SEPARATOR.findall(entry.before)) for entry in entries if entry.status}) == 1
     has_refs = any(entry.ref for entry in entries)

@@ -14,9 +14,10 @@ from agendaparse.grammar.text import fold
 MAX_THRESHOLD_RATIO = 2  # of a target to a threshold below it. A smaller figure is a margin: "85%" with "4%"
 
 _UNIT_HEADER = regex.compile(r"units?(?: of measure(?:ment)?)?")
-_POLARITY_HEADER = regex.compile(
-    rf"{POLARITY_HEADER}|^good (?:performance|is|to be)|^what is good|^aim(?: to)?$"
-    r"|^(?:high|low|bigg|small)\w* ?(?:or|/) ?(?:high|low|bigg|small)"
+_POLARITY_HEADER = regex.compile(  # not verbose, because `POLARITY_HEADER` has literal spaces
+    rf"{POLARITY_HEADER}"
+    r"|^good (?:performance|is|to be)|^what is good|^aim(?: to)?$"  # "good to be", "aim"
+    r"|^(?:high|low|bigg|small)\w* ?(?:or|/) ?(?:high|low|bigg|small)"  # "higher or lower is better"
 )
 _LOWER = r"low(?:er)?|smaller|less|minimise|down(?:wards?)?|(?:decreas|reduc)(?:e|ing)"
 _HIGHER = r"high(?:er)?|bigger|more|maximise|up(?:wards?)?|increas(?:e|ing)"

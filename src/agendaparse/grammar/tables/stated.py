@@ -44,7 +44,11 @@ _RATES_TABLE = regex.compile(
     | ^(?:table\ \w{{1,3}}\W{{1,3}})?{_STATUS}(?:\W{{1,3}}{_STATUS})?(?:\ \(\d+)?\)?$         # Red: overdue"""
 )
 _NOT_CURRENT = regex.compile(
-    r"(?i)\b(?:not?|non|previous(?:ly)?|from|(?<!since (?:the )?)last|were|criteria|definitions?)\b"
+    r"""\b (?: not? | non                                                     # "Projects not rated red"
+             | previous(?:ly)? | from | (?<! since\ (?:the\ )? ) last | were  # "Was red last May", not "since last May"
+             | criteria | definitions?                                        # "Criteria for amber"
+           ) \b""",
+    regex.IX,
 )
 
 _LABEL = r"(?:(?:overall|current|b?rag|status|rating|rated):?\ ){0,3}"

@@ -151,13 +151,17 @@ GROUP_TERM = r"""(?: (?:on|off|not\ on|(?:not\ )?meeting|above|behind|below)[\ -
 _RAG_TERM = regex.compile(rf"(?i)\b(?:{RAG_TERM})\b")
 _STATUSES, _DIRECTIONS = tuple(STATUS_WORDS), tuple(DIRECTION_WORDS)  # by the number of the matching group
 _STATUS = regex.compile("|".join(f"({'|'.join(patterns)})" for patterns in STATUS_WORDS.values()))
-_DIRECTION = regex.compile(
-    r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"
-    rf"(?:{'|'.join(f'({words})' for words in DIRECTION_WORDS.values())})(?: performance| trend)?"
+_DIRECTION = regex.compile(  # not verbose, because `DIRECTION_WORDS` has literal spaces
+    r"(?:(?:performance|is|has|the|getting|yn|remain(?:s|ed)|stay(?:ing|ed)) )*"  # "performance is getting better"
+    rf"(?:{'|'.join(f'({words})' for words in DIRECTION_WORDS.values())})"  # a group for each direction
+    r"(?: performance| trend)?"  # "downward trend"
 )
 _RISK_CHANGE = regex.compile(
-    r"(?:risk )?(?:(?P<more>increas(?:e|ed|ing)|up(?:wards?)?|rising|higher)"
-    r"|(?:decreas|reduc)(?:e|ed|ing)|down(?:wards?)?|falling|lower)(?: risk)?"
+    r"""(?:risk\ )?
+        (?: (?P<more> increas(?:e|ed|ing) | up(?:wards?)? | rising | higher )  # "risk increased"
+          | (?:decreas|reduc)(?:e|ed|ing) | down(?:wards?)? | falling | lower  # "lower risk"
+        ) (?:\ risk)?""",
+    regex.VERBOSE,
 )
 _MAX_LENGTH = 60  # characters of a status or direction
 _FIRST_WORD = regex.compile(r"\p{L}+|\p{N}")
@@ -174,14 +178,23 @@ _SYMBOL_CHARACTERS = "".join((*ARROWS, *STATUS_SYMBOLS, "●⬤■★◆\ufe0f")
 _TRIM = " .:;,-–—()[]*\"'“”"
 _RATED = "b?rag|status|rating|rated"
 _LABEL_WORDS = regex.compile(
-    rf"^(?:(?:current|overall|light|dark|action|project|progress|performance|statws|{_RATED})\b[ :-]*)+"
-    rf"|\b(?:(?:traffic )?light|circle|icon|square|triangle|star|dot|{_RATED})$"
+    rf"""  ^ (?: (?: current | overall | light | dark | action | project | progress | performance | statws | {_RATED} )
+                 \b [ :-]* )+  # before the status: "overall rag: amber", "dark green"
+         | \b (?: (?:traffic\ )? light | circle | icon | square | triangle | star | dot | {_RATED} )
+           $                   # after it: "red traffic light", "amber rated"
+    """,
+    regex.VERBOSE,
 )
 _PARTS = regex.compile(rf"[-/,;:()]|\band\b|(?<=^(?:{RAG_NAME})) (?=(?:{RAG_NAME})$)")  # also "Amber Red"
 _TWO_INITIALS = [{("amber", "letter"), (other, "letter")} for other in ("red", "green")]  # "A/G"
 _BREAK = regex.compile(r"\s*(?:[:;,.(/\[]|\s[-–—]|[-–—]\s|\bbut\b)\s*")
 _MAX_ALT_TEXT = 90  # characters of an alternative text that describes an icon
-_ICON = regex.compile(r"\b(?:(?P<good>tick|check ?mark|thumbs up|smiley?)|(?P<bad>cross|thumbs down|frown))\b")
+_ICON = regex.compile(
+    r"""\b (?: (?P<good> tick | check\ ?mark | thumbs\ up | smiley? )  # "a large tick", "smiley face"
+             | (?P<bad> cross | thumbs\ down | frown )                 # "thumbs down sign"
+           ) \b""",
+    regex.VERBOSE,
+)
 _ARROW_WORDS: dict[str, Arrow] = {
     **dict.fromkeys(("up", "upward", "upwards", "rising"), "up"),
     **dict.fromkeys(("down", "downward", "downwards", "falling"), "down"),
@@ -189,7 +202,11 @@ _ARROW_WORDS: dict[str, Arrow] = {
 }
 _ARROW_WORD = regex.compile(rf"\b(?:{'|'.join(_ARROW_WORDS)})\b")
 _ANSWER = regex.compile(
-    r"\s*(?:(?P<yes>yes|y|ydy)|(?P<partly>partly|partially|in part)|no|n|nac ydy)\s*\.?", regex.IGNORECASE
+    r"""\s* (?: (?P<yes> yes | y | ydy )  # "Yes.", or in Welsh "Ydy"
+              | (?P<partly> partly | partially | in\ part )
+              | no | n | nac\ ydy         # "N", or in Welsh "Nac ydy"
+            ) \s* \.?""",
+    regex.IX,
 )
 _BRACKETS = regex.compile(r"\([^()]*\)|\?")
 _TWO_LETTERS = regex.compile(r"\p{L}{2}")

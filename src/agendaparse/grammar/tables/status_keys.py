@@ -107,4 +107,6 @@ def defined_direction(definition: str) -> Direction | None:
     words = fold(definition)
     if len(words) > MAX_DEFINITION or "than target" in words or "than the target" in words:
         return None
-    return read_direction(definition) or next((name for name, one in _DIRECTIONS.items() if one.search(words)), None)
+    return read_direction(definition) or next(
+        (name for name, pattern in _DIRECTIONS.items() if pattern.search(words)), None
+    )

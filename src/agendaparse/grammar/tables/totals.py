@@ -14,7 +14,12 @@ MAX_GROUPS = 8  # of rows, that a subtotal can cover
 MIN_FIGURE_DIGITS = 3  # significant digits; rounder figures often add up by chance
 MIN_ROW_DIGITS = 5  # in all the sums of a row whose words do not suggest a total
 
-_STARTS_TOTAL = regex.compile(r"(?i)(?:grand |overall |sub[ -]?)?(?:totals?|cyfanswm)\b(?!.*\b(?:ltd|limited|plc)\b)")
+_STARTS_TOTAL = regex.compile(
+    r"""(?: grand\  | overall\  | sub[ -]? )? (?: totals? | cyfanswm ) \b  # "Grand total", "Total for May"
+        (?! .* \b (?:ltd|limited|plc) \b )                                 # not "Total Hedge Care Ltd"
+    """,
+    regex.IX,
+)
 _SUGGESTS_TOTAL = regex.compile(  # but "Net zero", "Cricket net" and "Pension deficit" are costs
     r"""(?ix) total | ^net\W*$ | \bnet\W+ (?!zero) \w
     | \b(?: gross | overall | cumulative | surplus | (?<! pensions?\ (?: fund\  )? ) deficit | gap | shortfall )\b"""
