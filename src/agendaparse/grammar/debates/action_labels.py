@@ -89,7 +89,8 @@ def _text_after(label: regex.Match[str], end: int) -> str:
 
 
 def _is_label(label: regex.Match[str], starts_task: Callable[[str], bool]) -> bool:
-    paragraph, end = label.string, label["end"] or ""
+    paragraph = label.string
+    end = label["end"] or ""
     text = _text_after(label, label.end() + MAX_OPENING_CHARS)
     if not end and _AS_SUBJECT.match(paragraph, label.start()):
         return False

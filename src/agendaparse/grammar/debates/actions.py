@@ -36,7 +36,12 @@ _OWNER_LINE = regex.compile(  # "ACTION BY: A Ash, Chief Executive", "No action 
     rf"(?:no\s+action(?:\s+required)?\.?$|actions?\s+(?:by|for|owner)\s*(?:{LABEL_END}|[–-])\s*(?P<owner>[^.;:]{{2,120}}?)\.?$)",
     regex.IGNORECASE,
 )
-_PROGRESS_NOTE = regex.compile(r"(?<=\.)\s(?:Update|Action\supdate|Response|Progress|Status)(?:\sfrom\s[^:.]{3,150})?:")
+_PROGRESS_NOTE = regex.compile(
+    r"""(?<=\.) \s (?: Update | Action\supdate | Response | Progress | Status )  # "Clerk to write. Update: sent"
+        (?: \s from \s [^:.]{3,150} )? :                                         # "Ask again. Response from Highways:"
+    """,
+    regex.VERBOSE,
+)
 _LABEL_IN_CELL = regex.compile(rf"(?im)^action\s?{LABEL_END}\s*")
 _EMPTY_TASK = regex.compile(r"(?im) to (?:action|note)\.?$")  # "Clerk to action" only names the owner
 _COLUMN_ENTRY = regex.compile(
@@ -62,8 +67,13 @@ _FIELD = regex.compile(
       | owner | lead | responsible | by\swhom ) \s?{COLON}""",
     regex.IX,
 )
-_UNDERTAKES = regex.compile(
-    r"\s(?:(?:is|are|was|were|agreed|offered|undertook|(?:was|were)\s(?:asked|requested))\s)?(?:to|will|would|should)\b"
+_UNDERTAKES = regex.compile(  # also a part of the verbose pattern below
+    r"""\s (?: (?: is | are | was | were | agreed | offered | undertook  # "Cllr Ash offered to"
+                 | (?:was|were) \s (?:asked|requested)                   # "the Clerk was asked to"
+               ) \s )?
+        (?: to | will | would | should ) \b                              # "Clerk to", "Cllr Ash will"
+    """,
+    regex.VERBOSE,
 )
 _RECIPIENT = rf"clerk|county|district|{CLLRS}|members|residents|next"
 _SUBJECT = regex.compile(
@@ -163,9 +173,12 @@ def column_actions(cell: str, beside: str, attending: Sequence[PersonText]) -> l
     if entries := list(_COLUMN_ENTRY.finditer(cell)):
         return [
             ActionText(
-                one["text"].strip(), one["owner"].strip(), one["due"].strip(" .") if one["due"] else None, one[0]
+                entry["text"].strip(),
+                entry["owner"].strip(),
+                entry["due"].strip(" .") if entry["due"] else None,
+                entry[0],
             )
-            for one in entries
+            for entry in entries
         ]
     tasks: list[ActionText] = []
     gaps: list[list[_OwnerAndDue]] = [[]]  # the entries above the first task, and those below each task
@@ -244,7 +257,8 @@ def _is_task(entry: str) -> bool:
 def _assigned_in(paragraph: str) -> str | None:
     """Return the owner in the first sentence that is like "Clerk to write"."""
     subjects = (_subject(sentence.strip()) for _, sentence in sentences(paragraph))
-    return next((one for one in subjects if one and is_certain_owner(one) and f"{one} to " in paragraph), None)
+    owners = (subject for subject in subjects if subject and is_certain_owner(subject))
+    return next((owner for owner in owners if f"{owner} to " in paragraph), None)
 
 
 def _subject(task: str) -> str | None:
@@ -274,7 +288,8 @@ def _action(text: str, owner: str | None, preceding: str, attending: Sequence[Pe
 
 def _task(text: str, owner: str | None, attending: Sequence[PersonText]) -> ActionText:
     """Find the owner and the deadline of a task: in a note at its end, or else in its sentence."""
-    subject, due = _subject(text), deadline_in(text)
+    subject = _subject(text)
+    due = deadline_in(text)
     closing = _CLOSING_NOTE.search(text)
     if closing is not None and (note := _owner_and_due(closing["note"], attending)) is not None:
         task = text[: closing.start()]

@@ -47,7 +47,13 @@ _HEAD = (
 )
 _IS_PAPER = regex.compile(rf"{_HEAD}{_PAPER}\b(?!['’])", regex.IX)
 _IS_BUSINESS = regex.compile(rf"{_HEAD}{_BUSINESS}\b(?!['’])", regex.IX)
-_PHRASE_END = regex.compile(r"[,;:(.]|\b(?:that|in|of|to|from|with|on|for|by|as|which|subject|ha[ds]|was|were)\b")
+_PHRASE_END = regex.compile(
+    r"""  [,;:(.]                                                   # "the budget, as amended"
+        | \b (?: that | in | of | to | from | with | on | for | by  # "the report on parking"
+               | as | which | subject | ha[ds] | was | were ) \b    # "the plan subject to costs"
+    """,
+    regex.VERBOSE,
+)
 _NOT_BUSINESS = regex.compile(rf"{_HEAD}(?:apolog\w+|amendments?|declarations?|interests?)\b", regex.IX)
 _MINUTES = regex.compile(rf"{_HEAD}minutes\b", regex.IX)
 _TRUE_RECORD = regex.compile(
@@ -90,8 +96,11 @@ _NOT_A_FRAGMENT = regex.compile(  # a noun phrase, or a progress report
     r" (?:decisions?|authority$|and (?:ordered|paid|sent|completed))\b", regex.IGNORECASE
 )
 _PROPOSAL = regex.compile(
-    r"\b(?:(?:propos|suggest|request|nominat)\w+|ask(?:ed|ing)|recommended|offered|volunteered|should)\b",
-    regex.IGNORECASE,
+    r"""\b (?: (?:propos|suggest|request|nominat) \w+               # "Cllr Ash suggested", "a proposal"
+             | ask(?:ed|ing) | recommended | offered | volunteered  # "the club asked for a grant"
+             | should                                               # "the gate should be locked"
+           ) \b""",
+    regex.IX,
 )
 _REMARK = regex.compile(
     rf"""\b(?<!\b(?:be|been|was|were|the|as)\ )
@@ -100,10 +109,17 @@ _REMARK = regex.compile(
     regex.IX,
 )
 _UNPARSED_LABEL = regex.compile(
-    r"(?:[\d. ]{0,30}\(?(?:[a-z]\d?|[ivx]{1,5}|\d)\)|·\d+|\d{1,3}/\d\d(?:\.\d\d?)?) (?=\p{Lu})"
+    r"""(?: [\d. ]{0,30} \(? (?: [a-z]\d? | [ivx]{1,5} | \d ) \)  # "4.2 (a) Agreed", "iv) Agreed"
+          | ·\d+                                                  # "·12 Agreed"
+          | \d{1,3} / \d\d (?: \.\d\d? )?                         # "104/25.1 Agreed"
+        ) \ (?=\p{Lu})""",
+    regex.VERBOSE,
 )
 _PRAISE = regex.compile(
-    r"\b(?:(?:works?|worked|went|looks?|looked) (?:very )?(?:well|good)|be (?:\w+ly )?(?:missed|welcomed))\b"
+    r"""\b (?: (?:works?|worked|went|looks?|looked) \ (?:very\ )? (?:well|good)  # "the fair went very well"
+             | be \ (?:\w+ly\ )? (?:missed|welcomed)                             # "she would be greatly missed"
+           ) \b""",
+    regex.VERBOSE,
 )
 _WORDED_MOTION = regex.compile(rf"(?:A|The) (?:motion|proposal) (?:to|that) (?!amend|.*\b(?:{DEFEATED}|amendment)\b)")
 _OTHER_MEETING = regex.compile(
@@ -162,8 +178,14 @@ _SPECULATION = regex.compile(  # what might follow, unlike the permission in "th
     regex.VERBOSE,
 )
 _NEXT_POINT = regex.compile(
-    r"\s*[•∑]\s*|(?<=[\p{Ll}\d]\.)(?=(?:It|The) )|"
-    r"(?<=\betc\.)\s+(?=\p{Lu}\p{Ll})|(?<=\.)\s+(?:\(?(?:[a-z]|[ivx]{1,4}|\d\d?)\)|(?:[a-z]|[ivx]{2,4})\.)(?:\s+(?=\p{Lu})|$)"
+    r"""  \s* [•∑] \s*                                 # "Gate mended • Bench ordered"
+        | (?<= [\p{Ll}\d] \. ) (?= (?:It|The) \  )     # a lost space: "was mended.The bench"
+        | (?<= \betc\. ) \s+ (?= \p{Lu}\p{Ll} )        # "bins etc. Members agreed"
+        | (?<=\.) \s+
+          (?: \(? (?: [a-z] | [ivx]{1,4} | \d\d? ) \)  # "was mended. (b) Bench"
+            | (?: [a-z] | [ivx]{2,4} ) \.              # "was mended. ii. Bench"
+          ) (?: \s+ (?=\p{Lu}) | $ )""",
+    regex.VERBOSE,
 )
 _COMMON_WORD = regex.compile(rf"\m(?:\p{{Ll}}{{4,}}|(?i:{_BUSINESS})\b)|£", regex.VERBOSE)  # not a name
 _PROCEDURE_WORDS = frozenset(
@@ -259,7 +281,7 @@ class ItemContext(NamedTuple):
 
     def is_other_council(self, name: str) -> bool:
         """Whether a name is that of a principal council of another tier: "District Council" in a parish's minutes."""
-        tier, own = (_TIERS.intersection(folded_words(one)) for one in (name, self.council or ""))
+        tier, own = (_TIERS.intersection(folded_words(council)) for council in (name, self.council or ""))
         return name.lower().endswith("council") and bool(tier - _SMALL_COUNCILS and own) and tier.isdisjoint(own)
 
     def may_be_news(self, text: str) -> bool:
@@ -304,15 +326,15 @@ def judge_verbs(text: str, context: ItemContext) -> Iterator[tuple[str, Verdict]
 def _verdicts(text: str, start: int, sentence: str, context: ItemContext) -> Iterator[tuple[str, Verdict]]:
     before = text[max(0, start - ACCOUNT_CHARS) : start].rstrip()
     granted = as_granted(sentence, before)
-    for one in find_predicates(granted, past_only=True):
-        verdict = _evidence(one, granted, context)
+    for predicate in find_predicates(granted, past_only=True):
+        verdict = _evidence(predicate, granted, context)
         if isinstance(verdict, Evidence) and (
-            _is_elsewhere(one, granted, before)
-            or _is_opposition_of_others(one, before, context)
-            or context.is_subordinate(one.body or "")
+            _is_elsewhere(predicate, granted, before)
+            or _is_opposition_of_others(predicate, before, context)
+            or context.is_subordinate(predicate.body or "")
         ):
             verdict = Evidence.DOUBTFUL
-        yield granted[one.start : one.end], verdict
+        yield granted[predicate.start : predicate.end], verdict
 
 
 def _is_opposition_of_others(verb: Predicate, before: str, context: ItemContext) -> bool:
@@ -413,198 +435,227 @@ def _is_view(clause: str) -> bool:
     return bool(verbs) and not any(verb["directive"] for verb in verbs)
 
 
-def _evidence(one: Predicate, sentence: str, context: ItemContext) -> Verdict:
-    if not _is_statement(one, sentence):
+def _evidence(predicate: Predicate, sentence: str, context: ItemContext) -> Verdict:
+    if not _is_statement(predicate, sentence):
         return Objection.NOT_A_STATEMENT
-    if one.status != "stated":
-        is_assent = _is_embedded_assent(one, sentence) and _is_ours(one, context)
-        return Evidence.DECISION if is_assent else Objection[one.status.upper()]
-    if one.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(sentence):
-        return _evidence_of_true_record(one, sentence, context)
-    if one.verb == "carry":
-        return Evidence.ASSENT if _carries_worded_motion(one, sentence) else Objection.VOTE_ONLY
-    if not _is_ours(one, context):
+    if predicate.status != "stated":
+        is_assent = _is_embedded_assent(predicate, sentence) and _is_ours(predicate, context)
+        return Evidence.DECISION if is_assent else Objection[predicate.status.upper()]
+    if predicate.verb in ("agree", "approve", "accept", "confirm", "sign", "authorise") and _TRUE_RECORD.search(
+        sentence
+    ):
+        return _evidence_of_true_record(predicate, sentence, context)
+    if predicate.verb == "carry":
+        return Evidence.ASSENT if _carries_worded_motion(predicate, sentence) else Objection.VOTE_ONLY
+    if not _is_ours(predicate, context):
         return Objection.OTHER_AGENT
-    if _is_notified(one, sentence, context):
+    if _is_notified(predicate, sentence, context):
         return Objection.NOTIFIED
-    return _evidence_of_complement(one) if _takes_complement(one) else _evidence_of_object(one, context)
+    return (
+        _evidence_of_complement(predicate) if _takes_complement(predicate) else _evidence_of_object(predicate, context)
+    )
 
 
-def _is_statement(one: Predicate, sentence: str) -> bool:
-    if not one.is_narrated or sentence.endswith("?"):
+def _is_statement(predicate: Predicate, sentence: str) -> bool:
+    if not predicate.is_narrated or sentence.endswith("?"):
         return False
-    is_empty_field = one.rest.startswith(": ") and is_nil_value(one.rest[2:])  # "Approved: N/A"
-    return one.form != "fragment" or not (is_empty_field or _NOT_A_FRAGMENT.match(one.rest))
+    is_empty_field = predicate.rest.startswith(": ") and is_nil_value(predicate.rest[2:])  # "Approved: N/A"
+    return predicate.form != "fragment" or not (is_empty_field or _NOT_A_FRAGMENT.match(predicate.rest))
 
 
-def _evidence_of_true_record(one: Predicate, sentence: str, context: ItemContext) -> Verdict:
-    if one.form == "fragment" and not _names_minutes(f"{context.title} {sentence}"):  # above a line to sign on
+def _evidence_of_true_record(predicate: Predicate, sentence: str, context: ItemContext) -> Verdict:
+    if predicate.form == "fragment" and not _names_minutes(f"{context.title} {sentence}"):  # above a line to sign on
         return Objection.NOT_A_STATEMENT
-    if one.verb == "sign":
+    if predicate.verb == "sign":
         return Evidence.SIGNING
-    return Evidence.DECISION if _is_ours(one, context) else Evidence.DOUBTFUL
+    return Evidence.DECISION if _is_ours(predicate, context) else Evidence.DOUBTFUL
 
 
-def _carries_worded_motion(one: Predicate, sentence: str) -> bool:
-    is_put = one.form == "passive" and _WORDED_MOTION.match(sentence) is not None and not has_move(sentence)
-    return is_put and _complement(one)[0] == "none"
+def _carries_worded_motion(predicate: Predicate, sentence: str) -> bool:
+    is_put = predicate.form == "passive" and _WORDED_MOTION.match(sentence) is not None and not has_move(sentence)
+    return is_put and _complement(predicate)[0] == "none"
 
 
-def _is_notified(one: Predicate, sentence: str, context: ItemContext) -> bool:
+def _is_notified(predicate: Predicate, sentence: str, context: ItemContext) -> bool:
     """Whether a body that only comments on applications is told what became of one."""
-    if context.is_notified and one.agent is None and one.verb not in ("agree", "resolve") and not one.is_impersonal:
+    if (
+        context.is_notified
+        and predicate.agent is None
+        and predicate.verb not in ("agree", "resolve")
+        and not predicate.is_impersonal
+    ):
         return True
-    if not context.is_consultee or one.verb not in ("grant", "refuse", "approve", "reject"):
+    if not context.is_consultee or predicate.verb not in ("grant", "refuse", "approve", "reject"):
         return False
-    if one.agent is not None:
-        return one.verb in ("grant", "refuse") and "planning" in one.subject.lower()
+    if predicate.agent is not None:
+        return predicate.verb in ("grant", "refuse") and "planning" in predicate.subject.lower()
     is_own = contains_any(sentence, ("£", " to use ", " to hold "))  # its own grants and land
     is_development = "planning" in f"{context.opening} {sentence}".lower() or address_score(sentence) > 1
-    return is_development and _PERMISSION.search(one.subject) is not None and not is_own
+    return is_development and _PERMISSION.search(predicate.subject) is not None and not is_own
 
 
-def _takes_complement(one: Predicate) -> bool:
+def _takes_complement(predicate: Predicate) -> bool:
     """Whether what is decided follows a verb such as "agreed", and is not its subject."""
-    if one.verb not in _TAKE_A_CLAUSE:
+    if predicate.verb not in _TAKE_A_CLAUSE:
         return False
-    if one.form == "fragment":
-        return _PRONOUN.fullmatch(one.subject) is not None or one.subject.endswith(",")
-    return one.form != "passive" or one.is_impersonal or one.rest.startswith(" that ")
+    if predicate.form == "fragment":
+        return _PRONOUN.fullmatch(predicate.subject) is not None or predicate.subject.endswith(",")
+    return predicate.form != "passive" or predicate.is_impersonal or predicate.rest.startswith(" that ")
 
 
-def _is_embedded_assent(one: Predicate, sentence: str) -> bool:
+def _is_embedded_assent(predicate: Predicate, sentence: str) -> bool:
     """Whether a verb outside the main clause is like "..., which was agreed"."""
-    if one.verb not in ("agree", "approve") or one.form != "passive" or not one.subject.endswith(("which", "this")):
+    if (
+        predicate.verb not in ("agree", "approve")
+        or predicate.form != "passive"
+        or not predicate.subject.endswith(("which", "this"))
+    ):
         return False
-    if one.status == "reported" and "which" in one.subject and not proposes(sentence):
+    if predicate.status == "reported" and "which" in predicate.subject and not proposes(sentence):
         return False
-    return one.status in ("subordinate", "reported") and _complement(one)[0] == "none"
+    return predicate.status in ("subordinate", "reported") and _complement(predicate)[0] == "none"
 
 
 def _names_minutes(text: str) -> bool:
     return contains_any(text.lower(), ("minute", "notes", "last meeting", "previous meeting"))
 
 
-def _is_ours(one: Predicate, context: ItemContext) -> bool:
-    return one.agent != "other" and (one.body is None or context.is_called(one.body))
+def _is_ours(predicate: Predicate, context: ItemContext) -> bool:
+    return predicate.agent != "other" and (predicate.body is None or context.is_called(predicate.body))
 
 
-def _complement(one: Predicate) -> tuple[str | None, str]:
+def _complement(predicate: Predicate) -> tuple[str | None, str]:
     """The kind of what follows a verb, and its text. The kind is None for an infinitive or a noun."""
-    match = _COMPLEMENT.match(one.rest)
-    return (match.lastgroup, one.rest[match.end() :]) if match else (None, one.rest)
+    match = _COMPLEMENT.match(predicate.rest)
+    return (match.lastgroup, predicate.rest[match.end() :]) if match else (None, predicate.rest)
 
 
-def _evidence_of_complement(one: Predicate) -> Verdict:
+def _evidence_of_complement(predicate: Predicate) -> Verdict:
     """Judge "agreed to ...", "agreed that ..." and "agreed" alone."""
-    kind, text = _complement(one)
+    kind, text = _complement(predicate)
     if kind == "none":
-        if one.rest.rstrip("-– ").endswith(":"):
-            return Objection.VOTE_ONLY if one.verb == "vote" else Evidence.DECISION
-        return Evidence.ASSENT if one.verb == "agree" else Objection.NO_OBJECT
+        if predicate.rest.rstrip("-– ").endswith(":"):
+            return Objection.VOTE_ONLY if predicate.verb == "vote" else Evidence.DECISION
+        return Evidence.ASSENT if predicate.verb == "agree" else Objection.NO_OBJECT
     is_phrase = kind is None and not text.startswith(("to ", "not "))
-    if is_phrase and one.form == "fragment" and one.verb != "agree":
+    if is_phrase and predicate.form == "fragment" and predicate.verb != "agree":
         return Objection.NO_OBJECT
-    if is_phrase and one.verb == "resolve" and one.is_impersonal:
+    if is_phrase and predicate.verb == "resolve" and predicate.is_impersonal:
         return Evidence.DOUBTFUL  # "it was resolved the next day"
-    if (verdict := _evidence_of_view(one, kind, text)) is not None:
+    if (verdict := _evidence_of_view(predicate, kind, text)) is not None:
         return verdict
-    if one.verb == "vote" and not text.startswith(("to ", "not to ")):
-        return Evidence.DECISION if _FOR_BUSINESS.search(text) and not has_digits(one.subject) else Objection.VOTE_ONLY
+    if predicate.verb == "vote" and not text.startswith(("to ", "not to ")):
+        return (
+            Evidence.DECISION
+            if _FOR_BUSINESS.search(text) and not has_digits(predicate.subject)
+            else Objection.VOTE_ONLY
+        )
     return Evidence.DECISION
 
 
-def _evidence_of_view(one: Predicate, kind: str | None, text: str) -> Verdict | None:
+def _evidence_of_view(predicate: Predicate, kind: str | None, text: str) -> Verdict | None:
     """Judge a complement that is worded as a view; None for any other."""
     if kind == "view":
         return Evidence.DECISION if "recommendation" in text or "propos" in text else Objection.OPINION
-    if kind == "clause" and one.verb != "resolve" and _is_view(text):
-        if one.is_impersonal and _INTENTION.search(_SPECULATION.sub("", _APPRAISED.sub("", text))):  # nearly a formula
+    if kind == "clause" and predicate.verb != "resolve" and _is_view(text):
+        if predicate.is_impersonal and _INTENTION.search(
+            _SPECULATION.sub("", _APPRAISED.sub("", text))
+        ):  # nearly a formula
             return Evidence.DECISION
-        return Evidence.DOUBTFUL if one.verb == "decide" else Objection.OPINION
-    is_praise = one.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0])
+        return Evidence.DOUBTFUL if predicate.verb == "decide" else Objection.OPINION
+    is_praise = predicate.verb == "agree" and not text.startswith("to ") and _PRAISE.search(text.partition(",")[0])
     return Objection.OPINION if is_praise else None
 
 
-def _evidence_of_object(one: Predicate, context: ItemContext) -> Verdict:
+def _evidence_of_object(predicate: Predicate, context: ItemContext) -> Verdict:
     """Judge a verb by what it acts on."""
-    kind, text = _complement(one)
-    if _is_undertaking(one):
+    kind, text = _complement(predicate)
+    if _is_undertaking(predicate):
         return Objection.OTHER_AGENT
-    if _acts_on(one, _NOT_BUSINESS.match) or (one.verb == "accept" and "apolog" in context.title.lower()):
+    if _acts_on(predicate, _NOT_BUSINESS.match) or (predicate.verb == "accept" and "apolog" in context.title.lower()):
         return Objection.NOT_BUSINESS
-    if one.verb == "note":
-        return Evidence.NOTING if _notes_business(one, context) else Objection.NOT_BUSINESS
-    if one.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
-        return Evidence.DECISION if one.verb != "confirm" or text.startswith("as ") else Objection.NOT_BUSINESS
-    if one.verb in _ON_MINUTES:
-        return _ON_MINUTES[one.verb] if _acts_on(one, _MINUTES.match) else Objection.NOT_BUSINESS
-    if one.verb == "uphold":  # without an agent, it is mostly news of an inspector's decision
-        return Evidence.DECISION if one.agent is not None else Objection.OTHER_AGENT
-    return _evidence_of_comment(one) if one.verb in _COMMENT else _evidence_of_act(one, context)
+    if predicate.verb == "note":
+        return Evidence.NOTING if _notes_business(predicate, context) else Objection.NOT_BUSINESS
+    if predicate.verb in _APPOINT and kind != "clause" and _OFFICE.search(text.partition(",")[0]):
+        return Evidence.DECISION if predicate.verb != "confirm" or text.startswith("as ") else Objection.NOT_BUSINESS
+    if predicate.verb in _ON_MINUTES:
+        return _ON_MINUTES[predicate.verb] if _acts_on(predicate, _MINUTES.match) else Objection.NOT_BUSINESS
+    if predicate.verb == "uphold":  # without an agent, it is mostly news of an inspector's decision
+        return Evidence.DECISION if predicate.agent is not None else Objection.OTHER_AGENT
+    return _evidence_of_comment(predicate) if predicate.verb in _COMMENT else _evidence_of_act(predicate, context)
 
 
-def _evidence_of_comment(one: Predicate) -> Verdict:
-    if one.agent != "body":
+def _evidence_of_comment(predicate: Predicate) -> Verdict:
+    if predicate.agent != "body":
         return Objection.OTHER_AGENT
-    is_comment = _acts_on(one, _IS_BUSINESS.match) or _complement(one)[1].startswith(("approval", "refusal", "to "))
+    is_comment = _acts_on(predicate, _IS_BUSINESS.match) or _complement(predicate)[1].startswith(
+        ("approval", "refusal", "to ")
+    )
     return Evidence.DECISION if is_comment else Objection.NOT_BUSINESS
 
 
-def _evidence_of_act(one: Predicate, context: ItemContext) -> Verdict:
+def _evidence_of_act(predicate: Predicate, context: ItemContext) -> Verdict:
     """Judge a verb such as "approved" or "granted". The more senses it has, the more its object has to show."""
-    if one.verb not in {"agree", "accept", "pass", *_DISPOSE, *_ACT, *_APPOINT}:
+    if predicate.verb not in {"agree", "accept", "pass", *_DISPOSE, *_ACT, *_APPOINT}:
         return Objection.NOT_BUSINESS
-    if _lacks_object(one):
-        return Evidence.ASSENT if one.verb in {"agree", "accept", "adopt", *_DISPOSE} else Objection.NO_OBJECT
-    if _acts_on_business(one, context):
+    if _lacks_object(predicate):
+        return Evidence.ASSENT if predicate.verb in {"agree", "accept", "adopt", *_DISPOSE} else Objection.NO_OBJECT
+    if _acts_on_business(predicate, context):
         return Evidence.DECISION
-    if one.verb in ("accept", "pass"):
+    if predicate.verb in ("accept", "pass"):
         return Objection.NOT_BUSINESS
-    if one.agent is not None or (one.form == "passive" and one.verb in {"agree", *_DISPOSE}):
+    if predicate.agent is not None or (predicate.form == "passive" and predicate.verb in {"agree", *_DISPOSE}):
         return Evidence.DECISION
-    is_likely = one.verb in {"adopt", *_DISPOSE} and not has_open_bracket(one.subject)
+    is_likely = predicate.verb in {"adopt", *_DISPOSE} and not has_open_bracket(predicate.subject)
     return Evidence.DOUBTFUL if is_likely else Objection.NOT_BUSINESS
 
 
-def _object_follows(one: Predicate) -> bool:
-    return one.form == "active" or one.is_impersonal or not one.subject
+def _object_follows(predicate: Predicate) -> bool:
+    return predicate.form == "active" or predicate.is_impersonal or not predicate.subject
 
 
-def _acts_on(one: Predicate, test: Callable[[str], object]) -> bool:
+def _acts_on(predicate: Predicate, test: Callable[[str], object]) -> bool:
     """Test what a verb acts on: the subject of a passive, or else the noun after it."""
-    if not _object_follows(one):
-        return any(map(test, [one.subject, *one.subject.split(", ")[1:]]))
-    kind, text = _complement(one)
+    if not _object_follows(predicate):
+        return any(map(test, [predicate.subject, *predicate.subject.split(", ")[1:]]))
+    kind, text = _complement(predicate)
     return kind != "clause" and bool(test(text))
 
 
-def _acts_on_business(one: Predicate, context: ItemContext) -> bool:
-    if one.verb in ("accept", "pass") and _complement(one)[1].startswith(("to ", "on ", "round")):
+def _acts_on_business(predicate: Predicate, context: ItemContext) -> bool:
+    if predicate.verb in ("accept", "pass") and _complement(predicate)[1].startswith(("to ", "on ", "round")):
         return False
-    is_item = one.verb in ("adopt", "accept") and one.form != "fragment" and _acts_on(one, context.is_title)
-    return is_item or _acts_on(one, _IS_BUSINESS.match) or (one.verb in ("agree", "approve") and "£" in one.subject)
-
-
-def _notes_business(one: Predicate, context: ItemContext) -> bool:
-    """Whether "noted" has a paper or the item as its object, and not a piece of news."""
-    text = _complement(one)[1]
-    if _object_follows(one) and (text.startswith(("a ", "an ")) or " that " in text):
-        return _acts_on(one, _IS_PAPER.match) and not text.startswith("reports ")
-    return _acts_on(one, _IS_PAPER.match) or (one.form != "fragment" and _acts_on(one, context.is_title))
-
-
-def _lacks_object(one: Predicate) -> bool:
-    kind, text = _complement(one)
-    if not _object_follows(one):
-        return _PRONOUN.fullmatch(one.subject) is not None
-    return kind == "none" or (
-        not one.subject and text.startswith(("as ", "for ", "subject ", "with ", "until ", "to "))
+    is_item = (
+        predicate.verb in ("adopt", "accept") and predicate.form != "fragment" and _acts_on(predicate, context.is_title)
+    )
+    return (
+        is_item
+        or _acts_on(predicate, _IS_BUSINESS.match)
+        or (predicate.verb in ("agree", "approve") and "£" in predicate.subject)
     )
 
 
-def _is_undertaking(one: Predicate) -> bool:
+def _notes_business(predicate: Predicate, context: ItemContext) -> bool:
+    """Whether "noted" has a paper or the item as its object, and not a piece of news."""
+    text = _complement(predicate)[1]
+    if _object_follows(predicate) and (text.startswith(("a ", "an ")) or " that " in text):
+        return _acts_on(predicate, _IS_PAPER.match) and not text.startswith("reports ")
+    return _acts_on(predicate, _IS_PAPER.match) or (
+        predicate.form != "fragment" and _acts_on(predicate, context.is_title)
+    )
+
+
+def _lacks_object(predicate: Predicate) -> bool:
+    kind, text = _complement(predicate)
+    if not _object_follows(predicate):
+        return _PRONOUN.fullmatch(predicate.subject) is not None
+    return kind == "none" or (
+        not predicate.subject and text.startswith(("as ", "for ", "subject ", "with ", "until ", "to "))
+    )
+
+
+def _is_undertaking(predicate: Predicate) -> bool:
     """Whether a verb is like "Cllr Ash was asked and agreed to go"."""
-    kind, text = _complement(one)
-    agreed_to = (one.verb, one.form, kind) == ("agree", "passive", None) and text.startswith("to ")
-    return agreed_to and starts_with_person(one.subject)
+    kind, text = _complement(predicate)
+    agreed_to = (predicate.verb, predicate.form, kind) == ("agree", "passive", None) and text.startswith("to ")
+    return agreed_to and starts_with_person(predicate.subject)

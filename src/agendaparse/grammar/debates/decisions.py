@@ -139,10 +139,18 @@ _BEFORE_VERB = regex.compile(
     rf"(?r)(?:\b[Ii]t\s+was\s+(?:\w{{3,12}}ed\s+and\s+)?{_ADVERB})?(?:{_MAJORITY}{_ADVERB}\)?\s*|all\s)?", regex.VERBOSE
 )
 _AFTER_VOTE = regex.compile(
-    r"\b(?:second(?:ed|er)\b|(?:proposed|moved)(?=\sby|,?\sand)|carried,?\sand|finding\sof)", regex.IGNORECASE
+    r"""\b (?: second(?:ed|er) \b                       # "seconded by Cllr Elm and"
+             | (?:proposed|moved) (?= \sby | ,?\sand )  # "moved by Cllr Ash and", "proposed and"
+             | carried ,? \s and                        # "the motion was carried and"
+             | finding \s of                            # "the finding of the meeting was"
+           )""",
+    regex.IX,
 )
 _AFTER_CLAUSE = regex.compile(
-    r"(?r)(?:[;,:)]|\b(?:and|whereupon|vote|debate|discussion|consideration))\sit\swas\s(?:\w+\s)?"
+    r"""(?r) (?: [;,:)]                                                     # "As no quote had come, it was "
+               | \b (?:and|whereupon|vote|debate|discussion|consideration)  # "After a debate it was then "
+             ) \s it \s was \s (?:\w+\s)?""",
+    regex.VERBOSE,
 )
 _AFTER_MOVERS = regex.compile(rf"(?r)(?:\band|,)\s\(?(?:{_MAJORITY}\)?\s*)?", regex.VERBOSE)
 _IN_PRINCIPLE = regex.compile(r"in\s+principle", regex.IGNORECASE)
@@ -321,33 +329,37 @@ def _inner_cues(text: str, start: int) -> list[Cue]:
     marked = _MARKED_INSIDE.finditer(text, start) if contains_any(text[start:], _MARKED_VERBS) else ()
     by_verb = {match.start("verb"): (match.start(), match) for match in marked if _is_inner_cue(match)}
     for offset, sentence in sentences(text):
-        for one in find_predicates(sentence, past_only=True):
-            at = offset + one.start
-            match = _VERB_AND_QUALIFIERS.match(text, at) if at >= start and _is_formula(one, sentence) else None
-            if match and _is_inner_cue(match, takes_clause=one.is_impersonal and one.verb == "resolve"):
+        for predicate in find_predicates(sentence, past_only=True):
+            at = offset + predicate.start
+            match = _VERB_AND_QUALIFIERS.match(text, at) if at >= start and _is_formula(predicate, sentence) else None
+            if match and _is_inner_cue(match, takes_clause=predicate.is_impersonal and predicate.verb == "resolve"):
                 before = _BEFORE_VERB.match(text, max(start, at - MAX_CHARS_BEFORE_VERB), at)
                 by_verb[at] = before.start() if before else at, match
     return [_cue(match, at, _inner_start(match), starts_paragraph=False) for _, (at, match) in sorted(by_verb.items())]
 
 
-def _is_formula(one: Predicate, sentence: str) -> bool:
+def _is_formula(predicate: Predicate, sentence: str) -> bool:
     """Whether a verb inside a paragraph is formal: "resolved", or "agreed" after the movers or before a list."""
-    printed = sentence[one.start : one.end]
+    printed = sentence[predicate.start : predicate.end]
     if printed.lower() not in ("resolved", "decided", "agreed", "approved", "recommended"):
         return False
-    is_ours = one.is_impersonal or (one.form == "active" and one.agent != "other")
+    is_ours = predicate.is_impersonal or (predicate.form == "active" and predicate.agent != "other")
     if printed.isupper():
-        return is_ours and one.status != "subordinate"
-    if one.status != "stated" or one.verb == "recommend":
+        return is_ours and predicate.status != "subordinate"
+    if predicate.status != "stated" or predicate.verb == "recommend":
         return False
-    before = sentence[max(0, one.start - MAX_CHARS_BEFORE_VERB) : one.start]
-    if one.verb != "resolve" and _AFTER_VOTE.search(before) and one.rest.lstrip(", ").startswith(("that", "to ")):
+    before = sentence[max(0, predicate.start - MAX_CHARS_BEFORE_VERB) : predicate.start]
+    if (
+        predicate.verb != "resolve"
+        and _AFTER_VOTE.search(before)
+        and predicate.rest.lstrip(", ").startswith(("that", "to "))
+    ):
         return is_ours or ("seconded" in before.lower() and _AFTER_MOVERS.match(before) is not None)
-    if one.verb == "resolve":
-        return one.form != "operative"
-    if one.verb == "decide":
-        return one.is_impersonal and _AFTER_CLAUSE.match(before) is not None
-    return is_ours and one.form == "active" and one.rest.rstrip("-–— ") in _BEFORE_LIST
+    if predicate.verb == "resolve":
+        return predicate.form != "operative"
+    if predicate.verb == "decide":
+        return predicate.is_impersonal and _AFTER_CLAUSE.match(before) is not None
+    return is_ours and predicate.form == "active" and predicate.rest.rstrip("-–— ") in _BEFORE_LIST
 
 
 def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
@@ -355,7 +367,7 @@ def _added_inner_cues(text: str, found: list[Cue]) -> list[Cue]:
     matches = VERBS.extend(_ANY_VERB_INSIDE).finditer(text)
     added = (match for match in matches if VERBS.is_added(match["verb"]) and _is_inner_cue(match))
     cues = (_cue(match, match.start(), match.end(), starts_paragraph=False) for match in added)
-    return [cue for cue in cues if not any(one.start < cue.end and cue.start < one.end for one in found)]
+    return [cue for cue in cues if not any(known.start < cue.end and cue.start < known.end for known in found)]
 
 
 def announces_decision(text: str) -> bool:
@@ -386,7 +398,9 @@ def decision_end(text: str, cue: Cue, following: Cue | None = None) -> int:
     limit = cue.start + trailer_start(text[cue.start : following.start if following else None], cue.end - cue.start)
     if cue.starts_paragraph and not (cue.formal or cue.in_text):
         later = islice(sentences(text[cue.end : limit]), 1, None)
-        return next((cue.end + at for at, one in later if is_proceedings(one) or _TASK.match(one)), limit)
+        return next(
+            (cue.end + at for at, sentence in later if is_proceedings(sentence) or _TASK.match(sentence)), limit
+        )
     if cue.starts_paragraph or cue.capitals:
         return next_event_start(text[:limit], cue.end)
     return min(limit, sentence_end(text, cue.end))
@@ -501,7 +515,8 @@ def _runs_into_decision(match: regex.Match[str], rest: str) -> bool:
 
 def _announces_text_below(match: regex.Match[str], *, emphasised: bool) -> bool:
     """Check a verb with nothing after it: "RESOLVED:" announces a decision, "Agreed." is the result of a vote."""
-    verb, capitals = _verb(match), match["verb"].isupper()
+    verb = _verb(match)
+    capitals = match["verb"].isupper()
     if verb == "noted":
         return False
     if verb in ("agreed", "approved") and ":" not in match["after"]:

@@ -95,7 +95,14 @@ _TOKEN = regex.compile(
           ){{0,7}} ) )""",
     regex.VERBOSE,
 )
-_END = regex.compile(r"[\s:;,.()\[\]–—-]*+(?:(?i:and)\W*$|$|(?=[“\"]?(?i:that|be\s+it|whereas)\b)|(?<=:\s)(?=To\s))")
+_END = regex.compile(
+    r"""[\s:;,.()\[\]–—-]*+
+        (?: (?i:and) \W* $ | $                              # the end of the line: ", and", "."
+          | (?= [“"]? (?i: that | be\s+it | whereas ) \b )  # the start of the wording: " - That the hall be let"
+          | (?<=:\s) (?=To\s)                               # ": To let the hall"
+        )""",
+    regex.VERBOSE,
+)
 _TAIL_START = regex.compile(
     rf"""(?<!\s) (?=\s++[(“"‘]?\p{{Lu}})
       (?: (?<=[.;”"]) \s++                                                  # "... be let. (Ash/Elm)"
@@ -106,8 +113,11 @@ _TAIL_START = regex.compile(
     regex.VERBOSE,
 )
 _MOVER_ONLY = regex.compile(
-    r"(?:it\s+was\s+|amendment\s+)?(?:propose[dr]|move[dr]|prop)\b\.?(?:\s+by\b)?\s*+[:–-]?\s*+[^.:;]{3,60}[,.;]?",
-    regex.IGNORECASE,
+    r"""(?: it\s+was\s+ | amendment\s+ )?
+        (?: propose[dr] | move[dr] | prop ) \b \.? (?: \s+ by \b )?  # "It was moved by Cllr Ash,"
+        \s*+ [:–-]? \s*+ [^.:;]{3,60} [,.;]?                         # "Proposer: Ann Ash"
+    """,
+    regex.IX,
 )
 _SECONDER_FIRST = regex.compile(r"(?:and\s+)?(?:(?:seconde[dr]|sec)\b|2nd:)", regex.IGNORECASE)
 _BREAKS_OFF_AT_NAME = regex.compile(rf"(?r).\s\(?(?i:proposed|moved|seconded)\sby(?:\s{ANY_TITLE}\.?)?$")

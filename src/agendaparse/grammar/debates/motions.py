@@ -45,8 +45,10 @@ _CLOSURE = regex.compile(
     regex.IX,
 )
 _DEFERRAL = regex.compile(
-    r"\b(?:matter|item|debate|consideration|question)\s+(?:\w+\s+){0,4}?be\s+(?:now\s+)?(?:deferred|adjourned)",
-    regex.IGNORECASE,
+    r"""\b (?:matter|item|debate|consideration|question) \s+ (?:\w+\s+){0,4}?
+        be \s+ (?:now\s+)? (?:deferred|adjourned)  # "that the debate be now adjourned"
+    """,
+    regex.IX,
 )
 _CONDUCT = regex.compile(
     r"""
@@ -146,9 +148,12 @@ _CHANGES_WORDING = regex.compile(
     regex.IX,
 )
 _CALLED_AMENDMENT = regex.compile(
-    r"(?:^\W*|\bas\s+|\bway\s+of\s+)(?:an|the\s+following|a\s+\w+)\s+(?:\w+\s+)?amendment\b"
-    r"|^\W*(?:as\s+|by\s+way\s+of\s+)?amendment\b|^the\samendment\swas\s(?:\w+ly\s)?\w+[\s,;(–-]*$",
-    regex.IGNORECASE,
+    r"""  (?: ^\W* | \bas\s+ | \bway\s+of\s+ )
+          (?: an | the\s+following | a\s+\w+ ) \s+ (?:\w+\s+)? amendment \b  # "A further amendment", "as an amendment"
+        | ^\W* (?: as\s+ | by\s+way\s+of\s+ )? amendment \b                  # "By way of amendment"
+        | ^the \s amendment \s was \s (?:\w+ly\s)? \w+ [\s,;(–-]* $          # "The amendment was duly lost, "
+    """,
+    regex.IX,
 )
 _RECALLED = regex.compile(  # "the motion, as proposed by", "having been moved by"
     r"(?:\b(?:motion|amendment|proposal|recommendations?),?\s+(?:as\s+)?|\b(?:having|had)\s+been\s+(?:\w+ly\s+)?)$",
@@ -315,7 +320,8 @@ def _with_question(
     move: Move, text: str, mover: Act, seconder: Act | None, before: str, subject: regex.Match[str] | None
 ) -> Move:
     """Add what is moved: its kind, its wording, its aim and whose it is."""
-    between, rest = _between(text, mover, seconder), text[move.end : sentence_end(text, move.end)]
+    between = _between(text, mover, seconder)
+    rest = text[move.end : sentence_end(text, move.end)]
     word = mover.cue.word if mover.cue is not None and mover.cue.form in ("noun", "pair") else ""
     called = f"{word or (subject['question'] if subject else '')} {between}"
     wording, follows = _wording(mover, between, rest, text[move.end :].strip(), is_alone=seconder is None)

@@ -140,7 +140,8 @@ def _did_not_happen(text: str, start: int) -> bool:
 
 
 def _has_other_sense(match: regex.Match[str]) -> bool:
-    text, (start, end) = match.string, match.span()
+    text = match.string
+    start, end = match.span()
     if match.lastgroup == "seconder_label":
         return text.endswith((" a ", " no ", "No "), 0, start) and not _AGENT_NEXT.match(text, end)
     if match.lastgroup not in ("mover_verb", "seconder_verb", "seconder_synonym") or _AGENT_NEXT.match(text, end):

@@ -166,7 +166,8 @@ class _Paragraph:
     """The people and the cues of one paragraph. Each name is given to at most one cue, from left to right."""
 
     def __init__(self, text: str, attending: Sequence[PersonText]) -> None:
-        self._printed, self._attending = text, attending
+        self._printed = text
+        self._attending = attending
         self._text = _CAPITALISED_KEYWORD.sub(lambda match: match.group().lower(), text)
         titled = [_without_next_word(_without_full_stop(person), attending) for person in find_people(self._text)]
         self._people = [_with_office(text, person) for person in find_known(text, attending, titled)]
@@ -296,7 +297,7 @@ class _Paragraph:
             start = self._sentence_start(first - 1)
             while start and self._text.startswith(_PRONOUNS, start) and first - start < MAX_CHARS_FROM_SUBJECT:
                 start = self._sentence_start(start - 1)
-            named = [one for one in self._people if start <= one.start < first]
+            named = [person for person in self._people if start <= person.start < first]
             return _Name(named[0], True) if len(named) == 1 and named[0].start == start else None
         name = self.name_from(first)
         return name if name is not None and name.certain and name.person.end < end else None
@@ -354,11 +355,15 @@ class _Paragraph:
 
     def name_from(self, start: int) -> _Name | None:
         """Return the free name that starts at an offset."""
-        person = next((one for one in self._people if one.start <= start < one.end), None)
+        person = next((candidate for candidate in self._people if candidate.start <= start < candidate.end), None)
         if person is None and (post := _POST.match(self._text, start)) and (holder := self._holder(post)):
-            person = next((one for one in self._people if start < one.start <= post.end() + len(", ")), holder)
+            person = next(
+                (candidate for candidate in self._people if start < candidate.start <= post.end() + len(", ")), holder
+            )
         if person is None and (office := _OFFICE.match(self._text, start)) is not None:
-            titled = (one for one in self._people if office.end() < one.start <= office.end() + len(", "))
+            titled = (
+                candidate for candidate in self._people if office.end() < candidate.start <= office.end() + len(", ")
+            )
             person = next(titled, None) or holder_of(office, self._attending)
         if person is not None:
             return _Name(person, True) if self._is_free(person) else None
@@ -367,11 +372,15 @@ class _Paragraph:
 
     def _name_until(self, end: int) -> _Name | None:
         """Return the free name that ends at an offset."""
-        person = next((one for one in self._people if one.start < end <= one.end), None)
+        person = next((candidate for candidate in self._people if candidate.start < end <= candidate.end), None)
         start = max(0, end - NAME_WINDOW)
         if person is None and (post := _POST_AT_END.search(self._text, max(0, end - OFFICE_WINDOW), end)) is not None:
-            named = (one for one in self._people if one.end + len(", ") == post.start() and self._text[one.end] == ",")
-            subjects = (one for one in named if self._is_subject(_Name(one, True)))  # "Cllr Ash, the Leader"
+            named = (  # "Cllr Ash, the Leader"
+                candidate
+                for candidate in self._people
+                if candidate.end + len(", ") == post.start() and self._text[candidate.end] == ","
+            )
+            subjects = (candidate for candidate in named if self._is_subject(_Name(candidate, True)))
             person = next(filter(self._is_free, subjects), None) or self._holder(post)
         if person is None and (office := _OFFICE_AT_END.search(self._text, start, end)) is not None:
             person = holder_of(office, self._attending)
@@ -386,9 +395,9 @@ class _Paragraph:
         if not (post["remit"] or printed.endswith(("Member", "Holder"))):
             return None
         title = printed.lower().removeprefix("the ")
-        holders = [one for one in self._attending if (one.position or "").lower() == title]
+        holders = [attendee for attendee in self._attending if (attendee.position or "").lower() == title]
         if not holders and (office := _OFFICE.match(printed)) is not None:  # "the Chair of the Council"
-            holders = [one for one in [holder_of(office, self._attending)] if one.name != office.group()]
+            holders = [person for person in [holder_of(office, self._attending)] if person.name != office.group()]
         holder = holders[0] if len(holders) == 1 else PersonText(name=printed)
         return replace(holder, raw=printed, start=post.start(), end=post.end(), role=None, position=None)
 
@@ -443,7 +452,7 @@ class _Paragraph:
         may_be_initials = word.isupper() and len(word) <= 2 and folded != "pc"
         if may_be_initials or not (folded in NON_NAME_WORDS or folded in _NO_NAMES):
             return True
-        return any(folded == fold(one.name.split()[-1]) for one in self._attending if " " in one.name)
+        return any(folded == fold(attendee.name.split()[-1]) for attendee in self._attending if " " in attendee.name)
 
     def _is_free(self, person: PersonText) -> bool:
         return self._taken.isdisjoint(range(person.start, person.end))
@@ -519,7 +528,7 @@ class _Paragraph:
         before = self._text[: seconder.start].rstrip()
         first = max(self._sentence_start(max(0, len(before) - 1)), free_from)
         cues = stand_ins(self._printed, first, min(self._sentence_end(seconder.start), free_until))
-        for cue in sorted(cues, key=lambda one: (one.start > seconder.start, abs(one.start - seconder.start))):
+        for cue in sorted(cues, key=lambda cue: (cue.start > seconder.start, abs(cue.start - seconder.start))):
             is_weak = cue.start > seconder.start or seconder.cue.form in ("synonym", "participle")
             if (cue.form != "synonym" or not is_weak) and (act := self._act(cue, seconder.cue)).person:
                 return Movers(act._replace(certain=False), seconder)
@@ -542,7 +551,8 @@ def _is_enough(pair: Movers) -> bool:
 
 def _called(name: str, attending: Sequence[PersonText]) -> PersonText | None:
     """Return the one attendee who has a first name, or initials with more or other letters than usual."""
-    initials, found = _INITIALS.fullmatch(name), []
+    initials = _INITIALS.fullmatch(name)
+    found = []
     for person in attending:
         words = folded_words(person.name.removeprefix(person.honorific or ""))
         if len(words) < 2:
@@ -551,8 +561,9 @@ def _called(name: str, attending: Sequence[PersonText]) -> PersonText | None:
             fits = words[0] == fold(name)
         else:
             fits = words[0][0] == fold(initials["first"]) and words[-1].startswith(fold(initials["last"]))
-        found += [person] if fits else []
-    return found[0] if len({one.name for one in found}) == 1 else None
+        if fits:
+            found.append(person)
+    return found[0] if len({person.name for person in found}) == 1 else None
 
 
 def _with_office(text: str, person: PersonText) -> PersonText:
@@ -572,9 +583,9 @@ def _without_next_word(person: PersonText, attending: Sequence[PersonText]) -> P
     """Drop an abbreviation or a post after the surname of an attendee: "Cllr Ash AIF", "Cllr Ash Clerk to write"."""
     name, _, word = person.name.rpartition(" ")
     may_be_surname = not ((word.isupper() and not name.isupper()) or word.lower() in JOB_WORDS)
-    if may_be_surname or not person.raw.endswith(word) or any(same_person(person, one) for one in attending):
+    if may_be_surname or not person.raw.endswith(word) or any(same_person(person, attendee) for attendee in attending):
         return person
-    if not any(same_person(name, one) for one in attending):
+    if not any(same_person(name, attendee) for attendee in attending):
         return person
     raw = person.raw.removesuffix(word).rstrip()
     return replace(person, name=name, raw=raw, end=person.start + len(raw))

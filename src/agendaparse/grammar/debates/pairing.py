@@ -107,7 +107,8 @@ def _rank_pairs(
     ends = sorted([*(motions[index].last for index in deciding), *starts])
     seen: Counter[int] = Counter()  # motions so far in each paragraph
     for index in deciding:
-        motion, words = motions[index], _stems(motions[index].text or "")
+        motion = motions[index]
+        words = _stems(motion.text or "")
         nearest = min(bisect_left(starts, motion.last) + seen[motion.last], bisect_right(starts, motion.last))
         seen[motion.last] += 1
         for at in range(max(0, nearest - nearby), min(len(starts), nearest + nearby)):
@@ -154,7 +155,8 @@ def is_related(text: str, other: str) -> bool:
 
 def deciding_motions(motions: Sequence[PrintedMotion]) -> list[int]:
     """Return the indexes of the carried motions. An amendment counts only if it defeated the motion, in a division."""
-    found, main = [], None
+    found = []
+    main = None
     for index, motion in enumerate(motions):
         main = motion if motion.kind in ("original", "substantive") else main
         won_division = main is not None and main.outcome == "lost" and main.last <= motion.last
@@ -172,7 +174,8 @@ def _rank(
         return None
     is_after = resolution.first > motion.last
     low, high = (motion.last, resolution.first) if is_after else (resolution.last, motion.last)
-    gap, is_next = max(high - low, 0), bisect_right(ends, low) >= bisect_left(ends, high)
+    gap = max(high - low, 0)
+    is_next = bisect_right(ends, low) >= bisect_left(ends, high)
     if share >= MIN_REPEATED_SHARE and (is_next or is_after):
         return (0, gap > 0, -share, gap, not is_after)
     if motion.kind == "procedural" or not is_next:

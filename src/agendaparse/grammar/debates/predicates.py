@@ -238,14 +238,17 @@ def starts_with_past_form(text: str) -> bool:
     return word is not None and word[0].lower() in _ALL_PAST_FORMS and word[0].lower() not in _IDIOMS
 
 
-def is_dated(sentence: str, one: Predicate | None = None) -> bool:
+def is_dated(sentence: str, predicate: Predicate | None = None) -> bool:
     """Return whether a phrase at the start of a sentence, or after one of its verbs, names another time or meeting."""
-    return _TIME_FIRST.match(sentence) is not None or (one is not None and _TIME_AFTER.match(one.rest) is not None)
+    return _TIME_FIRST.match(sentence) is not None or (
+        predicate is not None and _TIME_AFTER.match(predicate.rest) is not None
+    )
 
 
 @lru_cache(maxsize=2048)
 def _analyse(sentence: str, printed: str, start: int, end: int) -> Predicate:
-    verb, rest = _LEMMAS[printed], sentence[end : end + WINDOW_CHARS]
+    verb = _LEMMAS[printed]
+    rest = sentence[end : end + WINDOW_CHARS]
     before, group = _split_verb_group(_BRACKETS.sub("", sentence[max(0, start - WINDOW_CHARS) : start]))
     if not group & {"was", "were", *_OPERATIVE_AUXILIARIES} and _NOUN_PHRASE_START.match(before):
         return Predicate(verb, start, end, "modifier", "subordinate", "", rest)

@@ -53,8 +53,11 @@ _PART = regex.compile(
 )
 _ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth")
 _NUMBERED = regex.compile(
-    rf"\b(?i:(?P<word>{'|'.join(_ORDINALS)})\s+(?:amendment|motion|proposal))\b"
-    r"|\b(?i:amendment\s+(?:no\.?\s*)?)(?P<label>[1-9]|[A-H])\b(?!\s*(?i:votes?|members?|for\b|to\s+\d))"
+    rf"""  \b (?i: (?P<word>{"|".join(_ORDINALS)}) \s+ (?:amendment|motion|proposal) ) \b  # "the second amendment"
+         | \b (?i: amendment \s+ (?:no\.?\s*)? ) (?P<label>[1-9]|[A-H]) \b  # "Amendment No. 2", "amendment B"
+           (?! \s* (?i: votes? | members? | for\b | to\s+\d ) )             # not "amendment 5 votes"
+    """,
+    regex.VERBOSE,
 )
 _MOVER = regex.compile(
     r"""
@@ -91,11 +94,19 @@ _INACTION = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _AGAINST_ACTION = regex.compile(
-    r"\b(?:not?|nothing|never|against|refus\w+|reject\w*|object\w*|declin\w+|oppos\w+|refer\w*"
-    r"|remain|stay|leave|left)\b|n['’]t\b",
-    regex.IGNORECASE,
+    r"""  \b (?: not? | nothing | never | against                         # "that no grant be made"
+               | refus\w+ | reject\w* | object\w* | declin\w+ | oppos\w+  # "to decline the offer"
+               | refer\w* | remain | stay | leave | left ) \b             # "that the fees stay as they are"
+        | n['’]t \b                                                       # "that we don't renew"
+    """,
+    regex.IX,
 )
-_CONTRARY = regex.compile(r"\b(?:contrary\s+to|notwithstanding|against)\s+[^,]{0,60}recommendation[^,]{0,30},?")
+_CONTRARY = regex.compile(
+    r"""\b (?: contrary\s+to | notwithstanding | against ) \s+
+        [^,]{0,60} recommendation [^,]{0,30} ,?  # "contrary to the officer's recommendation to refuse,"
+    """,
+    regex.VERBOSE,
+)
 
 
 @dataclass(frozen=True, slots=True)

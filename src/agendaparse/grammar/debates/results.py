@@ -279,7 +279,9 @@ def find_results(text: str) -> tuple[VoteResult, ...]:
         return _results_in(text)
     rewritten = reworded(text)
     printed = rewritten.printed_offset
-    return tuple(replace(one, start=printed(one.start), end=printed(one.end)) for one in _results_in(rewritten.text))
+    return tuple(
+        replace(result, start=printed(result.start), end=printed(result.end)) for result in _results_in(rewritten.text)
+    )
 
 
 @lru_cache(maxsize=2048)  # the outline, the decisions and the debate all ask for the same text
@@ -293,7 +295,9 @@ def _results_in(text: str) -> tuple[VoteResult, ...]:
         if contains_any(sentence.lower(), _STEMS)
         for offset, clause in _clauses(_asserted(sentence))
     )
-    return tuple(filter(None, (_as_analysed(_with_quoted_part(one, text), text) for one in results if one is not None)))
+    return tuple(
+        filter(None, (_as_analysed(_with_quoted_part(result, text), text) for result in results if result is not None))
+    )
 
 
 def outcome_after(text: str, end: int) -> Outcome | None:
@@ -401,7 +405,7 @@ def _is_declared(clause: str) -> bool:
     """Return whether an outcome is stated so plainly that no vote needs to be mentioned."""
     if _TERM_OF_VOTING.search(clause) or _is_announced(clause):
         return True
-    return any(_disposes_of_question(one, clause) for one in find_predicates(clause, past_only=True))
+    return any(_disposes_of_question(predicate, clause) for predicate in find_predicates(clause, past_only=True))
 
 
 def _disposes_of_question(verb: Predicate, clause: str) -> bool:
@@ -426,14 +430,14 @@ def _is_fact(result: VoteResult, clause: str, *, voted: bool, after_seconder: bo
 def _as_analysed(result: VoteResult, text: str) -> VoteResult | None:
     """Apply what the verbs of a result show: when the vote was, whose it was, and whether it was only on procedure."""
     clause = text[result.start : result.end]
-    verbs = [one for one in find_predicates(clause) if one.is_narrated]
+    verbs = [verb for verb in find_predicates(clause) if verb.is_narrated]
     if not verbs or _is_announced(clause):
         return result
-    if all(_is_earlier(one, clause, result) for one in verbs):
+    if all(_is_earlier(verb, clause, result) for verb in verbs):
         return None
     if is_conduct_of_debate(verbs[0].rest) and not _PLAIN_OUTCOME.search(clause) and not result.put:
         return replace(result, reference=QuestionReference("procedural"))
-    return replace(result, body=verbs[0].body if len({one.body for one in verbs}) == 1 else None)
+    return replace(result, body=verbs[0].body if len({verb.body for verb in verbs}) == 1 else None)
 
 
 def _is_earlier(verb: Predicate, clause: str, result: VoteResult) -> bool:
@@ -446,8 +450,10 @@ def _is_earlier(verb: Predicate, clause: str, result: VoteResult) -> bool:
 
 
 def _application_decided(clause: str) -> Aim | None:
-    verbs = (one for one in find_predicates(clause, past_only=True) if one.form == "passive" and one.status != "denied")
-    return next((aim_of(one.verb) for one in verbs if one.subject.lower().endswith(_APPLICATIONS)), None)
+    verbs = (
+        verb for verb in find_predicates(clause, past_only=True) if verb.form == "passive" and verb.status != "denied"
+    )
+    return next((aim_of(verb.verb) for verb in verbs if verb.subject.lower().endswith(_APPLICATIONS)), None)
 
 
 def _with_quoted_part(result: VoteResult, text: str) -> VoteResult:

@@ -79,14 +79,21 @@ _OUTCOME_AFTER_NAMES = regex.compile(
 )
 _FIRST_TITLE = regex.compile(rf"\(?\b(?={ANY_CLLR}\b)", regex.IGNORECASE)
 _NEXT_LIST = regex.compile(rf";|,(?=\s{ANY_CLLR}\b)", regex.IGNORECASE)
-_UNTITLED_NAMES = regex.compile(r"(?r)\b\p{Lu}[\p{L}'’.-]{0,30}(?:(?:,|,?\sand|\s&)?\s\p{Lu}[\p{L}'’.-]{0,30}){0,40}$")
+_UNTITLED_NAMES = regex.compile(
+    r"""(?r) \b \p{Lu} [\p{L}'’.-]{0,30}
+        (?: (?: , | ,?\sand | \s& )? \s \p{Lu} [\p{L}'’.-]{0,30} ){0,40} $  # "Ann Ash, B. Elm and O'Hazel"
+    """,
+    regex.VERBOSE,
+)
 _WORD_LAST = regex.compile(r"(?r)\s\p{Ll}+$")  # the subject of the verb: "Ash and Elm were away, four voted for"
 _WITH_BEFORE = regex.compile(rf"(?r)\b{OUTCOME},?\swith\s$", regex.IGNORECASE)
 _IN_BRACKETS = regex.compile(r"\((?P<names>\p{L}[^()]*)\)\.?")
 _DIVISION_COLUMN = regex.compile(
-    rf"(?:the\s+)?(?P<question>(?:motion|amendment)(?:\s+[1-9A-H](?=\s*(?:$|[:(–-])))?)"
-    rf"(?:\s*[:–-]?\s*\(?(?P<count>{NUMBER})(?:\s+votes?)?\)?)?\s*[:.]?",
-    regex.IGNORECASE,
+    rf"""(?:the\s+)?
+         (?P<question> (?:motion|amendment) (?: \s+ [1-9A-H] (?= \s* (?:$|[:(–-]) ) )? )  # "The Motion", "Amendment 2"
+         (?: \s* [:–-]? \s* \(? (?P<count>{NUMBER}) (?:\s+votes?)? \)? )?                 # "Motion (7 votes)"
+         \s* [:.]?""",
+    regex.IX,
 )
 _MOTION_OR_AMENDMENT = r"(?:(?:first|second|third)\s+)?(?:motion|amendment(?:\s+[1-9A-H]\b(?=\s*\D))?)"
 _DIVIDED_QUESTION = rf"(?P<question>{_MOTION_OR_AMENDMENT})\b"

@@ -26,7 +26,10 @@ _RECALLED = regex.compile(  # "The motion passed by Council asked for a plan"
     rf"\b[Tt]he\smotion\s{OUTCOME}\sby\s(?:the\s)?{OWN_BODY}\s\p{{Ll}}"
 )
 _MOVED = regex.compile(
-    r"\bit\swas\s(?:then\s|\w+ly\s)?(?:moved|proposed)\s(?P<wording>(?:that|(?:not\s)?to)\s.+)", regex.IGNORECASE
+    r"""\b it \s was \s (?: then\s | \w+ly\s )? (?:moved|proposed) \s
+        (?P<wording> (?: that | (?:not\s)? to ) \s .+ )  # "It was then proposed to sell the mower"
+    """,
+    regex.IX,
 )
 
 

@@ -56,23 +56,23 @@ def find_voters(text: str, count: int | None, attending: Sequence[PersonText]) -
     if not is_name_list(text):
         return []
     found = _OFFICE_IN_LIST.finditer(text.rstrip(" .")) if contains_any(text.lower(), OFFICE_STEMS) else ()
-    offices = [one for one in found if not is_known(one.group().strip(" ;,"), attending)]  # "Ash, Mayor and Elm"
+    offices = [match for match in found if not is_known(match.group().strip(" ;,"), attending)]  # "Ash, Mayor and Elm"
     officers = [holder_of(match, attending) for match in offices]
     if officers:
         text = _OFFICE_IN_LIST.sub("", text.rstrip(" .")).removeprefix("and ")
     expected = trailing if count is None else count
     people = _run_together(text, attending) or _listed(text.strip(), attending)
     parts = _short_parts(text) if expected or not people else []
-    if not people and 2 * sum(is_known(one.name, attending) for one in parts) > len(parts):
+    if not people and 2 * sum(is_known(person.name, attending) for person in parts) > len(parts):
         people = parts
     readings = (people, parts, _with_commas_restored(people, attending)) if expected else ()
-    people = next((one for one in readings if len(officers) + len(one) == expected), people)
-    return [*officers, *(one for one in people if not casts_no_vote(one.raw))]
+    people = next((reading for reading in readings if len(officers) + len(reading) == expected), people)
+    return [*officers, *(person for person in people if not casts_no_vote(person.raw))]
 
 
 def casts_no_vote(entry: str) -> bool:
     """Return whether an entry names somebody who is not a voter: "Cllr Ash (absent)", "Action: Cllr Ash"."""
-    return any(not one["hint"] for one in _NO_VOTE.finditer(entry)) or _ACTION.match(entry) is not None
+    return any(not match["hint"] for match in _NO_VOTE.finditer(entry)) or _ACTION.match(entry) is not None
 
 
 def starts_with_voter(text: str, attending: Sequence[PersonText]) -> bool:
@@ -82,7 +82,7 @@ def starts_with_voter(text: str, attending: Sequence[PersonText]) -> bool:
     return (
         is_name_list(text)
         and not _NO_VOTE.search(text)
-        and any(_attends(one, attending) for one in read_entry(text)[:1])
+        and any(_attends(person, attending) for person in read_entry(text)[:1])
     )
 
 
@@ -133,10 +133,10 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
     people = read_entry(text)
     if not starts_with_person(text):
         people = max(
-            people, read_as_members(text), key=lambda found: sum(is_known(one.name, attending) for one in found)
+            people, read_as_members(text), key=lambda found: sum(is_known(person.name, attending) for person in found)
         )
-    people = [one for one, _ in without_descriptions(((one, text) for one in people), [text])]
-    certain = [one for one in people if is_confirmed(one) or _attends(one, attending)]
+    people = [person for person, _ in without_descriptions(((person, text) for person in people), [text])]
+    certain = [person for person in people if is_confirmed(person) or _attends(person, attending)]
     has_ward = text.endswith(" Ward") and text.count(",") == 1 and people[:1] == certain
     if len(certain) == 1 and (certain[0].office or has_ward) and _attends(certain[0], attending):
         return certain  # "Cllr Ash, Hazel Moor", "Ann Ash, Alder Ward"
@@ -146,7 +146,7 @@ def _listed(text: str, attending: Sequence[PersonText]) -> list[PersonText]:
 
 
 def _attends(person: PersonText, attending: Sequence[PersonText]) -> bool:
-    return any(same_person(person, one) for one in attending)
+    return any(same_person(person, attendee) for attendee in attending)
 
 
 def _short_parts(text: str) -> list[PersonText]:
@@ -172,7 +172,8 @@ def _run_together(text: str, attending: Sequence[PersonText]) -> list[PersonText
     if "," in text:
         return []
     names = sorted((person.name for person in attending if " " in person.name), key=len, reverse=True)
-    rest, found = text.strip(" ."), []
+    rest = text.strip(" .")
+    found = []
     while name := next((name for name in names if f"{rest} ".replace(";", " ").startswith(f"{name} ")), None):
         found.append(PersonText(name=name, raw=name))
         rest = rest[len(name) :].lstrip(" ;")

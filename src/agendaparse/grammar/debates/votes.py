@@ -41,9 +41,9 @@ SIDES: dict[Side, str] = {
 NUMBER_WORDS: dict[str, int] = {
     **{word: value for value, word in enumerate(ONES)},
     **{
-        word + (f"-{ONES[one]}" if one else ""): 10 * (ten + 2) + one
+        word + (f"-{ONES[unit]}" if unit else ""): 10 * (ten + 2) + unit
         for ten, word in enumerate(TENS)
-        for one in range(10)
+        for unit in range(10)
     },
     "no": 0, "none": 0, "nil": 0, "nobody": 0, "no-one": 0, "neb": 0, "single": 1, "a": 1, "dim": 0,
     "un": 1, "dau": 2, "dwy": 2, "tri": 3, "tair": 3, "pedwar": 4, "pedair": 4, "pump": 5, "chwech": 6,
@@ -111,7 +111,8 @@ _SCORE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _MEASURE = regex.compile(rf"\s+(?:{MONTH}|days|weeks|months|years)\b", regex.IGNORECASE)  # "by 5 to 7 May"
-_DIGIT, _WORD = regex.compile(r"\d"), regex.compile(r"[a-z]+")
+_DIGIT = regex.compile(r"\d")
+_WORD = regex.compile(r"[a-z]+")
 _MAY_BE_SCORE = regex.compile(  # a cheap test before the patterns for scores
     rf"\d\s*(?:[-–:/]|to)\s*\d|to\s+{NUMBER}|votes\s+(?:each|all|apiece)", regex.IGNORECASE
 )
@@ -266,7 +267,7 @@ def _score(text: str) -> dict[Side, int] | None:
         return None
     if (three := _THREE_COUNTS.search(text)) is not None:
         return {side: parse_int(count) or 0 for side, count in zip(SIDES, three.groups(), strict=True)}
-    match = next((one for one in _SCORE.finditer(text) if not _MEASURE.match(text, one.end())), None)
+    match = next((score for score in _SCORE.finditer(text) if not _MEASURE.match(text, score.end())), None)
     if match is None:
         return None
     first, second = parse_number(match["first"]), parse_number(match["second"])
