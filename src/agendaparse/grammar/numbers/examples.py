@@ -28,7 +28,15 @@ _EXAMPLE = regex.compile(
     """,
     regex.VERBOSE,
 )
-_TOKEN = regex.compile(r"(?P<digits>\d+)|(?P<code>\p{Lu}{1,8}(?=[./\-]?\d))|(?P<space> )|(?P<dash>[-–—])|.")
+_TOKEN = regex.compile(
+    r"""  (?P<digits> \d+ )
+        | (?P<code> \p{Lu}{1,8} (?= [./\-]? \d ) )  # the letters of "FC/12" or "PL7"
+        | (?P<space> \  )
+        | (?P<dash> [-–—] )
+        | .                                         # any other character stands for itself
+    """,
+    regex.VERBOSE,
+)
 _PLAIN_NUMBER = regex.compile(r"[\d.]{1,12}\p{Ll}?[.:)]?\s*")
 _ANY = {"digits": r"\d{1,5}", "code": r"\p{Lu}{1,6}", "space": r"\s*", "dash": "[-–—]"}
 
@@ -54,7 +62,7 @@ def example_title(example: str) -> str:
 @cached(maxsize=16)
 def _number_patterns() -> list[regex.Pattern[str]]:
     examples = filter(None, map(_EXAMPLE.match, active().item_examples))
-    return [_pattern(one) for one in sorted(examples, key=lambda one: -one.end())]
+    return [_pattern(example) for example in sorted(examples, key=lambda example: -example.end())]
 
 
 def _pattern(example: regex.Match[str]) -> regex.Pattern[str]:

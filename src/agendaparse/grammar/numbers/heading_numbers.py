@@ -58,7 +58,8 @@ def parse_range(text: str) -> Label | None:
     step = last.parts[-1] - first.parts[-1] if last.value.isdecimal() else step_between(first, last)  # "24/056-058"
     if step is None or not 0 < step < MAX_ITEMS_TOGETHER:
         return None
-    raw, stop = match.group().strip(), match["stop"] or ""
+    raw = match.group().strip()
+    stop = match["stop"] or ""
     return Label(first.kind, match["value"], raw, match.end(), first.depth, stop, span=step + 1)
 
 
@@ -82,7 +83,8 @@ def step_between(before: Label, after: Label) -> int | None:
     position = next((at for at, (a, b) in enumerate(zip(old, new, strict=False)) if a != b), None)
     if position is None:
         return 0
-    step, rest = new[position] - old[position] - (before.span - 1), new[position + 1 :]
+    step = new[position] - old[position] - (before.span - 1)
+    rest = new[position + 1 :]
     unchanged = rest == old[position + 1 :]
     restarted = all(part <= 1 for part in rest) or position >= shape.count("#") - 1  # "6.2" to "7.3"
     carried_on = step == 1 and rest[-1:] == (old[-1] + 1,)  # "24/118" to "25/119"

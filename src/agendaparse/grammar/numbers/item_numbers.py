@@ -5,8 +5,10 @@ from __future__ import annotations
 from agendaparse.grammar import lazy_regex as regex
 
 _NAMED = regex.compile(
-    r"(?:agenda\s+)?item(?:\s+(?:no\.?|number))?\s*[:.]?\s*(?P<number>\d{1,3}(?:\.\d{1,2})?\s?(?:[a-z]|\([a-z]{1,4}\))?)\.?",
-    regex.IGNORECASE,
+    r"""(?:agenda\s+)? item (?: \s+ (?:no\.?|number) )? \s* [:.]? \s*               # "Agenda Item No. 5"
+        (?P<number> \d{1,3} (?:\.\d{1,2})? \s? (?: [a-z] | \([a-z]{1,4}\) )? ) \.?  # "Item 5.2", "Item 5 (iv)"
+    """,
+    regex.IX,
 )
 _LABEL = regex.compile(r"(?:agenda\s+)?item(?:\s+(?:no\.?|number))?\s*:?", regex.IGNORECASE)
 _NUMBER = regex.compile(r"\d{1,3}(?:\.\d{1,2})?\s?(?:[a-z]|\([a-z]{1,4}\))?\.?", regex.IGNORECASE)

@@ -123,7 +123,13 @@ _DECIMAL = regex.compile(r"\d{1,4}(?:\.\d{1,3})+\p{Ll}?")
 _TITLE_START = regex.compile(r"""[\p{Lu}\d"'“‘(]|$""")
 _CAPITALISED = regex.compile(r"\p{Lu}\p{Ll}")
 _DIGITS = regex.compile(r"\d+")
-_SUBDIVISION = regex.compile(r"(?<=\d)(?:\.?(?P<part>\p{Ll}|[ivx]{2,4})|\((?P<part>\p{Ll}+|\d\d?)\)|(?P<part>[A-H]))$")
+_SUBDIVISION = regex.compile(
+    r"""(?<=\d) (?: \.? (?P<part> \p{Ll} | [ivx]{2,4} )  # "12a", "12.iv"
+                  | \( (?P<part> \p{Ll}+ | \d\d? ) \)    # "12(a)", "12(3)"
+                  | (?P<part> [A-H] )                    # "12B"
+                ) $""",
+    regex.VERBOSE,
+)
 _TWO_LEVELS = regex.compile(r"\d{1,3}\.\d{1,3}|(?P<letter>[A-Z])[./]?\d{1,2}")  # "5.1"; "B1" is item 1 of part B
 _RANGE_SEPARATOR = regex.compile(RANGE_SEPARATOR)
 _NOT_SHAPE = regex.compile(r"[^\p{L}#]+")
@@ -196,7 +202,7 @@ def resolve_ambiguous(label: Label, previous: Label | None) -> Label:
     """Decide whether "i", "v" or "x" is a letter or a Roman numeral, from the label before it."""
     if previous is None or label.kind not in _LETTERED or not roman_value(label.value):
         return label
-    ranks = (_rank(previous.kind, one.value) for one in (previous, label))
+    ranks = (_rank(previous.kind, compared.value) for compared in (previous, label))
     is_next = previous.kind in _LETTERED and _is_next_rank(*ranks)
     return replace(label, kind=previous.kind, depth=previous.depth) if is_next else label
 

@@ -98,8 +98,10 @@ _TO_FOLLOW = regex.compile(rf"[(\[]\s*(?:pages?\s+)?(?:{_FOLLOW})\s*[)\]]", rege
 _TO_FOLLOW_UNBRACKETED = regex.compile(rf"\s*(?:pages?\s+)?(?:{_FOLLOW})\.?\s*", regex.IGNORECASE)
 _ONE_SPAN = regex.compile(rf"(?P<first>{_NUMBER})(?:\s*(?:-|–|—|to|i)\s*(?P<last>{_NUMBER}))?", regex.IGNORECASE)
 _PAGE_STAMP = regex.compile(
-    rf"{_OF_WHAT}(?:{_PAGE}|tudalen)\s+(?:no\.?\s*|number\s+)?(?P<number>\d{{1,4}}|[ivxl]{{1,7}}|[A-Z]\d{{1,3}})",
-    regex.IGNORECASE,
+    rf"""{_OF_WHAT} (?:{_PAGE}|tudalen) \s+ (?: no\.?\s* | number\s+ )?
+         (?P<number> \d{{1,4}} | [ivxl]{{1,7}} | [A-Z]\d{{1,3}} )  # "Pack page 12", "Page iv", "Page No. B3"
+    """,
+    regex.IX,
 )
 _STAMP_IN_TEXT = regex.compile(r"(?<!\S)(?:Page|Tudalen)\s+(?P<number>\d{1,4})(?!\S)")  # "page 4" is a reference
 _ITEM_STAMP = regex.compile(
@@ -125,7 +127,10 @@ _PAGE_NUMBER = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _COUNTED = regex.compile(
-    r"\b(?:page|tudalen)\s*(?:\|\s*)?(?P<number>\d{1,4})\s*(?:of|o|/)\s*(?P<of>\d{1,4})\b", regex.IGNORECASE
+    r"""\b (?:page|tudalen) \s* (?:\|\s*)?
+        (?P<number>\d{1,4}) \s* (?:of|o|/) \s* (?P<of>\d{1,4}) \b  # "Page 2 of 9", "Page | 2/9", "Tudalen 2 o 9"
+    """,
+    regex.IX,
 )
 _P_NUMBER = regex.compile(r"\bp\.?\s?\d")
 _MAX_NOTICE_CHARS = 200
@@ -260,7 +265,7 @@ def _range(match: regex.Match[str] | None) -> PageRangeText | None:
         return None
     groups = match.groupdict()
     found = _ONE_SPAN.finditer(groups.get("spans") or "")
-    spans = [(parse_int(one["first"]) or 0, parse_int(one["last"] or one["first"]) or 0) for one in found]
+    spans = [(parse_int(span["first"]) or 0, parse_int(span["last"] or span["first"]) or 0) for span in found]
     if any(not 0 < first <= last for first, last in spans):
         return None
     first, last = min((first for first, _ in spans), default=None), max((last for _, last in spans), default=None)
@@ -270,7 +275,11 @@ def _range(match: regex.Match[str] | None) -> PageRangeText | None:
 
 
 _ATTACHED = regex.compile(
-    r"(?<!\bnot\s|\bno\s\w+\s)\b(?:attached|enclosed|herewith|amgaeedig)\b(?![ -]\w)|\bthe attached\b", regex.I
+    r"""  (?<! \bnot\s | \bno\s\w+\s )                               # not "no papers attached"
+          \b (?:attached|enclosed|herewith|amgaeedig) \b (?![ -]\w)  # "(copy enclosed)", not "enclosed garden"
+        | \b the\ attached \b                                        # "to note the attached report"
+    """,
+    regex.IX,
 )
 
 

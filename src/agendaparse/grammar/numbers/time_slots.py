@@ -35,4 +35,6 @@ def _are_serial(labels: Sequence[str]) -> bool:
 
 def start_with_times(titles: Sequence[str]) -> bool:
     """Whether most titles start with a time."""
-    return len(titles) >= MIN_TIMED_ITEMS and 2 * sum(TIME_SLOT.match(one) is not None for one in titles) > len(titles)
+    return len(titles) >= MIN_TIMED_ITEMS and 2 * sum(TIME_SLOT.match(title) is not None for title in titles) > len(
+        titles
+    )
