@@ -20,7 +20,9 @@ def build_patterns(path: Path = precompiled.PATH) -> None:
         if not module.name.endswith("__main__"):
             with suppress(Exception):  # a module that needs an extra compiles its patterns on first use
                 importlib.import_module(module.name)
-    precompiled.write({one.key for one in gc.get_objects() if type(one) is lazy_regex.LazyPattern}, path)
+    precompiled.write(
+        {candidate.key for candidate in gc.get_objects() if type(candidate) is lazy_regex.LazyPattern}, path
+    )
 
 
 if __name__ == "__main__":

@@ -235,10 +235,12 @@ def _date_matches(text: str) -> list[regex.Match[str]]:
     """The matches of all date patterns, in printed order. An earlier pattern wins where two overlap."""
     lower = text.lower() if text.isascii() else lower_case(text)
     months = list(_MONTH_NAME.finditer(lower))
-    matches = [one for one in _find_near(_DAY_FIRST, text, months) if _is_title(one) or not _is_numbering(one, "day")]
-    matches += _find_near(_DAY_IN_WORDS, text, [one for one in months if lower.endswith(" of ", 0, one.start())])
-    before_days = [one for one in months if _DAY_AFTER_MONTH.match(lower, one.end())]
-    matches += [one for one in _find_near(_MONTH_FIRST, text, before_days) if not _overlaps(one, matches)]
+    matches = [
+        match for match in _find_near(_DAY_FIRST, text, months) if _is_title(match) or not _is_numbering(match, "day")
+    ]
+    matches += _find_near(_DAY_IN_WORDS, text, [month for month in months if lower.endswith(" of ", 0, month.start())])
+    before_days = [month for month in months if _DAY_AFTER_MONTH.match(lower, month.end())]
+    matches += [match for match in _find_near(_MONTH_FIRST, text, before_days) if not _overlaps(match, matches)]
     for match in _find_near(_NUMERIC_DATE, text, _THREE_NUMBERS.finditer(text)):
         if _is_numeric_date(match) and not _overlaps(match, matches) and not _is_numbering(match):
             matches.append(match)

@@ -49,7 +49,11 @@ _ADDRESSEES = regex.compile(rf"(?:(?:to|all|the)\s+){{0,3}}(?:members|{CLLRS})\s
 _SENTENCE = regex.compile(r"(?:\w+\s){1,4}(?:will|is|are|was|were|has)\s")  # "This meeting will be streamed"
 _ADDRESS_PARTS = regex.compile(r",\s|\s[-–—]\s|\s(?:at|of)\s")
 _NEVER_A_BUILDING = regex.compile(
-    rf"(?i)\b(?!forum)(?:{COMMITTEE_OR_EXECUTIVE}|scrutiny|working\s\w+)(?:$|\s[-–—(])|^[^,]*\b(?:council|meeting)$"
+    rf"""  \b (?!forum) (?: {COMMITTEE_OR_EXECUTIVE} | scrutiny | working\s\w+ )
+           (?: $ | \s[-–—(] )                # "Finance Committee", "Working Group (Parks)"
+         | ^ [^,]* \b (?:council|meeting) $  # "Annual Parish Meeting"
+    """,
+    regex.IX,
 )
 _SERVICE = regex.compile(r"(?i)\w{4}(?:ment|tion|ship|logy|(?:ance|ity)$)s?\b")  # "Enforcement", but not "Clement"
 _HONORIFICS = regex.compile(rf"^(?:{HONORIFIC}\s){{1,3}}")

@@ -93,7 +93,7 @@ def judge_break(above: str, below: str) -> Break:
 
 def ends_mid_phrase(text: str, *endings: Ending) -> bool:
     """Return whether a line breaks off after a comma, a dash, a word such as "of" or "and", or one of `endings`."""
-    return _OPEN_END.match(text) is not None or any(_ENDINGS[one].match(text) for one in endings)
+    return _OPEN_END.match(text) is not None or any(_ENDINGS[ending].match(text) for ending in endings)
 
 
 def needs_next_word(text: str) -> bool:

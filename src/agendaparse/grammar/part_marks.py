@@ -43,12 +43,19 @@ _START = r"\W{0,6}(?:(?i:section|part)\ \w\W+|\d[\d.]{0,4}\s)?(?=\p{Lu})"  # "##
 _LINE_START = regex.compile(_START)
 _END_OF_LABEL = regex.compile(rf" ?[|\t]|{DASH} ")
 _RUN_IN_RECOMMENDATION = regex.compile(
-    r"(?<=\.) (?=Recommend|RECOMMEND|It is recommended)|(?<!(?i:officer)) (?=R(?i:ecommendations?)$)"
+    r"""  (?<=\.) \ (?= Recommend | RECOMMEND | It\ is\ recommended )  # "Costs rose. It is recommended"
+        | (?<!(?i:officer)) \ (?= R(?i:ecommendations?) $ )            # "Costs Recommendation"
+    """,
+    regex.VERBOSE,
 )
 _LABELS = frozenset({Mark.AUTHOR, Mark.RECOMMENDATION, Mark.PRESENT})
 _PRESENT_HINTS = ("present", "attend", "sederunt", "resennol")  # a cheap test before `_LIST_LABEL`
 _CLERK = regex.compile(
-    rf"(?i)^(?:\w+ )?clerk\b|\s(?:(?:parish|town) )?clerk(?: to the \w+| (?:and|&) \w+)? ?{LABEL_MARK}"
+    rf"""  ^ (?:\w+\ )? clerk \b                                      # "Town Clerk"
+         | \s (?: (?:parish|town) \  )? clerk
+           (?: \ to\ the\ \w+ | \ (?:and|&)\ \w+ )? \ ? {LABEL_MARK}  # "Elm Parish Council Clerk & RFO: Ann Ash"
+    """,
+    regex.IX,
 )
 _MEMBERS = regex.compile(
     rf"""{_START}(?i:
@@ -70,15 +77,34 @@ _AGENDA = regex.compile(
     )\W*$""",
     regex.VERBOSE,
 )
-_ITEM = regex.compile(r"\W{0,3}(?i:(?:agenda )?item )?\p{Lu}{0,3}\d[\d/.]{0,8}[:)]?\s\W{0,3}(?P<title>\p{Lu}\D{3}.*)")
-_USUAL_ITEM = regex.compile(r"(?i)(?:to \w+ |welcome and )?(?:apologies|declarations? of|minutes|any other business)\b")
+_ITEM = regex.compile(
+    r"""\W{0,3} (?i: (?:agenda\ )? item\  )?
+        \p{Lu}{0,3} \d [\d/.]{0,8} [:)]? \s
+        \W{0,3} (?P<title> \p{Lu} \D{3} .* )  # "Item 4: Allotments", "FC25/12 Allotments"
+    """,
+    regex.VERBOSE,
+)
+_USUAL_ITEM = regex.compile(
+    r"""(?: to\ \w+\  | welcome\ and\  )?                                        # "To receive apologies"
+        (?: apologies | declarations?\ of | minutes | any\ other\ business ) \b  # "Declarations of interest"
+    """,
+    regex.IX,
+)
 _MINUTES = regex.compile(rf"{_START}(?i:(?:draft |previous |unconfirmed )?minutes?\b(?:.{{0,100}}\d{{4}})?\W*$)")
 _DECISION = regex.compile(
-    rf"\b(?:RESOLVED|AGREED|(?:Resolved|Agreed|^Decision) ?{LABEL_MARK}|(?:Resolved|was resolved) t)"
+    rf"""\b (?: RESOLVED | AGREED
+              | (?: Resolved | Agreed | ^Decision ) \ ? {LABEL_MARK}  # "Agreed:", "Decision -"
+              | (?: Resolved | was\ resolved ) \ t                    # "Resolved to", "It was resolved that"
+            )""",
+    regex.VERBOSE,
 )
 _TITLED_REPORT = regex.compile(r"(?i)(?:officer |clerk['’]s )?report(?: \w| title)?(?::| [-–—]) \w")
 _REQUEST = regex.compile(
-    rf"{_START}(?i:(?:\w+ ){{1,4}}(?:(?:is|are) (?:\w+ )?(?:asked|recommended|requested|invited)|recommend)\b)"
+    rf"""{_START} (?i: (?:\w+\ ){{1,4}}
+             (?: (?:is|are) \ (?:\w+\ )? (?:asked|recommended|requested|invited)  # "2.1 Members are now asked to"
+               | recommend                                                        # "Officers recommend"
+             ) \b )""",
+    regex.VERBOSE,
 )
 _STATUS_HEADER = regex.compile(r"(?i)\b(?:status|b?rag|rating|r/a/g|traffic light|red/amber/green)\b")
 _STATUS = regex.compile(

@@ -100,7 +100,11 @@ _CONTINUATION = regex.compile(r"\p{Ll}+")
 _URL = regex.compile(r"(?:https?://|www\.)\S*$", regex.IGNORECASE)
 _URL_OPEN_END = regex.compile(r"[/%=&?_#\-+~]$|%[0-9A-Fa-f]$")
 _URL_PART = regex.compile(
-    r"[/%?=&#_.]|[\w\-.~]*(?:%[0-9A-Fa-f]{2}|=|_|/[^/\s]*/)|[\w\-]+\.(?:pdf|docx?|xlsx?|html?|aspx?|php)\b"
+    r"""  [/%?=&#_.]                                                     # "/minutes", "?id"
+        | [\w\-.~]* (?: %[0-9A-Fa-f]{2} | = | _ | /[^/\s]*/ )            # "May%20agenda", "id=4", "files/2026/"
+        | [\w\-]+ \. (?: pdf | docx? | xlsx? | html? | aspx? | php ) \b  # "agenda.pdf"
+    """,
+    regex.VERBOSE,
 )
 _COMMON_SIGNS = re.compile("[£‘’“”–•]")
 _LOWER_CASE_OR_SPACE = bytes(code if chr(code).isalnum() else ord(" ") for code in range(256)).lower()

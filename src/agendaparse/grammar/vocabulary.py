@@ -128,7 +128,8 @@ class WordList(Generic[T]):
         self, name: ListName, built_in: Mapping[str, T] | None = None, key: Callable[[str], Hashable] = fold
     ) -> None:
         """Store the built-in words. `key` gives the form in which words are compared."""
-        self._name, self.key = name, key
+        self._name = name
+        self.key = key
         self.built_in = built_in or {}
 
     @property
@@ -187,5 +188,5 @@ def phrase_pattern(phrases: Iterable[str]) -> regex.Pattern[str]:
 def _any_spelling(phrases: Iterable[str]) -> str:
     """Write a pattern for the phrases with or without their accents, and with any kind of apostrophe or dash."""
     spellings = {spelling.replace("’", "'") for phrase in phrases for spelling in (phrase, fold(phrase))}
-    spellings |= {one.replace(" & ", "&").replace("&", mark) for one in spellings for mark in ("&", " & ")}
+    spellings |= {spelling.replace(" & ", "&").replace("&", mark) for spelling in spellings for mark in ("&", " & ")}
     return regex.any_of(spellings).replace("'", "['’]").replace(r"\-", "[-‐–—]")
