@@ -29,7 +29,7 @@ from agendaparse.grammar.tables.money_columns import (
 )
 from agendaparse.grammar.tables.payments import (
     PENNY,
-    Entry,
+    MoneyEntry,
     Subject,
     after_other_sum,
     continues_other_sum,
@@ -476,7 +476,7 @@ class _Ledger:
             if amounts - known - self._others - self._parts and not _is_other_money(sentence):
                 yield sentence
 
-    def _claim(self, entry: Entry) -> bool:
+    def _claim(self, entry: MoneyEntry) -> bool:
         """Use up the payment of a row, or find that it needs none."""
         amounts = [abs(amount) for amount in map(pounds_of, (entry.amounts[entry.paid], *entry.amounts))]
         if (found := next((amount for amount in amounts if self._unused[amount]), None)) is not None:

@@ -15,7 +15,7 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label, is_label
 from agendaparse.grammar.debates.action_labels import ACTION_NUMBER
-from agendaparse.grammar.debates.motion_lines import Part, is_split_before_seconder, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, is_split_before_seconder, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import parse_side
@@ -140,12 +140,12 @@ def _role_in_motion(blocks: Sequence[Block], index: int) -> Role | None:
     """The role of a line of a motion that is set out as a block, however it is styled and wherever it is."""
     text = blocks[index].text
     parts = parts_of(text)
-    if parts == {Part.OUTCOME} and not cues_in(blocks[index]):
+    if parts == {LinePart.OUTCOME} and not cues_in(blocks[index]):
         return Role(RoleName.VOTE, "an outcome on a line of its own")
     below = blocks[index + 1].text if index + 1 < len(blocks) else ""
-    if parts and parts <= {Part.CAPTION, Part.SERIAL}:
+    if parts and parts <= {LinePart.CAPTION, LinePart.SERIAL}:
         parts = parts_of(below)
-    is_motion = Part.MOVER in parts or (index > 0 and is_split_before_seconder(blocks[index - 1].text, text))
+    is_motion = LinePart.MOVER in parts or (index > 0 and is_split_before_seconder(blocks[index - 1].text, text))
     return Role(RoleName.MOTION, "names the movers, or is their caption") if is_motion else None
 
 

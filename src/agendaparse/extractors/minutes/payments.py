@@ -31,7 +31,7 @@ from agendaparse.grammar.tables.money_columns import (
     split_header,
 )
 from agendaparse.grammar.tables.payments import (
-    Entry,
+    MoneyEntry,
     Subject,
     are_payments,
     continues_other_sum,
@@ -330,7 +330,7 @@ class _List:
     header: Sequence[str] = ()
     is_announced: bool = False
     table: TableText | None = None
-    rows: list[Entry | tuple[str, ...]] = field(default_factory=list)
+    rows: list[MoneyEntry | tuple[str, ...]] = field(default_factory=list)
     blocks: list[Block] = field(default_factory=list)
 
 
@@ -384,7 +384,7 @@ class _Reader:
             rows = takewhile(lambda line: not split_heading(line.text, in_list=True)[0], lines)
             self._judge([entry for line in rows for entry in read_entries(line.text)])
 
-    def _judge(self, entries: Sequence[Entry], *captions: str) -> None:
+    def _judge(self, entries: Sequence[MoneyEntry], *captions: str) -> None:
         above = [self._heading, *(line.text for line in self._gap[-MAX_LINES_BETWEEN_ROWS:])]
         if are_payments(entries, [self._title, *above, *captions]):
             gap = self._gap[-1:]  # it may be the header
@@ -414,7 +414,7 @@ class _Reader:
         elif not heading:
             self._read_text(line)
 
-    def _read_rows(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
+    def _read_rows(self, entries: Sequence[MoneyEntry], blocks: Sequence[Block]) -> None:
         """Add the entries of a line to the list. If the list ends among them, the rest are balances."""
         rows = _until_end_of_list(entries)
         if rows:
@@ -423,10 +423,10 @@ class _Reader:
         if len(rows) < len(entries) and self._has_rows:
             self._set_subject("Balances")
 
-    def _follows_total(self, entry: Entry) -> bool:
+    def _follows_total(self, entry: MoneyEntry) -> bool:
         """Whether an entry that is no total comes straight after the total of the list, and so is not part of it."""
         last = self._list.rows[-1] if self._list and self._list.rows and not self._gap else ()
-        labels = last.before if isinstance(last, Entry) else last
+        labels = last.before if isinstance(last, MoneyEntry) else last
         return _is_payment(entry) and _is_final_total(labels)
 
     def _read_text(self, line: _Line) -> None:
@@ -488,7 +488,7 @@ class _Reader:
         self._gap = []
         self._purpose_last = False
 
-    def _add(self, entries: Sequence[Entry], blocks: Sequence[Block]) -> None:
+    def _add(self, entries: Sequence[MoneyEntry], blocks: Sequence[Block]) -> None:
         gap = [line for line in self._gap[-MAX_LINES_BETWEEN_ROWS:] if any(map(str.isalpha, line.text))]
         first, *others = entries
         self._payee_style = None
@@ -502,19 +502,19 @@ class _Reader:
                 self._payee_style = _list_style(blocks[0]) if blocks[0].number else None
         self._extend_list([first, *others], blocks, gap)
 
-    def _lacks_payee(self, entry: Entry, gap: Sequence[_Line]) -> bool:
+    def _lacks_payee(self, entry: MoneyEntry, gap: Sequence[_Line]) -> bool:
         """Whether an amount is on a line of its own, and its words are in the lines above. A total needs none."""
         if entry.before or entry.after:
             return False
         return not is_sum_of_last(entry.pounds, self._paid) or (bool(gap) and is_total_label(gap[-1].text))
 
-    def _extend_list(self, entries: Sequence[Entry], blocks: Sequence[Block], gap: Sequence[_Line]) -> None:
+    def _extend_list(self, entries: Sequence[MoneyEntry], blocks: Sequence[Block], gap: Sequence[_Line]) -> None:
         """Add rows. The lines above them are the header of a new list, or rows without an amount in an open one."""
         if self._list is None:
             is_announced = self._in_title or self._has_rows or self._is_announced
             self._list = _List(self._heading or None, gap[-1].text.split("\t") if gap else (), is_announced)
         else:
-            self._list.rows += [Entry(tuple(line.text.split("\t"))) for line in gap]
+            self._list.rows += [MoneyEntry(tuple(line.text.split("\t"))) for line in gap]
         self._list.rows += entries
         self._list.blocks += blocks
         self._paid += [entry.pounds for entry in entries if _is_payment(entry)]
@@ -576,7 +576,7 @@ class _Reader:
         return self._tables
 
 
-def _is_payment(entry: Entry) -> bool:
+def _is_payment(entry: MoneyEntry) -> bool:
     return bool(entry.amounts and (entry.before or entry.after)) and not any(map(is_total_label, entry.before))
 
 
@@ -584,9 +584,9 @@ def _is_final_total(labels: Sequence[str]) -> bool:
     return any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
 
 
-def _until_end_of_list(entries: Sequence[Entry]) -> list[Entry]:
+def _until_end_of_list(entries: Sequence[MoneyEntry]) -> list[MoneyEntry]:
     """The entries of a line before any balance, and up to the total of those before it."""
-    rows: list[Entry] = []
+    rows: list[MoneyEntry] = []
     for entry in takewhile(lambda one: not any(map(is_balance_label, one.before)), entries):
         rows.append(entry)
         if _is_final_total(entry.before) and is_sum_of_last(entry.pounds, [one.pounds for one in rows[:-1]]):
@@ -594,7 +594,7 @@ def _until_end_of_list(entries: Sequence[Entry]) -> list[Entry]:
     return rows
 
 
-def _entries_if_paid(table: TableText) -> list[Entry]:
+def _entries_if_paid(table: TableText) -> list[MoneyEntry]:
     """The rows that would be payments if a table were a list of them, which those in a column of receipts would not."""
     money = read_money(table.columns, table.rows, ("Payments",))
     rows = [row for row, cells in zip(table.rows, money, strict=True) if any(cell.payment for cell in cells)]
@@ -618,7 +618,7 @@ def _lines_of_table(table: Table) -> Iterator[_Line]:
 
 def _laid_out(found: _List) -> TableText | None:
     """Set lines in columns: the words before the amounts, the amounts aligned on the one paid, and the words after."""
-    entries = [row for row in found.rows if isinstance(row, Entry)]
+    entries = [row for row in found.rows if isinstance(row, MoneyEntry)]
     payments = [entry for entry in entries if _is_payment(entry)]
     is_certain = found.is_announced and any("£" in amount for entry in entries for amount in entry.amounts)
     if len(payments) < (1 if is_certain else 2):
@@ -655,7 +655,7 @@ def _fitted(found: _List, table: TableText) -> TableText:
     is_ragged = not table.columns and all(sum(map(_is_amount, row)) < 2 for row in table.rows)
     rows: list[tuple[str, ...]] = []
     for row in found.rows:
-        if isinstance(row, Entry):
+        if isinstance(row, MoneyEntry):
             rows.append(_fitted_row(row, width, paid, of_words))
         else:
             entries = _misplaced_entries(row, paid, range(width) if is_ragged else of_words)
@@ -671,7 +671,7 @@ def _columns_of_words(table: TableText) -> Iterator[int]:
             yield column
 
 
-def _misplaced_entries(row: Sequence[str], paid: int, other_columns: Iterable[int]) -> Sequence[Entry]:
+def _misplaced_entries(row: Sequence[str], paid: int, other_columns: Iterable[int]) -> Sequence[MoneyEntry]:
     """Read a row as a line, if its amount shares its cell with words or is in one of some other columns."""
     if read_amount(row[paid]):
         return []
@@ -688,7 +688,7 @@ def _with_rows(table: TableText, rows: Sequence[tuple[str, ...]]) -> TableText:
     return table._replace(rows=tuple(rows), colours=colours)
 
 
-def _fitted_row(entry: Entry, width: int, paid: int, of_words: Sequence[int]) -> tuple[str, ...]:
+def _fitted_row(entry: MoneyEntry, width: int, paid: int, of_words: Sequence[int]) -> tuple[str, ...]:
     """The cells of an entry in a table, given its column of amounts paid and its columns of words."""
     cells = [""] * width
     texts = [*entry.before, *entry.after]

@@ -29,7 +29,7 @@ MAX_SERIAL_WORDS = 3  # "Minute No. 31/12"
 MAX_TOKENS = 12
 
 
-class Part(StrEnum):
+class LinePart(StrEnum):
     """What a token of a motion's line is."""
 
     CUE = auto()  # "COUNCIL RESOLUTION", which makes the wording a resolution
@@ -47,7 +47,7 @@ class Part(StrEnum):
 class Token(NamedTuple):
     """A label or a name, as printed."""
 
-    part: Part
+    part: LinePart
     text: str
 
 
@@ -142,12 +142,12 @@ def parse_motion_line(text: str, *, below_label: bool = False) -> MotionLine | N
     if text[:1] in _QUOTATION_MARKS:  # only an outcome is read in quotation marks; anything else is being cited
         quoted = _TOKEN.fullmatch(text.strip(f"{_QUOTATION_MARKS}.) "))
         outcome = quoted["OUTCOME"] if quoted else None
-        return MotionLine((Token(Part.OUTCOME, outcome),), len(text)) if outcome else None
+        return MotionLine((Token(LinePart.OUTCOME, outcome),), len(text)) if outcome else None
     tokens: list[Token] = []
     at = 0
     while len(tokens) < MAX_TOKENS and (match := _TOKEN.match(text, at, MAX_LINE_CHARS)) is not None:
         name = match.lastgroup or ""
-        tokens.append(Token(Part[name], match[name]))
+        tokens.append(Token(LinePart[name], match[name]))
         at = match.end()
         if (end := _END.match(text, at)) is not None:
             return MotionLine(tuple(tokens), end.end())
@@ -159,7 +159,7 @@ def _may_be_serial(text: str) -> bool:
 
 
 @lru_cache(maxsize=2048)
-def parts_of(text: str) -> frozenset[Part]:
+def parts_of(text: str) -> frozenset[LinePart]:
     """Return the kinds of token in a text that is a line of a motion and nothing else; empty for any other text."""
     line = parse_motion_line(text) if len(text) <= MAX_LINE_CHARS else None
     return frozenset(token.part for token in line.tokens) if line and line.end == len(text) else frozenset()
@@ -174,24 +174,26 @@ def splits_movers(above: str, below: str) -> bool:
     """Return whether two lines are one statement about the movers, broken before the seconder or before a name."""
     if _SECONDER_FIRST.match(below) is not None:
         return is_split_before_seconder(above, below) or (below[:1].islower() and has_move(above))
-    return _BREAKS_OFF_AT_NAME.match(above) is not None and below[:1].isupper() and Part.MOVER not in parts_of(below)
+    return (
+        _BREAKS_OFF_AT_NAME.match(above) is not None and below[:1].isupper() and LinePart.MOVER not in parts_of(below)
+    )
 
 
 def is_outcome_line(text: str) -> bool:
     """Return whether a text is only the outcome of a vote: "CARRIED", "Motion Passed (5 to 0)"."""
-    return parts_of(text) == {Part.OUTCOME}
+    return parts_of(text) == {LinePart.OUTCOME}
 
 
 def may_be_caption(text: str) -> bool:
     """Return whether a text can announce a motion. "Proposal" does so above movers, but is also a field of a form."""
-    return parts_of(text) - {Part.SERIAL} == {Part.CAPTION} or _LOOSE_CAPTION.fullmatch(text) is not None
+    return parts_of(text) - {LinePart.SERIAL} == {LinePart.CAPTION} or _LOOSE_CAPTION.fullmatch(text) is not None
 
 
 def tail_start(text: str) -> int:
     """Return where the movers or the outcome start at the end of a motion's wording; the length of the text if not."""
     for gap in _TAIL_START.finditer(text, max(0, len(text) - MAX_LINE_CHARS)):
         parts = parts_of(text[gap.end() :])
-        if parts & {Part.MOVER, Part.MOVERS, Part.SLASH} or parts == {Part.OUTCOME}:
+        if parts & {LinePart.MOVER, LinePart.MOVERS, LinePart.SLASH} or parts == {LinePart.OUTCOME}:
             return gap.end()
     return len(text)
 
@@ -203,7 +205,7 @@ def kind_of_caption(caption: str) -> MotionKind:
 
 
 def person_named(name: str, attending: Sequence[PersonText]) -> PersonText:
-    """Return the person in a `Part.NAME` token, who may be named by an office alone."""
+    """Return the person in a `LinePart.NAME` token, who may be named by an office alone."""
     if (office := _OFFICE_ONLY.fullmatch(name)) is not None:
         return holder_of(office, attending)
     prefix = _OFFICE_BEFORE_NAME.match(name)

@@ -261,7 +261,7 @@ _WORD = regex.compile(r"\p{L}")
 _PUNCTUATION = " -–—:;,=…"
 
 
-class Entry(NamedTuple):
+class MoneyEntry(NamedTuple):
     """A line of a list of amounts.
 
     Attributes:
@@ -384,7 +384,7 @@ def looks_like_payment(row: str, *, under_finance: bool) -> bool:
     return is_cost and not any(is_balance_label(cell) for entry in read_entries(row)[:1] for cell in entry.before)
 
 
-def are_payments(entries: Sequence[Entry], headings: Sequence[str]) -> bool:
+def are_payments(entries: Sequence[MoneyEntry], headings: Sequence[str]) -> bool:
     """Whether the rows of a list are payments although none of its headings says so.
 
     A budget names no payees and rounds its amounts, and quotations are all for one purpose. So payments have payees
@@ -404,7 +404,7 @@ def are_payments(entries: Sequence[Entry], headings: Sequence[str]) -> bool:
     return is_named and is_exact and _are_varied_costs(texts)
 
 
-def _is_total_or_balance(entry: Entry) -> bool:
+def _is_total_or_balance(entry: MoneyEntry) -> bool:
     return any(is_total_label(cell) or is_balance_label(cell) for cell in entry.before)
 
 
@@ -415,7 +415,7 @@ def _allow_payments(headings: Sequence[str]) -> bool:
     return not any(rules_out_payments(heading) or suggests_other_amounts(heading) for heading in headings)
 
 
-def _has_vat(entry: Entry) -> bool:
+def _has_vat(entry: MoneyEntry) -> bool:
     """Whether the second amount of a row is the VAT on its first: "50.00  10.00  60.00"."""
     if len(entry.amounts) < 2:
         return False
@@ -439,7 +439,7 @@ def _are_varied_costs(rows: Sequence[str]) -> bool:
     return len(purposes) > 1 and not any(map(_MAY_BE_INCOME.search, rows))
 
 
-def _is_one_sum(entry: Entry) -> bool:
+def _is_one_sum(entry: MoneyEntry) -> bool:
     """Whether the amounts of a row are one amount, with or without its VAT."""
     *parts, paid = sorted(value for value in map(pounds_of, entry.amounts) if value) or [0.0]
     if parts in ([], [paid]):
@@ -500,7 +500,7 @@ def may_head_payees(text: str | None) -> bool:
     return subject != "other" or (is_remark and not is_unpaid_label(sentence))
 
 
-def with_purposes_last(entries: Sequence[Entry]) -> list[Entry]:
+def with_purposes_last(entries: Sequence[MoneyEntry]) -> list[MoneyEntry]:
     """Return each purpose to its row, in a list without line breaks whose last column is the purpose."""
     rows = list(entries[:1])
     for entry in entries[1:]:
@@ -511,14 +511,14 @@ def with_purposes_last(entries: Sequence[Entry]) -> list[Entry]:
     return rows
 
 
-def split_off_total(entry: Entry) -> list[Entry]:
+def split_off_total(entry: MoneyEntry) -> list[MoneyEntry]:
     """Separate the last payment from a total that shares its cells: "Mowing Sub Total | £96.00 £410.00"."""
     words = "\t".join(entry.before)
     label = _TRAILING_TOTAL.search(words)
     if label is None or len(entry.amounts) != 2 or _TRAILING_TOTAL.fullmatch(f" {entry.before[-1]}"):
         return [entry]
     paid, total = entry.amounts
-    return [Entry(_cells(words[: label.start()]), (paid,), entry.after), Entry(_cells(label[0]), (total,))]
+    return [MoneyEntry(_cells(words[: label.start()]), (paid,), entry.after), MoneyEntry(_cells(label[0]), (total,))]
 
 
 def is_sum_of_last(total: float, amounts: Sequence[float]) -> bool:
@@ -583,7 +583,7 @@ def _changes_subject(before: str, after: str) -> bool:
 
 
 @lru_cache(maxsize=256)
-def read_entries(line: str) -> Sequence[Entry]:
+def read_entries(line: str) -> Sequence[MoneyEntry]:
     """Read a line, with tabs between any cells, as one or more entries; none if it is prose or has no amount.
 
     Amounts in brackets, and in the text of a line that has a cell of its own for the amount, only describe the entry.
@@ -694,16 +694,16 @@ def _row_end(line: str, start: int, end: int) -> int:
     return match.end() if match else start
 
 
-def _entry(line: str, group: _Group, start: int, end: int) -> Entry:
+def _entry(line: str, group: _Group, start: int, end: int) -> MoneyEntry:
     """The entry in part of a line, without words between its amounts ("plus VAT") or sentences after it."""
     before, after = line[start : group[0].start()], line[group[-1].end() : end]
     if _WORD.search(before) and (rest := _NEXT_SENTENCE.search(after)) and has_finite_verb(after[rest.start() :]):
         after = after if is_unpaid_label(first_sentence(after.lstrip(". "))) else after[: rest.start()]
     if before.endswith("(") and after.startswith(")"):
         if before.endswith("\t("):  # a credit, as in accounts
-            return Entry(_cells(before[:-1]), (f"({group[0][0]})",), _cells(after[1:]))
+            return MoneyEntry(_cells(before[:-1]), (f"({group[0][0]})",), _cells(after[1:]))
         before, after = before[:-1], after[1:]
-    return Entry(_cells(before), tuple(amount[0] for amount in group), _cells(after.removeprefix("p ")))
+    return MoneyEntry(_cells(before), tuple(amount[0] for amount in group), _cells(after.removeprefix("p ")))
 
 
 def _cells(text: str) -> tuple[str, ...]:

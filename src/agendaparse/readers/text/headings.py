@@ -10,7 +10,7 @@ from collections.abc import Sequence
 
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.dates import is_date_split
-from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
 from agendaparse.grammar.line_breaks import Ending, ends_mid_phrase
 from agendaparse.grammar.meetings.minutes_words import GROUP_HEADING
 from agendaparse.grammar.names.parse import is_job_title
@@ -102,7 +102,7 @@ def _heads_next_line(label: Label | None, is_usual: bool, next_line: str, spare:
         return True
     if text[:1].islower() or printed_length(f" {text.split(' ', 1)[0]}") >= spare:  # a wrapped line
         return False
-    is_business = names_nobody(text) or not parts_of(text).isdisjoint((Part.CUE, Part.MOVER, Part.SLASH))
+    is_business = names_nobody(text) or not parts_of(text).isdisjoint((LinePart.CUE, LinePart.MOVER, LinePart.SLASH))
     return label is not None or is_usual or is_business or len(text.split()) >= MIN_WORDS
 
 

@@ -30,7 +30,7 @@ from agendaparse.grammar.debates.decisions import (
     opening_cue,
     trailer_start,
 )
-from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
 from agendaparse.grammar.debates.motions import has_move, mentions_move
 from agendaparse.grammar.debates.paragraph_kinds import (
     is_action,
@@ -167,7 +167,7 @@ def find_decisions(
 
 def _has_wording(text: str) -> bool:
     """Return whether a text can be a decision: it is more than a lead-in, a number, or a motion's movers."""
-    is_label = not parts_of(text).isdisjoint((Part.MOVER, Part.SECONDER, Part.SLASH, Part.CUE))
+    is_label = not parts_of(text).isdisjoint((LinePart.MOVER, LinePart.SECONDER, LinePart.SLASH, LinePart.CUE))
     return not is_label and any(map(str.isalpha, text)) and _LEAD_IN_ONLY.fullmatch(text) is None
 
 
@@ -178,7 +178,7 @@ def _decision_of(motion: MotionBlock) -> Decision | None:
     if motion.cue is not None:
         first = next(block for block in motion.head if motion.cue.text in block.text)
         verb: Verb = "recommended" if motion.cue.text.lower().endswith("recommendation") else "resolved"
-        verb = "resolved" if motion.cue.part is Part.ADVICE else verb
+        verb = "resolved" if motion.cue.part is LinePart.ADVICE else verb
         cue, wording = Cue(verb, 0, len(first.text), punctuated=True), motion.wording
         if (own := opening_cue_of(wording[0])) is not None and own.verb == "resolved" and not own.present_tense:
             return Decision(own, wording[0], wording[0].text[own.end :], motion.start, motion.end, wording[1:])
@@ -240,7 +240,7 @@ def _heads_decision(body: Sequence[Block], index: int) -> bool:
         return False
     below = body[index + 1]
     if caption is None:  # "Council Resolution 31/12"
-        is_cue = "resolution" in text.lower() and parts_of(text) - {Part.SERIAL} == {Part.CUE}
+        is_cue = "resolution" in text.lower() and parts_of(text) - {LinePart.SERIAL} == {LinePart.CUE}
         return is_cue and is_operative(below.text)
     if caption["noted"]:
         return below.number is not None

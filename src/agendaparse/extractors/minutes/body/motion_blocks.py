@@ -16,7 +16,7 @@ from agendaparse.extractors.minutes.body.continuation import Continuation, start
 from agendaparse.extractors.minutes.body.quotations import starts_quotation
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.motion_lines import (
-    Part,
+    LinePart,
     Token,
     is_outcome_line,
     kind_of_caption,
@@ -55,8 +55,8 @@ MAX_LEAD_IN_CHARS = 100  # of a line that names the body before a list: "The Har
 _VOTE_CAPTION = regex.compile(  # "Recorded vote:", "The vote was"
     r"(?:\W*\w+\W+){0,2}(?:vote|voting|division|result)(?:\s+was|\s+results?)?\W*", regex.IGNORECASE
 )
-_CAPTIONS = frozenset({Part.CUE, Part.ADVICE, Part.CAPTION})
-_LABELS = frozenset({Part.MOVER, Part.SECONDER, Part.MOVERS})
+_CAPTIONS = frozenset({LinePart.CUE, LinePart.ADVICE, LinePart.CAPTION})
+_LABELS = frozenset({LinePart.MOVER, LinePart.SECONDER, LinePart.MOVERS})
 _OUTCOME_WORDS = (*map(str.capitalize, PLAIN_OUTCOME_WORDS), "Carried unanimously", "Withdrawn", "Deferred", "Tabled")
 _OUTCOME_ENDINGS = (*_OUTCOME_WORDS, *map(str.upper, _OUTCOME_WORDS), "Carried Unanimously")
 
@@ -70,17 +70,17 @@ class _MotionRow:
     tokens: tuple[Token, ...] = ()
 
     @property
-    def parts(self) -> set[Part]:
+    def parts(self) -> set[LinePart]:
         """The kinds of its tokens; none for a lone name or number, which is text unless a head takes it."""
         parts = {token.part for token in self.tokens}
-        return set() if parts in ({Part.NAME}, {Part.SERIAL}) else parts
+        return set() if parts in ({LinePart.NAME}, {LinePart.SERIAL}) else parts
 
     @property
     def caption(self) -> tuple[Token, ...]:
         """Its tokens as the caption above a motion's wording; none if it cannot be that."""
         if parts := self.parts:
-            return self.tokens if parts & _CAPTIONS and parts <= _CAPTIONS | {Part.SERIAL} else ()
-        return (Token(Part.CAPTION, self.block.text),) if may_be_caption(self.block.text) else ()
+            return self.tokens if parts & _CAPTIONS and parts <= _CAPTIONS | {LinePart.SERIAL} else ()
+        return (Token(LinePart.CAPTION, self.block.text),) if may_be_caption(self.block.text) else ()
 
 
 def join_movers(body: Sequence[Block]) -> list[Block]:
@@ -113,7 +113,8 @@ def _rows_of(
     if line is None and below_label and block.table is None:
         line = parse_motion_line(block.text, below_label=True)
     if line is not None and block.text[line.end : line.end + 1].islower() and has_move(block.text):
-        line = line if index and Part.CUE in parts_of(body[index - 1].text) else None  # a sentence, unless it is cued
+        # It is a sentence, unless it is cued.
+        line = line if index and LinePart.CUE in parts_of(body[index - 1].text) else None
     if line is not None and _is_plausible(line.tokens, attending, alone=line.end == len(block.text)):
         yield _MotionRow(index, block, line.tokens)
         if line.end == len(block.text):
@@ -133,16 +134,16 @@ def _rows_of(
 def _is_plausible(tokens: Sequence[Token], attending: Sequence[PersonText], *, alone: bool) -> bool:
     """Whether tokens are labels and people. Without a label, capitalised words may as well be a title."""
     parts = [token.part for token in tokens]
-    names = [token.text for token in tokens if token.part is Part.NAME]
+    names = [token.text for token in tokens if token.part is LinePart.NAME]
     if not _LABELS.isdisjoint(parts):
-        return len(names) <= 2 and parts[0] is not Part.NAME  # not the sentence "Ash seconded the motion"
+        return len(names) <= 2 and parts[0] is not LinePart.NAME  # not the sentence "Ash seconded the motion"
     if not names:
-        return Part.SLASH not in parts and (alone or Part.SERIAL not in parts)
-    if parts == [Part.NAME]:
+        return LinePart.SLASH not in parts and (alone or LinePart.SERIAL not in parts)
+    if parts == [LinePart.NAME]:
         return alone
-    is_pair = len(names) == 2 and parts.count(Part.SLASH) == 1
+    is_pair = len(names) == 2 and parts.count(LinePart.SLASH) == 1
     known = [name for name in names if starts_with_person(name) or is_known(name, attending)]
-    return bool(known) and (is_pair or (len(names) == 1 and Part.CUE in parts))
+    return bool(known) and (is_pair or (len(names) == 1 and LinePart.CUE in parts))
 
 
 class _MotionHead:
@@ -152,7 +153,7 @@ class _MotionHead:
         """Take the lines from the row at `start` on."""
         self.start = self.end = start
         self.tokens: list[Token] = []
-        self.names: dict[Part, str] = {}  # by label; "" until the name is found
+        self.names: dict[LinePart, str] = {}  # by label; "" until the name is found
         while self.end < len(rows) and self._belongs(rows[self.end]):
             self._add(rows[self.end].tokens)
             self.end += 1
@@ -160,34 +161,36 @@ class _MotionHead:
     @property
     def is_moved(self) -> bool:
         """Whether it names a mover, or says that the motion was moved and seconded."""
-        return bool(self.names.get(Part.MOVER)) or len(self.names) == 2
+        return bool(self.names.get(LinePart.MOVER)) or len(self.names) == 2
 
-    def first(self, *parts: Part) -> Token | None:
+    def first(self, *parts: LinePart) -> Token | None:
         """Return its first token of one of these kinds."""
         return next((token for token in self.tokens if token.part in parts), None)
 
     def _belongs(self, row: _MotionRow) -> bool:
         parts = row.parts
         if row.tokens and not parts:  # a name below its label, or a number below its caption
-            return "" in self.names.values() if row.tokens[0].part is Part.NAME else bool(self.tokens)
+            return "" in self.names.values() if row.tokens[0].part is LinePart.NAME else bool(self.tokens)
         if not self.tokens:
-            return bool(parts - {Part.OUTCOME, Part.SERIAL})
-        starts_another = Part.SECONDER not in parts and bool(parts & {Part.MOVER, Part.MOVERS, Part.SLASH})
-        if (starts_another or Part.MOVER in parts or Part.CAPTION in parts) and self.names.get(Part.MOVER):
+            return bool(parts - {LinePart.OUTCOME, LinePart.SERIAL})
+        starts_another = LinePart.SECONDER not in parts and bool(
+            parts & {LinePart.MOVER, LinePart.MOVERS, LinePart.SLASH}
+        )
+        if (starts_another or LinePart.MOVER in parts or LinePart.CAPTION in parts) and self.names.get(LinePart.MOVER):
             return False
-        return bool(parts) and self.first(Part.OUTCOME) is None
+        return bool(parts) and self.first(LinePart.OUTCOME) is None
 
     def _add(self, tokens: Sequence[Token]) -> None:
-        latest: Part | None = None  # the last label of this line, which takes a name before those above it
+        latest: LinePart | None = None  # the last label of this line, which takes a name before those above it
         for token in tokens:
             self.tokens.append(token)
-            if token.part in (Part.MOVER, Part.MOVERS):
-                self.names.setdefault(latest := Part.MOVER, "")
-            if token.part in (Part.SECONDER, Part.MOVERS):
-                self.names.setdefault(Part.SECONDER, "")
-                latest = Part.SECONDER if token.part is Part.SECONDER else latest
-            if token.part is Part.NAME:
-                order = (latest or Part.MOVER, Part.MOVER, Part.SECONDER)
+            if token.part in (LinePart.MOVER, LinePart.MOVERS):
+                self.names.setdefault(latest := LinePart.MOVER, "")
+            if token.part in (LinePart.SECONDER, LinePart.MOVERS):
+                self.names.setdefault(LinePart.SECONDER, "")
+                latest = LinePart.SECONDER if token.part is LinePart.SECONDER else latest
+            if token.part is LinePart.NAME:
+                order = (latest or LinePart.MOVER, LinePart.MOVER, LinePart.SECONDER)
                 if (label := next((one for one in order if not self.names.get(one)), None)) is not None:
                     self.names[label] = token.text
 
@@ -251,7 +254,7 @@ def motion_above(body: Sequence[Block], start: int, end: int, attending: Sequenc
     """Return the caption and the wording between two indexes, for movers who are named in a sentence at `end`."""
     rows = _rows(body, max(start, end - MAX_BLOCKS_ABOVE), end, attending)
     for at in reversed(range(len(rows))):
-        if any(token.part is Part.CAPTION for token in rows[at].caption):
+        if any(token.part is LinePart.CAPTION for token in rows[at].caption):
             return _describe(MotionBlock(rows[at].index, end, wording=_text_in(rows[at + 1 :])), rows[at].caption, ())
     return None
 
@@ -263,7 +266,7 @@ def frames_motion(table: Table) -> bool:
     if any(len(row) == 2 and row[0].text.upper().rstrip(" -") == "RESOLVED:" for row in table.rows[:1]):
         return True
     found = {part for cell in table.cells for block in cell.blocks for part in parts_of(block.text)}
-    return {Part.MOVER, Part.SECONDER} <= found or {Part.CUE, Part.SLASH, Part.OUTCOME} <= found
+    return {LinePart.MOVER, LinePart.SECONDER} <= found or {LinePart.CUE, LinePart.SLASH, LinePart.OUTCOME} <= found
 
 
 def _motion(
@@ -284,28 +287,28 @@ def _motion(
         end = head.end
     tokens = list(head.tokens)
     prefers_below = (
-        closed and not head.first(Part.OUTCOME) and (_starts_wording(rows[head.end]) or not rows[above].caption)
+        closed and not head.first(LinePart.OUTCOME) and (_starts_wording(rows[head.end]) or not rows[above].caption)
     )
     if end > head.end and (above == head.start or prefers_below):
         tokens += _take_wording(motion, rows, head.end, end)
         motion.is_closed = closed
-        if (agreed := head.first(Part.OUTCOME)) is not None and agreed.text.lower() == "agreed":
-            tokens.append(Token(Part.CUE, agreed.text))  # above the wording, it introduces a decision
+        if (agreed := head.first(LinePart.OUTCOME)) is not None and agreed.text.lower() == "agreed":
+            tokens.append(Token(LinePart.CUE, agreed.text))  # above the wording, it introduces a decision
     elif above < head.start:
         caption = rows[above].caption
         wording_start = above + 1 if caption else above
         motion.wording = _text_in(rows[wording_start : head.start])
         motion.start = rows[above].index
-        motion.is_closed = head.first(Part.OUTCOME) is not None
+        motion.is_closed = head.first(LinePart.OUTCOME) is not None
         end = head.end
         motion.head[:0] = [rows[above].block] if caption else []
         tokens[:0] = caption
     _describe(motion, tokens, rows[end:limit])
     motion.proposer, motion.seconder = (
         person_named(name, attending) if (name := head.names.get(label)) else None
-        for label in (Part.MOVER, Part.SECONDER)
+        for label in (LinePart.MOVER, LinePart.SECONDER)
     )
-    if head.names.get(Part.MOVER) == head.names.get(Part.SECONDER):  # a misprint, which the checks report
+    if head.names.get(LinePart.MOVER) == head.names.get(LinePart.SECONDER):  # a misprint, which the checks report
         motion.seconder = None
     return motion if _is_set_out(motion, rows[head.start : head.end], attending) else None
 
@@ -314,10 +317,10 @@ def _closes_business(rows: Sequence[_MotionRow], head: _MotionHead, free: int) -
     """Whether a head decides the text above it, as a complete sentence: "Resolved, proposed Ash, seconded Elm."."""
     if not (head.is_moved and head.start > free and is_finished(rows[head.end - 1].block.text)):
         return False
-    above, has_outcome = rows[head.start - 1], head.first(Part.OUTCOME) is not None
+    above, has_outcome = rows[head.start - 1], head.first(LinePart.OUTCOME) is not None
     if any(_starts_with_that(row.block) for row in rows[head.end : head.end + 1]):
         return has_outcome and _starts_with_that(above.block)
-    is_resolved = Part.CUE in rows[head.end - 1].parts
+    is_resolved = LinePart.CUE in rows[head.end - 1].parts
     is_before_business = has_outcome and any(map(_starts_wording, rows[head.end : head.end + 1]))
     return (is_resolved or is_before_business) if _starts_wording(above) else (is_resolved and is_before_business)
 
@@ -327,7 +330,7 @@ def _motion_under_heading(
 ) -> MotionBlock:
     """The motion of a minute headed only by its movers ("S. Ash, J. Elm:"): all the text down to the outcome."""
     motion = MotionBlock(IN_HEADING, 0, [heading], proposer=movers[0], seconder=movers[1], is_moved=True)
-    end = next((at for at, row in enumerate(rows) if row.parts == {Part.OUTCOME}), len(rows))
+    end = next((at for at, row in enumerate(rows) if row.parts == {LinePart.OUTCOME}), len(rows))
     return _describe(motion, _take_wording(motion, rows, 0, end) if end else (), rows[end:])
 
 
@@ -344,11 +347,11 @@ def _text_in(rows: Sequence[_MotionRow]) -> list[Block]:
 def _describe(motion: MotionBlock, tokens: Sequence[Token], below: Sequence[_MotionRow]) -> MotionBlock:
     """Give a motion the kind, cue and outcome that its lines state."""
     printed = {token.part: token for token in tokens}
-    captions = [kind_of_caption(token.text) for token in tokens if token.part is Part.CAPTION]
+    captions = [kind_of_caption(token.text) for token in tokens if token.part is LinePart.CAPTION]
     motion.kind = next((kind for kind in captions if kind != "original"), "original")
-    motion.stated = printed[Part.OUTCOME].text if Part.OUTCOME in printed else ""
+    motion.stated = printed[LinePart.OUTCOME].text if LinePart.OUTCOME in printed else ""
     motion.outcome = outcome_of(motion.stated) or _outcome_below(below)
-    motion.cue = printed.get(Part.CUE) or (printed.get(Part.ADVICE) if motion.outcome == "carried" else None)
+    motion.cue = printed.get(LinePart.CUE) or (printed.get(LinePart.ADVICE) if motion.outcome == "carried" else None)
     return motion
 
 
@@ -360,7 +363,7 @@ def _is_set_out(motion: MotionBlock, head: Sequence[_MotionRow], attending: Sequ
         return True
     if motion.wording and motion.start < head[0].index and may_be_caption(motion.head[0].text):
         return True
-    with_movers = [row for row in head if row.parts - _CAPTIONS - {Part.OUTCOME, Part.SERIAL}]
+    with_movers = [row for row in head if row.parts - _CAPTIONS - {LinePart.OUTCOME, LinePart.SERIAL}]
     if len(with_movers) == 1 and any(move.proposer for move in find_moves(with_movers[0].block.text, attending)):
         return False
     return bool(motion.wording or motion.outcome or any(row.parts & _LABELS for row in head))
@@ -440,7 +443,7 @@ def _is_vote(row: _MotionRow) -> bool:
     """Whether a row is an outcome, or the start of a vote."""
     block = row.block
     if row.parts:
-        return row.parts == {Part.OUTCOME}
+        return row.parts == {LinePart.OUTCOME}
     if block.table is not None:
         return any(parse_side(cell.text) is not None for cell in block.table.rows[0])
     if block.bullet or is_operative(block.text):
@@ -461,7 +464,7 @@ def _outcome_below(rows: Sequence[_MotionRow]) -> Outcome | None:
         text = row.block.text
         if is_outcome_line(text):
             return outcome_of(text)
-        if row.parts & {*_LABELS, *_CAPTIONS, Part.SLASH} or has_move(text) or _is_note(text):
+        if row.parts & {*_LABELS, *_CAPTIONS, LinePart.SLASH} or has_move(text) or _is_note(text):
             break
         if row.block.table is None and (outcome := next((one.outcome for one in find_results(text)), None)):
             return outcome

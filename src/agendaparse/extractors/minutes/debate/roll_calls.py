@@ -10,7 +10,7 @@ from agendaparse.document.texts import sources_of
 from agendaparse.extractors.minutes.debate.events import Ballot, Division
 from agendaparse.extractors.minutes.debate.tally import Tally, TallySide, VoteSource
 from agendaparse.grammar import lazy_regex as regex
-from agendaparse.grammar.debates.motion_lines import Part, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, parts_of
 from agendaparse.grammar.debates.questions import QuestionReference
 from agendaparse.grammar.debates.results import find_results
 from agendaparse.grammar.debates.roll_calls import SideText, find_roll, parse_division_column, parse_side
@@ -314,7 +314,7 @@ def _is_voter(text: str, attending: Sequence[PersonText]) -> bool:
 
 def _is_part_of_motion(text: str) -> bool:
     """Return whether a line is the outcome or another part of a motion. "Motion Carried" is capitalised like a name."""
-    return bool(parts_of(text) - {Part.NAME, Part.SERIAL})
+    return bool(parts_of(text) - {LinePart.NAME, LinePart.SERIAL})
 
 
 def _names_in(table: Table) -> str:

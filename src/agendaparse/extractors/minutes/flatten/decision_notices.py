@@ -12,7 +12,7 @@ from agendaparse.extractors.minutes.block_roles import DECIDED, MAX_HEADING_CHAR
 from agendaparse.extractors.minutes.blocks import table_block, working_copy
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_tables import heads_actions
-from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, is_outcome_line, parts_of
 from agendaparse.grammar.debates.roll_calls import parse_side
 from agendaparse.grammar.debates.votes import outcome_of
 from agendaparse.grammar.meetings.nouns import BODY_NOUN
@@ -366,4 +366,4 @@ def _motion_blocks(caption: str, cell: Cell) -> list[Block]:
 
 
 def _is_mover_caption(caption: str) -> bool:
-    return not parts_of(caption).isdisjoint({Part.MOVER, Part.MOVERS, Part.SECONDER})
+    return not parts_of(caption).isdisjoint({LinePart.MOVER, LinePart.MOVERS, LinePart.SECONDER})

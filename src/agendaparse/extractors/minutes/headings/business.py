@@ -20,7 +20,7 @@ from agendaparse.extractors.minutes.headings.titles import SENTENCE_WORD
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.declarations import has_formal_declaration
 from agendaparse.grammar.attendance.labels import attendance_label
-from agendaparse.grammar.debates.motion_lines import Part, is_outcome_line, parts_of
+from agendaparse.grammar.debates.motion_lines import LinePart, is_outcome_line, parts_of
 from agendaparse.grammar.debates.motions import mentions_move
 from agendaparse.grammar.debates.paragraph_kinds import is_narrative
 from agendaparse.grammar.debates.results import find_results
@@ -139,8 +139,8 @@ def names_movers(block: Block) -> bool:
     if mentions_move(block.text) and _MOVERS_FIRST.match(block.text):
         return True
     parts = parts_of(block.text)
-    is_pair = Part.SLASH in parts and (Part.CUE in parts or starts_with_person(block.text.partition("/")[0]))
-    return is_pair or Part.MOVER in parts
+    is_pair = LinePart.SLASH in parts and (LinePart.CUE in parts or starts_with_person(block.text.partition("/")[0]))
+    return is_pair or LinePart.MOVER in parts
 
 
 def starts_wording(block: Block) -> bool:
@@ -178,7 +178,7 @@ def _is_caption(block: Block) -> bool:
     if block.label is not None or not block.emphasised:
         return False
     parts = parts_of(block.text)
-    return Part.NAME not in parts and (Part.CUE in parts or {Part.CAPTION, Part.SERIAL} <= parts)
+    return LinePart.NAME not in parts and (LinePart.CUE in parts or {LinePart.CAPTION, LinePart.SERIAL} <= parts)
 
 
 def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
@@ -275,7 +275,7 @@ def _advice_captions(blocks: Sequence[Block]) -> set[int]:
     return {
         index
         for index, (block, below) in enumerate(pairwise(blocks))
-        if block.label is None and parts_of(block.text) == {Part.ADVICE} and starts_wording(below)
+        if block.label is None and parts_of(block.text) == {LinePart.ADVICE} and starts_wording(below)
     }
 
 
