@@ -37,7 +37,12 @@ _NO_CONCERNS = regex.compile(r"\bno (?:concerns|issues)\b(?P<aspect> (?:about|ov
 _QUALIFICATION = regex.compile(r" (?:but|subject to|with conditions)\b")
 _CONDITION = regex.compile(r"\b(?:shall|must|notwithstanding)\b", regex.IGNORECASE)  # quoted from a decision notice
 _EARLIER_CASE = regex.compile(
-    r"\b(?:previous(?:ly)?|original(?:ly)?|earlier(?! this)|similar|years ago|in (?:19|20)\d\d)\b", regex.I
+    r"""
+    \b (?: previous(?:ly)? | original(?:ly)? | earlier (?!\ this)  # "previously refused", not "earlier this week"
+         | similar | years\ ago | in\ (?:19|20)\d\d                # "a similar scheme", "objected in 2019"
+       ) \b
+    """,
+    regex.IX,
 )
 _STARTS_WITH_OUTCOME = regex.compile(
     rf"(?:(?:planning|permission|application|was) ){{0,3}}(?:{NOTIFIED_OUTCOMES})\b", regex.I

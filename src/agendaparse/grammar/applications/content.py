@@ -38,7 +38,12 @@ _AFTER_ADDRESS = regex.compile(
     regex.VERBOSE,
 )
 _NO_ADDRESS = regex.compile(
-    r"\b(?:appeal|application(?! site)|committee|was|were|(?:erection|use|construction) of)\b", regex.IGNORECASE
+    r"""
+    \b (?: appeal | application (?!\ site) | committee | was | were  # the case: "the appeal was lodged"
+         | (?:erection|use|construction) \ of                        # the works: "erection of a porch"
+       ) \b
+    """,
+    regex.IX,
 )
 _ADDRESS_IN_WORKS = regex.compile(
     r"""(?: \b(?:at|property\ of)\  | (?<=\p{Ll},?\ )(?=\d{1,3}[a-z]?\ ) | ,\ (?=(?:\p{Lu}\w++\ ?){2,5}$) )

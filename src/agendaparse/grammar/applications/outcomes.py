@@ -140,7 +140,11 @@ _FOLLOWS_OFFICERS = regex.compile(
 )
 _OVERTURNED = regex.compile(r"(?m)^.*\b(?:not|contrary|against|overturn\w*)\b.*", regex.IGNORECASE)
 _RECOMMENDED = regex.compile(
-    r"\brecommend(?:ed|ation|ing)\b(?: (?:was|is|remained))?(?= (?:for|to|that|of|\w+al)\b)", regex.I
+    r"""
+    \b recommend(?:ed|ation|ing) \b (?: \ (?:was|is|remained) )?  # "the recommendation was to refuse"
+    (?= \ (?:for|to|that|of|\w+al) \b )                           # "recommending approval"
+    """,
+    regex.IX,
 )
 _ACCEPTANCE = regex.compile(r"(?<=^ (?:to|for) .{1,80}) (?:be|was) approved", regex.I)  # of advice "to refuse"
 _MOTION_PASSED = regex.compile(  # the outcome is in its wording, and not in "approved"
@@ -163,10 +167,21 @@ _VOTE_RESULT = regex.compile(
     rf"\b(?:(?P<lost>{DEFEATED}|fell|failed|(?:motion|amendment) was {LOST})|carried)\b", regex.IGNORECASE
 )
 _DETAIL = regex.compile(
-    r"(?i)(?:to approve )?(?:(?!applic|permis|subject|with|for)\w+ ){0,3}(?:reasons?|wording|enforcement)\b"
+    r"""
+    (?: to\ approve\  )?
+    (?: (?!applic|permis|subject|with|for) \w+ \  ){0,3}  # not "permission with reasons"
+    (?: reasons? | wording | enforcement ) \b             # "to approve the draft reasons"
+    """,
+    regex.IX,
 )
 _ABOUT_APPLICATION = regex.compile(
-    r"\b(?:applications?|permission|consent(?! calendar| agenda)|licen[cs]e|notices?|variation)\b", regex.I
+    r"""
+    \b (?: applications? | permission           # "that permission be granted"
+         | consent (?! \ calendar | \ agenda )  # "listed building consent", not "the consent agenda"
+         | licen[cs]e | notices? | variation    # "that the licence be issued"
+       ) \b
+    """,
+    regex.IX,
 )
 
 
@@ -213,7 +228,9 @@ def _read_sentence(sentence: str) -> StatedOutcome:
     main = verdicts[0]
     terms = _TERMS.search(sentence, main.start)
     end = terms.start() if terms else len(sentence)
-    if are_opposite(*(one.outcome for one in verdicts if one.is_weak == main.is_weak and one.start < end)):
+    if are_opposite(
+        *(verdict.outcome for verdict in verdicts if verdict.is_weak == main.is_weak and verdict.start < end)
+    ):
         return StatedOutcome(None, sentence, conflicts=True)
     return StatedOutcome(main.outcome, sentence)
 
@@ -247,7 +264,8 @@ def _verbs(sentence: str) -> Iterator[_Verdict]:
         is_weak = not (is_main or verb.agent in ("members", "body")) or verb.status in ("earlier", "subordinate")
         is_history = verb.status == "earlier" and verb.subject and outcome in _OPPOSITES and _HISTORY.search(sentence)
         if verb.status == "denied":
-            yield from [_Verdict(is_weak, verb.start, "refused")] if outcome == "granted" else []
+            if outcome == "granted":
+                yield _Verdict(is_weak, verb.start, "refused")
         elif verb.status != "conditional" and not is_history:
             yield _Verdict(is_weak, verb.start, outcome)
 
@@ -263,7 +281,7 @@ def _acts_on_something_else(verb: Predicate, sentence: str) -> bool:
 def _idioms(sentence: str) -> Iterator[_Verdict]:
     for match in _IDIOMS.finditer(sentence):
         if not (is_denied(sentence, match.start()) or _DECLINED_BEFORE.match(sentence, 0, match.start())):
-            outcome = next(one for one in _VERBS.values() if match[one])
+            outcome = next(candidate for candidate in _VERBS.values() if match[candidate])
             is_whole_verdict = match.start() == 0 and _TERMS.match(sentence, match.end() + 1) is not None
             yield _Verdict(bool(match["noun"]) and not is_whole_verdict, match.start(), outcome)
 
@@ -276,7 +294,7 @@ def read_decision(text: str, *, recommending: bool = False) -> StatedOutcome | N
         recommending: Whether it is an officer's recommendation, in which "recommend refusal" is the outcome.
     """
     if recommending and (options := _OFFERS_OPTIONS.search(text)) is not None:
-        listed = (one.outcome for part in decision_sentences(text[options.end() :]) for one in _verbs(part))
+        listed = (verdict.outcome for part in decision_sentences(text[options.end() :]) for verdict in _verbs(part))
         text = text[: options.start()] if are_opposite(*listed) else text
     for sentence in decision_sentences(text):
         outcome, _, conflicts = _read_sentence(_ASKS_TO_CONSIDER.sub("", sentence) if recommending else sentence)

@@ -47,9 +47,12 @@ LEAD_IN = r"""(?:
 """The words that introduce a reference, for a verbose pattern: "Planning Application No."."""
 _INTRODUCED = regex.compile(rf"\b{LEAD_IN}[\s:.–—(-]*$", regex.IGNORECASE | regex.VERBOSE)
 _OTHER_NUMBER = regex.compile(
-    r"\b(?:reports?|minutes?|item(?= n)|drawings?|dwg|polic(?:y|ies)|appeal|cheque|invoice|plans?|grid)"
-    r"(?: (?:nos?|numbers?|ref))?[\s.:]*$",
-    regex.IGNORECASE,
+    r"""
+    \b (?: reports? | minutes? | item (?=\ n) | drawings? | dwg | polic(?:y|ies)  # "Minute ", "Item no. "
+         | appeal | cheque | invoice | plans? | grid )
+    (?: \ (?:nos?|numbers?|ref) )? [\s.:]* $                                      # "Grid ref: "
+    """,
+    regex.IX,
 )
 _LINK = regex.compile(r"(?:\s*\(\w+\))?\s*(?:,|&|\+|;|/|and|, and)?\s*", regex.IGNORECASE)
 MIN_DIGITS = 3  # of a number that has a label
@@ -129,5 +132,7 @@ def has_type_code(text: str) -> bool:
 
 def linked_references(text: str, references: list[ApplicationNumber]) -> list[ApplicationNumber]:
     """The first reference with those that directly follow it: "31/0412/FUL and 31/0413/LBC"."""
-    groups = group_consecutive(references, lambda linked, one: _LINK.fullmatch(text, linked[-1].end, one.start))
+    groups = group_consecutive(
+        references, lambda linked, reference: _LINK.fullmatch(text, linked[-1].end, reference.start)
+    )
     return groups[0] if groups else []

@@ -109,7 +109,11 @@ _BEFORE_CAPITALS = regex.compile(  # where an address may follow with no word be
 _REPORTS_EVENT = regex.compile(r"(?<!\b(?:which|that)) (?:has|have|had|was|were) ")
 _COMPANY = regex.compile(r"\b(?:ltd|limited|plc|llp)$", regex.IGNORECASE)
 _AFTER_LICENCE = regex.compile(
-    r"(?<=\b(?:licen[cs]e|consent|certificate|notice|act \d{4}))(?:,| for) (?=[\p{L}\d])", regex.I
+    r"""
+    (?<= \b (?: licen[cs]e | consent | certificate | notice | act\ \d{4} ) )
+    (?: , | \ for ) \ (?=[\p{L}\d])  # "Premises licence for The Plough", "Licensing Act 2003, 4 Mill Lane"
+    """,
+    regex.IX,
 )
 _AFTER_LEAD_IN = regex.compile(
     r"""  (?<=\b(?:on|in|consider)\ an\ )application\ for\b                # "Report on an| application for"
@@ -257,20 +261,32 @@ def _split_heading(text: str, *, named: bool) -> Subject:
     for segment in filter(None, map(clean, _SEPARATOR.split(_without_last_bracket(_ASIDE.sub("", text))))):
         site, proposal = _split_segment(segment)
         site = clean(_NOTE_BESIDE_SITE.sub("", site or ""))
-        sites += [site] if site else []
-        proposals += [proposal] if proposal else []
+        if site:
+            sites.append(site)
+        if proposal:
+            proposals.append(proposal)
         if not (site or proposal) and _may_be_works(segment):
             others.append(segment)
-    site = max(sites, key=lambda one: (address_score(one), is_address(one)), default=None)
+    site = max(sites, key=lambda candidate: (address_score(candidate), is_address(candidate)), default=None)
     if site is not None and not address_score(site):
-        names = [one for one in sites if len(one.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(one)]
+        names = [
+            candidate
+            for candidate in sites
+            if len(candidate.split()) <= MAX_NAME_WORDS and not _NOT_A_SITE.search(candidate)
+        ]
         site = max(names, key=len) if names and (named or proposals) else None
-    described = [one for one in proposals if not one.lower().endswith("application")] or proposals  # not its type
+    # "Full application" is the type of the application, and does not describe the works.
+    described = [wording for wording in proposals if not wording.lower().endswith("application")] or proposals
     if site is None and any(map(starts_proposal, described[1:])) and _NAMED_HOMES.fullmatch(described[0]):
         site = described.pop(0)  # "3 Council Houses - Rear extension"
     if named and site and not names_structure(site):
         others += filter(names_structure, sites[sites.index(site) + 1 :])  # before the address, it names the house
-    if others and site and (named or address_score(site)) and all(one.lower() in _VAGUE_PROPOSALS for one in described):
+    if (
+        others
+        and site
+        and (named or address_score(site))
+        and all(description.lower() in _VAGUE_PROPOSALS for description in described)
+    ):
         described = others[:1]  # works in unusual words, beside their site
     return Subject(site, max(_whole_descriptions(described, text), key=_rank_as_proposal, default=None))
 
