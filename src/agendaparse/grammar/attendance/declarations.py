@@ -134,7 +134,14 @@ _NEXT_INTEREST = regex.compile(  # "... in item 5 and a prejudicial interest in 
 _NEXT_BUSINESS = regex.compile(  # "...; Item 6 - Cllr Elm", "..., and on item 6, Cllr Elm declared"
     rf"(?:;|,\sand)\s(?=(?:\p{{Ll}}+\s){{0,4}}(?i:(?:agenda\s)?item|minute)\s[^;,]{{1,80}}[-–—:,]\s{ANY_TITLE}\b)"
 )
-_JOINING_WORDS = regex.compile(r"(?r)(?:[,;]?\s(?:and|&|a['’]r|but|while|whilst|also|as\sdid|by)){0,2}[\s,;:.–—-]*")
+_JOINING_WORDS = regex.compile(
+    r"""
+    (?r)                                                                   # matched backwards from the end
+    (?: [,;]? \s (?:and|&|a['’]r|but|while|whilst|also|as\sdid|by) ){0,2}  # "a trustee, and also"
+    [\s,;:.–—-]*
+    """,
+    regex.VERBOSE,
+)
 _IN_BRACKETS = regex.compile(r"^\(([^()]*)\)$")
 _DOT_LEADER = regex.compile(r"(?<![.…])(?:…|\.{3})[.…]{2,}\s*")
 _LEAD_IN = regex.compile(r"(?i)\b(?:the\sfollowing|as\sfollows|listed\sbelow|undernoted)\b|:[\s–—-]*$")
@@ -205,7 +212,7 @@ def find_statements(text: str, names: Sequence[PersonText] = ()) -> Iterator[Sta
         names: People known to attend, so that untitled names and initials are known too.
     """
     whole = (sentence for _, sentence in sentences(_DOT_LEADER.sub(" – ", text)))
-    for sentence in (part for one in whole for part in _NEXT_BUSINESS.split(one)):
+    for sentence in (part for full_sentence in whole for part in _NEXT_BUSINESS.split(full_sentence)):
         if subjects := find_subjects(sentence, names):
             yield from _clauses(sentence, subjects)
         else:
@@ -233,7 +240,7 @@ def _clauses(sentence: str, subjects: Sequence[Subject]) -> Iterator[Statement]:
     if _NONE.search(opening) or (_ADVICE.search(opening) and not _ALREADY.search(sentence)):
         opening = ""  # "Members were reminded of the code - Cllr Ash declared"
     above: Statement | None = None
-    for subject, end in zip(subjects, [*(one.start for one in subjects[1:]), len(sentence)], strict=True):
+    for subject, end in zip(subjects, [*(later.start for later in subjects[1:]), len(sentence)], strict=True):
         who, rest = sentence[subject.start : subject.end], sentence[subject.end : end]
         if above is not None and does_likewise(sentence, subject):
             yield replace(above, subject=subject, who=who, interest=_trimmed(rest) or above.interest)
@@ -272,7 +279,7 @@ def _force(opening: str, predicate: str) -> Force:
         return Force.NIL
     if _ABOUT_ANOTHER.match(words):
         return Force.UNCLEAR
-    declaring = next((one for one in _DECLARING.finditer(words) if not is_denied(words, one.start())), None)
+    declaring = next((verb for verb in _DECLARING.finditer(words) if not is_denied(words, verb.start())), None)
     advice = _ADVICE.search(words)
     if _PAPERWORK.search(words) or (advice and advice.start() < (declaring.start() if declaring else len(first))):
         return Force.PROCEDURE
@@ -285,13 +292,16 @@ def _force(opening: str, predicate: str) -> Force:
 
 def _is_nil(first_clause: str, words: str) -> bool:
     """Whether a statement starts by denying an interest, and no exception follows: "..., but was a trustee"."""
-    nil, declaring = _NONE.search(first_clause), _DECLARING.search(first_clause)
+    nil = _NONE.search(first_clause)
+    declaring = _DECLARING.search(first_clause)
     says_none = nil is not None and not _NAMED_INTEREST.search(first_clause, 0, nil.start())
     if not says_none and not (
         declaring and is_denied(first_clause, declaring.start()) and not _ADVICE.search(first_clause)
     ):
         return False
-    return not any(_TIE.search(one.strip()) or _DECLARING.search(one) for one in _EXCEPTION.split(words)[1:])
+    return not any(
+        _TIE.search(exception.strip()) or _DECLARING.search(exception) for exception in _EXCEPTION.split(words)[1:]
+    )
 
 
 def _force_of_narrative(opening: str, words: str) -> Force:

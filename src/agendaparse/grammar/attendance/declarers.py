@@ -28,7 +28,12 @@ ADVERBS = r"(?:(?:also|further|both|each|all|then|once|again|\p{Ll}{3,12}ly)\s){
 
 _BRACKETS = regex.compile(r"\s?\([^()]{1,200}\)")
 _NOT_A_NAME = regex.compile(
-    r"\b(?:Personal|Prejudicial|Pecuniary|Disclos\w+|Other|Non(?=-)|Both|Declared|Agenda|Items?|Minutes?|DPI)\b"
+    r"""
+    \b (?: Personal | Prejudicial | Pecuniary | Disclos\w+ | Other | Non(?=-)  # "Cllr Ash Personal interest"
+         | Both | Declared | Agenda | Items? | Minutes? | DPI                  # "Cllr Ash Item 4"
+       ) \b
+    """,
+    regex.VERBOSE,
 )
 _NAME = rf"(?:{PARTICLE}{{0,2}}(?:{NAME_PREFIX})?\p{{Lu}}[\p{{L}}.'’-]{{0,40}}+\s?){{1,6}}+"
 _AND = r"[,\s]*+(?:(?:and|&|a['’]r|ac?)\s)?"
@@ -74,7 +79,13 @@ _CLAUSE_START = regex.compile(
                  | \b(?:noted?|reported|recorded)\sthat | ^both ) \s*"""
 )
 _CONJUNCTION = regex.compile(
-    r"(?r)(?:[,;]?\s(?P<word>and|&|a['’]r|but|although|however,?|whilst|while)|(?P<word>;)|,)\s+(?P<again>(?:also|by)\s)?"
+    r"""
+    (?r)                                                                                # matched backwards from the end
+    (?: [,;]? \s (?P<word> and | & | a['’]r | but | although | however,? | whilst | while )  # "a trustee, but "
+      | (?P<word>;) | ,                                                                      # "a trustee; "
+    ) \s+ (?P<again> (?:also|by) \s )?                                                       # "a trustee and also "
+    """,
+    regex.VERBOSE,
 )
 _AGENT = regex.compile(
     r"""(?irx) (?: \b (?:interests?|declarations?|statements?) \b [^;]{0,120}
@@ -91,7 +102,13 @@ _OWN_ENTRY = regex.compile(  # "... and Cllr Elm - item 6", "... and Cllr Elm a 
                     | (?:in|on|for|with) \s (?:agenda|item|minute|re(?:lation|spect|gard)|connection) )"""
 )
 _OWN_SENTENCE = regex.compile(
-    rf"\s{ADVERBS}(?:(?:\p{{Ll}}+ed|said)\s(?:that|s?he|they|an?|in)|left|withdrew|took|stayed|remained|would)\b"
+    rf"""
+    \s {ADVERBS}
+    (?: (?:\p{{Ll}}+ed|said) \s (?:that|s?he|they|an?|in)   # " also explained that"
+      | left | withdrew | took | stayed | remained | would  # " left the room"
+    ) \b
+    """,
+    regex.VERBOSE,
 )
 _LINK_TO_BUSINESS = regex.compile(  # "... an interest in the rents and", with no reason that could name somebody
     r"""(?x) (?:.{0,60}\binterest)? (?P<word>\s(?:in|on|for|about|over|re|regarding)\s)
@@ -117,13 +134,13 @@ def find_subjects(sentence: str, names: Sequence[PersonText]) -> list[Subject]:
     """The subject of each clause or entry in a sentence, given the people known to attend."""
     subjects: list[Subject] = []
     named = list(_grouped(sentence, find_named(sentence, names), names))
-    for one in sorted([*named, *_unnamed(sentence, names, named)], key=lambda one: one.start):
-        if subjects and one.start < subjects[-1].end:
+    for subject in sorted([*named, *_unnamed(sentence, names, named)], key=lambda candidate: candidate.start):
+        if subjects and subject.start < subjects[-1].end:
             continue
-        if one.people and subjects and subjects[-1].kind in ("group", "holder") and is_agent(sentence, one):
-            subjects[-1] = one  # "The Committee noted a declaration from Cllr Ash"
-        elif _is_next_subject(sentence, one, subjects[-1]) if subjects else _is_first_subject(sentence, one):
-            subjects.append(one)
+        if subject.people and subjects and subjects[-1].kind in ("group", "holder") and is_agent(sentence, subject):
+            subjects[-1] = subject  # "The Committee noted a declaration from Cllr Ash"
+        elif _is_next_subject(sentence, subject, subjects[-1]) if subjects else _is_first_subject(sentence, subject):
+            subjects.append(subject)
     return subjects
 
 
@@ -136,31 +153,34 @@ def find_named(sentence: str, names: Sequence[PersonText]) -> list[PersonText]:
             listed += _under_one_title(match, text)
         elif not find_people(match.group()):
             people = [
-                _name_only(one, text, match.start())
-                for one in parse_people(match.group(), listed=True)
-                if name_shaped(one.name)
+                _name_only(person, text, match.start())
+                for person in parse_people(match.group(), listed=True)
+                if name_shaped(person.name)
             ]
-            listed += people if people and _AFTER_UNTITLED.match(text, people[-1].end) else []
-    taken = {at for one in listed for at in range(one.start, one.end)}
-    titled = [one for one in find_people(text) if taken.isdisjoint(range(one.start, one.end))]
-    titled = [one for one in titled if not _starts_heading(one, text, names)]
+            if people and _AFTER_UNTITLED.match(text, people[-1].end):
+                listed += people
+    taken = {at for person in listed for at in range(person.start, person.end)}
+    titled = [person for person in find_people(text) if taken.isdisjoint(range(person.start, person.end))]
+    titled = [person for person in titled if not _starts_heading(person, text, names)]
     return find_known(text, names, [*listed, *titled])
 
 
 def _starts_heading(person: PersonText, text: str, names: Sequence[PersonText]) -> bool:
     """Whether a title and a word that is no attendee's name run on in capitals: "Councillor Training Plan"."""
     runs_on = " " not in person.name and _CAPITALISED_NEXT.match(text, person.end) is not None
-    return runs_on and bool(names) and not any(same_person(person, one) for one in names)
+    return runs_on and bool(names) and not any(same_person(person, attendee) for attendee in names)
 
 
 def _under_one_title(names: regex.Match[str], text: str) -> Iterator[PersonText]:
     """The people of a list. Its title is repeated for the part after each note, which would otherwise end it."""
     for part in _PART_OF_LIST.finditer(names.string, *names.span()):
         title = "" if starts_with_person(part.group()) or part.start() == names.start() else f"{names['title']}: "
-        for one in parse_people(title + part.group(), listed=True):
-            if (untitled := max(0, len(title) - one.start)) < len(one.raw):
+        for person in parse_people(title + part.group(), listed=True):
+            if (untitled := max(0, len(title) - person.start)) < len(person.raw):
                 yield _name_only(
-                    replace(one, raw=one.raw[untitled:], start=one.start + untitled), text, part.start() - len(title)
+                    replace(person, raw=person.raw[untitled:], start=person.start + untitled),
+                    text,
+                    part.start() - len(title),
                 )
 
 
@@ -174,10 +194,10 @@ def does_likewise(sentence: str, subject: Subject) -> bool:
     return _LIKEWISE.match(_before(sentence, subject)) is not None
 
 
-def _is_first_subject(sentence: str, one: Subject) -> bool:
-    if one.kind in ("pronoun", "pronouns") or _DECLARES.match(sentence, one.end) or is_agent(sentence, one):
+def _is_first_subject(sentence: str, subject: Subject) -> bool:
+    if subject.kind in ("pronoun", "pronouns") or _DECLARES.match(sentence, subject.end) or is_agent(sentence, subject):
         return True
-    return _CLAUSE_START.match(_before(sentence, one)) is not None
+    return _CLAUSE_START.match(_before(sentence, subject)) is not None
 
 
 def _is_next_subject(sentence: str, subject: Subject, previous: Subject) -> bool:
@@ -223,7 +243,7 @@ def _grouped(sentence: str, people: Sequence[PersonText], names: Sequence[Person
         else:
             groups.append([person])
     for group in groups:
-        kind: SubjectKind = "member" if any(_is_member(one, names) for one in group) else "person"
+        kind: SubjectKind = "member" if any(_is_member(person, names) for person in group) else "person"
         yield Subject(kind, tuple(group), group[0].start, group[-1].end)
 
 
@@ -253,11 +273,11 @@ def _unnamed(sentence: str, names: Sequence[PersonText], named: Sequence[Subject
                 "group" if match["group"] else "pronoun" if match["pronoun"] else "pronouns", (), *match.span()
             )
         elif (parse_role(match.group()) or is_job_title(match.group())) and not any(
-            match.start() < one.start < match.end() for one in named
+            match.start() < subject.start < match.end() for subject in named
         ):
             person = find_holder(match.group().lower().removeprefix("the "), parse_role(match.group()), names)
             holder = (replace(person, raw=match.group()),) if person else ()
-            others = next((one for one in named if sentence[match.end() : one.start] == " and "), None)
+            others = next((subject for subject in named if sentence[match.end() : subject.start] == " and "), None)
             if others is None:
                 yield Subject("holder", holder, *match.span())
             else:

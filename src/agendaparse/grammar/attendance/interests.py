@@ -133,7 +133,7 @@ class ItemMention(NamedTuple):
 
 def read_interest(text: str) -> InterestDetails:
     """Read the class, the item numbers and the withdrawal from the words of one declaration."""
-    items = dict.fromkeys(one.number for one in find_item_mentions(text))
+    items = dict.fromkeys(mention.number for mention in find_item_mentions(text))
     classes = find_classes(text)
     is_one_class = classes and not {"pecuniary", "non_pecuniary"} <= set(classes)
     return InterestDetails(classes[0] if is_one_class else None, tuple(items), _withdrew(text))
@@ -169,7 +169,7 @@ def find_classes(text: str) -> list[InterestKind]:
 def find_item_mentions(text: str) -> list[ItemMention]:
     """The items that a text names by number. An agenda number and the minute number beside it are one mention."""
     found: list[ItemMention] = []
-    applications = {one.text for one in find_references(text) if one.certain}
+    applications = {reference.text for reference in find_references(text) if reference.certain}
     end = 0
     for match in _ITEM_NUMBERS.finditer(text):
         series: Literal["agenda", "minute"] | None = (
@@ -183,7 +183,8 @@ def find_item_mentions(text: str) -> list[ItemMention]:
         if found and len(own) == 1 and _SAME_ITEM.fullmatch(text, end, match.start()):
             minute, other = (own[0], found[-1]) if match["minute"] else (found[-1], own[0])
             if minute.series == "minute" and other.minute is None:
-                found[-1], own = other._replace(minute=minute.number), []
+                found[-1] = other._replace(minute=minute.number)
+                own = []
         found += own
         end = match.end()
     if not found and (leading := _LEADING_NUMBER.match(text)) and not find_references(leading["number"]):

@@ -147,7 +147,11 @@ _BY_RIGHT = regex.compile(
     r"standing\s+order|procedure\s+rule|to\s+speak|non-|opposition|other\s+bodies", regex.IGNORECASE
 )
 _POST_BEFORE = regex.compile(
-    rf"(?:clerk|secretary|{CLLR}|chair\p{{L}}*|ward)\s+(?=clerk|absent|apolog|also|present|in\s+attend)", regex.I
+    rf"""
+    (?: clerk | secretary | {CLLR} | chair\p{{L}}* | ward ) \s+
+    (?= clerk | absent | apolog | also | present | in\s+attend )  # "Clerk Absent:", "Chairman Also present:"
+    """,
+    regex.IX,
 )
 _QUALIFIED = regex.compile(rf"(?P<label>[^:]{{4,40}}:)\s*\((?:{CLLRS}|Members|Officers)\)")
 _STRAY_MARK = regex.compile(r"[.,–-]\s*\p{Lu}")  # instead of a colon: "Present. Cllrs Ash and Elm"
@@ -287,11 +291,12 @@ def label_before_names(text: str) -> tuple[AttendanceKind, int] | None:
 def join_scattered_label(text: str) -> str:
     """Rejoin a wrapped label whose lines were interleaved with its names: "OFFICER Ann Ash SUPPORT: Bo Elm"."""
     before, colon, after = text.partition(":")
-    words = [one for one in _UPPER_CASE_WORD.finditer(before) if one[0] == "&" or one[0].lower() in _VOCABULARY]
+    words = [word for word in _UPPER_CASE_WORD.finditer(before) if word[0] == "&" or word[0].lower() in _VOCABULARY]
     if not colon or not words or words[0].start() > 0 or words[-1].end() < len(before) or before.isupper():
         return text
-    label = " ".join(one.group() for one in words)
-    starts, ends = [one.end() for one in words[:-1]], [one.start() for one in words[1:]]
+    label = " ".join(word.group() for word in words)
+    starts = [word.end() for word in words[:-1]]
+    ends = [word.start() for word in words[1:]]
     names = " ".join([*(before[start:end] for start, end in zip(starts, ends, strict=True)), after])
     is_one_label = is_label(f"{label}:") and attendance_label(before) is None
     return f"{label}: {' '.join(names.split())}" if is_one_label else text
@@ -299,10 +304,12 @@ def join_scattered_label(text: str) -> str:
 
 def split_at_labels(text: str) -> list[str]:
     """Split a paragraph before each label inside it, as in "... Cllr Ash. Absent without apology: Cllr Elm"."""
-    added = (one.start() for one in LABEL_WORDS.find_added(text) if one.start() and _COLON.match(text, one.end()))
+    added = (
+        label.start() for label in LABEL_WORDS.find_added(text) if label.start() and _COLON.match(text, label.end())
+    )
     starts = [at for at in added if text[:at].rstrip()[-1:] in ".;)" or text[at].isupper()]
     parts = (text[start:end].rstrip() if end else text[start:] for start, end in pairwise([0, *starts, None]))
-    return [one for part in parts for one in _split_at_built_in_labels(part)]
+    return [section for part in parts for section in _split_at_built_in_labels(part)]
 
 
 def _split_at_built_in_labels(text: str) -> list[str]:
@@ -411,9 +418,12 @@ def _kind_of_presence(words: Sequence[str]) -> AttendanceKind | None:
 
 
 _PRESENT = regex.compile(
-    rf"(?:members |{CLLRS} |also )?present\b(?! at)"
-    r"|(?:in attendance|attend(?:ees|ance)|sederunt|(?:yn b|p)resennol)\b",
-    regex.IGNORECASE,
+    rf"""
+      (?: members\  | {CLLRS}\  | also\  )? present \b (?!\ at)  # "Members present", not "Present at the visit"
+    | (?: in\ attendance | attend(?:ees|ance) | sederunt         # "In attendance"
+        | (?:yn\ b|p)resennol ) \b                               # Welsh: "Yn bresennol"
+    """,
+    regex.IX,
 )
 _PRESENT_STARTS = frozenset(("mem", "cou", "als", "pre", "in ", "att", "sed", "yn "))  # other texts skip the pattern
 

@@ -43,8 +43,14 @@ _ROLES: tuple[SectionRole, ...] = ("substitute", "co_opted", "advising", "ex_off
 _LABEL_END = regex.compile(LABEL_END)
 _SECTION_END = regex.compile(rf"\s*(?:\([^)]{{1,40}}\))?\s*(?:{LABEL_MARK}+\s*|$)")
 _PARTY_HEADING = regex.compile(
-    rf"(?P<party>\p{{Lu}}[\p{{L}}&'’ \-/]{{1,40}}?)(?:\s+(?i:group|party|members|{CLLRS}))?"
-    r"(?:\s*[-–]\s*\d{1,3}\s+(?i:members))?\s*(?:\((?P<count>\d{1,3})\)\s*(?P<colon>:?)|(?P<colon>:)|$)\s*"
+    rf"""
+    (?P<party> \p{{Lu}} [\p{{L}}&'’ \-/]{{1,40}}? )
+    (?: \s+ (?i:group|party|members|{CLLRS}) )?           # "Green Group"
+    (?: \s* [-–] \s* \d{{1,3}} \s+ (?i:members) )?        # "Labour - 4 members"
+    \s* (?: \( (?P<count>\d{{1,3}}) \) \s* (?P<colon>:?)  # "Independent (2):"
+          | (?P<colon>:) | $ ) \s*
+    """,
+    regex.VERBOSE,
 )
 _MEMBERSHIP = regex.compile(r"\s*(?:the\s+)?membership", regex.IGNORECASE)
 COUNCILLOR = regex.compile(rf"\b{ANY_CLLR}\b", regex.IGNORECASE)
@@ -101,7 +107,13 @@ _GROUP_HEADING = regex.compile(
     regex.IGNORECASE,
 )
 _GROUP_SUBSTITUTES = regex.compile(
-    r"(?P<group>(?:\p{Lu}\p{L}++\s){1,3})(?i:substitutes|(?:substitute|reserve)\s(?:members|representatives)):\s*"
+    r"""
+    (?P<group> (?:\p{Lu}\p{L}++\s){1,3} )
+    (?i: substitutes                                            # "Labour Substitutes:"
+       | (?:substitute|reserve) \s (?:members|representatives)  # "Green Group reserve members:"
+    ) : \s*
+    """,
+    regex.VERBOSE,
 )
 _OTHER_COUNCILS = regex.compile(r"council|district|borough", regex.IGNORECASE)
 _CHAIR_ALONE = regex.compile(rf"{CHAIR}|{VICE}(?:{CHAIR}s?|chairmen)", regex.IGNORECASE)
