@@ -60,8 +60,13 @@ _MAX_HEADING_CHARS = 60  # of the heading of an agenda, a column or a supplement
 _MAX_STANDING_TITLE_CHARS = 140
 _MAX_CHARS_BESIDE_DATE = 12  # on the line that dates the agenda
 _LATE_PAPERS = regex.compile(
-    r"\b(?:enclosed?|attach(?:ed)?)\b[^.]{0,200}\b(?:(?:un|not\s)available\s(?:when|at)|w(?:as|ere)\smarked\W+to\sfollow)",
-    regex.IGNORECASE,
+    r"""
+    \b (?: enclosed? | attach(?:ed)? ) \b [^.]{0,200} \b
+    (?: (?:un|not\s) available \s (?:when|at)   # "I enclose a report that was unavailable at first"
+      | w(?:as|ere) \s marked \W+ to \s follow  # "Attached are papers that were marked to follow"
+    )
+    """,
+    regex.IX,
 )
 _SUPPLEMENT = regex.compile(
     r"""

@@ -92,8 +92,14 @@ _COUNCIL_PHRASES = (  # every match of `_COUNCIL` has one, but most texts have o
     "borough for", "county of", "county for", "city of", "corporation", "comhairle", "cyngor",
 )  # fmt: skip
 _ANY_PLACE = regex.compile(
-    rf"(?!C(?:yngor|YNGOR)){_PROPER}(?:,?\s(?:(?!for|from|to)[\p{{Ll}}&]{{1,7}}\s){{0,2}}\(?{_PROPER}\)?){{1,5}}"
-    rf"\s(?i:(?:{_KINDS})\sCouncil)"
+    rf"""
+    (?!C(?:yngor|YNGOR)) {_PROPER}
+    (?: ,? \s (?: (?!for|from|to) [\p{{Ll}}&]{{1,7}} \s ){{0,2}}  # "Ambry by the Sea Town Council"
+        \(? {_PROPER} \)?                                         # "Ambry (Without) Parish Council"
+    ){{1,5}}
+    \s (?i: (?:{_KINDS}) \s Council )
+    """,
+    regex.VERBOSE,
 )
 _KIND = regex.compile(rf"(?:(?:{_KINDS})\s+)?Council", regex.IGNORECASE)
 _HEAD_LAST = regex.compile(
@@ -116,8 +122,12 @@ _TITLE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _PAGE_TITLE = regex.compile(
-    r"(?:^|[-–|:]\s+)(?P<document>Agenda|Minutes|Decisions)\s+for\s+(?P<committee>\p{Lu}.{2,160}?)"
-    r"\s+on\s+(?P<when>\p{L}+day,?\s+\d.{8,40})"
+    r"""
+    (?: ^ | [-–|:] \s+ )  # "Ambry - Agenda for Cabinet on Monday, 3 March 2031"
+    (?P<document> Agenda | Minutes | Decisions ) \s+ for \s+ (?P<committee> \p{Lu} .{2,160}? )
+    \s+ on \s+ (?P<when> \p{L}+day ,? \s+ \d .{8,40} )
+    """,
+    regex.VERBOSE,
 )
 _NO_NAME = regex.compile(
     rf"""
@@ -146,14 +156,29 @@ _NO_START = regex.compile(
 
 
 _PLAIN_COUNCIL = regex.compile(
-    rf"(?:(?:The|THE)\s+)?(?P<name>{_PROPER},?(?:\s+(?:and\s+|of\s+|&\s+)?{_PROPER},?){{0,4}}\s+C(?:ouncil|OUNCIL)"
-    rf"|C(?:yngor|YNGOR)\s+(?!(?i:llawn|sir|tref|cymuned|bwrdeistref|dinas)\b){_PROPER}(?:\s+{_PROPER}){{0,2}})"
+    rf"""
+    (?: (?:The|THE) \s+ )?
+    (?P<name> {_PROPER} ,? (?: \s+ (?:and\s+|of\s+|&\s+)? {_PROPER} ,? ){{0,4}}
+              \s+ C(?:ouncil|OUNCIL)                # "The Ambry and Holm Council"
+            | C(?:yngor|YNGOR) \s+ (?! (?i:llawn|sir|tref|cymuned|bwrdeistref|dinas) \b )
+              {_PROPER} (?: \s+ {_PROPER} ){{0,2}}  # "Cyngor Aberlas", not "Cyngor Llawn"
+    )
+    """,
+    regex.VERBOSE,
 )
 _AUTHORITY = regex.compile(
-    rf"(?:The\s+)?{_PROPER},?(?:\s+(?:and\s+|of\s+|&\s+|AND\s+|OF\s+)?{_PROPER},?){{0,5}}?\s+"
-    r"(?i:(?:combined\s+)?fire(?:\s+(?:and|&)\s+rescue)?(?:\s+service)?|national\s+park|(?:mayoral\s+)?combined(?:\s+county)?"
-    r"|police(?:\s+and\s+crime)?|waste(?:\s+disposal)?|port\s+health|(?:integrated\s+|passenger\s+)?transport)"
-    r"\s+A(?:uthority|UTHORITY)"
+    rf"""
+    (?:The\s+)? {_PROPER} ,? (?: \s+ (?:and\s+|of\s+|&\s+|AND\s+|OF\s+)? {_PROPER} ,? ){{0,5}}? \s+
+    (?i: (?:combined\s+)? fire (?:\s+(?:and|&)\s+rescue)? (?:\s+service)?  # "Ambry Fire and Rescue Authority"
+       | national \s+ park                                                 # "Hazel Moor National Park Authority"
+       | (?:mayoral\s+)? combined (?:\s+county)?                           # "Ambry and Holm Combined Authority"
+       | police (?:\s+and\s+crime)?
+       | waste (?:\s+disposal)?
+       | port \s+ health
+       | (?:integrated\s+|passenger\s+)? transport
+    ) \s+ A(?:uthority|UTHORITY)
+    """,
+    regex.VERBOSE,
 )
 OFFICER: regex.Pattern[str] = regex.compile(  # "Clerk to the Council", but not "Young Inspectors of Ambry Panel"
     rf"""(?ix) \b (?:{STAFF_POST}|head|leader|mayor) (?! (?<=\s\w+) s\sof\s (?!the\b) .*\s{COMMITTEE_OR_CABINET}$ )

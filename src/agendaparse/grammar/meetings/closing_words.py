@@ -88,12 +88,12 @@ def _time_after_closing_words(text: str) -> TimeText | None:
     if closed is None or (ended is None and _BREAK.search(text)):
         return None
     times = [
-        one
-        for one in find_meeting_times(text, EARLIEST_END_HOUR)
-        if one.end > closed.start() or _AT.fullmatch(text[: one.start])
-        if not _NEXT.search(text, closed.end(), max(closed.end(), one.start))
+        time
+        for time in find_meeting_times(text, EARLIEST_END_HOUR)
+        if time.end > closed.start() or _AT.fullmatch(text[: time.start])
+        if not _NEXT.search(text, closed.end(), max(closed.end(), time.start))
     ]
-    after_verb = [one for one in times if one.start >= (ended or closed).end() - 2]
+    after_verb = [time for time in times if time.start >= (ended or closed).end() - 2]
     return next(iter(after_verb or times), None)
 
 

@@ -246,7 +246,9 @@ def _items_numbered(numbers: set[str], business: Sequence[Business], start: int,
 def _is_before_open_business(business: Sequence[Business], following: Sequence[int]) -> bool:
     """Whether the declarations of interest, or items and then a heading for closed business, are still to come."""
     later = business[following[0] : following[-1] + 1] if following else ()
-    return any(_is_closed_heading(one.title) if one.level is None else is_interests_title(one.title) for one in later)
+    return any(
+        _is_closed_heading(item.title) if item.level is None else is_interests_title(item.title) for item in later
+    )
 
 
 def _named_numbers(text: str) -> Iterator[str]:
@@ -273,7 +275,7 @@ def _is_open_part(entry: Business) -> bool:
 
 
 def _is_onward(text: str) -> bool:
-    return any(one.search(text) for one in (_REMAINING, _NAMED_ITEMS, _NEXT_ITEMS)) or "this point" in text
+    return any(pattern.search(text) for pattern in (_REMAINING, _NAMED_ITEMS, _NEXT_ITEMS)) or "this point" in text
 
 
 def _is_closed_heading(text: str) -> bool:

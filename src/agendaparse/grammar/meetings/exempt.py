@@ -45,9 +45,12 @@ _PART_OF = regex.compile(
 _ITEMS = regex.compile(r"(?<=items?)\s+\d+(?:\s*(?:[-–,&]|to|and)\s*\d+)*", regex.IGNORECASE)
 _CLOSED = regex.compile(_CLOSED_WORD, regex.IGNORECASE)
 _OPEN = regex.compile(
-    r"\b(?:open|public|information|decision|discussion|noting|unrestricted|non-?exempt|monitoring|delegated|routine"
-    r"|performance|scrutiny|key|strategic)",
-    regex.IGNORECASE,
+    r"""
+    \b (?: open | public | information | decision | discussion | noting   # "Items for decision"
+         | unrestricted | non-?exempt | monitoring | delegated | routine  # "Non-exempt business"
+         | performance | scrutiny | key | strategic )
+    """,
+    regex.IX,
 )
 _PARAGRAPHS = r"paragraphs?\s*(?:no\.?\s*)?\(?\d{1,2}[a-z]?\)?(?:\s*(?:,|;|&|and|or|to|-|–)\s*\(?\d{1,2}[a-z]?\)?)*"
 _SCHEDULE = r"schedule\s*12\s*a"
@@ -94,8 +97,13 @@ _MARKED = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _EXEMPTION_WORD = regex.compile(
-    r"\b(?:exempt|not\s+for\s+publication|confidential|by\s+virtue|reason|ground|disclosure|restricted|schedule)\b",
-    regex.IGNORECASE,
+    r"""
+    \b (?: exempt | not\s+for\s+publication | confidential  # "Not for publication"
+         | by\s+virtue | reason | ground                    # "by virtue of paragraph 3"
+         | disclosure | restricted | schedule               # "under Schedule 12A"
+       ) \b
+    """,
+    regex.IX,
 )
 _GROUPS = Phrases(GROUP_HEADINGS)
 _NOTE = regex.compile(r"\s*\(.*$", regex.DOTALL)
@@ -173,7 +181,7 @@ def find_ground(text: str) -> Ground | None:
     for bracket in _BRACKET.finditer(text):
         if bracket.start() <= start < bracket.end() and len(bracket.group()) > len(found.printed):
             return Ground(bracket.group()[1:-1].strip(), bracket.group())
-    offset, words = max(one for one in sentences(text) if one[0] <= start)
+    offset, words = max(sentence for sentence in sentences(text) if sentence[0] <= start)
     if found.text:
         words = words.strip()
         if _EXEMPTION_WORD.search(words) and (

@@ -89,8 +89,13 @@ _AT_MEETING = regex.compile(  # "Decisions made at Transport Committee meeting o
     r"\b(?:at|by)\s+(?:the\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+meeting\s+(?:on|held)\b"
 )
 _BODY_MET = regex.compile(
-    r"^(?:The\s+)?(?P<body>\p{Lu}[^.;:]{3,90}?)\s+"
-    r"(?:(?:met|meets|convened|will\s+meet)\s+(?:at|in|on)|(?:held|will\s+hold)\s+(?:an?|its)\s+(?:\p{L}+\s+){0,2}meeting)\b"
+    r"""
+    ^ (?:The\s+)? (?P<body> \p{Lu} [^.;:]{3,90}? ) \s+
+    (?: (?:met|meets|convened|will\s+meet) \s+ (?:at|in|on)                  # "The Parks Panel met on Monday"
+      | (?:held|will\s+hold) \s+ (?:an?|its) \s+ (?:\p{L}+\s+){0,2} meeting  # "Cabinet held a special meeting"
+    ) \b
+    """,
+    regex.VERBOSE,
 )
 _USUAL_KIND = r"annual|ordinary|extra(?:-?ordinary)?|special|emergency"  # of meeting
 _CALLED = regex.compile(  # "You are summoned to the Pier Committee on", "Notice is given that the Cabinet will meet"
@@ -176,7 +181,10 @@ _GENERIC_BODIES = {*COMMITTEE_NOUNS, "sub committee"} - {"board", "commission", 
 def bodies_that_meet(text: str) -> Iterator[str]:
     """The words after "meeting of", "minutes of" and the like. They are not checked to be the name of a body."""
     sentences = (_AT_MEETING, _BODY_MET, _CALLED, _WELSH_MEETING)
-    for match in (*_MEETING_OF.finditer(text, overlapped=True), *(m for one in sentences for m in one.finditer(text))):
+    for match in (
+        *_MEETING_OF.finditer(text, overlapped=True),
+        *(m for pattern in sentences for m in pattern.finditer(text)),
+    ):
         name = match["body"]
         if not is_committee(name):
             longer = _NAME_WITH_COMMAS.match(text, match.start("body"))
@@ -309,7 +317,7 @@ def without_owner(name: str, council: str) -> str:
     rest = regex.sub(pattern, "", name, flags=regex.IGNORECASE)
     if rest == name:
         return name
-    return next((one for one in (rest, *bodies_that_meet(rest)) if is_committee(one)), council)
+    return next((candidate for candidate in (rest, *bodies_that_meet(rest)) if is_committee(candidate)), council)
 
 
 def full_council_name(council: str) -> str:

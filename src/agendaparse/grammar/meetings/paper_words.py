@@ -220,7 +220,8 @@ def _phrases(text: str) -> Iterator[tuple[str, ...]]:
     """Expand the alternatives in a cue's phrases."""
     for phrase in text.split(";"):
         words = " ".join(phrase.split()).replace(" /", "/").split()
-        yield from product(*(word.split("/") for word in words)) if words else ()
+        if words:
+            yield from product(*(word.split("/") for word in words))
 
 
 @cache
@@ -239,7 +240,10 @@ def _trie() -> Trie:
 def _keywords(cue: str) -> tuple[str, ...]:
     """A part of each phrase of a cue that a text must contain: its longest word, or a spaced-out word."""
     phrases = ([word for word in phrase if word not in "^$#"] for phrase in _phrases(CUES[cue]))
-    words = {" ".join(one) if len(one) == len("".join(one)) > 2 else max(one, key=len, default="") for one in phrases}
+    words = {
+        " ".join(phrase) if len(phrase) == len("".join(phrase)) > 2 else max(phrase, key=len, default="")
+        for phrase in phrases
+    }
     return tuple({word.partition("'")[0] for word in words})
 
 
