@@ -13,8 +13,12 @@ APPENDICES = r"(?:appendices|annex(?:e|ure)?s|atodiadau|attachments|enclosures)"
 """A pattern for the plural."""
 
 _NAMED = regex.compile(
-    rf"(?P<name>(?:{APPENDIX}|schedule)\s*(?:\d{{1,2}}[a-z]?|[a-z]|[ivx]{{1,4}})\b)\s*[-–:.]?\s*(?P<title>.*)",
-    regex.IGNORECASE | regex.DOTALL,
+    rf"""
+    (?P<name> (?:{APPENDIX}|schedule) \s*
+              (?: \d{{1,2}}[a-z]? | [a-z] | [ivx]{{1,4}} ) \b )  # "Appendix 2a", "Annex B", "Schedule IV"
+    \s* [-–:.]? \s* (?P<title>.*)                                # "Appendix 1 - Fees"
+    """,
+    regex.IX | regex.DOTALL,
 )
 _NAMED_INITIALS = tuple("AaEeSs")  # a cheap test before `_NAMED`
 _HEADED = regex.compile(

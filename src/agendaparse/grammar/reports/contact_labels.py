@@ -81,9 +81,20 @@ CONTACT_SENTENCE = regex.compile(
 )
 """A sentence that names the contact for a report: "This report was written by Jo Reed, who can be ..."."""
 
-_TEAM = regex.compile(r"(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)(?:\s+(?:\p{Lu}[\p{L}&'’\-]*|and|&|of|the|for)){0,6}")
+_TEAM = regex.compile(
+    r"""
+    (?: \p{Lu}[\p{L}&'’\-]* | and | & | of | the | for )
+    (?: \s+ (?: \p{Lu}[\p{L}&'’\-]* | and | & | of | the | for ) ){0,6}  # "Office of the Town Clerk"
+    """,
+    regex.VERBOSE,
+)
 _TEAM_WORDS = regex.compile(
-    r"\b(?:services?|team|support|office|section|department|unit|desk|administration)\b", regex.IGNORECASE
+    r"""
+    \b (?: services? | team | support | office | section  # "Democratic Services"
+         | department | unit | desk | administration      # "Help Desk"
+       ) \b
+    """,
+    regex.IX,
 )
 _MAX_TEAM_CHARS = 60
 _OTHER_PEOPLE = regex.compile(
@@ -108,7 +119,7 @@ def is_contact_line(text: str) -> bool:
     if _leading_label_kind(text) not in (None, "other"):
         return True
     found = find_details(text)
-    return bool(found) and sum(len(one.value) for one in found) * 2 > len(text)
+    return bool(found) and sum(len(detail.value) for detail in found) * 2 > len(text)
 
 
 def is_field_label(text: str) -> bool:

@@ -76,7 +76,7 @@ class ContactFields(Generic[T]):
 
     def cite(self, sources: Iterable[T]) -> None:
         """Add sources that are not cited yet."""
-        self.sources.extend(source for source in sources if not any(one is source for one in self.sources))
+        self.sources.extend(source for source in sources if not any(cited is source for cited in self.sources))
 
     @property
     def reachable(self) -> bool:
@@ -107,14 +107,16 @@ def read_contact_lines(
         if not (officer.reachable or officer.role or is_in_mailbox(signatory.name, signatory.email or "")):
             _share_details([signatory, officer])
             signatory.telephone = signatory.email = None
-    return merge_contacts(one for one in reader.found if one.reachable or (one.name and (only_contacts or one.role)))
+    return merge_contacts(
+        contact for contact in reader.found if contact.reachable or (contact.name and (only_contacts or contact.role))
+    )
 
 
 def merge_contacts(contacts: Iterable[ContactFields[T]]) -> list[ContactFields[T]]:
     """Merge the contacts that have the same name or e-mail address."""
     merged: list[ContactFields[T]] = []
     for contact in contacts:
-        first = next((one for one in merged if _is_same(one, contact)), None)
+        first = next((earlier for earlier in merged if _is_same(earlier, contact)), None)
         if first is None:
             merged.append(contact)
             continue
@@ -141,16 +143,19 @@ def _heads_details(lines: Sequence[ContactLine[T]], index: int) -> bool:
     details = [detail for text in takewhile(_is_details, texts) for detail in find_details(text)]
     if line.kind or not details or ":" in line.text or (has_post and not _is_post_or_team(below[0].text)):
         return False
-    above, (name, post) = lines[index - 1].text if index else "", split_name_and_role(line.text)
+    above = lines[index - 1].text if index else ""
+    name, post = split_name_and_role(line.text)
     if name is None or is_team(name) or is_certain_member(line.text):
         return False
     is_person = (post or has_post or above.endswith(":")) and not is_place(name)
-    return is_person or any(is_in_mailbox(name, one.value) for one in details)
+    return is_person or any(is_in_mailbox(name, detail.value) for detail in details)
 
 
 def _is_details(text: str) -> bool:
     """Whether a line starts with a number or an address, with or without its label."""
-    return any(not TRAILING_LABEL.sub("", text[: one.start]).strip(PUNCTUATION + "(") for one in find_details(text)[:1])
+    return any(
+        not TRAILING_LABEL.sub("", text[: detail.start]).strip(PUNCTUATION + "(") for detail in find_details(text)[:1]
+    )
 
 
 def _is_post_or_team(text: str) -> bool:
@@ -167,7 +172,8 @@ def _as_form_lines(lines: Iterable[ContactLine[T]], only_contacts: bool) -> Iter
         complete, pending = _cut_to_contact(line, only_contacts) if line.kind is None else (line, None)
         if complete is not None:
             first, *posts = JOB_LABEL.split(complete.text, maxsplit=1) if only_contacts else [complete.text]
-            yield from [replace(complete, text=first)] if first else []
+            if first:
+                yield replace(complete, text=first)
             yield from (ContactLine(post, complete.sources) for post in posts)
 
 
@@ -274,8 +280,14 @@ class _ContactReader(Generic[T]):
             self._set_detail(value if "(" in value else value.removesuffix(")"), line)  # "(Tel: 01632 960111)"
             return
         details = find_details(value)
-        waiting = list(takewhile(lambda one: one.name and not one.reachable, reversed(self.found))) if details else []
-        if self.only_contacts and 1 < len(waiting) == len(details) and len({"@" in one.value for one in details}) == 1:
+        waiting: list[ContactFields[T]] = []
+        if details:
+            waiting = list(takewhile(lambda contact: contact.name and not contact.reachable, reversed(self.found)))
+        if (
+            self.only_contacts
+            and 1 < len(waiting) == len(details)
+            and len({"@" in detail.value for detail in details}) == 1
+        ):
             self.groups.append(waiting[::-1])  # "Jo Elm" and "Yusuf Ash" above "Tel: 01632 960111 / 01632 960222"
         trusted = self.only_contacts or expected in ("name", "role") or bool(find_details(line.text))
         start = 0
@@ -353,13 +365,13 @@ class _ContactReader(Generic[T]):
         """Give a number or address to one of the last people who lacks it, or else to a new contact."""
         kind = "email" if "@" in value else "telephone"
         group = self.groups[-1] if self.groups and self.groups[-1][-1] is self.last else self.found[-1:]
-        free = [one for one in group if getattr(one, kind) in (None, value) and self.distance < _FAR]
+        free = [contact for contact in group if getattr(contact, kind) in (None, value) and self.distance < _FAR]
         if not free and kind == "telephone" and self.distance <= _NEAR and group[-1].name:
             if not len(group[-1].telephone or "") <= _MAX_EXTENSION_CHARS < len(value):
                 return  # a second number, which replaces only an extension
         elif not free:
             self.found.append(ContactFields())
-        last = max(free, key=lambda one: is_in_mailbox(one.name, value), default=self.found[-1])
+        last = max(free, key=lambda contact: is_in_mailbox(contact.name, value), default=self.found[-1])
         self._set(last, kind, value, line)
         if kind == "email" and len(group) == 1 < len(self.found) and _is_address_of(last, self.found[-2]):
             person = self.found[-2]

@@ -43,12 +43,19 @@ _TELEPHONE = regex.compile(
 )
 _TWO_DIGITS = regex.compile(r"\d[ \-]*\d")
 _EXTENSION = regex.compile(
-    r"\b(?:ext(?:ension|n)?\b\.?)(?:\s+(?:no|number)\b\.?)?\s*[:.]?\s*(?P<number>\d{3,6})\b", regex.IGNORECASE
+    r"""
+    \b (?: ext (?:ension|n)? \b \.? ) (?: \s+ (?:no|number) \b \.? )?
+    \s* [:.]? \s* (?P<number>\d{3,6}) \b  # "Ext. 204", "extension no: 4417"
+    """,
+    regex.IX,
 )
 _LABELLED = regex.compile(
-    rf"\b(?:{regex.any_of(TELEPHONE_LABELS)})\b\.?\s*[:.]?\s*(?:{regex.any_of(TELEPHONE_LABELS)})?\b\.?\s*[:.]?\s*"
-    r"(?P<number>\d[\d ]{3,13}\d)(?![\d/\-]|[.,]\d)",
-    regex.IGNORECASE,
+    rf"""
+    \b (?:{regex.any_of(TELEPHONE_LABELS)}) \b \.? \s* [:.]? \s*  # "Tel: 960111"
+    (?:{regex.any_of(TELEPHONE_LABELS)})? \b \.? \s* [:.]? \s*    # "Tel: Direct line 960 111"
+    (?P<number> \d [\d ]{{3,13}} \d ) (?! [\d/\-] | [.,]\d )      # not "Mobile 12000.50"
+    """,
+    regex.IX,
 )
 _EMAIL = regex.compile(r"(?<![\w.+\-])[\w][\w.+'’\-]{0,63}@[\w\-]{1,63}(?:\.[\w\-]{1,63}){1,5}")
 
@@ -91,7 +98,7 @@ def find_emails(text: str) -> list[ContactDetail]:
 
 def find_details(text: str) -> list[ContactDetail]:
     """Find the telephone numbers and e-mail addresses, in printed order."""
-    return sorted((*find_telephones(text), *find_emails(text)), key=lambda one: one.start)
+    return sorted((*find_telephones(text), *find_emails(text)), key=lambda detail: detail.start)
 
 
 def join_broken_addresses(lines: Iterable[tuple[str, T]]) -> list[tuple[str, T]]:

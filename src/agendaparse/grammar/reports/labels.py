@@ -88,9 +88,13 @@ _PLURAL = regex.compile(
 _TRAILING_PUNCTUATION = " \t\n.:?-–—*"
 _MARKS_IN_LABEL = "(/’'“”\""  # most labels have none, and are spared three patterns
 _QUESTION_OPENING = regex.compile(
-    r"(?:is|are)\s+(?:this|it|the\s+(?:decision|report|item|matter))\s+(?:an?\s+|(?=open|public))|relevant\s+"
-    r"|(?:is|will\s+(?:this|it)\s+be)\s+(?:an?\s+)?(?=key\b)",
-    regex.IGNORECASE,
+    r"""
+      (?:is|are) \s+ (?: this | it | the \s+ (?:decision|report|item|matter) ) \s+
+      (?: an? \s+ | (?=open|public) )                                   # "Is this a key decision", "Is the report open"
+    | relevant \s+                                                      # "Relevant wards"
+    | (?: is | will \s+ (?:this|it) \s+ be ) \s+ (?:an?\s+)? (?=key\b)  # "Will this be a key decision"
+    """,
+    regex.IX,
 )
 _KEY_QUESTION = regex.compile(
     r"""
@@ -142,7 +146,11 @@ _INSTRUCTION = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _QUESTION = regex.compile(
-    r"(?P<label>(?:Is|Are|Does|Do|Has|Have|Was|Will|Can|Should)\s[^?\n]{6,120}\?)\s*(?P<value>.*)", regex.DOTALL
+    r"""
+    (?P<label> (?:Is|Are|Does|Do|Has|Have|Was|Will|Can|Should) \s [^?\n]{6,120} \? )
+    \s* (?P<value>.*)  # "Is the decision urgent? No"
+    """,
+    regex.VERBOSE | regex.DOTALL,
 )
 
 

@@ -67,7 +67,15 @@ _DENIAL = regex.compile(rf"\bno[nt]?\b.{{0,20}}(?:{_CLOSED})", regex.IX)
 _GROUND = regex.compile(r"\bpara(?:graph)?s?\b|\bschedule\b|^(?:in )?part(?:ly|ial(?:ly)?)?$", regex.IGNORECASE)
 _EXCEPTION = regex.compile(r"\b(?:except|apart from|other than|save for)\b", regex.IGNORECASE)
 _ADVICE = regex.compile(r"[\[(](?:do not|if|please|delete)\b[^\])]{0,200}", regex.IGNORECASE)
-_FIELD = regex.compile(r"(?P<label>[^:?]{3,100}?)\s?(?:[:?]+|\s[–—-]\s|\s(?=(?i:yes|no)\b)|$)\s*(?P<value>.*)")
+_FIELD = regex.compile(
+    r"""
+    (?P<label> [^:?]{3,100}? ) \s?
+    (?: [:?]+ | \s [–—-] \s          # "Key decision: Yes", "Status - Open"
+      | \s (?= (?i:yes|no) \b ) | $  # "Exempt No", "Key decision"
+    ) \s* (?P<value>.*)
+    """,
+    regex.VERBOSE,
+)
 _LABEL_WORDS = "access exempt exemption confidential confidentiality restricted private public publication open"
 _OTHER_LABEL_WORDS = """a an and any appendices appendix are be business closed considered contain decision does for
     from fully ground in include information is it item not of or paper paragraph part partly reason report session

@@ -21,7 +21,14 @@ _MARKS_BEFORE_DATE = " -–—,:(|\t\n"
 _WORDS_BEFORE_DATE = frozenset(("on", "of", "at", "held", "meeting", "dated", "the", "its", "to", "be"))
 _ARTICLE = regex.compile(r"^the\s+(?=\S)", regex.IGNORECASE)
 _TO_BODY = regex.compile(r"(?<!\s)(?:,\s*|\s+)to\s+(?:(?:an?\s+|the\s+)?meeting\s+of\s+)?(?:the\s+)?", regex.IGNORECASE)
-_ITS_CLERK = regex.compile(r"(?i)\b(?:(?:clerk|secretary|advis[eo]r)\s+to(?:\s+the)?|solicitor\s+to\s+the)\s+\w+$")
+_ITS_CLERK = regex.compile(
+    r"""
+    \b (?: (?:clerk|secretary|advis[eo]r) \s+ to (?:\s+the)?  # "Clerk to Cabinet"
+         | solicitor \s+ to \s+ the                           # "Solicitor to the Council"
+       ) \s+ \w+ $
+    """,
+    regex.IX,
+)
 _MAX_AUTHOR_CHARS = 300
 _CONJUNCTION = regex.compile(r"^(?:and|&|then)\s+")
 _MAX_BODY_WORDS = 14

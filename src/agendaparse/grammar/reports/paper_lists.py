@@ -26,11 +26,18 @@ NONE_LISTED = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _NO_PAPERS = regex.compile(
-    r"(?:.{0,80}\s)?(?:there\s+are\s+)?no\s+(?:additional\s+)?(?:background\s+)?(?:papers|documents)\b.{0,160}", regex.I
+    r"""
+    (?:.{0,80}\s)? (?:there\s+are\s+)? no \s+ (?:additional\s+)? (?:background\s+)?
+    (?:papers|documents) \b .{0,160}  # "There are no background papers for this report."
+    """,
+    regex.IX,
 )
 _ATTACHED = regex.compile(
-    rf"(?P<name>(?:{APPENDIX}|{APPENDICES}|schedule|exhibit)\b.*?)(?:\s*[-–:|]?\s*\b(?P<there>yes|no|none|n/a))?\s*",
-    regex.IGNORECASE,
+    rf"""
+    (?P<name> (?:{APPENDIX}|{APPENDICES}|schedule|exhibit) \b .*? )  # "Appendix A - Fees"
+    (?: \s* [-–:|]? \s* \b (?P<there>yes|no|none|n/a) )? \s*         # "Appendices attached: None"
+    """,
+    regex.IX,
 )
 _ANSWER = regex.compile(r"(?P<name>.+?)\s*[-–:|]?\s*\b(?P<there>YES|NO|Yes|No|N/A)\s*")
 LEAD_IN = regex.compile(r".{0,400}[:]\s*")

@@ -131,7 +131,13 @@ _RECOMMENDING = regex.compile(
     regex.IX,
 )
 _STATEMENT = regex.compile(
-    r"\p{Lu}\S*\s(?:(?!(?:that|which|who|be|to|the)\s)\S+\s){0,5}(?:was|were|has|have|had|(?:is|are)(?!\s(?:\w+ed|to)\b))\s"
+    r"""
+    \p{Lu}\S* \s (?: (?! (?:that|which|who|be|to|the) \s ) \S+ \s ){0,5}
+    (?: was | were | has | have | had        # "The roof has failed"
+      | (?:is|are) (?! \s (?:\w+ed|to) \b )  # "The roof is old", not "The roof is replaced"
+    ) \s
+    """,
+    regex.VERBOSE,
 )
 _SUBJUNCTIVE = regex.compile(  # "The fee be raised", but not "The fee will be raised"
     r"(?:(?!(?:to|that|will|shall|\w+ould|can|cannot|\w+n['’]t|may|might|must)\s)\S+\s){1,8}be\s", regex.IGNORECASE

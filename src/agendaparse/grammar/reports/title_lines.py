@@ -147,8 +147,13 @@ _WARD_MEMBERS = regex.compile(
 )
 _ITEM_VALUE = regex.compile(r"(?P<item>[A-Z]?\d{1,3}[a-z]?)\b\W*(?:(?i:page)\W*\d*)?(?P<release>.*)")
 _ITEM_PREFIX = regex.compile(
-    rf"(?:agenda\s+)?item\s+(?:no\.?\s*)?(?P<item>\d{{1,3}}(?:\.\d)?[a-z]?)(?:\s*{LABEL_MARK}\s+|\s+(?=(?-i:\p{{Lu}})))(?P<title>\S.*)",
-    regex.IGNORECASE | regex.DOTALL,
+    rf"""
+    (?:agenda\s+)? item \s+ (?:no\.?\s*)? (?P<item> \d{{1,3}} (?:\.\d)? [a-z]? )
+    (?: \s* {LABEL_MARK} \s+      # "Agenda item 4a: Fees"
+      | \s+ (?= (?-i:\p{{Lu}}) )  # "Item No. 7 Allotments"
+    ) (?P<title>\S.*)
+    """,
+    regex.IX | regex.DOTALL,
 )
 _STARTS_WITH_BODY = regex.compile(
     rf"(?P<body>(?:\p{{Lu}}[\p{{L}}’']*,?\s+(?:(?:and|&|of)\s+)?){{1,5}}?{COMMITTEE})\s+\p{{L}}"
