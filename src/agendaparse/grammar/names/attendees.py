@@ -36,7 +36,13 @@ _DEPUTY = regex.compile(
     r"""(?x) \bDeputy[ ] (?P<name> \p{Lu}[\p{L}'’\-]+ (?:[ ]\p{Lu}[\p{Ll}'’][\p{L}'’\-]+){1,2} )
     (?= $ | [,.;\n\t] | [ ]\( | [ ]and[ ] | [ ]\p{Lu}{2} )"""
 )
-_SHARED_POST = regex.compile(r"\((?P<who>both|all)\s(?:(?:of|from)\s)?(?!Items?\b)(?P<post>\p{Lu}[^()]{2,80})\)$")
+_SHARED_POST = regex.compile(
+    r"""
+    \( (?P<who>both|all) \s (?: (?:of|from) \s )?     # "(both from Legal Services)"
+    (?!Items?\b) (?P<post> \p{Lu} [^()]{2,80} ) \) $  # not "(all Items)"
+    """,
+    regex.VERBOSE,
+)
 _FOOTNOTE_MARKS = dict.fromkeys(map(ord, "*†‡"))
 _MISPLACED_HYPHEN = regex.compile(  # "Ann Ash-Chairman", and "Ann Ash- Elm," broken at the end of a line
     rf"""(?x) - (?<=(?P<name>\p{{Lu}}[\p{{L}}.]*[ ]\p{{Lu}}[\p{{L}}'’]+)-) (?<!Co-)
@@ -157,7 +163,7 @@ def is_mostly_names(text: str, people: Sequence[PersonText]) -> bool:
     """Whether a text is a list in spite of a remark in it: it starts and continues with names."""
     if len(people) < MIN_FULL_NAMES or people[0].start > MAX_LEAD:
         return False
-    gaps = [text[before.end : one.start] for before, one in pairwise(people)]
+    gaps = [text[before.end : after.start] for before, after in pairwise(people)]
     remarks = sum(_REMARK.search(gap) is not None for gap in gaps)
     words_at_end = text[people[-1].end :].split()
     if remarks:
@@ -173,11 +179,11 @@ def is_plausible_list(people: Sequence[PersonText], lines: Iterable[str], strays
         lines: The lines that they were read from. One that ends with a page number counts against the list.
         strays: The number of other lines among these, which name nobody.
     """
-    confirmed = sum(is_confirmed(one, is_job_title) for one in people)
+    confirmed = sum(is_confirmed(person, is_job_title) for person in people)
     if 2 * confirmed >= len(people):
         return True
     entries_of_contents = sum(_PAGE_NUMBER.search(line) is not None for line in lines)
-    return strays + 2 * entries_of_contents <= sum(" " in one.name for one in people)
+    return strays + 2 * entries_of_contents <= sum(" " in person.name for person in people)
 
 
 def _with_shared_posts(people: list[PersonText]) -> list[PersonText]:
@@ -195,13 +201,17 @@ def _with_shared_posts(people: list[PersonText]) -> list[PersonText]:
 
 def _with_bracketed_initials(people: list[PersonText]) -> list[PersonText]:
     """Keep the initials that distinguish namesakes in "Ash (B), Ash (C), Elm". If most have one, it is a party."""
-    marked = [one for one in people if " " not in one.name and one.notes and _INITIAL.fullmatch(one.notes[0])]
+    marked = [
+        person for person in people if " " not in person.name and person.notes and _INITIAL.fullmatch(person.notes[0])
+    ]
     is_attendance_mark = len(people) == 1 and people[0].notes[:1] in _CHAMBER_OR_REMOTE
     if not marked or is_attendance_mark or 2 * len(marked) > len(people) + 1:
         return people
     return [
-        replace(one, name=f"{one.name} ({one.notes[0]})", notes=one.notes[1:]) if one in marked else one
-        for one in people
+        replace(person, name=f"{person.name} ({person.notes[0]})", notes=person.notes[1:])
+        if person in marked
+        else person
+        for person in people
     ]
 
 
@@ -212,7 +222,10 @@ def _with_deputies(text: str, people: list[PersonText]) -> list[PersonText]:
         return people
     plain = _DEPUTY.sub(lambda found: found["name"] if found["name"] in names else found.group(), text)
     again = parse_people(plain, listed=True)
-    return [replace(one, office="Deputy", raw=f"Deputy {one.raw}") if one.name in names else one for one in again]
+    return [
+        replace(person, office="Deputy", raw=f"Deputy {person.raw}") if person.name in names else person
+        for person in again
+    ]
 
 
 def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonText]:
@@ -229,7 +242,7 @@ def _with_shared_surnames(text: str, people: list[PersonText]) -> list[PersonTex
         or not any(f"{first.name} {word} {given}" in text for word in ("and", "&"))
     ):
         return people
-    return [replace(one, name=f"{one.name} {shared}") if one is first else one for one in people]
+    return [replace(person, name=f"{person.name} {shared}") if person is first else person for person in people]
 
 
 def split_long_name(person: PersonText) -> list[PersonText]:

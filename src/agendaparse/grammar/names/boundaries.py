@@ -49,10 +49,14 @@ BRACKETS: regex.Pattern[str] = regex.compile(r"\((?:[^()]|\([^()]*\)){0,300}\)|\
 MAX_ABBREVIATION = 4  # letters
 MIN_SORTED = 4  # names from which alphabetical order is no accident
 MAX_NAME = 5  # words that are enough to recognise a name
-_TOKEN = regex.compile(
-    rf"""(?P<B>{BRACKETS.pattern})|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"""
-    rf"""|(?P<I>(?:{INITIAL})++|\p{{Lu}}(?![\w'’&]))|(?P<p>{PARTICLE}(?=\p{{Lu}}|{PARTICLE}))"""
-    r"""|(?P<number>\d{1,2}\)(?=\s?\p{Lu}))|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)|(?!,\s\()[^ \n]"""
+_TOKEN = regex.compile(  # not verbose, because the titles contain spaces
+    rf"(?P<B>{BRACKETS.pattern})"  # "(Chair)"
+    rf"|(?P<T>(?=\p{{L}})(?:(?:[Yy]r?\s+)?{OFFICE}|{HONORIFIC}))"  # "Cllr", "Y Cynghorydd", "Mrs"
+    rf"|(?P<I>(?:{INITIAL})++|\p{{Lu}}(?![\w'’&]))"  # "A.B.", "A"
+    rf"|(?P<p>{PARTICLE}(?=\p{{Lu}}|{PARTICLE}))"  # the start of "van Ash"
+    r"|(?P<number>\d{1,2}\)(?=\s?\p{Lu}))"  # the start of "2) Ann"
+    r"|(?P<word>\w[\w'’&]*+(?:[-‐]\w[\w'’]*+)*+)"  # "Ash-Elm"
+    r"|(?!,\s\()[^ \n]"  # any other character, except a comma before a bracket
 )
 _PUNCTUATION = dict(zip("-–—\t.:/|+•·\\", "----.:/|////", strict=True))
 _NAME = regex.compile(
@@ -65,7 +69,12 @@ _NAME = regex.compile(
 )
 _PAIRS = regex.compile(r"T*(?P<words>(?:[NS][NS]){2,})")
 _PUNCTUATED = regex.compile(
-    r"[BK)]*(?P<mark>[.:/|])(?:[RPQCS]+w?[-:]?)?|(?:-.*)?[BKRPQCS](?P<mark>[./|])|-.*(?P<mark>:)"
+    r"""
+      [BK)]* (?P<mark>[.:/|]) (?: [RPQCS]+ w? [-:]? )?  # "B/", as in Ann Ash (Chair) / Bo Elm
+    | (?:-.*)? [BKRPQCS] (?P<mark>[./|])                # "-Q.", as in Ann Ash - Clerk. Bo Elm
+    | - .* (?P<mark>:)                                  # "-Q:", as in Ann Ash - Clerk: Bo Elm
+    """,
+    regex.VERBOSE,
 )
 _DASHED = regex.compile(r"[BK]*(?P<mark>-)")
 _ENTRY_END = regex.compile(r"[BK]*(?:$|[-.:/|RPQT(])")
@@ -103,11 +112,15 @@ class ListStyle:
     def has_full_names(self) -> bool:
         """Whether its names are mostly a first name and a surname, and have no line, title or bracket each."""
         classes = [tokenise(part).classes for part in self._parts]
-        is_marked = all(one[:1] == "T" for one in classes) or all(one[-1:] == "B" for one in classes)
+        is_marked = all(shape[:1] == "T" for shape in classes) or all(shape[-1:] == "B" for shape in classes)
         has_line_each = self.in_lines and all(len(tokenise(part).names) < 2 for part in self._parts)
         if self.has_commas and (is_marked or has_line_each):
             return False
-        shapes = [one.classes[start:end].lstrip("T") for one in map(tokenise, self._parts) for start, end in one.names]
+        shapes = [
+            tokenised.classes[start:end].lstrip("T")
+            for tokenised in map(tokenise, self._parts)
+            for start, end in tokenised.names
+        ]
         lengths = [len(shape) for shape in shapes if "I" not in shape]
         return lengths.count(2) > 2 * lengths.count(3)
 
@@ -180,8 +193,8 @@ def _with_listed_words(text: str, tokens: list[regex.Match[str]], classes: list[
     listed = {
         at: kind
         for kind, words in (("P", POSTS), ("N", MEMBERS))
-        for one in words.find_added(text)
-        for at in (range(*one.span()) if " " in one.group() and not one.group()[1:].islower() else ())
+        for match in words.find_added(text)
+        for at in (range(*match.span()) if " " in match.group() and not match.group()[1:].islower() else ())
     }
     for token, kind in zip(tokens, classes, strict=True):
         yield listed.get(token.start(), kind) if kind in "NSCPQ" else kind

@@ -43,8 +43,9 @@ _TITLE_AT_END = regex.compile(  # searched from the end
     | (?: \b(?:{OFFICE}|{HONORIFIC})\.? | [,;&] | \band ) \s (?:\p{{Lu}}\.\s?){{1,3}}       # initials: "and Mrs. R."
     ) $"""
 )
-_NAME_AND_OFFICE = regex.compile(
-    rf"(?P<name>[^\s,]+(?:\s[^\s,]+){{1,4}})(?:,|\s[-–—])\s(?:\p{{Lu}}[\p{{L}}&]*\s){{0,4}}(?i:{OFFICE})(?<!s)\.?"
+_NAME_AND_OFFICE = regex.compile(  # not verbose, because the offices contain spaces
+    r"(?P<name>[^\s,]+(?:\s[^\s,]+){1,4})(?:,|\s[-–—])\s"  # "Ann Ash, Councillor"
+    rf"(?:\p{{Lu}}[\p{{L}}&]*\s){{0,4}}(?i:{OFFICE})(?<!s)\.?"  # "Ann Ash - Hazel Moor Ward Councillor"
 )
 _SENTENCE = regex.compile(r"\b(?:was|were|is|are|had|has|have|that|would|should|will|\p{Ll}{3,}ed)\b")
 _TWO_NAMES = regex.compile(r"(?:[,;]|\s(?:and|&))\s+(?=(?P<next>[^,;]+))")
@@ -94,7 +95,7 @@ def is_name_cell(text: str) -> bool:
 
 def _has_common_word(text: str, name: str, words: list[str]) -> bool:
     """Whether a supposed name is a post or a phrase. A cell has no label, so "Cycling Wales" is not a person."""
-    lower = [word for word in (one.lower().strip(".") for one in words) if len(word) > 1]
+    lower = [word for word in (printed.lower().strip(".") for printed in words) if len(word) > 1]
     if lower and lower[-1] in RARE_SURNAMES and is_job_title(text[len(name) :].strip(" ,()–-")):
         lower.pop()  # "Ann England, Solicitor"
     if len(words) == 1 and _PAIRED_WORD.fullmatch(text):

@@ -77,8 +77,10 @@ def read_as_members(text: str, office: str | None = None) -> list[PersonText]:
     """Read a text as if "Councillors:" headed it, and give `office` to the names that this heading reaches."""
     heading = "Councillors: "
     people = parse_people(heading + text, listed=True)
-    placed = (replace(one, start=one.start - len(heading), end=one.end - len(heading)) for one in people)
-    return [one if one.raw.startswith(one.office or "") else replace(one, office=office) for one in placed]
+    placed = (replace(person, start=person.start - len(heading), end=person.end - len(heading)) for person in people)
+    return [
+        person if person.raw.startswith(person.office or "") else replace(person, office=office) for person in placed
+    ]
 
 
 def plural_office(text: str) -> str | None:
@@ -179,4 +181,4 @@ def read_inverted(found: regex.Match[str]) -> list[PersonText]:
     placeholder = f"{found['office'] or 'Mr'} {_PLAIN_SURNAME}"
     people = people_listed(placeholder + found["rest"])[:1]
     raw = found.group().partition("\t")[0]
-    return [replace(one, name=name, honorific=None, raw=raw, end=len(raw)) for one in people]
+    return [replace(person, name=name, honorific=None, raw=raw, end=len(raw)) for person in people]

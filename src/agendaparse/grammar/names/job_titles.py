@@ -99,11 +99,12 @@ def _ends_name(before: str, word: str, *rest: str) -> bool:
 
 def starts_with_post(words: Sequence[str], in_capitals: bool = False) -> bool:
     """Whether the words after a name start a post: "Parish Clerk", "MOD", "(AA) Clerk"."""
-    word, lower = words[0], words[0].strip("().").lower()
+    word = words[0]
+    lower = word.strip("().").lower()
     if not word[0].isupper():
         return _KEY_AND_POST.match(" ".join(words)) is not None
     if lower in _ENDS_ORGANISATION:  # "Hazel Moor Trust", but "Ann Ash Trust Secretary"
-        return any(one.lower() in JOB_WORDS for one in words[1:3])
+        return any(following.lower() in JOB_WORDS for following in words[1:3])
     if lower in SURNAMES_TOO:
         return lower in JOB_WORDS or "".join(words[1:2]).strip("(),.").lower() in JOB_WORDS
     if lower in JOB_WORDS or lower in NEVER_NAMES or parse_role(lower) is not None or "&" in word:

@@ -133,6 +133,8 @@ def find_same(person: PersonText, others: Sequence[PersonText]) -> int | None:
 
 def find_holder(post: str, role: str | None, people: Sequence[PersonText]) -> PersonText | None:
     """The one person who has a post such as "Leader", or else a role; None if there is none or there are several."""
-    holders = [one for one in people if post.lower() in ((one.position or "").lower(), (one.office or "").lower())]
-    holders = holders or [one for one in people if role in CHAIR_ROLES and one.role == role]
+    holders = [
+        person for person in people if post.lower() in ((person.position or "").lower(), (person.office or "").lower())
+    ]
+    holders = holders or [person for person in people if role in CHAIR_ROLES and person.role == role]
     return holders[0] if len(holders) == 1 else None

@@ -82,9 +82,11 @@ def assemble(text: str, segments: Sequence[NameSegment], *, listed: bool = False
     """
     people = _ListParser(text, segments, listed=listed, known=listed)
     beside = (
-        one for above, one in itertools.pairwise(segments) if above.person and one.person and one.separator != "\n"
+        segment
+        for above, segment in itertools.pairwise(segments)
+        if above.person and segment.person and segment.separator != "\n"
     )
-    shared = any(one.cell for one in beside)  # a cell beside several names is their constituency
+    shared = any(segment.cell for segment in beside)  # a cell beside several names is their constituency
     for index, segment in enumerate(segments):
         people.process(index, segment)
         if segment.cell and not shared and people.found:
@@ -146,7 +148,7 @@ class _ListParser:
 
     def people(self) -> list[PersonText]:
         """The people, without the uncertain ones."""
-        return [one for one, unsure in zip(self.found, self.uncertain, strict=True) if self.known or not unsure]
+        return [person for person, unsure in zip(self.found, self.uncertain, strict=True) if self.known or not unsure]
 
     def process(self, index: int, segment: NameSegment) -> None:
         """Process the next segment."""
@@ -426,7 +428,7 @@ class _ListParser:
 
     def _takes_surnames(self) -> bool:
         """Whether the last councillor was named by surname alone, or none has been named yet."""
-        last = next((one for one in reversed(self.found[-_LOOK_AHEAD:]) if one.office is not None), None)
+        last = next((person for person in reversed(self.found[-_LOOK_AHEAD:]) if person.office is not None), None)
         return last is None or " " not in last.name.removeprefix(f"{last.honorific} ")
 
     def _continues_surnames(self, index: int, segment: NameSegment) -> bool:
@@ -479,7 +481,8 @@ class _ListParser:
         if segment.separator != "," or len(self.found) != self.clause + 1 or self.found[-1].office is not None:
             return False
         seconds = [clause[1] for clause in _clauses(self.segments) if len(clause) == 2]
-        return any(one is segment for one in seconds) and any(one.kind in ("job", "other") for one in seconds)
+        is_second = any(second is segment for second in seconds)
+        return is_second and any(second.kind in ("job", "other") for second in seconds)
 
     def _with_office(self, person: PersonText, evident: bool, segment: NameSegment) -> tuple[PersonText, bool]:
         """Give a person the list's office, or end that office."""
@@ -513,9 +516,11 @@ class _ListParser:
 
     def _surnames_follow(self, segment: NameSegment) -> bool:
         """Whether the office continues past an honorific, as in "Councillors Ash, Mrs Elm, Fir and Oak"."""
-        at = bisect_right(self.segments, segment.start, key=lambda one: one.start)
-        following = itertools.takewhile(lambda one: one.separator in (",", "and"), self.segments[at : at + _LOOK_AHEAD])
-        return any(one.kind == "other" and _surname(self.text, one) is not None for one in following)
+        at = bisect_right(self.segments, segment.start, key=lambda candidate: candidate.start)
+        following = itertools.takewhile(
+            lambda later: later.separator in (",", "and"), self.segments[at : at + _LOOK_AHEAD]
+        )
+        return any(later.kind == "other" and _surname(self.text, later) is not None for later in following)
 
     def _add(self, person: PersonText, evident: bool, segment: NameSegment) -> None:
         """Add a person, with any role and post printed before the name."""

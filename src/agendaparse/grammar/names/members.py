@@ -68,16 +68,33 @@ _CO_OPTED = regex.compile(
 _EX_OFFICIO = regex.compile(rf"(?i)(?<!\bboth\s){EX_OFFICIO}")  # of one person
 _REPLACED_BY = regex.compile(r"(?i)\breplaced\sby\b")
 _TAKES_SEAT = regex.compile(r"(?i)\breplac(?:ing|ed)\b(?!.{0,80}\b(?:this\smeeting|only|today)\b)")
-_OWN_SUBSTITUTE = regex.compile(r"(?i)\((?:named\s)?(?:substitute|sub|reserve)(?::|\s[-–])\s(?P<name>[^()]{3,60})\)")
+_OWN_SUBSTITUTE = regex.compile(
+    r"""
+    \( (?:named\s)? (?:substitute|sub|reserve) (?: : | \s[-–] )
+    \s (?P<name>[^()]{3,60}) \)  # "(Substitute: Bo Elm)", "(named reserve - Cllr Fir)"
+    """,
+    regex.IX,
+)
 # On a partnership board the head of a service or of another organisation has a seat, although the post is paid.
 _HAS_SEAT = regex.compile(rf"\b{SENIOR_POST}", regex.IGNORECASE)
 _PROPER_OFFICER = regex.compile(
-    rf"(?i)(?:(?:{RANK}|town|parish)\s+)*(?:{PROPER_OFFICER}|(?:borough|city|county)\s+solicitor"
-    r"|(?:committee|democratic)\s+(?:services\s+)?(?:officer|manager))\b"
+    rf"""
+    (?: (?:{RANK}|town|parish) \s+ )*
+    (?: {PROPER_OFFICER}                                                   # "Acting Town Clerk"
+      | (?:borough|city|county) \s+ solicitor                              # "City Solicitor"
+      | (?:committee|democratic) \s+ (?:services\s+)? (?:officer|manager)  # "Democratic Services Manager"
+    ) \b
+    """,
+    regex.IX,
 )
 _AND_WARDS = regex.compile(r"(?:^|\s(?:and|&)\s)(?P<heading>wards|divisions|portfolios)\W*$", regex.IGNORECASE)
 _AFTER_THE_LIST = regex.compile(
-    r"\b(?:despatch|publi(?:sh|cation)|agenda|contact|apolog|telephone|e-?mail|meeting)", regex.IGNORECASE
+    r"""
+    \b (?: despatch | publi(?:sh|cation) | agenda            # "Published on 3 March"
+         | contact | apolog | telephone | e-?mail | meeting  # "Please send apologies to the clerk"
+       )
+    """,
+    regex.IX,
 )
 
 
@@ -117,9 +134,9 @@ def _people_in(text: str, office: str | None, *, trusted: bool) -> list[PersonTe
         people = max(people, _if_line_is_list(text, read_as_members(text, office)), key=len)
     people = [member for person in people for member in _with_own_substitute(person)]
     return [
-        one if one.office or one.honorific else replace(one, office=office)
-        for one in people
-        if not is_vacancy(one.name)
+        person if person.office or person.honorific else replace(person, office=office)
+        for person in people
+        if not is_vacancy(person.name)
     ]
 
 
@@ -145,7 +162,10 @@ def _if_line_is_list(text: str, people: list[PersonText]) -> list[PersonText]:
         return []
     first = people[0]
     if first.position and f"({first.position}" not in first.raw:  # its "Planning and Green Spaces" is no person
-        people = [first, *(one for one in people[1:] if starts_with_person(one.raw) or one.position or one.role)]
+        people = [
+            first,
+            *(person for person in people[1:] if starts_with_person(person.raw) or person.position or person.role),
+        ]
     rest = text
     for person in people:
         rest = rest.replace(person.raw, " ", 1)

@@ -94,5 +94,5 @@ def parse_people(text: str, *, listed: bool = False) -> list[PersonText]:
 
 @cached(maxsize=512)  # several stages parse the same line
 def _people_in(text: str, listed: bool) -> tuple[PersonText, ...]:
-    segments = [read_segment(text, one.start, one.end, one.separator) for one in split_list(text)]
+    segments = [read_segment(text, entry.start, entry.end, entry.separator) for entry in split_list(text)]
     return tuple(assemble(text, segments, listed=listed))

@@ -303,7 +303,7 @@ def is_listed_member(name: str) -> bool:
 
 def ends_with_member(line: str) -> bool:
     """Whether a line ends with the full name of a listed member, which the next line then cannot continue."""
-    return any(one.end() == len(line) for one in MEMBERS.find_added(line))
+    return any(member.end() == len(line) for member in MEMBERS.find_added(line))
 
 
 def is_post_nominal(token: str) -> bool:
@@ -479,7 +479,9 @@ def same_person(a: PersonText | str, b: PersonText | str) -> str | None:
         The evidence that they are one person: "name" (the same given name or initials), "initials" (initials
         that fit) or "surname" (one is printed by surname alone); None where they differ.
     """
-    (gender, words), (other_gender, other_words) = (_parts(one if isinstance(one, str) else one.name) for one in (a, b))
+    (gender, words), (other_gender, other_words) = (
+        _parts(person if isinstance(person, str) else person.name) for person in (a, b)
+    )
     if not words or words[-1:] != other_words[-1:] or (gender and other_gender and gender != other_gender):
         return None
     return _compare_given_names(words[:-1], other_words[:-1])

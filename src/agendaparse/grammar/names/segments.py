@@ -88,7 +88,13 @@ _STYLE = regex.compile(CIVIC_STYLE)
 _BODY_FIRST = regex.compile(r"(?:(?:and\s+)?from\s+)?(?:\p{Lu}{2,5}|\p{Lu}\p{Ll}{3,})")  # "ABC Cllrs Ash and Elm"
 _OBJECT_OF = regex.compile(r"\b(?:of|the|an?|at|in|on|to|for|that|representing|(?<=\w\s)(?:from|with|by))\W*$")
 _DESCRIBES_NAME = regex.compile(r"(?:^|[wRPQB)(./]|(?P<plural>[CK]))$")  # the class of the last word before a name
-_NICKNAME = regex.compile(r"""\s[("“](?P<nickname>\p{Lu}\p{Ll}+)[)"”]\s(?P<surname>\p{Lu}[\p{L}'’\-]+)(?=\.?$|\s\()""")
+_NICKNAME = regex.compile(
+    r"""
+    \s [("“] (?P<nickname> \p{Lu}\p{Ll}+ ) [)"”]  # " (Bob) Ash", after a first name
+    \s (?P<surname> \p{Lu} [\p{L}'’\-]+ ) (?= \.?$ | \s\( )
+    """,
+    regex.VERBOSE,
+)
 _AS_POST = regex.compile(r"(?:acting\s)?as\s(?:the\s)?(?P<post>.{3,30})")  # "Ann Ash as clerk"
 _NAME_DASH_POST = regex.compile(r"[NSI]{1,2}[NS]-C*P")
 _OPEN_BRACKET = regex.compile(r"[(\[{][^()\[\]{}]*$")
@@ -563,10 +569,12 @@ def _is_role_elsewhere(words: str, parts: list[str]) -> bool:
 
 def apply_post(person: PersonText, post: str) -> PersonText:
     """Attach the text of the cell beside a name, such as "(AB) Clerk" or "Police Scotland", to the person."""
-    keys = [one["key"] for one in _KEY_IN_BRACKETS.finditer(post)]
-    person, post = replace(person, notes=(*person.notes, *keys)), _KEY_IN_BRACKETS.sub("", post).strip(" ,;:–-")
+    keys = [bracket["key"] for bracket in _KEY_IN_BRACKETS.finditer(post)]
+    person = replace(person, notes=(*person.notes, *keys))
+    post = _KEY_IN_BRACKETS.sub("", post).strip(" ,;:–-")
     if (role_match := ROLE_AT_END.search(post)) is not None and (role := parse_role(role_match["role"])) in CHAIR_ROLES:
-        person, post = replace(person, role=role), post[: role_match.start()]  # "Leader of the Council (Chair)"
+        person = replace(person, role=role)
+        post = post[: role_match.start()]  # "Leader of the Council (Chair)"
     person, post = _without_key(person, post)
     if post.lower() in PARTIES:
         return replace(person, party=post)

@@ -42,9 +42,13 @@ def _with_names_first(text: str) -> str:
     entries: list[regex.Match[str]] = []
     while (entry := _POST_AND_HOLDER.match(joined, entries[-1].end() if entries else 0)) and _names_holder(entry):
         entries.append(entry)
-    if not entries or entries[-1].end() < len(joined) or not any(_IN_LONG_POST.search(one["post"]) for one in entries):
+    if (
+        not entries
+        or entries[-1].end() < len(joined)
+        or not any(_IN_LONG_POST.search(entry["post"]) for entry in entries)
+    ):
         return text
-    return "\n".join(f"{one['name']}\t{clean_title(one['post'])}" for one in entries)
+    return "\n".join(f"{entry['name']}\t{clean_title(entry['post'])}" for entry in entries)
 
 
 def _names_holder(entry: regex.Match[str]) -> bool:

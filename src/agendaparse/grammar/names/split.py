@@ -70,7 +70,12 @@ _POST_AFTER = regex.compile(r"\s*,\s*\p{Lu}")
 _NEAR = 120  # characters examined on each side of a separator
 _HOLDER = regex.compile(rf"\s*(?:[,:]|and\b)\s*(?:{OFFICE}|{HONORIFIC})\s+\p{{Lu}}")  # "Deputy Mayor, Councillor R Elm"
 _INITIALS_AFTER = regex.compile(
-    r"(?<=\p{Ll}|\p{Lu}{3}),\s*(?P<initials>\p{Lu}\.?(?:\s?\p{Lu}\.?){0,2})(?=\s*(?:[,;(\n]|$|\s(?:and|&)\s))"
+    r"""
+    (?<= \p{Ll} | \p{Lu}{3} ) , \s*
+    (?P<initials> \p{Lu}\.? (?:\s?\p{Lu}\.?){0,2} )  # "Ash, A.B.", "ELM, C (Chair)"
+    (?= \s* (?: [,;(\n] | $ | \s (?:and|&) \s ) )    # not "Ash, B. Elm"
+    """,
+    regex.VERBOSE,
 )
 _GIVEN_BEFORE = regex.compile(r"(?<![\p{L}'’\-])(?P<given>\p{Lu}[\p{L}'’\-]*+\.?)\s+\p{Lu}[\p{L}'’\-]++$")
 _HONORIFIC = regex.compile(HONORIFIC)
@@ -78,7 +83,7 @@ _TITLE_BEFORE = regex.compile(rf"{OFFICE}|{HONORIFIC}|(?i:from|present)")
 DASH: regex.Pattern[str] = regex.compile(r"\s+[-–—|]\s*|\s*[–—]\s+|\s*-\s+")
 
 
-class Entry(NamedTuple):
+class ListEntry(NamedTuple):
     """A part of a list: its start, its end, the separator before it, and whether the next follows without one."""
 
     start: int
@@ -88,11 +93,11 @@ class Entry(NamedTuple):
 
 
 @cached(maxsize=512)  # a line is tested with `is_run_on` before it is read
-def split_list(text: str) -> tuple[Entry, ...]:
+def split_list(text: str) -> tuple[ListEntry, ...]:
     """Split a list outside brackets."""
     bounds = list(_between_separators(text))
     parts = [text[start:end] for start, end, _ in bounds]
-    entries: list[Entry] = []
+    entries: list[ListEntry] = []
     style, last = ListStyle(parts, in_lines=all(separator == "\n" for *_, separator in bounds[1:])), ""
     for (start, end, separator), (part, following) in zip(bounds, pairwise([*parts, ""]), strict=True):
         at = start
@@ -105,9 +110,9 @@ def split_list(text: str) -> tuple[Entry, ...]:
         else:
             boundaries = boundaries_in(part, style)
         for boundary in boundaries:
-            entries.append(Entry(at, start + boundary.end, separator, runs_on=True))
+            entries.append(ListEntry(at, start + boundary.end, separator, runs_on=True))
             at, separator = start + boundary.start, boundary.separator
-        entries.append(Entry(at, end, separator))
+        entries.append(ListEntry(at, end, separator))
         last = text[at:end]
     return tuple(entries)
 
@@ -151,8 +156,9 @@ def _between_separators(text: str) -> Iterator[tuple[int, int, str]]:
     inside: set[int] = set()
     for closed in (*BRACKETS.finditer(text), *_NEXT_CELL.finditer(text)) if contains_any(text, "([{\t") else ():
         inside.update(range(closed.start() + 1, closed.end()))
-    inside.update(at for one in (*POSTS.find_added(text), *MEMBERS.find_added(text)) for at in range(*one.span()))
-    start, separator = 0, ""
+    inside.update(at for phrase in (*POSTS.find_added(text), *MEMBERS.find_added(text)) for at in range(*phrase.span()))
+    start = 0
+    separator = ""
     for match in _SEPARATOR.finditer(text):
         if match.start() in inside:
             continue

@@ -67,7 +67,8 @@ _POLICE_RANKS = (
     "chief constable",
 )  # fmt: skip
 HONORIFICS: frozenset[str] = frozenset((
-    *COMMON_HONORIFICS, *SHORT_HONORIFICS, *(f"{one}." for one in SHORT_HONORIFICS), *NOBLE_HONORIFICS, *_POLICE_RANKS,
+    *COMMON_HONORIFICS, *SHORT_HONORIFICS, *(f"{honorific}." for honorific in SHORT_HONORIFICS),
+    *NOBLE_HONORIFICS, *_POLICE_RANKS,
     "baroness", "baron", "viscount", "madam", "m/s", "professor", "the hon", "rt hon", "the rt hon", "rt. hon.",
     "the right honourable", "right honourable", "the right hon", "right hon", "canon", "father", "rabbi", "imam",
     "sister", "pastor", "archdeacon", "the ven", "the venerable", "reverend", "the right reverend",
