@@ -33,21 +33,22 @@ def resume_minutes(papers: Sequence[Paper], *, paged: bool) -> list[Paper]:
             continue
         offset, page, position = resumed
         holder = found[at := index + 1 + offset]
-        before = [one for one in holder.pages if one.number < page.number]
+        before = [earlier for earlier in holder.pages if earlier.number < page.number]
         after = holder.pages[len(before) + 1 :]
         if paged and position <= MAX_ITEMS_ABOVE and not _closes(page.items[:position]):
             position = 0  # the lines above it are a repeated title
         above = position + (0 if before else holder.index)
-        before += [page.part(0, position)] if position else []
+        if position:
+            before.append(page.part(0, position))
         pages = [page.part(position, len(page.items)), *after]
         rest = replace(paper.on_pages(pages), parent=paper.parent or paper, index=above, starts=())
         found[at : at + 1] = [holder.on_pages(before), rest] if before else [rest]
-    return found if paged else [whole_paper(one, found) for one in found if not one.resumes_minutes]
+    return found if paged else [whole_paper(paper, found) for paper in found if not paper.resumes_minutes]
 
 
 def whole_paper(paper: Paper, papers: Iterable[Paper]) -> Paper:
     """A paper together with the later pages on which it continues, if it is minutes."""
-    for rest in [one for one in papers if one.parent is paper and one.resumes_minutes]:
+    for rest in [later for later in papers if later.parent is paper and later.resumes_minutes]:
         paper = replace(paper, pages=[*paper.pages, *rest.pages], items=[*paper.items, *rest.items])
     return paper
 
@@ -69,7 +70,7 @@ def _resumption(minutes: Paper, later: Sequence[Paper]) -> tuple[int, PageLayout
 
 def _is_later(paper: Paper, minutes: Paper) -> bool:
     """Whether a paper records a later meeting, as in a minute book, and so cannot have been received by this one."""
-    own, other = (find_dates(" ".join(opening_texts(one.pages[0]))) for one in (minutes, paper))
+    own, other = (find_dates(" ".join(opening_texts(compared.pages[0]))) for compared in (minutes, paper))
     return bool(own and other) and other[0].date > own[0].date and looks_like_minutes(paper.pages[0])
 
 
@@ -101,7 +102,7 @@ def _in_series(numbers: Sequence[Label]) -> list[Label]:
 
 
 def _follows(earlier: Sequence[Label], number: Label, max_step: int = 1) -> bool:
-    return any(0 < (step_between(one, number) or 0) <= max_step for one in earlier[-RECENT_HEADINGS:])
+    return any(0 < (step_between(previous, number) or 0) <= max_step for previous in earlier[-RECENT_HEADINGS:])
 
 
 def _closes(items: Sequence[Item]) -> bool:

@@ -39,7 +39,7 @@ _LEADING_NUMBER = regex.compile(
 )
 
 
-class Entry(NamedTuple):
+class ContentsEntry(NamedTuple):
     """An item of the agenda: its full number, if it has one, and its title."""
 
     number: str | None
@@ -57,7 +57,7 @@ class Mention(NamedTuple):
             does not count, because a section or a minute may have that number by chance.
     """
 
-    entry: Entry
+    entry: ContentsEntry
     is_exact: bool
     has_reference: bool
     has_number: bool
@@ -68,7 +68,7 @@ class Contents:
 
     def __init__(self, titles: Iterable[tuple[str | None, str]]) -> None:
         """Take the number and the title of each item."""
-        self._words = {Entry(number, title): subject_words(title) for number, title in titles}
+        self._words = {ContentsEntry(number, title): subject_words(title) for number, title in titles}
         self._by_title = group_pairs((title_key(entry.title), entry) for entry in self._words)
         self._by_reference = group_pairs((key, entry) for entry in self._words for key in _references(entry.title))
         self._by_word = group_pairs((word, entry) for entry, words in self._words.items() for word in words)
@@ -103,12 +103,12 @@ class Contents:
         by_entry = {mention.entry: mention for mention in mentions if mention and mention.has_reference}
         return by_entry.popitem()[1] if len(by_entry) == 1 else None
 
-    def _with_references(self, references: Iterable[str]) -> list[Entry]:
+    def _with_references(self, references: Iterable[str]) -> list[ContentsEntry]:
         return list({entry for key in references for entry in self._by_reference.get(key, ())})
 
-    def _most_similar(self, text: str) -> list[Entry]:
+    def _most_similar(self, text: str) -> list[ContentsEntry]:
         words = subject_words(text)
-        scores: dict[Entry, float] = {}
+        scores: dict[ContentsEntry, float] = {}
         for word in words:
             entries = self._by_word.get(word, ())
             if len(entries) <= MAX_ALIKE_TITLES:

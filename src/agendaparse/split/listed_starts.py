@@ -27,7 +27,7 @@ from agendaparse.grammar.paper_marks import (
 from agendaparse.runtime.deadline import checkpoint
 from agendaparse.split.assignment import Listing
 from agendaparse.split.candidates import MAX_LINES, TITLE_LINES, Lines, read_candidate
-from agendaparse.split.contents import Contents, Entry, Mention, title_key
+from agendaparse.split.contents import Contents, ContentsEntry, Mention, title_key
 from agendaparse.split.pages.cases import MIN_DETAILS
 from agendaparse.split.pages.last_pages import ends_paper
 from agendaparse.split.paper_ends import after_end_matter
@@ -68,14 +68,14 @@ class _Search:
         self._contents = Contents(agenda.entries)
         self._starts = {self._lines.line_at(start.place): start for start in starts}
         self._known = sorted(self._starts)
-        self._headed: dict[int, Entry] = {}  # the item that each known paper names
+        self._headed: dict[int, ContentsEntry] = {}  # the item that each known paper names
         for first, end in pairwise([*self._known, len(self._items)]):
             if mention := self._contents.named_at_top(self._items[first:end]):
                 self._headed[first] = mention.entry
         self._found = set(self._headed.values())
         self._front_sheet = [title_key(item.text) for item in self._items[: self._paper_end(0)]]
         self._first = 0
-        self._open_entry: Entry | None = None
+        self._open_entry: ContentsEntry | None = None
 
     @cached_property
     def _marks(self) -> Marks:
@@ -199,7 +199,7 @@ class _Search:
     def _is_above(self, mark: Mark, at: int) -> bool:
         return self._marks.has(mark, self._first, at)
 
-    def _is_listing(self, at: int, entry: Entry) -> bool:
+    def _is_listing(self, at: int, entry: ContentsEntry) -> bool:
         """Whether a line of the front sheet is the first with an item's title, and so is that item itself."""
         return at <= self._first_line_with(entry.title)
 

@@ -47,8 +47,12 @@ from agendaparse.split.sources import find_starts, second_paper
 from agendaparse.split.starts import Place, Start, range_starts
 
 _MINUTES_HEADING = regex.compile(
-    r"(?:(?:draft|unconfirmed|unapproved|approved|printed|public)\s+)*minutes(?:\s+\(draft\))?|cofnodion(?:\s+drafft)?",
-    regex.IGNORECASE,
+    r"""
+      (?: (?:draft|unconfirmed|unapproved|approved|printed|public) \s+ )*
+      minutes (?: \s+ \(draft\) )?  # "Unconfirmed Minutes", "Minutes (draft)"
+    | cofnodion (?:\s+drafft)?      # Welsh: "Cofnodion drafft"
+    """,
+    regex.IX,
 )
 
 

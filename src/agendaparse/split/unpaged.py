@@ -27,5 +27,5 @@ def break_pages(layout: DocumentLayout, starts: Sequence[Start]) -> tuple[Docume
 
 
 def _numbered(page: PageLayout, number: int) -> PageLayout:
-    furniture = [replace(one, page=number) for one in page.furniture]
+    furniture = [replace(element, page=number) for element in page.furniture]
     return replace(page, number=number, items=[on_page(item, number) for item in page.items], furniture=furniture)

@@ -118,7 +118,7 @@ def paper_shape_changes(before: PageLayout, page: PageLayout) -> bool:
 def paper_size_changes(before: PageLayout, page: PageLayout) -> bool:
     """Whether the pages differ in size. Turning the page to landscape does not count."""
     sides = zip(sorted((before.width, before.height)), sorted((page.width, page.height)), strict=True)
-    return any(abs(one - other) > PAPER_SIZE_POINTS for one, other in sides)
+    return any(abs(side - other) > PAPER_SIZE_POINTS for side, other in sides)
 
 
 @cached_on_page

@@ -172,7 +172,9 @@ def continues_list_of_appendices(page: PageLayout, before: PageLayout) -> bool:
     """Whether a page break cuts the heading "Appendices" from its entries: only a few short lines follow it."""
     if len(before.items) < 2 or not lists_appendices(before.items[-1].text) or page.images:
         return False
-    return len(page.items) <= LABEL_BLOCKS and all(isinstance(one, Block) for one in page.items) and not has_prose(page)
+    return (
+        len(page.items) <= LABEL_BLOCKS and all(isinstance(item, Block) for item in page.items) and not has_prose(page)
+    )
 
 
 def names_report(page: PageLayout) -> bool:

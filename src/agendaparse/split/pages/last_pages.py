@@ -22,9 +22,13 @@ APPENDIX_TITLE_CHARS = range(7, 112)
 _SIGNATURE_LINE = regex.compile(rf"(?:{CHAIR}|signed)\b.{{0,30}}[.…_]{{4,}}", regex.IGNORECASE)
 _SIGNATURE_WORD = regex.compile(rf"^(?:{CHAIR}|mayor|signed|dated?)\b|[.…_]{{4,}}", regex.IGNORECASE)
 _WITHHELD = regex.compile(
-    r"\bdocument is restricted\b|^by virtue of paragraph|\bnot for publication\b"
-    rf"|\bexempt (?:report|{APPENDIX}|paper)\b",
-    regex.IGNORECASE,
+    rf"""
+      \b document\ is\ restricted \b             # "This document is restricted"
+    | ^ by\ virtue\ of\ paragraph                # "By virtue of paragraph 3"
+    | \b not\ for\ publication \b
+    | \b exempt\ (?:report|{APPENDIX}|paper) \b  # "Exempt Appendix B"
+    """,
+    regex.IX,
 )
 
 
@@ -64,7 +68,11 @@ def is_signature(page: PageLayout) -> bool:
 def listed_appendices(page: PageLayout) -> set[str]:
     """The folded titles of the appendices that a page lists: "Appendix 1 - Corporate Risk Register"."""
     found = (read_appendix(block.full_text) for block in blocks_in(page.items))
-    return {fold(one.title) for one in found if one is not None and len(one.title) in APPENDIX_TITLE_CHARS}
+    return {
+        fold(appendix.title)
+        for appendix in found
+        if appendix is not None and len(appendix.title) in APPENDIX_TITLE_CHARS
+    }
 
 
 def is_table_page(page: PageLayout) -> bool:

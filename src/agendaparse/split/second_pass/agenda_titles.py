@@ -30,7 +30,7 @@ MIN_ITEMS = 2  # a single line is no list
 _MARKS_OF_OTHER_PAPERS = frozenset({Mark.MINUTES_HEADING, Mark.DECISION, Mark.RECOMMENDATION})
 
 
-class Entry(NamedTuple):
+class AgendaTitle(NamedTuple):
     """An item of the agenda: its line, its number if it has one, and the words of its title."""
 
     line: int
@@ -51,7 +51,7 @@ class Titles:
         self.first = entries[0].line if self._entries else 0
         self.end = entries[-1].line + 1 if self._entries else 0
 
-    def repeated_by(self, at: int) -> Entry | None:
+    def repeated_by(self, at: int) -> AgendaTitle | None:
         """The item whose title a line repeats: "Harbour Plan 2031" for "To consider the Harbour Plan"."""
         if not 0 < self.end <= at:
             return None
@@ -69,7 +69,7 @@ class Titles:
         names_author = Mark.AUTHOR in self._marks.of[at] and Mark.AUTHOR in marks_in(text)
         return names_author or heading_kind(text) not in (None, "topic") or is_committee(text)
 
-    def _entries_about(self, words: Set[str]) -> list[Entry]:
+    def _entries_about(self, words: Set[str]) -> list[AgendaTitle]:
         """The items that have the same subject as a line with these words."""
         # Such an item has more than half of the words, so it has one from any half of them. Looking up the rarer half
         # avoids comparing the line with every item of a long agenda.
@@ -124,9 +124,9 @@ def _numbered_titles(item: Item) -> list[tuple[Label, str]]:
     return [(number, row[number.end :]) for row in rows if (number := parse_number(row))]
 
 
-def _numbered_entries(marks: Marks, first: int) -> list[Entry]:
+def _numbered_entries(marks: Marks, first: int) -> list[AgendaTitle]:
     """The items of one series, until it starts again or the text turns into minutes."""
-    entries: list[Entry] = []
+    entries: list[AgendaTitle] = []
     for at in range(first, min(first + MAX_AGENDA_LINES, len(marks.items))):
         titles = _numbered_titles(marks.items[at])
         # "Present:" may be above the first item, or be an item itself.
@@ -139,29 +139,29 @@ def _numbered_entries(marks: Marks, first: int) -> list[Entry]:
             if step is not None and step <= 0:  # the numbers of the next paper
                 return entries
             if step == 1:  # any other number is that of a sub-item, or starts a note
-                entries.append(Entry(at, number, subject_words(title)))
+                entries.append(AgendaTitle(at, number, subject_words(title)))
     return entries
 
 
-def _unnumbered_entries(marks: Marks, first: int) -> list[Entry]:
+def _unnumbered_entries(marks: Marks, first: int) -> list[AgendaTitle]:
     """The cells of a table, or the lines in one style until the heading of minutes or a report."""
-    entries: list[Entry] = []
+    entries: list[AgendaTitle] = []
     styles = set()
     for at, item in enumerate(marks.items[first : first + PAGE_LINES], first):
         if isinstance(item, Table):
             if not entries and item.width > 1 and not _numbered_titles(item):
-                entries = [Entry(at, None, subject_words(cell.text)) for cell in item.cells if cell.row]
+                entries = [AgendaTitle(at, None, subject_words(cell.text)) for cell in item.cells if cell.row]
             break
         if number_of(item) or not (entries or _starts_list(item)):
             break
         styles.add((item.bullet, item.emphasised))
         if len(styles) > 1 or _heads_next_paper(marks, at, entries):
             break
-        entries.append(Entry(at, None, subject_words(item.text)))
+        entries.append(AgendaTitle(at, None, subject_words(item.text)))
     return entries if len(entries) >= MIN_ITEMS else []
 
 
-def _heads_next_paper(marks: Marks, at: int, entries: Sequence[Entry]) -> bool:
+def _heads_next_paper(marks: Marks, at: int, entries: Sequence[AgendaTitle]) -> bool:
     """Whether a line is at or just above "Present:" or "Author:", or is "Minutes" for the second time."""
     if marks.has(Mark.PRESENT, at, at + 2) or marks.has(Mark.AUTHOR, at, at + 2):
         return True

@@ -12,7 +12,7 @@ from agendaparse.grammar.reports.headings import heading_kind
 from agendaparse.grammar.reports.labels import starts_with_report_of
 from agendaparse.models.section import SectionKind
 from agendaparse.split.candidates import PAGE_LINES, TITLE_LINES
-from agendaparse.split.second_pass.agenda_titles import Entry, Titles
+from agendaparse.split.second_pass.agenda_titles import AgendaTitle, Titles
 from agendaparse.split.second_pass.marks import Marks
 from agendaparse.split.second_pass.numbering import number_of
 
@@ -41,7 +41,7 @@ class Heading:
     first: int
     end: int
     marks: set[Mark] = field(default_factory=set)
-    entry: Entry | None = None
+    entry: AgendaTitle | None = None
 
     @property
     def is_named(self) -> bool:
@@ -53,7 +53,7 @@ class Heading:
         """Whether it has a line that a mere subheading would not have: "Report: Fees", "Author: Ann Ash"."""
         return Mark.REPORT_HEADING in self.marks or Mark.WRITER in self.marks
 
-    def add_line(self, at: int, marks: set[Mark], entry: Entry | None) -> None:
+    def add_line(self, at: int, marks: set[Mark], entry: AgendaTitle | None) -> None:
         """Extend it to a line, if that has a mark or repeats an agenda title."""
         if marks or entry:
             self.end = at + 1
@@ -194,14 +194,14 @@ def _is_letterhead_after_end(marks: Marks, at: int) -> bool:
     return Feature.ISSUER in marks.lines.features(at) and not marks.lines.features(at - 1).isdisjoint(END_FEATURES)
 
 
-def _is_title(marks: Marks, at: int, entry: Entry | None) -> bool:
+def _is_title(marks: Marks, at: int, entry: AgendaTitle | None) -> bool:
     """Whether a line repeats an agenda title or names a report, and is neither a field nor the value of one."""
     if entry is None and marks.of[at].isdisjoint(NAMES_REPORT):
         return False
     return Feature.AWAITS_VALUE not in marks.lines.features(at - 1) and not _is_label(marks, at)
 
 
-def _is_other_title(marks: Marks, heading: Heading, at: int, entry: Entry | None) -> bool:
+def _is_other_title(marks: Marks, heading: Heading, at: int, entry: AgendaTitle | None) -> bool:
     """Whether a title names another item than the lines above it, or is under two lines of no title block."""
     if (
         heading.entry
