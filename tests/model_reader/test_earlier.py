@@ -5,7 +5,7 @@ import pytest
 import agendaparse
 from agendaparse.model_reader import requests
 from agendaparse.model_reader.pointers import anchor, locate
-from agendaparse.model_reader.text import Entry, NumberedText
+from agendaparse.model_reader.text import NumberedEntry, NumberedText
 from agendaparse.pipeline import stages
 from tests.model_reader.samples import (
     MINUTES,
@@ -101,7 +101,7 @@ def test_an_incomplete_set_is_not_used(tmp_path, monkeypatch):
 
 
 def test_a_quote_from_another_page_is_not_found_in_this_paper():
-    asked = NumberedText([Entry(1, "Moved by Ash", 1), Entry(2, "Moved by Ash", 2)])
+    asked = NumberedText([NumberedEntry(1, "Moved by Ash", 1), NumberedEntry(2, "Moved by Ash", 2)])
     selectors = {pointer: anchor(pointer, asked) for pointer in ("[1] Ash", "[2] Ash")}
     found = locate(selectors, NumberedText(asked.entries[:1]), range(1, 2))
     assert [span and span.text for span in found.values()] == ["Ash", None]

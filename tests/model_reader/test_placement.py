@@ -2,12 +2,12 @@
 
 from agendaparse import MinuteItem, Resolution
 from agendaparse.model_reader.merge.placement import place_minutes
-from agendaparse.model_reader.text import Entry, NumberedText
+from agendaparse.model_reader.text import NumberedEntry, NumberedText
 
 
 def test_identical_decisions_each_have_their_own_place():
     lines = ["Planning", "Mill Lane", "No objection.", "Pier Road", "No objection.", "Trees", "No objection."]
-    text = NumberedText([Entry(number, line) for number, line in enumerate(lines, 1)])
+    text = NumberedText([NumberedEntry(number, line) for number, line in enumerate(lines, 1)])
     decision = Resolution(text="No objection.")
     items = [
         MinuteItem(title="Planning", resolutions=[decision] * 2),

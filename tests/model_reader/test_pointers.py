@@ -4,7 +4,7 @@ import pytest
 
 from agendaparse.document import Block
 from agendaparse.model_reader.pointers import anchor, locate
-from agendaparse.model_reader.text import Entry, NumberedText, render
+from agendaparse.model_reader.text import NumberedEntry, NumberedText, render
 
 TEXTS = [
     "Present: Ann Ashby, Bo Elm",
@@ -19,7 +19,9 @@ TEXTS = [
 
 def numbered(texts, numbers=None):
     numbers = numbers or range(1, len(texts) + 1)
-    return NumberedText([Entry(n, text, 1, block=Block(text=text)) for n, text in zip(numbers, texts, strict=True)])
+    return NumberedText(
+        [NumberedEntry(n, text, 1, block=Block(text=text)) for n, text in zip(numbers, texts, strict=True)]
+    )
 
 
 def select(pointer, asked, now=None):

@@ -46,7 +46,7 @@ def is_withheld(pages: Sequence[PageLayout], paper: AgendaPack) -> bool:
 
 def _is_marked(page: PageLayout, public_titles: Sequence[str], *, first: bool) -> bool:
     """Whether a page is marked in a margin, at its top or, on a `first` page, anywhere in the title block."""
-    if any(mentions_exemption(one.text) or may_be_marked([one.text]) for one in page.furniture):
+    if any(mentions_exemption(furniture.text) or may_be_marked([furniture.text]) for furniture in page.furniture):
         return True
     lines = [text for text in opening_texts(page) if text.split(": ", 1)[-1] not in public_titles]
     return may_be_marked(lines[: TITLE_BLOCKS if first else TOP_BLOCKS])

@@ -31,7 +31,7 @@ def by_paper(pack: AgendaPack) -> list[AgendaPack]:
 def joined(pack: AgendaPack, papers: Sequence[AgendaPack]) -> AgendaPack:
     """Return the pack with the sections and records of its papers."""
     records = {
-        name: tuple(one for paper in papers for one in getattr(paper, name))
+        name: tuple(record for paper in papers for record in getattr(paper, name))
         for name in ("sections", "minutes", "reports")
     }
     return pack.model_copy(update=records | _front_fields(papers[front_index(pack)]))

@@ -72,10 +72,11 @@ def locate(selectors: Mapping[str, Selector], text: NumberedText, pages: range |
         text: The text of the paper, of which the request may have shown only a part.
         pages: The paper's PDF pages. A quote from another page is not in this paper, even if its words are.
     """
-    found = ((text.occurrences(words_of(one.start.exact)), one.start) for one in selectors.values())
+    found = ((text.occurrences(words_of(selector.start.exact)), selector.start) for selector in selectors.values())
     shift = median_low([starts[0] - quote.position for starts, quote in found if len(starts) == 1] or [0])
     return {
-        pointer: _span(one, text, shift) if _is_within(one.start, pages) else None for pointer, one in selectors.items()
+        pointer: _span(selector, text, shift) if _is_within(selector.start, pages) else None
+        for pointer, selector in selectors.items()
     }
 
 
@@ -87,8 +88,8 @@ def count_in_place(selectors: Iterable[Selector], text: NumberedText, pages: ran
             return True
         return 3 * _agreement(quote, text, start) >= 2 * len(f"{quote.prefix} {quote.suffix}".split())
 
-    quotes = (one.start for one in selectors if _is_within(one.start, pages))
-    return sum(any(is_in_place(one, start) for start in text.occurrences(words_of(one.exact))) for one in quotes)
+    quotes = (selector.start for selector in selectors if _is_within(selector.start, pages))
+    return sum(any(is_in_place(quote, start) for start in text.occurrences(words_of(quote.exact))) for quote in quotes)
 
 
 def _is_within(quote: Quote, pages: range | None) -> bool:
@@ -133,7 +134,9 @@ def _nearest(number: int, quoted: str, text: NumberedText, *, ending: bool, earl
         printed = text.text[text.bounds[start][0] : text.bounds[last][1]]
         return max(blocks[0] - number, number - blocks[1], 0), ending and not ends_block, printed not in quoted
 
-    start = min((one for one in text.occurrences(words) if one >= earliest), key=rank, default=None)
+    start = min(
+        (occurrence for occurrence in text.occurrences(words) if occurrence >= earliest), key=rank, default=None
+    )
     if start is None or rank(start)[0] > NEIGHBOURS:
         return None
     prefix, suffix = _context(text, start, len(words))
@@ -152,7 +155,7 @@ def _best_occurrence(quote: Quote, text: NumberedText, shift: int, *, earliest: 
         return -_agreement(quote, text, start), not is_on_page, abs(start - shift - quote.position)
 
     starts = text.occurrences(words_of(quote.exact))
-    best = min((one for one in starts if one >= earliest), key=rank, default=None)
+    best = min((start for start in starts if start >= earliest), key=rank, default=None)
     is_guess = best is not None and len(starts) > 1 and rank(best)[1] and -rank(best)[0] < MIN_CONTEXT_WORDS
     return None if is_guess else best
 
@@ -173,6 +176,6 @@ def _agreeing(quoted: str, printed: str) -> int:
     return _shared(map(fold, quoted), map(fold, printed))
 
 
-def _shared(one: Iterable[str], other: Iterable[str]) -> int:
+def _shared(words: Iterable[str], other: Iterable[str]) -> int:
     """The length of the common start of two sequences."""
-    return sum(takewhile(bool, map(str.__eq__, one, other)))
+    return sum(takewhile(bool, map(str.__eq__, words, other)))

@@ -68,11 +68,19 @@ class ModelReader:
             wanted: Those that the model is asked, unless its answer is stored. Another model's answer is replaced.
         """
         stored = {key: answer for question in questions for key, answer in self._stored(question)}
-        requests = (one for question in wanted for one in question.requests if one.text.strip())
-        new = [one for one in requests if one.key not in stored or stored[one.key].model != self.selection.name]
+        requests = (request for question in wanted for request in question.requests if request.text.strip())
+        new = [
+            request
+            for request in requests
+            if request.key not in stored or stored[request.key].model != self.selection.name
+        ]
         reasons = self.ask(new) if self.ask is not None and new else None
         if reasons is not None:
-            stored |= {one.key: answer for one in new if one.key not in reasons and (answer := self.store.get(one))}
+            stored |= {
+                request.key: answer
+                for request in new
+                if request.key not in reasons and (answer := self.store.get(request))
+            }
         return [self._outcome(question, stored, reasons or {}) for question in questions]
 
     def _stored(self, question: Question) -> Iterator[tuple[str, StoredAnswer]]:
@@ -84,10 +92,12 @@ class ModelReader:
                 yield request.key, answer
 
     def _outcome(self, question: Question, stored: Answers, reasons: Mapping[str, Unanswered]) -> Outcome:
-        keys = [one.key for one in question.requests if one.key in stored or one.text.strip()]
+        keys = [request.key for request in question.requests if request.key in stored or request.text.strip()]
         answers: Answers = {key: stored[key] for key in keys if key in stored and stored[key].answer is not None}
         lacking = [key for key in keys if key not in answers]
-        diagnostics = [one for key in lacking if (one := _why_lacking(key, stored.get(key), reasons.get(key)))]
+        diagnostics = [
+            diagnostic for key in lacking if (diagnostic := _why_lacking(key, stored.get(key), reasons.get(key)))
+        ]
         answers = self._or_earlier(question, {} if lacking else answers) if keys else {}
         key = Key.parse(next(iter(answers), ""))
         if key is not None and key.pages and (unseen := set(question.pages or ()).difference(key.pages)):

@@ -17,12 +17,13 @@ def is_repeating(reply: str, paper: str) -> bool:
 
     A right answer can do that too ("Question 1", "Question 2"), but not more often than the paper has the words.
     """
-    text, paper = _NUMBER.sub("0", reply).lower(), paper.lower()
+    text = _NUMBER.sub("0", reply).lower()
+    paper = paper.lower()
     previous = text.rfind(text[-MIN_REPEATED_CHARS:], 0, -1)
     if previous < 0 or not text:
         return False
     passage = text[previous + MIN_REPEATED_CHARS :]
-    quotes = [_WORD.findall(one) for one in _QUOTE.findall(passage * 2)]  # the passage may start inside a quote
+    quotes = [_WORD.findall(quote) for quote in _QUOTE.findall(passage * 2)]  # the passage may start inside a quote
     printed = (min(map(paper.count, words)) for words in quotes if words)
     copies = max(printed, default=paper.count("\n")) + MIN_EXTRA_REPEATS
     return len(passage) * copies <= len(text) and text.endswith(passage * copies)

@@ -26,8 +26,12 @@ _JSON_STRING = regex.compile(r'"(?:[^"\\]++|\\.)*+"?', regex.DOTALL)  # perhaps 
 _FILTER = regex.compile(r"moderation|flagged|content[ _](?:filter|policy)", regex.I)
 _KEY = regex.compile(r"(?:invalid|incorrect|valid) api[ _]key|api[ _]key (?:is )?(?:not valid|invalid)", regex.I)
 _MODEL = regex.compile(
-    r"model_not_found|(?:invalid|unknown|not a valid) model|model.{0,120}(?:does not exist|not found)|pinned to",
-    regex.I,
+    r"""model_not_found
+      | (?:invalid|unknown|not\ a\ valid)\ model            # "small-1 is not a valid model ID"
+      | model .{0,120} (?:does\ not\ exist|not\ found)      # "The model small-1 does not exist"
+      | pinned\ to                                          # "This server is pinned to small-2"
+    """,
+    regex.IX,
 )
 _CREDIT = regex.compile(r"insufficient_quota|credit balance", regex.I)
 _DAILY = regex.compile(r"per ?day", regex.I)
@@ -35,8 +39,12 @@ _TOO_LARGE = regex.compile(r"request too large", regex.I)
 _LOADING = regex.compile(r"\b(?:loading|being loaded|starting|warming up)\b", regex.I)
 _CROWDED = regex.compile(r"context size has been exceeded", regex.I)  # llama.cpp's slots fill their shared context
 _CONTEXT = regex.compile(
-    r"context[ _](?:length|size|window)|(?:prompt|input|request) is too (?:long|large)|too many tokens|max.model.len",
-    regex.I,
+    r"""context [ _] (?:length|size|window)                     # "context_length_exceeded"
+      | (?:prompt|input|request)\ is\ too\ (?:long|large)       # "The prompt is too long"
+      | too\ many\ tokens
+      | max.model.len                                           # "longer than max_model_len"
+    """,
+    regex.IX,
 )
 _DELAY = regex.compile(
     r"""(?: retryDelay\W{1,6} | (?:retry|try\ again)\ (?:in|after)\  )      # "retryDelay": "36s", try again in 1m2.5s

@@ -15,7 +15,7 @@ from agendaparse.document import PageLayout
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.model_reader import prompts
 from agendaparse.model_reader.answer import Answer, PaperAnswer, StartsAnswer, strict_schema
-from agendaparse.model_reader.text import Entry, NumberedText, entries_of, render
+from agendaparse.model_reader.text import NumberedEntry, NumberedText, entries_of, render
 
 HASH_CHARS = 20  # of the file's SHA-256 in a key
 WINDOW_PAGES = 8  # the last is also the first of the next window
@@ -105,7 +105,7 @@ class Question:
     """
 
     requests: Sequence[Request]
-    entries: Sequence[Entry]
+    entries: Sequence[NumberedEntry]
     pages: range | None
 
     @cached_property
@@ -115,7 +115,7 @@ class Question:
 
 
 def paper_question(
-    sha256: str, index: int, pages: range | None, entries: Sequence[Entry], *, excerpt: bool
+    sha256: str, index: int, pages: range | None, entries: Sequence[NumberedEntry], *, excerpt: bool
 ) -> Question:
     """The requests for one paper.
 
@@ -147,13 +147,17 @@ def window_starts(page_count: int) -> range:
 
 def starts_question(sha256: str, pages: Sequence[PageLayout], withheld: Collection[int], *, paged: bool) -> Question:
     """The requests for the starts of the papers among some pages. They do not show the pages that are withheld."""
-    requests, entries = [], list[Entry]()
+    requests = []
+    entries = list[NumberedEntry]()
     for _, grouped in groupby(pages, key=lambda page: (page.number - 1) // STARTS_PAGES):
-        group, first = list(grouped), len(entries)
+        group = list(grouped)
+        first = len(entries)
         for page in group:
             entries += _top_of(page, len(entries) + 1)
         key = f"{sha256[:HASH_CHARS]}-p{group[0].number}-{group[-1].number}{_STARTS}"
-        requests.append(_request(key, prompts.STARTS, [one for one in entries[first:] if one.page not in withheld]))
+        requests.append(
+            _request(key, prompts.STARTS, [entry for entry in entries[first:] if entry.page not in withheld])
+        )
     return Question(requests, entries, range(pages[0].number, pages[-1].number + 1) if paged else None)
 
 
@@ -163,13 +167,13 @@ def starts_pages(key: str) -> range:
     return parsed.pages if parsed and parsed.pages else range(0)
 
 
-def _request(key: str, instructions: str, entries: Sequence[Entry]) -> Request:
+def _request(key: str, instructions: str, entries: Sequence[NumberedEntry]) -> Request:
     return Request(key, f"{instructions}{_TEXT_HEADING}{render(entries)}\n")
 
 
-def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:
+def _by_page(entries: Sequence[NumberedEntry], pages: range) -> list[list[NumberedEntry]]:
     """The entries of each page."""
-    grouped: list[list[Entry]] = [[] for _ in pages]
+    grouped: list[list[NumberedEntry]] = [[] for _ in pages]
     index = 0
     for entry in entries:  # a cell that runs over a page is followed by cells of the page before
         index = max(index, min((entry.page or pages[0]) - pages[0], len(pages) - 1))
@@ -177,9 +181,9 @@ def _by_page(entries: Sequence[Entry], pages: range) -> list[list[Entry]]:
     return grouped
 
 
-def _runs(entries: Iterable[Entry]) -> Iterator[list[Entry]]:
+def _runs(entries: Iterable[NumberedEntry]) -> Iterator[list[NumberedEntry]]:
     """Cut text without pages into runs of about a page."""
-    run: list[Entry] = []
+    run: list[NumberedEntry] = []
     size = 0
     for entry in entries:
         if size >= PAGE_CHARS:
@@ -190,7 +194,7 @@ def _runs(entries: Iterable[Entry]) -> Iterator[list[Entry]]:
     yield run
 
 
-def _excerpt(by_page: Sequence[Sequence[Entry]]) -> list[Entry]:
+def _excerpt(by_page: Sequence[Sequence[NumberedEntry]]) -> list[NumberedEntry]:
     """The opening pages, the last page, and each page with a cue and the one after it, up to a limit."""
     cued = [index for index, page in enumerate(by_page) if any(map(_has_report_cue, page))]
     wanted = [*range(OPENING_PAGES), len(by_page) - 1, *(near for index in cued for near in (index, index + 1))]
@@ -198,14 +202,14 @@ def _excerpt(by_page: Sequence[Sequence[Entry]]) -> list[Entry]:
     return [entry for index in sorted(chosen) for entry in by_page[index]]
 
 
-def _has_report_cue(entry: Entry) -> bool:
+def _has_report_cue(entry: NumberedEntry) -> bool:
     return _REPORT_CUE.search(entry.text[:_MAX_CUE_OFFSET]) is not None
 
 
-def _top_of(page: PageLayout, first: int) -> list[Entry]:
+def _top_of(page: PageLayout, first: int) -> list[NumberedEntry]:
     """The running heads and the first blocks of a page, shortened."""
     entries = entries_of(page.items, page, {}, paged=True, first=first)[:TOP_BLOCKS]
     if not any(entry.block for entry in entries):
         note = "picture" if page.images and not page.blank else "empty"
-        entries.append(Entry(first + len(entries), "", page.number, note))
+        entries.append(NumberedEntry(first + len(entries), "", page.number, note))
     return [replace(entry, text=entry.text[:TOP_BLOCK_CHARS], page=page.number) for entry in entries]

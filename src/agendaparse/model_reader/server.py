@@ -75,7 +75,8 @@ class Server:
         except ImportError as error:
             raise UsageError("A model needs the `model` extra.", remedy=how_to_install("model")) from error
         address = urlsplit(url)
-        self._model, self._host = model, address.netloc.rpartition("@")[2]
+        self._model = model
+        self._host = address.netloc.rpartition("@")[2]
         self._key = os.environ.get(KEY_VARIABLE, "").strip()
         if not (self._key.isascii() and self._key.isprintable()):
             raise UsageError(f"{KEY_VARIABLE} has characters that no key has.", remedy="Copy the key again.")
@@ -99,16 +100,18 @@ class Server:
         if not _is_unset(TEMPERATURE_VARIABLE):
             self._values["temperature"] = _number_in(TEMPERATURE_VARIABLE, 0)
         choices = product((*_LIMITS, ""), ("response_format", ""), ("temperature", ""))
-        usable = (tuple(name for name in one if name in ("response_format", *self._values)) for one in choices)
+        usable = (tuple(name for name in choice if name in ("response_format", *self._values)) for choice in choices)
         self._choices: Sequence[Options] = sorted(set(usable), key=_preference)  # none is known to be refused
         if address.scheme == "http":  # a local model may be too slow for a repeating reply to reach its limit
             self._values |= {"stream": True, "stream_options": {"include_usage": True}}
-            self._choices = [(*one, *stream) for one in self._choices for stream in (_STREAM, ())]
+            self._choices = [(*choice, *stream) for choice in self._choices for stream in (_STREAM, ())]
         self._loading_until = 0.0
         self._is_loading = False
         self._received_chars = 0
-        self._closed, self._turn = threading.Event(), threading.Lock()
-        self._is_crowded, self._paused_until = False, 0.0
+        self._closed = threading.Event()
+        self._turn = threading.Lock()
+        self._is_crowded = False
+        self._paused_until = 0.0
 
     def __call__(self, request: Request) -> Reply:
         """Send a request, with structured output, a temperature and a limit on the reply if the server accepts them.
@@ -299,15 +302,17 @@ def _left_after(failure: Failure, choices: Sequence[Options]) -> list[Options]:
     text = failure.text.lower().replace("upstream", "")
     named = {name for name in sent if any(word in text for word in (name, *_OTHER_NAMES.get(name, ())))}
     if failure.cause in ("context", "size"):
-        return [one for one in others if set(one) <= set(sent).difference(_LIMITS)] if set(sent) & set(_LIMITS) else []
+        if set(sent).isdisjoint(_LIMITS):
+            return []
+        return [choice for choice in others if set(choice) <= set(sent).difference(_LIMITS)]
     if failure.cause != "other" or not (named or failure.status in (400, 422)):
         return []
     if "stream" in (named or sent):  # costs the least to give up
-        return [one for one in others if "stream" not in one]
+        return [choice for choice in others if "stream" not in choice]
     if named:
-        return [one for one in others if named.isdisjoint(one)]
+        return [choice for choice in others if named.isdisjoint(choice)]
     limit = set(sent).intersection(_LIMITS)  # is the least likely to be refused, so it goes last
-    return [one for one in others if limit.issuperset(set(one).intersection(_LIMITS))]
+    return [choice for choice in others if limit.issuperset(set(choice).intersection(_LIMITS))]
 
 
 def _is_unset(variable: str) -> bool:

@@ -25,7 +25,7 @@ _GAP = "..."
 
 
 @dataclass(frozen=True, slots=True)
-class Entry:
+class NumberedEntry:
     """One numbered text.
 
     Attributes:
@@ -59,7 +59,7 @@ class Position(NamedTuple):
 class Fragment(NamedTuple):
     """The characters of one entry that a span covers."""
 
-    entry: Entry
+    entry: NumberedEntry
     start: int
     end: int
 
@@ -106,8 +106,10 @@ class Span:
 
 def locations_of(spans: Iterable[Span]) -> list[Location]:
     """One box for each page that the spans are on, in page order."""
-    found = [one for span in spans for fragment in span.fragments for one in fragment.locations()]
-    boxed = sorted(((page, box) for page, box in found if page is not None and box is not None), key=lambda one: one[0])
+    found = [location for span in spans for fragment in span.fragments for location in fragment.locations()]
+    boxed = sorted(
+        ((page, box) for page, box in found if page is not None and box is not None), key=lambda location: location[0]
+    )
     return boxes_by_page(boxed) if boxed else list(dict.fromkeys(found))
 
 
@@ -135,7 +137,7 @@ class NumberedText:
         bounds: The start and end of each word in `text`.
     """
 
-    def __init__(self, entries: Sequence[Entry]) -> None:
+    def __init__(self, entries: Sequence[NumberedEntry]) -> None:
         """Index the entries."""
         self.entries = entries
         self.text = " ".join(entry.text for entry in entries)
@@ -155,7 +157,7 @@ class NumberedText:
                 page = int(marker["page"])
             elif marker is not None:
                 text = rendered[marker.end() : following.start() if following else None].partition("\n")[0]
-                entries.append(Entry(int(marker["number"]), text.removesuffix(" | "), page))
+                entries.append(NumberedEntry(int(marker["number"]), text.removesuffix(" | "), page))
         return cls(entries)
 
     def occurrences(self, words: Sequence[str]) -> list[int]:
@@ -164,7 +166,7 @@ class NumberedText:
         starts = self._indexes.get(wanted[0], ()) if wanted else ()
         return [start for start in starts if self.words[start : start + len(wanted)] == wanted]
 
-    def entry_of(self, word: int) -> Entry:
+    def entry_of(self, word: int) -> NumberedEntry:
         """The entry that holds the word with this index."""
         return self.entries[bisect_right(self._offsets, self.bounds[word][0]) - 1]
 
@@ -192,7 +194,7 @@ class NumberedText:
         )
 
 
-def render(entries: Sequence[Entry]) -> str:
+def render(entries: Sequence[NumberedEntry]) -> str:
     """Write entries for a request: one to a line, the cells of a table row on one line, and a marker for each page."""
     parts: list[str] = []
     page, previous = None, None
@@ -213,7 +215,7 @@ def render(entries: Sequence[Entry]) -> str:
 
 def entries_of(
     items: Sequence[Item], page: PageLayout, properties: Mapping[str, str], *, paged: bool, first: int = 1
-) -> list[Entry]:
+) -> list[NumberedEntry]:
     """Number the text of a paper, after the texts around it that may name its council, committee or date.
 
     Args:
@@ -229,16 +231,16 @@ def entries_of(
         *((image.alt, shown, "logo", image.box, image.source_lines) for image in page.images),
         *((margin.text, shown, "margin", margin.box, margin.source_lines) for margin in page.furniture),
     ]
-    entries: list[Entry] = []
+    entries: list[NumberedEntry] = []
     for text, number, hint, box, lines in around:
         if text and _WORD.search(text):
             entries.append(
-                Entry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
+                NumberedEntry(first + len(entries), " ".join(text.split()), number, hint, box=box, source_lines=lines)
             )
     for block, same_row in _blocks(items):
         if text := " ".join(block.full_text.split()):
             number = block.first_page if paged else None
-            entries.append(Entry(first + len(entries), text, number, _hint(block), block, same_row=same_row))
+            entries.append(NumberedEntry(first + len(entries), text, number, _hint(block), block, same_row=same_row))
     return entries
 
 

@@ -77,16 +77,16 @@ def ground_attendance(lists: Sequence[answer.AttendanceList], ground: Grounder) 
     for group in lists:
         status, label = ground.choice(group.status, group.status_words, _status_reader(group.status))
         status = status or (None if group.status in ABSENT else group.status)
-        for one in group.people or ():
-            person, name = ground.person(one.name)
+        for attendee in group.people or ():
+            person, name = ground.person(attendee.name)
             if person is None:
                 continue
             if status is None:
                 ground.unread += 1
                 continue
-            role, role_words = ground.choice(one.role, one.role_words, read_chair_role)
-            position, position_words = ground.value(one.position, values.title)
-            absent, absent_name = ground.person(one.substitute_for)
+            role, role_words = ground.choice(attendee.role, attendee.role_words, read_chair_role)
+            position, position_words = ground.value(attendee.position, values.title)
+            absent, absent_name = ground.person(attendee.substitute_for)
             where = ground.where(name, label, role_words, position_words, absent_name)
             yield models.Attendance(
                 person=person, status=status, role=role, position=position, substituting_for=absent, where=where
@@ -135,12 +135,14 @@ def join_windows(windows: Sequence[Sequence[ItemDraft]]) -> list[ItemDraft]:
     joined: list[ItemDraft] = []
     for index, drafts in enumerate(windows):
         until = min((draft.start.entry for later in windows[index + 1 :] for draft in later), default=None)
-        covered = max((one.end for draft in joined for found in draft.records.values() for one in found), default=None)
+        covered = max(
+            (placed.end for draft in joined for found in draft.records.values() for placed in found), default=None
+        )
         for draft in drafts:
             if until is not None and draft.start.entry >= until:
                 continue
             records = {
-                name: [one for one in found if _is_between(one, None if draft.heading else covered, until)]
+                name: [placed for placed in found if _is_between(placed, None if draft.heading else covered, until)]
                 for name, found in draft.records.items()
             }
             if draft.heading is None and joined:
@@ -166,7 +168,7 @@ def _records(item: answer.MinuteItem, ground: Grounder) -> dict[ItemField, list[
         "applications": ground_application,
     }
     found = {
-        name: [read(one, ground) for one in given]
+        name: [read(answered, ground) for answered in given]
         for name, read in readers.items()
         if (given := getattr(item, name)) is not None
     }
@@ -185,18 +187,18 @@ def _placed(record: models.Record, ground: Grounder, *spans: Span | None) -> Pla
     return Placed(cited, min(span.start for span in found), max(span.end for span in found))
 
 
-def _action(one: answer.Action, ground: Grounder) -> Placed[Any] | None:
-    text = ground.span(one.text)
-    owner, owner_words = ground.value(one.owner, values.title)
+def _action(action: answer.Action, ground: Grounder) -> Placed[Any] | None:
+    text = ground.span(action.text)
+    owner, owner_words = ground.value(action.owner, values.title)
     return _placed(models.Action(text=text.text, owner=owner), ground, text, owner_words) if text else None
 
 
-def ground_application(one: answer.Application, ground: Grounder) -> Placed[Any] | None:
+def ground_application(application: answer.Application, ground: Grounder) -> Placed[Any] | None:
     """An application, if its reference or its site is printed."""
-    reference, reference_words = ground.value(one.reference, values.title)
-    site, site_words = ground.value(one.site, values.title)
-    proposal = ground.span(one.proposal)
-    outcome, decision = ground.choice(one.outcome, one.outcome_words, read_outcome)
+    reference, reference_words = ground.value(application.reference, values.title)
+    site, site_words = ground.value(application.site, values.title)
+    proposal = ground.span(application.proposal)
+    outcome, decision = ground.choice(application.outcome, application.outcome_words, read_outcome)
     if reference is None and site is None:
         return None
     record = models.Application(
@@ -209,14 +211,16 @@ def ground_application(one: answer.Application, ground: Grounder) -> Placed[Any]
     return _placed(record, ground, reference_words, site_words, proposal, decision)
 
 
-def _motion(one: answer.Motion, ground: Grounder) -> Placed[Any] | None:
-    text = ground.span(one.text)
-    proposer, proposer_name = ground.person(one.mover)
-    seconder, seconder_name = ground.person(one.seconder)
-    outcome, declared = ground.choice(one.outcome, one.outcome_words, lambda words: outcome_of(reworded(words).text))
-    vote, counted = _vote(one, ground)
+def _motion(motion: answer.Motion, ground: Grounder) -> Placed[Any] | None:
+    text = ground.span(motion.text)
+    proposer, proposer_name = ground.person(motion.mover)
+    seconder, seconder_name = ground.person(motion.seconder)
+    outcome, declared = ground.choice(
+        motion.outcome, motion.outcome_words, lambda words: outcome_of(reworded(words).text)
+    )
+    vote, counted = _vote(motion, ground)
     record = models.Motion(
-        kind=one.kind or "original",
+        kind=motion.kind or "original",
         text=text.text if text else None,
         proposer=proposer,
         seconder=seconder,
@@ -226,12 +230,13 @@ def _motion(one: answer.Motion, ground: Grounder) -> Placed[Any] | None:
     return _placed(record, ground, text, proposer_name, seconder_name, declared, *counted)
 
 
-def _vote(one: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, list[Span]]:
-    unanimous = ground.span(one.unanimous_words)
+def _vote(motion: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, list[Span]]:
+    unanimous = ground.span(motion.unanimous_words)
     if unanimous is not None and not (parse_vote(f"carried {unanimous.text}") or VoteText()).unanimous:
         unanimous = None
-    sides, spans = {}, [unanimous] if unanimous else []
-    for name, side in (("ayes", one.ayes), ("noes", one.noes), ("abstentions", one.abstentions)):
+    sides = {}
+    spans = [unanimous] if unanimous else []
+    for name, side in (("ayes", motion.ayes), ("noes", motion.noes), ("abstentions", motion.abstentions)):
         if side is not None:
             count, figure = ground.value(side.count, values.count)
             voters = [ground.person(pointer) for pointer in side.names or ()]
@@ -242,8 +247,9 @@ def _vote(one: answer.Motion, ground: Grounder) -> tuple[models.Vote | None, lis
     return models.Vote(**sides, unanimous=unanimous is not None, where=ground.where(*spans)) if spans else None, spans
 
 
-def _resolution(one: answer.Resolution, ground: Grounder) -> Placed[Any] | None:
-    cue, span = ground.span(one.cue), ground.span(one.text)
+def _resolution(resolution: answer.Resolution, ground: Grounder) -> Placed[Any] | None:
+    cue = ground.span(resolution.cue)
+    span = ground.span(resolution.text)
     if cue is None or span is None or (not _is_set_apart(cue) and _rejects_remark(span, ground, cue)):
         return None
     record = resolution_of(span.text, "cue", cue.text, clauses_in(span, ground))
@@ -298,19 +304,20 @@ def resolution_of(
         to = name_case(recommended_to(f"{cue} {words}") or "") if kind == "recommended" else None
         return {"kind": kind, "to": to or None}
 
-    classified = tuple(models.ResolutionClause(**dict(one), **classify(one.text)) for one in clauses)
+    classified = tuple(models.ResolutionClause(**dict(clause), **classify(clause.text)) for clause in clauses)
     return models.Resolution(text=text, basis=basis, clauses=classified, **classify(text))
 
 
 def clauses_in(span: Span, ground: Grounder) -> list[models.Clause]:
     """The lettered or numbered clauses of a text: its outermost list items or, failing those, labels inside it."""
-    blocks = [one.entry.block if one.start == 0 else None for one in span.fragments]
+    blocks = [fragment.entry.block if fragment.start == 0 else None for fragment in span.fragments]
     labelled = [(index, block) for index, block in enumerate(blocks) if block and block.numeral and not block.bullet]
     outermost = min((block.level for _, block in labelled), default=0)
     starts = [(index, block) for index, block in labelled if block.level == outermost]
     if len(starts) < 2:
         return [
-            models.Clause(label=one.label, text=one.text, where=ground.where(span)) for one in split_clauses(span.text)
+            models.Clause(label=clause.label, text=clause.text, where=ground.where(span))
+            for clause in split_clauses(span.text)
         ]
     clauses = []
     for (first, block), (end, _) in pairwise([*starts, (len(blocks), starts[0][1])]):

@@ -11,7 +11,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from agendaparse.model_reader.answer import StartsAnswer
-from agendaparse.model_reader.ground.paper import Part
+from agendaparse.model_reader.ground.paper import GroundedPart
 from agendaparse.model_reader.pointers import locate
 from agendaparse.model_reader.requests import Question
 from agendaparse.model_reader.store import StoredAnswer
@@ -34,7 +34,7 @@ class Start(NamedTuple):
     is_first_block: bool = False
 
 
-def ground_starts(answers: Sequence[StoredAnswer], question: Question) -> Part[Start]:
+def ground_starts(answers: Sequence[StoredAnswer], question: Question) -> GroundedPart[Start]:
     """The starts that had their first words on the page that the model named, or an empty page."""
     first_blocks = {entry.page: entry.number for entry in reversed(question.entries) if entry.block}
     empty_pages = {entry.page for entry in question.entries} - first_blocks.keys()
@@ -54,7 +54,7 @@ def ground_starts(answers: Sequence[StoredAnswer], question: Question) -> Part[S
                 starts.append(Start(paper.page, page, paper.kind, is_first_block))
             elif paper.page in empty_pages:
                 starts.append(Start(paper.page, paper.page, paper.kind))
-    return Part(starts, listed, listed - len(starts))
+    return GroundedPart(starts, listed, listed - len(starts))
 
 
 def _new_page(shown_page: int, page: int | None, earlier: Sequence[Start]) -> int | None:

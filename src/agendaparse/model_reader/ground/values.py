@@ -108,7 +108,9 @@ class Grounder:
             read = None  # the grammar would drop a part of the name
         # An office or honorific may be printed before the words that the model chose.
         in_context = find_people(" ".join([*span.words_before[-MAX_TITLES:], text]))
-        titled = next((one for one in in_context if one.raw.endswith(text) and _is_titled(one, read or text)), read)
+        titled = next(
+            (person for person in in_context if person.raw.endswith(text) and _is_titled(person, read or text)), read
+        )
         return Person(
             name=titled.name if titled else text,
             office=titled.office if titled else None,
@@ -141,7 +143,7 @@ def date(span: Span) -> dt.date | None:
 
 def time(span: Span) -> dt.time | None:
     """The first time of day that the words give."""
-    return next((one.time for one in find_meeting_times(f"at {span.text}")), None)
+    return next((meeting_time.time for meeting_time in find_meeting_times(f"at {span.text}")), None)
 
 
 def count(span: Span) -> int | None:

@@ -40,12 +40,12 @@ def file_decisions(rules: Sequence[PlacedMinute], drafts: Sequence[ItemDraft]) -
         entry: index
         for index, draft in enumerate(drafts)
         for name in _DECIDING_FIELDS
-        for one in draft.records.get(name, ())
-        if minute_at(drafts, one.start) != index
-        for entry in range(one.start.entry, one.end.entry + 1)
+        for placed in draft.records.get(name, ())
+        if minute_at(drafts, placed.start) != index
+        for entry in range(placed.start.entry, placed.end.entry + 1)
     }
-    for one in (one for minute in rules for name, one in minute.records if name == "resolutions"):
-        filed.setdefault(owners.get(one.start.entry, minute_at(drafts, one.start)), []).append(one)
+    for decision in (placed for minute in rules for name, placed in minute.records if name == "resolutions"):
+        filed.setdefault(owners.get(decision.start.entry, minute_at(drafts, decision.start)), []).append(decision)
     return filed
 
 
@@ -61,7 +61,7 @@ def merged_decisions(
         same: The rules' minute with the same extent, if there is one. Its motions are kept if the answer is silent.
     """
     motions: Sequence[Placed[Motion]] = draft.records.get("motions", ())
-    own = [one for one in rules if same and one.record in same.resolutions]
+    own = [decision for decision in rules if same and decision.record in same.resolutions]
     has_rules_motions = same is not None and "motions" not in draft.records
     found = list(draft.records.get("resolutions", _with_basis(own, "cue")))
     if "narrative_decisions" in draft.records:
@@ -73,27 +73,33 @@ def merged_decisions(
         found = list(_with_rules_links(found, own))
     else:
         found = _with_motions(found, motions, _with_basis(rules, "motion"), text)
-    return [one.record for one in sorted(found, key=lambda one: one.start)]
+    return [decision.record for decision in sorted(found, key=lambda decision: decision.start)]
 
 
 def _with_basis(decisions: Iterable[Decision], basis: ResolutionBasis) -> list[Decision]:
-    return [one for one in decisions if one.record.basis == basis]
+    return [decision for decision in decisions if decision.record.basis == basis]
 
 
 def _unless_among(decisions: Iterable[Decision], others: Sequence[Decision]) -> list[Decision]:
-    return [one for one in decisions if not any(map(one.overlaps, others))]
+    return [decision for decision in decisions if not any(map(decision.overlaps, others))]
 
 
 def _rules_narrative(
     rules: Sequence[Decision], motions: Sequence[Placed[Motion]], has_rules_motions: bool
 ) -> Iterator[Decision]:
     """The rules' narrative decisions, and those of their motions in which the model sees no motion."""
-    failed = [one for one in motions if one.record.outcome in ("lost", "withdrawn")]
-    for one in rules:
-        if one.record.basis == "narrative" and not any(one.record.text in (at.record.text or "") for at in failed):
-            yield one
-        elif one.record.basis == "motion" and not has_rules_motions and not any(_is_of(one, at) for at in motions):
-            yield one.changed(basis="narrative")
+    failed = [motion for motion in motions if motion.record.outcome in ("lost", "withdrawn")]
+    for decision in rules:
+        if decision.record.basis == "narrative" and not any(
+            decision.record.text in (motion.record.text or "") for motion in failed
+        ):
+            yield decision
+        elif (
+            decision.record.basis == "motion"
+            and not has_rules_motions
+            and not any(_is_of(decision, motion) for motion in motions)
+        ):
+            yield decision.changed(basis="narrative")
 
 
 def _is_of(decision: Decision, motion: Placed[Motion]) -> bool:
@@ -109,12 +115,15 @@ def _with_rules_links(decisions: Sequence[Decision], rules: Sequence[Decision]) 
     The words of a resolution that repeats its motion are found at the motion, so the same words count too.
     """
     free = list(rules)
-    for one in decisions:
-        words = words_of(one.record.text)[-LOCATING_WORDS:]
-        same = [*filter(one.overlaps, free), *(at for at in free if words_of(at.record.text)[-len(words) :] == words)]
+    for decision in decisions:
+        words = words_of(decision.record.text)[-LOCATING_WORDS:]
+        same = [
+            *filter(decision.overlaps, free),
+            *(other for other in free if words_of(other.record.text)[-len(words) :] == words),
+        ]
         if same:
             free.remove(same[0])
-        yield one.changed(motion_index=same[0].record.motion_index if same else None)
+        yield decision.changed(motion_index=same[0].record.motion_index if same else None)
 
 
 def _with_motions(
@@ -122,19 +131,25 @@ def _with_motions(
 ) -> list[Decision]:
     """Link decisions to the model's motions, and add one for each carried motion that none records."""
     printed = [
-        PrintedMotion(start.entry, end.entry, one.kind, one.outcome, one.text, one.proposer is not None)
-        for one, start, end in motions
+        PrintedMotion(start.entry, end.entry, record.kind, record.outcome, record.text, record.proposer is not None)
+        for record, start, end in motions
     ]
-    decisions = sorted(decisions, key=lambda one: one.start)
-    links = pair_resolutions(printed, [PrintedResolution(at.entry, end.entry, one.text) for one, at, end in decisions])
-    linked = [one.changed(motion_index=index) for one, index in zip(decisions, links, strict=True)]
+    decisions = sorted(decisions, key=lambda decision: decision.start)
+    links = pair_resolutions(
+        printed, [PrintedResolution(start.entry, end.entry, record.text) for record, start, end in decisions]
+    )
+    linked = [decision.changed(motion_index=index) for decision, index in zip(decisions, links, strict=True)]
     added: list[Decision] = []
     for index in deciding_motions(printed):
         motion = motions[index]
-        if index in links or any(_may_record(one, motion) for one in linked):
+        if index in links or any(_may_record(decision, motion) for decision in linked):
             continue
         wording = motion.record.text
-        same = (one for one in rules if _is_of(one, motion) and (not wording or repeats(wording, one.record.text)))
+        same = (
+            candidate
+            for candidate in rules
+            if _is_of(candidate, motion) and (not wording or repeats(wording, candidate.record.text))
+        )
         decision = next(iter(_unless_among(same, [*linked, *added])), None) or _decision_of(motion, text)
         if not is_conduct_of_debate(decision.record.text):
             added.append(decision.changed(motion_index=index))

@@ -53,14 +53,14 @@ def _restore(
 
 def _records_in_role(drafts: Sequence[ItemDraft], name: ItemField) -> list[Placed[Any]]:
     names: tuple[ItemField, ...] = (name, "narrative_decisions") if name == "resolutions" else (name,)
-    return [one for draft in drafts for role in names for one in draft.records.get(role, ())]
+    return [placed for draft in drafts for role in names for placed in draft.records.get(role, ())]
 
 
 def _omitted_headings(drafts: Sequence[ItemDraft], rules: Sequence[Placed[models.MinuteItem]]) -> Iterator[ItemDraft]:
     headings = {entry for draft in drafts for entry in range(draft.start.entry, draft.end.entry + 1)}
-    used = [one for draft in drafts for found in draft.records.values() for one in found]
-    confirmed = {at for at, one in enumerate(rules) if {one.start.entry, one.end.entry} & headings}
-    items = [one.record for one in rules]
+    used = [placed for draft in drafts for found in draft.records.values() for placed in found]
+    confirmed = {at for at, heading in enumerate(rules) if {heading.start.entry, heading.end.entry} & headings}
+    items = [heading.record for heading in rules]
     for at in sorted(supported_items(items, confirmed, len(drafts)) - confirmed):
         item, start, end = rules[at]
         if start < end and not any(map(rules[at].overlaps, used)):
@@ -78,12 +78,12 @@ def _is_same(ours: Placed[Any], rules: Placed[Any]) -> bool:
         return False
     shares_block = ours.start.entry <= rules.end.entry and rules.start.entry <= ours.end.entry
     return shares_block or any(
-        one.page == other.page
-        and one.bbox
+        citation.page == other.page
+        and citation.bbox
         and other.bbox
-        and one.bbox[1] < other.bbox[3]
-        and other.bbox[1] < one.bbox[3]
-        for one in ours.record.where
+        and citation.bbox[1] < other.bbox[3]
+        and other.bbox[1] < citation.bbox[3]
+        for citation in ours.record.where
         for other in rules.record.where
     )
 
@@ -96,11 +96,11 @@ def _is_repeated(ours: Placed[Any], rules: Placed[Any], formal: Sequence[tuple[I
 
 
 def _matches(ours: Placed[Any], formal: Sequence[tuple[ItemField, Placed[Any]]]) -> list[Placed[Any]]:
-    return [one for _, one in formal if type(one.record) is type(ours.record) and _is_same(ours, one)]
+    return [placed for _, placed in formal if type(placed.record) is type(ours.record) and _is_same(ours, placed)]
 
 
-def _is_same_person(one: models.Person | None, other: models.Person | None) -> bool:
-    return one is not None and other is not None and same_person(one.name, other.name) is not None
+def _is_same_person(person: models.Person | None, other: models.Person | None) -> bool:
+    return person is not None and other is not None and same_person(person.name, other.name) is not None
 
 
 def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Placed[models.Motion]:
@@ -111,10 +111,14 @@ def _completed_motion(ours: Placed[models.Motion], rules: models.Motion) -> Plac
     if motion.vote is None or rules.vote is None:
         return ours
     sides = {name: getattr(motion.vote, name) for name in ("ayes", "noes", "abstentions")}
-    voters = [(name, one) for name, side in sides.items() for one in side.people]
+    voters = [(name, voter) for name, side in sides.items() for voter in side.people]
     for name, side in sides.items():
-        others = [one for key, one in voters if key != name]
-        free = [one for one in getattr(rules.vote, name).people if not any(_is_same_person(one, at) for at in others)]
-        people = with_omitted(side.people, free, lambda one: one.name)
+        others = [voter for key, voter in voters if key != name]
+        free = [
+            voter
+            for voter in getattr(rules.vote, name).people
+            if not any(_is_same_person(voter, other) for other in others)
+        ]
+        people = with_omitted(side.people, free, lambda voter: voter.name)
         sides[name] = side if side.count == len(side.people) else side.model_copy(update={"people": people})
     return ours.changed(vote=motion.vote.model_copy(update=sides))

@@ -45,13 +45,21 @@ def place_minutes(rules: Sequence[models.MinuteItem], text: NumberedText) -> lis
 
 
 def _quoted_records(item: models.MinuteItem) -> Iterator[tuple[ItemField, Any, Sequence[str | None]]]:
-    yield from (("resolutions", one, [one.text]) for one in item.resolutions)
-    yield from (("declarations", one, [one.who, one.person.name]) for one in item.declarations if one.person)
-    yield from (("applications", one, [one.reference]) for one in item.applications if one.outcome)
-    for one in item.motions:
-        movers = [person.raw for person in (one.proposer, one.seconder) if person]
-        if movers or one.vote:
-            yield "motions", one, [one.text, *movers, one.outcome]
+    yield from (("resolutions", resolution, [resolution.text]) for resolution in item.resolutions)
+    yield from (
+        ("declarations", declaration, [declaration.who, declaration.person.name])
+        for declaration in item.declarations
+        if declaration.person
+    )
+    yield from (
+        ("applications", application, [application.reference])
+        for application in item.applications
+        if application.outcome
+    )
+    for motion in item.motions:
+        movers = [person.raw for person in (motion.proposer, motion.seconder) if person]
+        if movers or motion.vote:
+            yield "motions", motion, [motion.text, *movers, motion.outcome]
 
 
 class _Finder:

@@ -35,7 +35,7 @@ def with_profile(
     members = reading.membership
     attendance = reading.attendance
     items = reading.items
-    fields = [one for one in reading.heading.records if not _is_stated(one.name, rules)]
+    fields = [field for field in reading.heading.records if not _is_stated(field.name, rules)]
     return replace(
         reading,
         heading=replace(reading.heading, records=fields),
@@ -48,38 +48,40 @@ def with_profile(
 
 def _is_stated(field: str, rules: models.AgendaPack) -> bool:
     """Whether the rules' value of a field of the title block rests on an entry."""
-    values = [getattr(one, field, None) for one in (rules.meeting, *rules.minutes, *rules.reports)]
-    has_label = any(REPORT_LABELS.get(label) == field for one in rules.reports for label in one.header)
+    values = [getattr(record, field, None) for record in (rules.meeting, *rules.minutes, *rules.reports)]
+    has_label = any(REPORT_LABELS.get(label) == field for report in rules.reports for label in report.header)
     is_listed = any(has_label or is_listed_value(field, value) for value in values if value is not None)
     return is_listed or (field == "council" and active().council is not None)
 
 
 def _agenda(ours: Sequence[models.AgendaItem], rules: Sequence[models.AgendaItem]) -> Sequence[models.AgendaItem]:
-    kept = [one for one in ours if not is_ignored_heading(one.title, one.number)]
+    kept = [item for item in ours if not is_ignored_heading(item.title, item.number)]
     partners = agenda_partners(rules, kept)
-    listed = {at for at, one in enumerate(rules) if one.title in HEADINGS}
+    listed = {at for at, item in enumerate(rules) if item.title in HEADINGS}
     for at in listed & partners.keys():
         kept[partners[at]] = kept[partners[at]].model_copy(update={"title": rules[at].title})
     return interleaved(kept, rules, partners, listed)
 
 
 def _people(ours: Sequence[Listed], rules: Sequence[Listed]) -> Sequence[Listed]:
-    kept = [one for one in ours if not POSTS.is_added(one.person.name)]
-    partners = partners_of(*([one.person.name for one in found] for found in (rules, kept)))
-    has_chair = any(one.role == "chair" for one in kept)
-    stated = {at: fields for at, one in enumerate(rules) if (fields := dict(_stated_fields(one, has_chair=has_chair)))}
+    kept = [record for record in ours if not POSTS.is_added(record.person.name)]
+    partners = partners_of(*([record.person.name for record in found] for found in (rules, kept)))
+    has_chair = any(record.role == "chair" for record in kept)
+    stated = {
+        at: fields for at, record in enumerate(rules) if (fields := dict(_stated_fields(record, has_chair=has_chair)))
+    }
     for at in stated.keys() & partners.keys():
         kept[partners[at]] = kept[partners[at]].model_copy(update=stated[at])
     return interleaved(kept, rules, partners, stated)
 
 
-def _stated_fields(one: models.Attendance | models.Member, *, has_chair: bool) -> Iterator[tuple[str, object]]:
-    if is_listed_member(one.person.name):
-        yield "person", one.person
-    if isinstance(one, models.Attendance) and POSTS.find_added(one.position or ""):
-        yield from (("position", one.position), ("status", one.status))
-    if one.role == "chair" and not has_chair and CHAIRS.added:
-        yield "role", one.role
+def _stated_fields(record: models.Attendance | models.Member, *, has_chair: bool) -> Iterator[tuple[str, object]]:
+    if is_listed_member(record.person.name):
+        yield "person", record.person
+    if isinstance(record, models.Attendance) and POSTS.find_added(record.position or ""):
+        yield from (("position", record.position), ("status", record.status))
+    if record.role == "chair" and not has_chair and CHAIRS.added:
+        yield "role", record.role
 
 
 def _minutes(ours: Sequence[ItemDraft], rules: Sequence[PlacedMinute], text: NumberedText) -> list[ItemDraft]:
