@@ -22,7 +22,7 @@ class AppendixTop(NamedTuple):
 def listed_titles(entries: Sequence[str], appendices: Sequence[AppendixTop]) -> list[str | None]:
     """The entry of each appendix, found by its label or its words; None where that is unclear."""
     listed = [listed_appendix(entry) for entry in entries]
-    free = {at: one for at, one in enumerate(listed) if one.terms}
+    free = {at: appendix for at, appendix in enumerate(listed) if appendix.terms}
     found = [_named_entry(top, free) for top in appendices]
     is_in_order = all(entry in (None, at) for at, entry in enumerate(found))
     if is_in_order and len(entries) in (1, len(appendices)):  # a single appendix may be in several parts

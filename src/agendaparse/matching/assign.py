@@ -40,13 +40,15 @@ def assign_papers(
     matches: dict[Paper, Match] = {}
     candidates = CandidateItems(dossiers.values(), papers)
     scorer = Scorer(meeting, ())  # a paper's own clues do not depend on the other items
-    for paper in (one for one in papers if one.is_main_report and not complete):
+    for paper in (candidate for candidate in papers if candidate.is_main_report and not complete):
         clues = _own_clues(paper, candidates, scorer)
         if not scorer.is_reprint(paper) and not _clear(clues, THRESHOLDS[0][0], 0):
             item = items.add(paper.named_number or paper.number, next(iter(paper.titles), paper.name))
-            dossiers[item], matches[paper] = Dossier(item, [paper]), Match(item, ("report",))
+            dossiers[item] = Dossier(item, [paper])
+            matches[paper] = Match(item, ("report",))
             candidates.add(dossiers[item])
-    return matches | _Rounds([one for one in papers if one not in matches], list(dossiers.values()), meeting).run()
+    unmatched = [paper for paper in papers if paper not in matches]
+    return matches | _Rounds(unmatched, list(dossiers.values()), meeting).run()
 
 
 def _own_clues(paper: Paper, candidates: CandidateItems, scorer: Scorer) -> dict[Dossier, Clues]:

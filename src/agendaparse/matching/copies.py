@@ -68,7 +68,7 @@ class Copy:
     def warning(self) -> str:
         """Describe the conflict in a sentence or two."""
         more = f", and {len(self.conflicts) - 1} more" if len(self.conflicts) > 1 else ""
-        first, second = (one.file.name or "another file" for one in (self.preferred, self.edition))
+        first, second = (edition.file.name or "another file" for edition in (self.preferred, self.edition))
         return (
             f"{describe(self.edition)} differs between {first} and {second} ({self.conflicts[0]}{more}). "
             "Nothing says which is current, so both are kept."
@@ -98,13 +98,14 @@ def find_copies(editions: Sequence[Edition]) -> Iterator[Copy]:
         kept = [first]
         for content in others:
             compared = [_compare(content, preferred) for preferred in kept]
-            copy = next((one for one in compared if not one.is_kept), compared[0])
-            kept += [content] if copy.is_kept else []
+            copy = next((comparison for comparison in compared if not comparison.is_kept), compared[0])
+            if copy.is_kept:
+                kept.append(content)
             yield copy
 
 
 @dataclass(frozen=True, eq=False)
-class _Part:
+class _ComparedPart:
     """A minute, or the whole of any other record."""
 
     path: str
@@ -124,18 +125,24 @@ class _Part:
         """What it decides or recommends."""
         record = self.record
         if isinstance(record, MinuteItem):
-            texts = [*(one.text for one in record.resolutions), *(one.text for one in record.motions)]
+            texts = [
+                *(resolution.text for resolution in record.resolutions),
+                *(motion.text for motion in record.motions),
+            ]
         elif isinstance(record, Report):
-            texts = [*(one.text for one in record.recommendations), record.decision]
+            texts = [*(recommendation.text for recommendation in record.recommendations), record.decision]
         else:
             return []
-        return [text for text in (*texts, *(one.outcome_raw for one in record.applications)) if text]
+        return [text for text in (*texts, *(application.outcome_raw for application in record.applications)) if text]
 
     @cached_property
     def results(self) -> list[tuple[object, ...]]:
         """The outcome and the counts of each motion."""
         motions = self.record.motions if isinstance(self.record, MinuteItem) else ()
-        return [(one.outcome, *((one.vote.ayes.count, one.vote.noes.count) if one.vote else ())) for one in motions]
+        return [
+            (motion.outcome, motion.vote.ayes.count, motion.vote.noes.count) if motion.vote else (motion.outcome,)
+            for motion in motions
+        ]
 
     @cached_property
     def sums(self) -> set[float]:
@@ -152,19 +159,19 @@ class _Content:
     edition: Edition
 
     @cached_property
-    def parts(self) -> dict[str, _Part]:
+    def parts(self) -> dict[str, _ComparedPart]:
         """Its minutes by title, or else the whole record."""
         record = self.edition.record
         if not isinstance(record, Minutes):
-            return {"": _Part(self.edition.path, "", record)}
-        parts: dict[str, _Part] = {}
+            return {"": _ComparedPart(self.edition.path, "", record)}
+        parts: dict[str, _ComparedPart] = {}
         for index, item in enumerate(record.items):
             name = " ".join(filter(None, (item.number, item.title))) or "Untitled minute"
             page = item.where[0].page if item.where else None
             key = _letters(item.title or item.number or "")
             while key in parts:
                 key += "+"
-            parts[key] = _Part(
+            parts[key] = _ComparedPart(
                 f"{self.edition.path}/items/{index}", f"{name} (PDF page {page})" if page else name, item
             )
         return parts
@@ -205,7 +212,10 @@ class _Content:
         """The path of each attendee, by name and status."""
         entries: Sequence[Attendance] = getattr(self.edition.record, "attendance", ())
         path = f"{self.edition.path}/attendance"
-        return {(_letters(one.person.name), one.status): f"{path}/{index}" for index, one in enumerate(entries)}
+        return {
+            (_letters(attendee.person.name), attendee.status): f"{path}/{index}"
+            for index, attendee in enumerate(entries)
+        }
 
     def share_in(self, other: _Content) -> float:
         """The share of its minutes or of its text that the other has. A translation has only the same numbers."""
@@ -252,10 +262,12 @@ def _papers(contents: Sequence[_Content]) -> list[list[_Content]]:
     pairs = [pair for same in by_name.values() for pair in combinations(same, 2)]
     pairs += [pair for name, same in by_name.items() if name for pair in product(same, unnamed)]
     scored = [(overlap, a, b) for a, b in pairs if not _are_distinct(a, b) and (overlap := _overlap(a, b))]
-    scored.sort(key=lambda one: (-one[0], sorted(fuller_first(content.edition) for content in one[1:])))
+    scored.sort(
+        key=lambda scored_pair: (-scored_pair[0], sorted(fuller_first(content.edition) for content in scored_pair[1:]))
+    )
     papers = {content: [content] for content in contents}
     for _, a, b in scored:
-        if not any(_are_distinct(one, other) for one, other in product(papers[a], papers[b])):
+        if not any(_are_distinct(content, other) for content, other in product(papers[a], papers[b])):
             joined = papers[a] + papers[b]
             papers |= dict.fromkeys(joined, joined)
     found = [paper for content, paper in papers.items() if len(paper) > 1 and content is paper[0]]
@@ -409,8 +421,8 @@ def _differences(copy: _Content, preferred: _Content) -> Iterator[str]:
     yield from (f"{part.label}: not in this copy" for key, part in preferred.parts.items() if key not in copy.parts)
     if copy.attendance.keys() != preferred.attendance.keys():
         both = copy.attendance and preferred.attendance
-        one = "only in this copy" if copy.attendance else "not in this copy"
-        yield f"Attendance: {'different wording' if both else one}"
+        presence = "only in this copy" if copy.attendance else "not in this copy"
+        yield f"Attendance: {'different wording' if both else presence}"
 
 
 def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
@@ -425,7 +437,7 @@ def _changes(copy: _Content, preferred: _Content) -> dict[str, str]:
     return changes
 
 
-def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
+def _change(part: _ComparedPart, own: _Content, other: _ComparedPart | None, others: _Content) -> str | None:
     if other is None:
         lacking = _decision_not_in(part, own, None, others)
         return f"only one has {_quote(lacking)}" if lacking else None
@@ -436,7 +448,7 @@ def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -
         return f"{_pounds(max(other_sums))} in one and {_pounds(max(sums))} in the other"
     if lacking := _decision_not_in(part, own, other, others) or _decision_not_in(other, others, part, own):
         return f"only one has {_quote(lacking)}"
-    decided, instead = (sums_in("\n".join(one.decisions)) for one in (part, other))
+    decided, instead = (sums_in("\n".join(version.decisions)) for version in (part, other))
     if decided != instead and sorted(decided) == sorted(instead):
         return "the sums are in another order"
     results = zip(part.results, other.results, strict=True) if len(part.results) == len(other.results) else ()
@@ -444,18 +456,22 @@ def _change(part: _Part, own: _Content, other: _Part | None, others: _Content) -
     return "the result of a vote" if any(None not in pair and pair[0] != pair[1] for pair in values) else None
 
 
-def _differ_by_correction(part: _Part, own: _Content, other: _Part, others: _Content) -> bool:
+def _differ_by_correction(part: _ComparedPart, own: _Content, other: _ComparedPart, others: _Content) -> bool:
     """Whether only the first of two parts was corrected, and its paper prints what the second one says."""
     if not own.edition.is_corrected(part.path) or others.edition.is_corrected(other.path):
         return False
     if own.section_letters and own.section_letters == others.section_letters:
         return True
-    texts = [one.text for one in other.record.paragraphs] if isinstance(other.record, MinuteItem) else other.decisions
+    texts = (
+        [paragraph.text for paragraph in other.record.paragraphs]
+        if isinstance(other.record, MinuteItem)
+        else other.decisions
+    )
     printed = own.section_letters + part.letters
     return other.sums <= own.sums and all(_letters(text) in printed for text in texts or other.decisions)
 
 
-def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _Content) -> str | None:
+def _decision_not_in(part: _ComparedPart, own: _Content, other: _ComparedPart | None, others: _Content) -> str | None:
     """A decision or recommendation that the other edition does not print, even with a misprint."""
     instead = [text for text in other.decisions if text not in part.decisions] if other else []
     is_replaced = any(_letters(text) not in part.letters for text in instead)
@@ -468,14 +484,14 @@ def _decision_not_in(part: _Part, own: _Content, other: _Part | None, others: _C
             continue  # the other has it too, but it was not read as this decision
         if _has_other_words(text, ("\n".join(other.decisions) or other.text) if other else others.printed):
             return text
-        if any(_is_rearranged(text, one) for one in instead):
+        if any(_is_rearranged(text, replacement) for replacement in instead):
             return text
     return None
 
 
 def _is_rearranged(text: str, other: str) -> bool:
     """Whether two decisions have the same words in another order, as when a name, a digit or a "not" has moved."""
-    own, others = ([word for word in _words(one) if word not in _FORMAL_WORDS] for one in (text, other))
+    own, others = ([word for word in _words(decision) if word not in _FORMAL_WORDS] for decision in (text, other))
     return own != others and set(own) == set(others)
 
 
@@ -484,7 +500,7 @@ def _has_other_words(text: str, other: str) -> bool:
     words = set(_words(text)) - known - _FORMAL_WORDS
     if len(words) > MAX_MISPRINTS or not all(word.isalpha() for word in words):
         return True
-    similar = ((word, [one for one in known if abs(len(one) - len(word)) < 2]) for word in words)
+    similar = ((word, [candidate for candidate in known if abs(len(candidate) - len(word)) < 2]) for word in words)
     return not all(len(word) > 3 and get_close_matches(word, near, 1, MIN_SPELLING_RATIO) for word, near in similar)
 
 

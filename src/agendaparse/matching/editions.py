@@ -97,7 +97,9 @@ class Edition:
     def is_corrected(self, path: str | None = None) -> bool:
         """Whether a saved correction changed the record, or its part at a path such as "minutes/0/items/3"."""
         steps = (path or self.path).split("/")
-        return any(re.findall(r"\w+", one.path)[: len(steps)] == steps for one in self.file.pack.corrections)
+        return any(
+            re.findall(r"\w+", correction.path)[: len(steps)] == steps for correction in self.file.pack.corrections
+        )
 
     @cached_property
     def section(self) -> Section | None:
@@ -113,7 +115,9 @@ class Edition:
             return record.text
         if not isinstance(record, Minutes):
             return "\n".join(texts_in(record))
-        return "\n".join((*texts_in(record.items), *(f"{one.person.name} {one.status}" for one in record.attendance)))
+        return "\n".join(
+            (*texts_in(record.items), *(f"{attendee.person.name} {attendee.status}" for attendee in record.attendance))
+        )
 
     @cached_property
     def is_welsh(self) -> bool:
@@ -183,8 +187,8 @@ def in_order(editions: Sequence[Edition]) -> list[Edition]:
     """Sort the editions of a paper, the current one first. Failing that, a corrected or fuller one comes first."""
     if len(editions) < 2:
         return list(editions)
-    newer = {one: sum(why_preferred(other, one) is not None for other in editions) for one in editions}
-    return sorted(editions, key=lambda one: (newer[one], *fuller_first(one)))
+    newer = {edition: sum(why_preferred(other, edition) is not None for other in editions) for edition in editions}
+    return sorted(editions, key=lambda edition: (newer[edition], *fuller_first(edition)))
 
 
 def fuller_first(edition: Edition) -> tuple[bool, bool, bool, int, int, str, str, str, int]:
@@ -200,8 +204,8 @@ def fuller_first(edition: Edition) -> tuple[bool, bool, bool, int, int, str, str
 def agendas_in_order(files: Iterable[MeetingFile]) -> list[Edition]:
     """The full editions of an agenda, the current one first, and then its supplements."""
     agendas = [Edition(file) for file in files if file.pack.agenda]
-    full = in_order([one for one in agendas if not one.file.is_supplement])
-    return full + in_order([one for one in agendas if one.file.is_supplement])
+    full = in_order([agenda for agenda in agendas if not agenda.file.is_supplement])
+    return full + in_order([agenda for agenda in agendas if agenda.file.is_supplement])
 
 
 def opening_lines(pack: AgendaPack) -> list[str]:

@@ -205,11 +205,14 @@ class Scorer:
 
     def shared_clues(self, paper: Paper, dossier: Dossier) -> Clues:
         """Return the evidence from the other papers of the item."""
-        main, is_procedure = dossier.main_papers, is_procedural(dossier.item.title)
+        main = dossier.main_papers
+        is_procedure = is_procedural(dossier.item.title)
         if is_procedure and not dossier.papers and not dossier.page_count:
             return {}
-        listed = max((self._listed(paper, entry, dossier) for one in main for entry in one.listed), default=0.0)
-        references = frozenset(reference for one in main for reference in one.references)
+        listed = max(
+            (self._listed(paper, entry, dossier) for main_paper in main for entry in main_paper.listed), default=0.0
+        )
+        references = frozenset(reference for main_paper in main for reference in main_paper.references)
         clues = {
             "listed": listed,
             "reference": _has_reference(paper, references - dossier.references),
@@ -229,8 +232,8 @@ class Scorer:
             return True
         date = None if paper.for_old_date else self._meeting.date
         return any(
-            (one.date and date and one.date != date) or not same_body(one.committee, self._meeting.committee)
-            for one in paper.reports[:1]
+            (report.date and date and report.date != date) or not same_body(report.committee, self._meeting.committee)
+            for report in paper.reports[:1]
         )
 
     def _names_other_body(self, name: str) -> bool:
@@ -239,12 +242,12 @@ class Scorer:
 
     def _best(self, titles: Sequence[Terms], others: Iterable[Terms]) -> float:
         """The highest similarity of two titles; 0 if it could be chance."""
-        pairs = ((one, other) for other in others for one in titles if not one.isdisjoint(other))
-        best = max((similarity(one - self._common, other - self._common) for one, other in pairs), default=0.0)
+        pairs = ((title, other) for other in others for title in titles if not title.isdisjoint(other))
+        best = max((similarity(title - self._common, other - self._common) for title, other in pairs), default=0.0)
         return best if best >= MIN_TITLE_SIMILARITY else 0.0
 
     def _share_two_words(self, titles: Sequence[Terms], others: Sequence[Terms]) -> bool:
-        return any(len(words_only(one & other) - self._common) > 1 for one in titles for other in others)
+        return any(len(words_only(title & other) - self._common) > 1 for title in titles for other in others)
 
     def _share(self, title: Terms, text: Terms) -> float:
         terms = title - self._common
@@ -253,11 +256,11 @@ class Scorer:
     def _listed(self, paper: Paper, entry: Listed, dossier: Dossier) -> float:
         """An entry stands for one paper. Several on the same form share its evidence, until the item has one."""
         if entry not in self._fits:
-            self._fits[entry] = {one: fit for one in self._papers if (fit := self._fit(one, entry))}
+            self._fits[entry] = {candidate: fit for candidate in self._papers if (fit := self._fit(candidate, entry))}
         if not (own := self._fits[entry].get(paper)):
             return 0.0
-        rivals = [one for one, fit in self._fits[entry].items() if fit == own]
-        return 0.0 if any(one in dossier.papers for one in rivals) else own / len(rivals)
+        rivals = [candidate for candidate, fit in self._fits[entry].items() if fit == own]
+        return 0.0 if any(rival in dossier.papers for rival in rivals) else own / len(rivals)
 
     def _fit(self, paper: Paper, entry: Listed) -> float:
         other_label = paper.label and entry.label and paper.label != entry.label
@@ -340,12 +343,12 @@ def planned_title_score(planned: str, titles: tuple[str | None, ...], common: Te
         return 1.0 if own & others else 0.0
     whole, head = terms_of(planned) - common, terms_of(_NOTE.split(planned)[0]) - common
     scores = [0.0]
-    for title in (terms_of(one) - common for one in titles):
+    for title in (terms_of(item_title) - common for item_title in titles):
         extra, missing = whole - title, title - whole
         if extra - words_only(extra) and missing - words_only(missing):
             return 0.0
         is_specific = bool(words_only(whole & title) - STAGE_WORDS - ROUTINE_WORDS)
-        lacking = [words_only(one) - STAGE_WORDS - _GENERAL_WORDS for one in (extra, missing)]
+        lacking = [words_only(terms) - STAGE_WORDS - _GENERAL_WORDS for terms in (extra, missing)]
         if not any(lacking) or (not all(lacking) and (is_specific or len(words_only(whole & title)) > 1)):
             scores += (similarity(whole, title), similarity(head, title))
     return max(scores)
@@ -421,7 +424,9 @@ class _Content:
         items_with = Counter(chain.from_iterable(counts.values()))
         rarity = [math.log((1 + len(dossiers)) / max(items, 1)) for items in range(len(dossiers) + 1)]
         self._rarity = {word: rarity[items] for word, items in items_with.items() if not word.isdecimal()}
-        self._vectors: dict[Dossier | Paper, dict[str, float]] = {one: self._vector(counts[one]) for one in dossiers}
+        self._vectors: dict[Dossier | Paper, dict[str, float]] = {
+            dossier: self._vector(counts[dossier]) for dossier in dossiers
+        }
 
     def cosine(self, paper: Paper, dossier: Dossier) -> float:
         """Return the cosine similarity of a paper and an item."""

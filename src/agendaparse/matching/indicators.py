@@ -257,8 +257,8 @@ def _agreement(row: ReportedRow, earlier: ReportedRow) -> tuple[bool, bool, int,
 
 def _name_others(first: str | None, second: str | None) -> bool:
     """Whether each of two headings names something that the other does not: "Housing KPIs" and "Leisure KPIs"."""
-    one, other = (_subject(_words(heading or "")) - _REPORT_WORDS for heading in (first, second))
-    return bool(one - other and other - one)
+    first_subject, second_subject = (_subject(_words(heading or "")) - _REPORT_WORDS for heading in (first, second))
+    return bool(first_subject - second_subject and second_subject - first_subject)
 
 
 def _have_other_results(row: ReportedRow, other: ReportedRow) -> bool:

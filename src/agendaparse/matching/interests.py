@@ -24,11 +24,19 @@ MAX_HEADING_WORDS = 8
 MIN_TITLE_WORDS = 2  # that two wordings of a title must share, unless they are the same
 
 _OPENING_TITLE = regex.compile(
-    r"(?i)apolog|welcome|^introductions?$|procedural|dispensation|\binterests\b|^declaration"
+    r"""apolog | welcome | ^introductions?$ | procedural    # "Welcome and apologies", "Procedural matters"
+      | dispensation | \binterests\b | ^declaration         # "Requests for dispensations", "Members' interests"
+    """,
+    regex.IX,
 )
 _NEXT_ITEM = regex.compile(r"(?i)\b(?:next|following)\s(?:agenda\s)?(?:item|application)\b")
 _OTHER_MEETING = regex.compile(r"(?i)\b(?:(?:last|previous)\smeeting|meeting\s(?:held|of\s\d|on\s\d))")
-_REORDERED = regex.compile(r"(?i)\border\sof\s(?:the\s)?(?:business|agenda)|\bitem\b[^.]{0,60}\bbrought\sforward")
+_REORDERED = regex.compile(
+    r"""\b order \s of \s (?:the\s)? (?:business|agenda)    # "the Chair changed the order of business"
+      | \b item \b [^.]{0,60} \b brought \s forward         # "Item 9 was brought forward"
+    """,
+    regex.IX,
+)
 _AGENDA_NUMBER = regex.compile(r"(?P<whole>[1-3]?\d)(?:\.\d\d?|[a-z]{1,4})?")  # 5, 5.2, 5a; not 2388 or 24/118
 _DIGITS = regex.compile(r"\d+")
 _END_OF_TITLE = regex.compile(  # the reason for the interest follows
@@ -83,7 +91,7 @@ class _Business:
         self._all = minutes.items
         self._texts = [_text_of(item) for item in minutes.items]
         self._mentions = {
-            at: find_item_mentions(self._texts[at]) for at, one in enumerate(self._all) if one.declarations
+            at: find_item_mentions(self._texts[at]) for at, item in enumerate(self._all) if item.declarations
         }
         self._items = {at: item for at, item in enumerate(minutes.items) if not _collects_declarations(item)}
         self._numbers = _full_numbers(minutes)
@@ -119,11 +127,12 @@ class _Business:
 
     def _by_mention(self, number: str, under: int) -> set[int]:
         """Find an item from its number and what is printed beside that."""
-        mentions = [one for one in self._mentions[under] if same_number(one.number, number)]
+        mentions = [mention for mention in self._mentions[under] if same_number(mention.number, number)]
         mention = mentions[0] if mentions else ItemMention(number, None, None, len(self._texts[under]))
         title = _title_at(self._texts[under], mention.end)
         terms = words_only(terms_of(title)) - _FILLERS
-        numbered, titled = self._by_number(mention), self._by_title(terms)
+        numbered = self._by_number(mention)
+        titled = self._by_title(terms)
         agrees = any(terms & terms_of(self._texts[at]) for at in numbered)
         if any(terms and terms <= terms_of(self._all[at].title) for at in numbered):
             return numbered
@@ -134,8 +143,8 @@ class _Business:
     def _by_number(self, mention: ItemMention) -> set[int]:
         key = number_key(mention.minute or mention.number)
         exact, whole = (
-            _only(at for at in self._items if self._numbers[at] == one)
-            for one in (key, key.rstrip(ascii_lowercase) or key)
+            _only(at for at in self._items if self._numbers[at] == number)
+            for number in (key, key.rstrip(ascii_lowercase) or key)
         )
         exact = exact or whole  # "30/42 (a)" may be a sub-item, or only a part of its item
         if mention.minute:  # "Minute 16" may be printed as "PL/16"
@@ -156,8 +165,8 @@ class _Business:
                 at
                 for at, item in self._items.items()
                 for own in (
-                    *(one.reference for one in item.applications),
-                    *(one.text for one in find_references(item.title or "")),
+                    *(application.reference for application in item.applications),
+                    *(in_title.text for in_title in find_references(item.title or "")),
                 )
                 if f"{own}/".startswith(f"{reference.text}/")  # the type, "/FUL", may be left out
             )
@@ -167,9 +176,9 @@ class _Business:
         """Find the only item whose title has all of some words, or nothing but some of them."""
         wanted = words_only(terms) - _FILLERS
         titles = {
-            at: words_only(terms_of(one.title)) - _FILLERS
-            for at, one in self._items.items()
-            if not is_procedural(one.title)
+            at: words_only(terms_of(item.title)) - _FILLERS
+            for at, item in self._items.items()
+            if not is_procedural(item.title)
         }
         alike = _only(at for at, title in titles.items() if title and wanted and (wanted <= title or title <= wanted))
         return {at for at in alike if titles[at] == wanted or len(titles[at] & wanted) >= MIN_TITLE_WORDS}
@@ -187,7 +196,7 @@ def _collects_declarations(item: MinuteItem) -> bool:
 
 def _follows_subheading(item: MinuteItem, words: str) -> bool:
     """Whether some words are below a line that may head other business, which was not recognised as an item."""
-    above = takewhile(lambda text: words not in text, (one.text for one in item.paragraphs))
+    above = takewhile(lambda text: words not in text, (paragraph.text for paragraph in item.paragraphs))
     return any(len(text.split()) <= MAX_HEADING_WORDS and text[-1:].isalpha() for text in above)
 
 
@@ -214,7 +223,9 @@ def _text_of(item: MinuteItem) -> str:
         for row in table.rows
         for header, cell in zip(table.columns, row, strict=False)
     )
-    return " ¶ ".join([item.title or "", *(f"{one.label or ''} {one.text}" for one in item.paragraphs), *cells])
+    return " ¶ ".join(
+        [item.title or "", *(f"{paragraph.label or ''} {paragraph.text}" for paragraph in item.paragraphs), *cells]
+    )
 
 
 def _title_at(text: str, start: int) -> str:

@@ -60,7 +60,7 @@ class Item:
     def titles(self) -> list[str]:
         """Its titles on the agenda and in the minutes."""
         minutes = self.minutes[:1] if self.taken_with is None else []  # later ones may be those of its parts
-        printed = (self.title, *(one.title for one in self.entries), *(one.title for one in minutes))
+        printed = (self.title, *(entry.title for entry in self.entries), *(minute.title for minute in minutes))
         return list(dict.fromkeys(filter(None, printed)))
 
     @property
@@ -81,7 +81,7 @@ class Match(NamedTuple):
     evidence: tuple[str, ...]
 
 
-class _Entry(NamedTuple):
+class _ItemHeading(NamedTuple):
     """An entry of an agenda or a minute. `stated` has the agenda numbers that it gives, `printed` its own numbers."""
 
     title: str | None
@@ -104,8 +104,12 @@ class ItemList:
         or a translation, the number is enough. An item whose number a preferred edition has used gets none.
         """
         numbers = full_numbers(agenda)
-        entries = [_Entry(one.title, (n,) if n else ()) for one, n in zip(agenda, numbers, strict=True)]
-        aligned, matches = _align(entries, self.items), list[Match]()
+        entries = [
+            _ItemHeading(entry.title, (number,) if number else ())
+            for entry, number in zip(agenda, numbers, strict=True)
+        ]
+        aligned = _align(entries, self.items)
+        matches = list[Match]()
         used = {number_key(item.number) for item in self.items if item.number}
         for index, (entry, number) in enumerate(zip(agenda, numbers, strict=True)):
             match = aligned.get(index)
@@ -113,7 +117,8 @@ class ItemList:
                 free = None if number_key(number or "") in used else number
                 match = Match(self.add(free, entry.title, after=matches[-1].item if matches else None), ("agenda",))
             match.item.entries.append(entry)
-            match.item.other_numbers += [number] if number and number != match.item.number else []
+            if number and number != match.item.number:
+                match.item.other_numbers.append(number)
             matches.append(match)
         return matches
 
@@ -123,7 +128,9 @@ class ItemList:
         A minute of several items takes the first, and is added to the `minutes` of all of them.
         A sub-item that no agenda lists is an item of its own if one of the meeting's `reports` is about it.
         """
-        entries = [_Entry(one.title, _stated_numbers(one), _numbers_in(one.number)) for one in minutes.items]
+        entries = [
+            _ItemHeading(minute.title, _stated_numbers(minute), _numbers_in(minute.number)) for minute in minutes.items
+        ]
         aligned = _align(entries, self.items)
         for index, others in _taken_together(entries, aligned, self.items):
             aligned[index] = Match(others[0], aligned[index].evidence)
@@ -170,7 +177,7 @@ class ItemList:
         """Return the sub-item of the minutes that a paper is about, if the paper was published under their parent."""
         candidates = [item for item in self.items if item.parent is parent]
         for title in titles:
-            entry = _Entry(title, ())
+            entry = _ItemHeading(title, ())
             best = _clear_pairs(_scores([entry], candidates)).get(0)
             if best is not None:
                 return Match(candidates[best], _evidence(entry, candidates[best]))
@@ -215,7 +222,7 @@ def _numbers_in(printed: str | None) -> tuple[str, ...]:
     return tuple(numbers)
 
 
-def _align(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[int, Match]:
+def _align(entries: Sequence[_ItemHeading], items: Sequence[Item]) -> dict[int, Match]:
     """Pair entries with items: first those that clearly match, then the rest by their order between these."""
     if not entries or not items:
         return {}
@@ -236,7 +243,7 @@ def _align(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[int, Match]
     return matches
 
 
-def _scores(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[tuple[int, int], float]:
+def _scores(entries: Sequence[_ItemHeading], items: Sequence[Item]) -> dict[tuple[int, int], float]:
     """The score of each pair of an entry and an item that have a word, a reference or a number in common."""
     by_term: dict[str, set[int]] = {}
     for index, item in enumerate(items):
@@ -260,10 +267,10 @@ def _scores(entries: Sequence[_Entry], items: Sequence[Item]) -> dict[tuple[int,
 
 def _item_numbers(item: Item) -> list[str]:
     """Its number on the agenda, and those of its minutes in another copy of the minutes."""
-    return [number_key(number) for number in (item.number, *(one.number for one in item.minutes)) if number]
+    return [number_key(number) for number in (item.number, *(minute.number for minute in item.minutes)) if number]
 
 
-def _clues(entry: _Entry, item: Item) -> dict[str, float]:
+def _clues(entry: _ItemHeading, item: Item) -> dict[str, float]:
     titles = item.titles
     own, others = references_in([entry.title]), references_in(titles)
     if own and others and not own & others:
@@ -282,7 +289,7 @@ def _clues(entry: _Entry, item: Item) -> dict[str, float]:
     return {kind: score for kind, score in clues.items() if score}
 
 
-def _evidence(entry: _Entry, item: Item) -> tuple[str, ...]:
+def _evidence(entry: _ItemHeading, item: Item) -> tuple[str, ...]:
     return tuple(_clues(entry, item))
 
 
@@ -301,7 +308,7 @@ def _clear_pairs(scores: dict[tuple[int, int], float]) -> dict[int, int]:
 
 
 def _in_order(
-    entries: Sequence[_Entry], unmatched: range, items: Sequence[Item], gap: Sequence[int], *, anchored: bool
+    entries: Sequence[_ItemHeading], unmatched: range, items: Sequence[Item], gap: Sequence[int], *, anchored: bool
 ) -> Iterator[tuple[int, int]]:
     """Pair the entries and the items between two accepted pairs.
 
@@ -327,7 +334,7 @@ def _in_order(
 
 
 def _taken_together(
-    entries: Sequence[_Entry], aligned: dict[int, Match], items: Sequence[Item]
+    entries: Sequence[_ItemHeading], aligned: dict[int, Match], items: Sequence[Item]
 ) -> Iterator[tuple[int, list[Item]]]:
     """Yield each minute that covers several items, with those items in the order of the agenda."""
     matched = {match.item for match in aligned.values()}
@@ -349,11 +356,11 @@ def _taken_together(
             yield index, sorted([match.item, *others], key=items.index)
 
 
-def _is_part_of(entry: _Entry, item: Item) -> bool:
+def _is_part_of(entry: _ItemHeading, item: Item) -> bool:
     """Whether the title of a minute has the whole title of an item, and more."""
     terms = terms_of(item.title)
     return len(words_only(terms)) > 1 and terms < terms_of(entry.title)
 
 
-def _has_own_item(entry: _Entry, items: Sequence[Item]) -> bool:
+def _has_own_item(entry: _ItemHeading, items: Sequence[Item]) -> bool:
     return any(terms_of(item.title) == terms_of(entry.title) for item in items)

@@ -106,7 +106,7 @@ def _papers_in(file: MeetingFile, found: FileMatches) -> Iterator[tuple[str, Pap
     pack = file.pack
     if not pack.agenda and not file.minutes:
         paper = paper_of_file(pack, file.name, file.folder)
-        subjects = {one.title for one in pack.reports if one.committee and one.date}
+        subjects = {report.title for report in pack.reports if report.committee and report.date}
         if paper.heading or paper.named_number or len(subjects) < 2:
             yield "", paper
             return
@@ -154,7 +154,7 @@ def _complete(file: MeetingFile, found: FileMatches, matched: dict[str, Match]) 
         if path in found.records:
             found.records[path].item.reports.append(report)
         if path in matched:
-            tables = (f"rag_tables/{i}" for i, one in enumerate(pack.rag_tables) if one.report == report.title)
+            tables = (f"rag_tables/{i}" for i, table in enumerate(pack.rag_tables) if table.report == report.title)
             for part in (*(paths[id(section)] for section in paper_of_report(report, sections).sections), *tables):
                 if part not in found.records or found.records[part].item is matched[path].item.parent:
                     found.records[part] = matched[path]

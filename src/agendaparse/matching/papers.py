@@ -43,7 +43,12 @@ _IN_FILE_NAME = regex.compile(rf"(?<![a-z])(?:{APPENDIX}(?![a-z]{{2}})|{APPENDIC
 _AND_APPENDIX = regex.compile(
     rf"\b(?:and|with|inc|incl|including|report) (?:{APPENDIX}|{APPENDICES})", regex.IGNORECASE
 )
-_ITEM = regex.compile(r"(?<![a-z])e?item[\s_.-]*(?:no[\s.]*)?0*(\d{1,3}(?:\.\d{1,2}(?!\d)|[a-z](?![a-z]))?)(?!\d)")
+_ITEM = regex.compile(
+    r"""(?<![a-z]) e?item [\s_.-]* (?:no[\s.]*)? 0*                 # "item 7", "item_07", "item no. 7"
+        ( \d{1,3} (?: \.\d{1,2}(?!\d) | [a-z](?![a-z]) )? ) (?!\d)  # "item 7.2", "item 7b"
+    """,
+    regex.VERBOSE,
+)
 _LEADING_NUMBER = regex.compile(r"0*(\d{1,2}[a-z]?)(?=[ .)-](?!\d{2}))")  # "05 Budget", but not "24-00123"
 
 
@@ -96,7 +101,7 @@ class Paper:
     def is_main_report(self) -> bool:
         """Whether it is a report to a meeting, as opposed to an appendix or other paper that supports one."""
         return self.heading is None and any(
-            self.is_bound or one.recommendations or (one.committee and one.date) for one in self.reports
+            self.is_bound or report.recommendations or (report.committee and report.date) for report in self.reports
         )
 
     @property
@@ -134,7 +139,7 @@ class Paper:
     @cached_property
     def references(self) -> frozenset[str]:
         """The decision and application numbers in its titles."""
-        applications = (one.reference for report in self.reports for one in report.applications[:1])
+        applications = (application.reference for report in self.reports for application in report.applications[:1])
         return references_in((*self.titles, *(report.reference for report in self.reports), *applications))
 
     @cached_property
@@ -165,7 +170,7 @@ class Paper:
         """The terms of the usual titles of the item for its kind of paper."""
         if any(section.kind == "work_plan" for section in self.sections[:1]):
             return list(map(terms_of, _WORK_PLAN_TITLES))
-        return list(map(terms_of, _APPLICATION_TITLES)) if any(one.applications for one in self.reports) else []
+        return list(map(terms_of, _APPLICATION_TITLES)) if any(report.applications for report in self.reports) else []
 
     @cached_property
     def listed(self) -> list[Listed]:
@@ -206,7 +211,8 @@ def paper_of_file(pack: AgendaPack, name: str, folder: str = "") -> Paper:
     titles += [plan.title for plan in pack.work_plans[:1]]
     if first is not None and not any(report.committee for report in pack.reports):
         titles += _opening(first)
-    numbers = {one.agenda_item for one in pack.reports}.union(one.agenda_item for one in pack.sections) - {None}
+    numbers = {report.agenda_item for report in pack.reports} | {section.agenda_item for section in pack.sections}
+    numbers.discard(None)
     return Paper(
         name=spaced_stem(name),
         folder=spaced_name(folder),

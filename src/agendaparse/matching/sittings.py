@@ -93,10 +93,12 @@ def find_sittings(documents: Collection[Outline]) -> list[list[Outline]]:
     sittings: list[list[Outline]] = []
     if not any(are_two_meetings(a, b) for a, b in combinations(documents, 2)):
         return [list(documents)]
-    for document in sorted(documents, key=lambda one: (one.is_partial, not one.is_minutes, *_time_order([one]))):
-        possible = [one for one in sittings if not any(are_two_meetings(document, other) for other in one)]
+    for document in sorted(
+        documents, key=lambda outline: (outline.is_partial, not outline.is_minutes, *_time_order([outline]))
+    ):
+        possible = [sitting for sitting in sittings if not any(are_two_meetings(document, other) for other in sitting)]
         if possible:
-            max(possible, key=lambda one: _fit(document, one)).append(document)
+            max(possible, key=lambda sitting: _fit(document, sitting)).append(document)
         else:
             sittings.append([document])
     return sorted(sittings, key=_time_order)
@@ -109,7 +111,7 @@ def has_item_for(titles: Iterable[str | None], sitting: Sequence[Outline]) -> bo
 
 def start_of(sitting: Sequence[Outline]) -> dt.time | None:
     """Return the time of a meeting: that on its agenda, else that in its minutes."""
-    timed = [(one.is_partial, one.is_minutes, one.start) for one in sitting if one.start]
+    timed = [(document.is_partial, document.is_minutes, document.start) for document in sitting if document.start]
     return min(timed)[2] if timed else None
 
 
@@ -118,5 +120,5 @@ def _time_order(sitting: Sequence[Outline]) -> tuple[dt.time, list[str]]:
 
 
 def _fit(document: Outline, sitting: Sequence[Outline]) -> tuple[float, int]:
-    distances = [apart for one in sitting if (apart := _minutes_apart(document, one)) is not None]
-    return max(shared_business(document, one) or 0.0 for one in sitting), -min(distances, default=_HALF_DAY)
+    distances = [apart for other in sitting if (apart := _minutes_apart(document, other)) is not None]
+    return max(shared_business(document, other) or 0.0 for other in sitting), -min(distances, default=_HALF_DAY)

@@ -178,7 +178,7 @@ def _reference(text: str | None) -> str | None:
 
 def paper_numbers(texts: Iterable[str]) -> frozenset[str]:
     """Return the numbers of papers that some titles quote, without punctuation: "(Paper No. 30-7)" gives "30 7"."""
-    return frozenset(" ".join(_TOKEN.findall(one)) for text in texts for one in _PAPER_NUMBER.findall(text))
+    return frozenset(" ".join(_TOKEN.findall(number)) for text in texts for number in _PAPER_NUMBER.findall(text))
 
 
 def has_reference(name: str, reference: str) -> bool:

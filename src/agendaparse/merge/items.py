@@ -34,7 +34,9 @@ def _own_minutes(pack: AgendaPack, meeting: MeetingName) -> tuple[int, ...]:
 
 def _assigned(pack: AgendaPack, found: FileMatches) -> AgendaPack:
     update = {
-        name: tuple(_with_item(one, found.records.get(f"{name}/{i}")) for i, one in enumerate(getattr(pack, name)))
+        name: tuple(
+            _with_item(record, found.records.get(f"{name}/{i}")) for i, record in enumerate(getattr(pack, name))
+        )
         for name in ("minutes", "reports", "rag_tables", "sections")
     }
     if appendix_heading(pack) is not None:

@@ -125,7 +125,9 @@ def _file_order(pack: AgendaPack) -> tuple[dt.date, str, str]:
 
 
 def _date_of(pack: AgendaPack) -> dt.date | None:
-    return next((one.date for one in (pack.meeting, *pack.minutes, *pack.reports) if one and one.date), None)
+    return next(
+        (record.date for record in (pack.meeting, *pack.minutes, *pack.reports) if record and record.date), None
+    )
 
 
 def _front_sheets_first(files: Sequence[MeetingFile]) -> list[MeetingFile]:

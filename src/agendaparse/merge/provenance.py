@@ -40,5 +40,5 @@ def map_evidence(model: M, transform: Callable[[Where], Where]) -> M:
         if isinstance(value, BaseModel):
             changed[field] = map_evidence(value, transform)
         elif isinstance(value, tuple) and value and isinstance(value[0], BaseModel):
-            changed[field] = tuple(map_evidence(one, transform) for one in value)
+            changed[field] = tuple(map_evidence(element, transform) for element in value)
     return model.model_copy(update=changed) if changed else model

@@ -23,12 +23,12 @@ def by_meeting(files: Sequence[MeetingFile], diagnostics: list[Diagnostic]) -> l
     groups: list[list[MeetingFile]] = [[] for _ in range(len(sittings) + 1)]
     for file in files:
         titles = [spaced_stem(file.name), *(report.title for report in file.pack.reports)]
-        own = [index for index, one in enumerate(sittings) if file in map(outlines.get, one)]
-        named = [index for index, one in enumerate(sittings) if has_item_for(titles, one)]
+        own = [index for index, sitting in enumerate(sittings) if file in map(outlines.get, sitting)]
+        named = [index for index, sitting in enumerate(sittings) if has_item_for(titles, sitting)]
         groups[own[0] if own else named[0] if len(named) == 1 else -1].append(file)
     if not all(groups[:-1]):  # one file has the minutes of both
         return [list(files)]
-    times = ", ".join(f"{start:%H:%M}" if (start := start_of(one)) else "no time" for one in sittings)
+    times = ", ".join(f"{start:%H:%M}" if (start := start_of(sitting)) else "no time" for sitting in sittings)
     message = (
         f"The files are of {len(sittings)} meetings on one day ({times}). Only the items and papers of the first have "
         "item numbers. Parse the files of each meeting separately."
@@ -58,5 +58,8 @@ def with_other_meeting(pack: AgendaPack, other: AgendaPack) -> AgendaPack:
     numbers = dict.fromkeys(("minutes", "reports", "rag_tables", "sections"), "agenda_item") | {"agenda": "number"}
     update = {name: getattr(pack, name) + getattr(other, name) for name in ("work_plans", "corrections")}
     for name, number in numbers.items():
-        update[name] = (*getattr(pack, name), *(one.model_copy(update={number: None}) for one in getattr(other, name)))
+        update[name] = (
+            *getattr(pack, name),
+            *(record.model_copy(update={number: None}) for record in getattr(other, name)),
+        )
     return pack.model_copy(update=update)
