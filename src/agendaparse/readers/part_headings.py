@@ -23,7 +23,9 @@ def with_parts_apart(text: str) -> str:
     lines = text.split("\n")
     for at in range(1, len(lines)):
         if lines[at].startswith(("A", "M", "**A", "**M")) and lines[at - 1].strip():
-            above, line, *below = (one.replace("**", "").strip() for one in lines[at - 1 : at + 1 + LINES_BELOW])
+            above, line, *below = (
+                printed.replace("**", "").strip() for printed in lines[at - 1 : at + 1 + LINES_BELOW]
+            )
             if below and _starts_part(above, line, below) and not ends_mid_phrase(above):
                 lines[at] = f"\n{lines[at]}"
     return "\n".join(lines)

@@ -33,7 +33,13 @@ BOLD_WIDTH = 1.08  # times that of plain type
 _MARKUP = regex.compile(r"\*+|\\(?=\W)|</?(?:b|i|u|sup)>|\]\([^()\s]*\)")
 _BLOCK_SYNTAX = regex.compile(r"\s*(?:#{1,6} |\||<(?![biu]>)|!\[|```|[-*_]{3,}\s*$)|.*\t")
 _PAGE_RULE = regex.compile(r"-{3,5}")
-_LONE_NUMBER = regex.compile(r"\(?(?:\d{1,3}(?:\.\d{1,2})*|[a-z]|[ivx]{2,4})[.)]|(?i:item) \d{1,3}\.?|[•\ue000-\uf8ff]")
+_LONE_NUMBER = regex.compile(
+    r"""\(? (?: \d{1,3}(?:\.\d{1,2})* | [a-z] | [ivx]{2,4} ) [.)]   # "4.", "4.2.", "(b)", "iii)"
+      | (?i:item) \ \d{1,3} \.?                                     # "Item 4"
+      | [•\ue000-\uf8ff]                                            # "•", or a bullet from a symbol font
+    """,
+    regex.VERBOSE,
+)
 _BOLD_LEAD = regex.compile(r"\*\*[^*]{1,60}(?::\s*\*\*|\*\*\s*:)")
 _STARTS_PARAGRAPH = regex.compile(r"\*\*\p{Lu}|\p{Lu}\p{L}+:|---$")
 _NESTED_BLOCK = regex.compile(r" *+(?:>|<(?:div|table|ul|ol|pre)\b)|.*-\|")  # an empty line would end it

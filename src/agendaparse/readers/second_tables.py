@@ -51,7 +51,11 @@ def camelot_reader(
                     content, str(page.number), password, "lattice" if table.ruled else "stream",
                     table_areas=[",".join(f"{edge:.1f}" for edge in corners)], suppress_stdout=True,
                 )  # fmt: skip
-                read = [[" ".join(text.split()) for text in row] for one in found for row in one.df.values.tolist()]
+                read = [
+                    [" ".join(text.split()) for text in row]
+                    for camelot_table in found
+                    for row in camelot_table.df.values.tolist()
+                ]
             except Exception as error:  # camelot raises many types; a table that it cannot read is left as it was
                 reraise_interruption(error)
                 logger.debug("camelot could not read a table", exc_info=True)

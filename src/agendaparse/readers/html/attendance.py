@@ -22,7 +22,12 @@ _ORDINARY_MEMBER = regex.compile(rf"(?:{COMMITTEE}|council)?\s*members?", regex.
 _STATUSES = {
     "Apologies": regex.compile(r"(?i)apolog|ymddiheur"),
     "Absent": regex.compile(
-        r"(?i)\babsen[ct]|\bnot (?:be )?(?:present|attend|in attendance)|\bunable to|\bnon?[- ]?attend"
+        r"""\b absen[ct]                                            # "Absent", "Absence"
+          | \b not\ (?:be\ )? (?:present|attend|in\ attendance)     # "Did not attend", "Will not be present"
+          | \b unable\ to                                           # "Unable to come"
+          | \b non? [- ]? attend                                    # "Non-attendance"
+        """,
+        regex.IX,
     ),
     "Also present": regex.compile(r"(?i)also present|\bothers?\b(?! officers)|guest|observer|visiting"),
     "In attendance": regex.compile(r"(?i)in attendance|officers?\b"),

@@ -13,7 +13,11 @@ from agendaparse.grammar import lazy_regex as regex
 from agendaparse.readers.html.tables import cell_text
 
 _MEETING_LINK = regex.compile(
-    r"Meeting of (?P<committee>.{1,200}?), (?P<when>\w+day\b[^()]{1,60}+)(?:\(Item (?P<number>[^()]{1,24})\))?"
+    r"""Meeting\ of\ (?P<committee>.{1,200}?),
+        \ (?P<when> \w+day\b [^()]{1,60}+ )         # "Meeting of Cabinet, Monday, 3 June 2024 6.00 pm"
+        (?: \(Item\ (?P<number>[^()]{1,24}) \) )?   # "Meeting of Cabinet, Monday, 3 June 2024 6.00 pm (Item 5.)"
+    """,
+    regex.VERBOSE,
 )
 
 

@@ -12,7 +12,12 @@ from agendaparse.errors import TooLargeError
 from agendaparse.grammar import lazy_regex as regex
 
 _HEAD = regex.compile(
-    r"(?:[!-9;-~]++:[^\n]*+\n(?:[ \t][^\n]*+\n)*+){0,20}?Content-Type:\s*multipart/related\b", regex.IGNORECASE
+    r"""(?: [!-9;-~]++ : [^\n]*+ \n                 # earlier headers, such as MIME-Version,
+            (?: [ \t] [^\n]*+ \n )*+                # each with its indented continuation lines
+        ){0,20}?
+        Content-Type: \s* multipart/related \b      # "Content-Type: multipart/related; type=text/html"
+    """,
+    regex.IX,
 )
 _META_CHARSET = regex.compile(r"""<meta\s[^<>]{0,200}?charset\s*=\s*["']?([\w.:-]{1,40})""", regex.IGNORECASE)
 _URL = re.compile(r"https?://[!#-;=?-~]{1,2000}")  # ASCII, without quotes and angle brackets

@@ -55,12 +55,20 @@ _HTML_TABLE = regex.compile(r"<table\b(?:(?!<table\b).)*?</table\s*>", regex.IGN
 _FRONT_MATTER = regex.compile(r"\A---[ \t]*\n(?P<lines>(?:[\w-]+[ \t]*:.*\n)+)---[ \t]*\n")
 _PROPERTY = regex.compile(r"(?m)^([\w-]+)[ \t]*:[ \t]*(.*?)[ \t]*$")
 _PICTURE_WORDS = regex.compile(
-    r"<!-- Start of picture text -->(?P<words>(?:(?!<!--).)*+)<!-- End of picture text -->", regex.DOTALL
+    r"""<!--\ Start\ of\ picture\ text\ -->
+        (?P<words> (?: (?!<!--) . )*+ )     # "<!-- Start of picture text -->Town Hall<!-- End of picture text -->"
+        <!--\ End\ of\ picture\ text\ -->
+    """,
+    regex.DOTALL | regex.VERBOSE,
 )
 MAX_PICTURE_WORDS = 30  # with more, the converter mistook a page for a picture
 _CHECKBOX = regex.compile(r"""<input\b(?=[^<>]{0,60}\btype=["']?(?:checkbox|radio))[^<>]{0,100}>""")
 _PICTURE_PLACEHOLDER = regex.compile(
-    r"(?m)^(?:[(\[](?i:image|picture) omitted[)\]]|\**==> picture \[[\d x]+\] intentionally omitted <==\**) *$"
+    r"""^(?: [(\[] (?i:image|picture) \ omitted [)\]]   # "[Image omitted]", "(picture omitted)"
+           | \** ==>\ picture\ \[ [\d x]+ \]            # "**==> picture [120 x 48] intentionally omitted <==**"
+             \ intentionally\ omitted\ <== \**
+        ) \ * $""",
+    regex.MULTILINE | regex.VERBOSE,
 )
 # The end of a sentence directly above a rule, which Markdown would make a heading.
 _RULE_UNDER_TEXT = regex.compile(r"(?m)^(?:\p{Ll}.*|.*[.,;)][* ]{0,4})\n(?=---+ *$)")

@@ -19,6 +19,6 @@ def _as_text(formula: regex.Match[str]) -> str:
     text: str = _FONT_COMMAND.sub(lambda command: command[1] or "", formula["tex"])
     for command, symbol in _SYMBOLS.items():
         text = text.replace(command, symbol)
-    text = _SCRIPT.sub(lambda one: f"<sup>{one['text']}</sup>" if one["mark"] == "^" else one["text"], text)
+    text = _SCRIPT.sub(lambda script: f"<sup>{script['text']}</sup>" if script["mark"] == "^" else script["text"], text)
     is_simple = text != formula["tex"] and "\\" not in text and "{" not in text
     return text if is_simple else str(formula.group())

@@ -28,11 +28,19 @@ FILE_SIZE = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 PART_LABEL = regex.compile(
-    r"(?:draft |public )?(?:minutes?|(?P<decision>decisions?|resolution|penderfyniad)|cofnodion)\s*:", regex.IGNORECASE
+    r"""(?:draft\ |public\ )?
+        (?: minutes?                                                # "Minutes:", "Draft minute:"
+          | (?P<decision> decisions? | resolution | penderfyniad )  # "Decision:", and in Welsh "Penderfyniad:"
+          | cofnodion                                               # "Cofnodion:" is Welsh for minutes
+        ) \s* :""",
+    regex.IX,
 )
 DOCUMENTS_LABEL = regex.compile(
-    r"(?:additional|supporting) documents?:?|(?:report )?documents?:|dogfennau (?:ychwanegol|ategol):?",
-    regex.IGNORECASE,
+    r"""(?:additional|supporting)\ documents? :?    # "Additional documents:", "Supporting document"
+      | (?:report\ )? documents? :                  # "Documents:", "Report document:"
+      | dogfennau\ (?:ychwanegol|ategol) :?         # in Welsh, "Dogfennau ychwanegol:"
+    """,
+    regex.IX,
 )
 LINK_TEXT = regex.compile(
     r"""share\ this\ item

@@ -30,8 +30,10 @@ def colour_gradients(handle: c.FPDF_PAGE, page: Page, shadings: Sequence[Shape],
         shadings: An area for each shading that is painted without a path. It is added to the page if it has a colour.
         has_patterns: Whether the page's resources have a pattern. If not, white and grey are real fills.
     """
-    paths = [one for one in page.shapes if one.fill in PLACEHOLDERS and one.kind != "rule"] if has_patterns else []
-    shapes = [one for one in (*paths, *shadings) if MIN_SIDE_PT <= one.box.width <= MAX_WIDTH_PT]
+    paths = (
+        [shape for shape in page.shapes if shape.fill in PLACEHOLDERS and shape.kind != "rule"] if has_patterns else []
+    )
+    shapes = [shape for shape in (*paths, *shadings) if MIN_SIDE_PT <= shape.box.width <= MAX_WIDTH_PT]
     if not 0 < len(shapes) <= MAX_SHAPES:
         return
     raster = Raster(handle, page, Box.around(shape.box for shape in shapes), annotations=False)

@@ -31,9 +31,9 @@ def name_hidden_layers(source: Source, structure: pikepdf.Pdf | None) -> tuple[S
             return source, names
         names = frozenset(str(layer.get("/Name", "")) for layer in off) - {""}  # in case no copy can be made
         ids = {layer.objgen for layer in off}
-        for one in structure.objects:
-            if isinstance(one, pikepdf.Dictionary | pikepdf.Stream):
-                _mark(one, ids)
+        for pdf_object in structure.objects:
+            if isinstance(pdf_object, pikepdf.Dictionary | pikepdf.Stream):
+                _mark(pdf_object, ids)
         structure.save(copy := BytesIO(), encryption=False, compress_streams=False, fix_metadata_version=False)
         return from_bytes(source.name, copy.getvalue()), frozenset({_HIDDEN_NAME})
     return source, names
@@ -52,15 +52,15 @@ def layers_off(structure: pikepdf.Pdf) -> list[pikepdf.Object]:
     return [layer for layer in off if isinstance(layer, pikepdf.Dictionary)]
 
 
-def _mark(one: pikepdf.Object, off: set[tuple[int, int]]) -> None:
+def _mark(pdf_object: pikepdf.Object, off: set[tuple[int, int]]) -> None:
     """Rename an object if it is a hidden layer, and blank it if it is a form XObject or an annotation on one."""
-    if _is_hidden(one, off):
-        one.Name = pikepdf.String(_HIDDEN_NAME)
-    elif _is_hidden(one.get("/OC"), off):
-        if one.get("/Subtype") == "/Form":
-            one.write(b"")
-        elif "/Rect" in one:
-            one.F = c.FPDF_ANNOT_FLAG_HIDDEN
+    if _is_hidden(pdf_object, off):
+        pdf_object.Name = pikepdf.String(_HIDDEN_NAME)
+    elif _is_hidden(pdf_object.get("/OC"), off):
+        if pdf_object.get("/Subtype") == "/Form":
+            pdf_object.write(b"")
+        elif "/Rect" in pdf_object:
+            pdf_object.F = c.FPDF_ANNOT_FLAG_HIDDEN
 
 
 def _is_hidden(layer: object, off: set[tuple[int, int]]) -> bool:

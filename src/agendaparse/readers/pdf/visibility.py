@@ -98,8 +98,8 @@ def _covers(box: Box, run: Run) -> bool:
 
 
 @lru_cache(maxsize=1024)
-def _is_same_colour(one: int, other: int) -> bool:
-    return all(abs((one >> shift & 0xFF) - (other >> shift & 0xFF)) <= SAME_COLOUR for shift in (0, 8, 16))
+def _is_same_colour(colour: int, other: int) -> bool:
+    return all(abs((colour >> shift & 0xFF) - (other >> shift & 0xFF)) <= SAME_COLOUR for shift in (0, 8, 16))
 
 
 def _is_plain(run: Run, background: int, page: Page) -> bool:
@@ -172,9 +172,9 @@ def _render_without(objects: set[int], handle: c.FPDF_PAGE, page: Page, region: 
             bindings.set_render_mode(address, mode)
 
 
-def _differ(one: Raster, other: Raster, box: Box) -> bool:
+def _differ(raster: Raster, other: Raster, box: Box) -> bool:
     """Whether two renderings differ in a box. If the page could not be rendered they are taken to."""
-    return not (one.pixels and other.pixels) or any(
+    return not (raster.pixels and other.pixels) or any(
         row != other_row and any(abs(a - b) > SAME_COLOUR for a, b in zip(row, other_row, strict=True))
-        for row, other_row in zip(one.rows(box), other.rows(box), strict=True)
+        for row, other_row in zip(raster.rows(box), other.rows(box), strict=True)
     )

@@ -25,8 +25,15 @@ COLUMN_GAP_EMS, MIN_COLUMN_GAPS = 1.5, 4  # the width of a gap between cells, an
 
 _UNMAPPED = regex.compile(r"[\p{Cc}\p{Cn}\p{Co}\uFFFD]")
 _TOKEN = regex.compile(
-    r"[(\[“\"‘']*(?:[A-Z]?[\p{Ll}]+|[\p{Lu}]+|[\p{L}]+(?:['’&/-][\p{L}]+)+|[£€$]?\d[\d,.:/%–-]*(?:st|nd|rd|th|am|pm)?)"
-    r"[)\]”\"’'.,;:!?]*|[•–—&-]"
+    r"""[(\[“\"‘']*
+        (?: [A-Z]?[\p{Ll}]+ | [\p{Lu}]+                         # "budget", "(Cabinet),", "NHS"
+          | [\p{L}]+ (?: ['’&/-] [\p{L}]+ )+                    # "Vice-Chair", "and/or"
+          | [£€$]? \d [\d,.:/%–-]* (?:st|nd|rd|th|am|pm)?       # "£1,250.00", "21st", "7.30pm"
+        )
+        [)\]”\"’'.,;:!?]*
+      | [•–—&-]                                                 # "•", "&"
+    """,
+    regex.VERBOSE,
 )
 _VOWEL = regex.compile(r"[aeiouyw]", regex.IGNORECASE)
 _COMMONEST = frozenset(

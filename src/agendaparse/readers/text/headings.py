@@ -83,7 +83,10 @@ def _is_row_of_amounts(line: str, above: str, below: str) -> bool:
     """Whether a line has an amount, and so has a line next to it that is not a sentence."""
     if not _AMOUNT.search(line):
         return False
-    return any(_AMOUNT.search(one) and len(one.split()) <= MAX_WORDS and not ends_clause(one) for one in (above, below))
+    return any(
+        _AMOUNT.search(neighbour) and len(neighbour.split()) <= MAX_WORDS and not ends_clause(neighbour)
+        for neighbour in (above, below)
+    )
 
 
 def _heads_next_line(label: Label | None, is_usual: bool, next_line: str, spare: float) -> bool:

@@ -50,7 +50,7 @@ def icon_of(drawing: Element, picture: Callable[[str | None], tuple[int | None, 
     if (blip := drawing.find(f".//{DRAWING}blip")) is not None:
         main_colour, points = picture(blip.get(R + "embed"))
         is_turned = any(
-            one.get(name, "0") != "0" for one in drawing.iter(f"{DRAWING}xfrm") for name in ("rot", "flipV")
+            transform.get(name, "0") != "0" for transform in drawing.iter(f"{DRAWING}xfrm") for name in ("rot", "flipV")
         )
         return Icon(width, height, main_colour, alt, () if is_turned else points)
     shape = drawing.find(f".//{DRAWING}prstGeom")

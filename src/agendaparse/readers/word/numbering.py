@@ -89,10 +89,12 @@ class Numbering:
         self._lists: dict[str, _ListInstance] = {}
         if root is None:
             return
-        definitions = {attribute_of(one, "abstractNumId") or "": one for one in root.findall(f"{W}abstractNum")}
-        instances = {attribute_of(one, "numId") or "": one for one in root.findall(f"{W}num")}
-        levels = {name: dict(map(_level, one.findall(f"{W}lvl"))) for name, one in definitions.items()}
-        by_style = {child_value(one, "styleLink"): name for name, one in definitions.items()}
+        definitions = {
+            attribute_of(element, "abstractNumId") or "": element for element in root.findall(f"{W}abstractNum")
+        }
+        instances = {attribute_of(element, "numId") or "": element for element in root.findall(f"{W}num")}
+        levels = {name: dict(map(_level, element.findall(f"{W}lvl"))) for name, element in definitions.items()}
+        by_style = {child_value(element, "styleLink"): name for name, element in definitions.items()}
         for name, instance in instances.items():
             definition = child_value(instance, "abstractNumId") or ""
             # A definition may be empty and only name a list style, which has the real one.
@@ -115,12 +117,14 @@ class Numbering:
     def _list_of_style(self, style: str | None) -> tuple[str | None, int | None]:
         """The list and the depth that a style gives. Each may be inherited from another style."""
         chain = self._styles.chain(style)[::-1]
-        lists = [one.find(f"{W}pPr/{W}numPr") for one in chain]
-        name = next((found for one in lists if (found := child_value(one, "numId")) is not None), None)
+        lists = [style_element.find(f"{W}pPr/{W}numPr") for style_element in chain]
+        name = next((found for numbering in lists if (found := child_value(numbering, "numId")) is not None), None)
         levels = self._lists[name].levels if name in self._lists else {}
         linked = {level.style: depth for depth, level in levels.items()}
-        for one, numbering in zip(chain, lists, strict=True):
-            depth = linked.get(attribute_of(one, "styleId") or "", parse_number(child_value(numbering, "ilvl")))
+        for style_element, numbering in zip(chain, lists, strict=True):
+            depth = linked.get(
+                attribute_of(style_element, "styleId") or "", parse_number(child_value(numbering, "ilvl"))
+            )
             if depth is not None or child_value(numbering, "numId") is not None:
                 return name, depth
         return name, None

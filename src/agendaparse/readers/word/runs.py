@@ -128,7 +128,7 @@ class RunReader:
             elif tag == f"{W}instrText":
                 if self._fields:
                     self._fields[-1].instruction += child.text or ""
-            elif all(one.in_result for one in self._fields):
+            elif all(open_field.in_result for open_field in self._fields):
                 if self._fields:
                     self._fields[-1].has_result = True
                     link = link or self._address()
@@ -217,7 +217,7 @@ class RunReader:
         return ""
 
     def _address(self) -> str | None:
-        found = (_ADDRESS.search(one.instruction) for one in reversed(self._fields))
+        found = (_ADDRESS.search(open_field.instruction) for open_field in reversed(self._fields))
         return next((match.group(1) for match in found if match), None)
 
 

@@ -153,10 +153,10 @@ class Story:
         self._budget.spend(length, limits.MAX_CHARACTERS, "characters")
         if self._on_white and self._depth == 1 and any(span.run_format.style.colour == WHITE for span in spans):
             styles = [style, *(child_value(run, "rStyle") for run in paragraph.iter(f"{W}rPr"))]
-            formats = [paragraph, *(one for name in styles for one in self._styles.chain(name))]
-            if not any(_has(one, f"{W}shd", f"{W}highlight") for one in formats):
+            formats = [paragraph, *(style_element for name in styles for style_element in self._styles.chain(name))]
+            if not any(_has(element, f"{W}shd", f"{W}highlight") for element in formats):
                 self._budget.invisible += sum(
-                    count_words(one.text) for one in spans if one.run_format.style.colour == WHITE
+                    count_words(span.text) for span in spans if span.run_format.style.colour == WHITE
                 )
                 return [span for span in spans if span.run_format.style.colour != WHITE or span.text.isspace()]
         return spans
