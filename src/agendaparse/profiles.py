@@ -233,7 +233,7 @@ class Ignored(_TomlTable):
     rag_columns: Words = ()
 
 
-class Entry(NamedTuple):
+class ProfileEntry(NamedTuple):
     """One word, name or example of a profile, with its key, such as "ignore.headings"."""
 
     key: str
@@ -242,6 +242,9 @@ class Entry(NamedTuple):
     def __str__(self) -> str:
         """The entry as messages name it."""
         return f'{self.key}: "{self.text}"'
+
+
+Entry = ProfileEntry  # the released name
 
 
 class Profile(Displayed, _TomlTable):
@@ -312,19 +315,23 @@ class Profile(Displayed, _TomlTable):
             yield from (("committees", alias, (alias,)) for alias in aliases)
         yield from (("members", name, _spellings(name)) for name in self.members)
 
-    def edited(self, add: Iterable[Entry] = (), remove: Iterable[Entry] = ()) -> Profile:
+    def edited(self, add: Iterable[ProfileEntry] = (), remove: Iterable[ProfileEntry] = ()) -> Profile:
         """Return a copy with more or fewer entries. It raises `UsageError` if that is not a valid profile."""
         data = self.model_dump(mode="json")
-        for (key, text), new in [*((one, []) for one in remove), *((one, [one.text]) for one in add)]:
+        for (key, text), new in [*((entry, []) for entry in remove), *((entry, [entry.text]) for entry in add)]:
             table, _, name = key.rpartition(".")
             holder = data[table] if table else data
             if key == "council":
                 data[key] = text if new else None
             elif key == "committees":
-                others = {one: [a for a in aliases if a != text] for one, aliases in data[key].items() if one != text}
+                others = {
+                    committee: [alias for alias in aliases if alias != text]
+                    for committee, aliases in data[key].items()
+                    if committee != text
+                }
                 data[key] = others | dict.fromkeys(new, ())
             else:
-                holder[name] = [one for one in holder[name] if one != text] + new
+                holder[name] = [word for word in holder[name] if word != text] + new
         return as_profile(data)
 
     @model_validator(mode="after")

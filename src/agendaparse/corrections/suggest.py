@@ -10,7 +10,7 @@ from itertools import groupby
 from agendaparse.corrections.find import Json, steps_of, value_at
 from agendaparse.corrections.score import Verdict, judge_all
 from agendaparse.errors import UsageError
-from agendaparse.profiles import Entry, Profile, RagStatuses, ReportLabels
+from agendaparse.profiles import Profile, ProfileEntry, RagStatuses, ReportLabels
 
 OPENING_WORDS = 6  # by which a false decision is recognised
 
@@ -18,7 +18,9 @@ _KEY_OF_FIELD = {"council": "council", "committee": "committees", "venue": "venu
 _POST_OF_VALUE = {"chair": "chair", "officer": "paid", "also_present": "external", "present": "elected"}
 
 
-def suggest_entries(verdicts: Sequence[Verdict], profile: Profile, parse: Callable[[Profile], Json]) -> list[Entry]:
+def suggest_entries(
+    verdicts: Sequence[Verdict], profile: Profile, parse: Callable[[Profile], Json]
+) -> list[ProfileEntry]:
     """Return the entries that each make the parser right about another correction, and wrong about none.
 
     Args:
@@ -28,9 +30,9 @@ def suggest_entries(verdicts: Sequence[Verdict], profile: Profile, parse: Callab
     """
     changes = [verdict.change for verdict in verdicts]
     right = [verdict.change for verdict in verdicts if verdict.state == "right"]
-    found: list[Entry] = []
+    found: list[ProfileEntry] = []
     for verdict in verdicts:
-        for entry in (Entry(key, text) for key, text in _candidates(verdict) if text and isinstance(text, str)):
+        for entry in (ProfileEntry(key, text) for key, text in _candidates(verdict) if text and isinstance(text, str)):
             if verdict.change in right:
                 break
             with suppress(UsageError):  # the text is not valid under that key
@@ -74,7 +76,7 @@ def _for_field(owner: str, field: str, value: object, record: Json) -> Iterator[
         yield f"posts.{kind}", record.get("position") or in_brackets or value_at(record, ("person", "office"))
 
 
-def as_toml(entries: Sequence[Entry]) -> str:
+def as_toml(entries: Sequence[ProfileEntry]) -> str:
     """Write entries as a profile, with the plain keys first."""
     tables: dict[str, list[str]] = {"": []}
     for key, group in groupby(sorted(entries), key=lambda entry: entry.key):

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from agendaparse.checks.profile_entries import unmatched_in
 from agendaparse.display.changes import FactChange, ProfileComparison, changes_between
 from agendaparse.models import AgendaPack
-from agendaparse.profiles import Entry, Profile
+from agendaparse.profiles import Profile, ProfileEntry
 
 
 @dataclass
@@ -18,16 +18,16 @@ class Comparer:
     profile: Profile
     papers: int = 0
     changes: list[FactChange] = field(default_factory=list)
-    is_needed: dict[Entry, bool] = field(default_factory=dict)
+    is_needed: dict[ProfileEntry, bool] = field(default_factory=dict)
 
     def add(self, source: str, pack: AgendaPack, parse: Callable[[Profile | None], AgendaPack]) -> None:
         """Compare one paper, given its result with the whole profile and a function that parses it with another."""
         changes = list(changes_between(parse(None), pack, source))
         unmatched = set(unmatched_in(pack, self.profile) or ())
-        entries = (Entry(key, text) for key, text, _ in self.profile.entries())
+        entries = (ProfileEntry(key, text) for key, text, _ in self.profile.entries())
         untried = [entry for entry in entries if str(entry) not in unmatched and not self.is_needed.get(entry)]
 
-        def is_same_without(removed: Sequence[Entry]) -> bool:
+        def is_same_without(removed: Sequence[ProfileEntry]) -> bool:
             return not changes or not any(changes_between(parse(self.profile.edited(remove=removed)), pack, source))
 
         needless = _removable(untried, [], is_same_without)
@@ -42,8 +42,8 @@ class Comparer:
 
 
 def _removable(
-    entries: list[Entry], removed: list[Entry], is_same_without: Callable[[list[Entry]], bool]
-) -> list[Entry]:
+    entries: list[ProfileEntry], removed: list[ProfileEntry], is_same_without: Callable[[list[ProfileEntry]], bool]
+) -> list[ProfileEntry]:
     """Add to `removed` the entries that can go too. By bisection, so one parse is enough if they all can."""
     if not entries or is_same_without(removed + entries):
         return removed + entries
