@@ -259,7 +259,7 @@ class Block:
         )
 
 
-_FIELDS = [one.name for one in fields(Block)]
+_FIELDS = [attribute.name for attribute in fields(Block)]
 _all_values = attrgetter(*_FIELDS)
 _printed = attrgetter(*_FIELDS[: _FIELDS.index("role")])
 

@@ -69,7 +69,10 @@ class TextCell:
 def printed_blocks(items: Iterable[Item]) -> list[Block]:
     """Return the blocks of the layout that some tables and labelled blocks were made from, each once."""
     originals = (item.table or item if isinstance(item, Block) else item for item in items)
-    found = (blocks_in([one]) if isinstance(one, Table) else one.sources or [one] for one in originals)
+    found = (
+        blocks_in([original]) if isinstance(original, Table) else original.sources or [original]
+        for original in originals
+    )
     return list({id(block): block for blocks in found for block in blocks}.values())
 
 
@@ -84,7 +87,7 @@ def grid_cells(blocks: Iterable[tuple[Block, Position]]) -> Iterator[TextCell]:
     A block outside a table has a row to itself.
     """
     top = 0.0
-    for _, row in groupby(blocks, key=lambda one: (id(one[1].table), one[1].row) if one[1].table else id(one[0])):
+    for _, row in groupby(blocks, key=lambda pair: (id(pair[1].table), pair[1].row) if pair[1].table else id(pair[0])):
         depth: Counter[int] = Counter()
         for block, position in row:
             x, y = GRID_COLUMN_PT * position.column, top + GRID_LINE_PT * depth[position.column]
@@ -104,23 +107,23 @@ def with_positions(items: Iterable[Item]) -> Iterator[tuple[Block, Position]]:
 
 
 def group_into_rows(
-    things: Iterable[T], place: Callable[[T], Placed] = lambda one: cast("Placed", one)
+    things: Iterable[T], place: Callable[[T], Placed] = lambda thing: cast("Placed", thing)
 ) -> list[list[T]]:
     """Group text cells, or anything else with a place, into rows: from the first page down, and from left to right."""
-    from_top = sorted(((place(one), one) for one in things), key=lambda one: (one[0].page, one[0].box.mid_y))
-    rows = group_consecutive(from_top, lambda row, one: are_level(row[0][0], one[0]))
-    return [[thing for _, thing in sorted(row, key=lambda one: one[0].box.x0)] for row in rows]
+    from_top = sorted(((place(thing), thing) for thing in things), key=lambda pair: (pair[0].page, pair[0].box.mid_y))
+    rows = group_consecutive(from_top, lambda row, pair: are_level(row[0][0], pair[0]))
+    return [[thing for _, thing in sorted(row, key=lambda pair: pair[0].box.x0)] for row in rows]
 
 
-def are_level(one: Placed, other: Placed) -> bool:
+def are_level(line: Placed, other: Placed) -> bool:
     """Whether two lines are in one row."""
-    a, b = one.box, other.box
-    return one.page == other.page and abs(a.mid_y - b.mid_y) <= SAME_ROW * min(a.height, b.height)
+    a, b = line.box, other.box
+    return line.page == other.page and abs(a.mid_y - b.mid_y) <= SAME_ROW * min(a.height, b.height)
 
 
-def start_level(one: Block, other: Block) -> bool:
+def start_level(block: Block, other: Block) -> bool:
     """Whether two blocks start in one row; false without geometry."""
-    return bool(one.lines and other.lines) and are_level(one.lines[0], other.lines[0])
+    return bool(block.lines and other.lines) and are_level(block.lines[0], other.lines[0])
 
 
 def is_next_row(upper: Placed, lower: Placed, max_step: float) -> bool:
@@ -161,7 +164,7 @@ def group_into_columns(
     """Group cells into columns, from left to right. Each joins the first column whose first cell it is aligned with."""
     columns: list[list[T]] = []
     for thing in things:
-        column = next((one for one in columns if are_aligned(box_of(one[0]), box_of(thing))), None)
+        column = next((candidate for candidate in columns if are_aligned(box_of(candidate[0]), box_of(thing))), None)
         if column is None:
             columns.append([thing])
         else:
@@ -187,6 +190,6 @@ def visual_rows(table: Table) -> list[list[Cell]]:
     rows = table.rows
     if any(len({cell.page for cell in row}) > 1 for row in rows):
         placed = [(top_of(cell.page, cell.box), cell) for cell in table.cells if cell.box is not None]
-        rows = [[cell for _, cell in row] for row in group_into_rows(placed, lambda one: one[0])]
+        rows = [[cell for _, cell in row] for row in group_into_rows(placed, lambda pair: pair[0])]
     header = [cell.text for cell in rows[0]] if rows else []
     return [row for at, row in enumerate(rows) if at == 0 or len(row) < 2 or [cell.text for cell in row] != header]

@@ -54,9 +54,8 @@ class ItemPapers(MarkdownMixin, Result):
     @property
     def pages(self) -> tuple[int, ...]:
         """The PDF pages of the sections, from 1. `item.pages` has the printed range that the agenda gives."""
-        return tuple(
-            page for _, page in dict.fromkeys((file_of(one), page) for one in self.sections for page in one.pages)
-        )
+        file_pages = dict.fromkeys((file_of(section), page) for section in self.sections for page in section.pages)
+        return tuple(page for _, page in file_pages)
 
 
 def papers_for(pack: AgendaPack, item: AgendaItem) -> ItemPapers:
@@ -201,7 +200,12 @@ def _is_in_earlier(earlier: Section, later: Section, where: Where) -> bool:
 
 def _has_last_line(section: Section, where: Where) -> bool:
     """Whether some evidence ends in one of a section's blocks."""
-    boxes = (one.bbox for block in section.blocks for one in block.where if one.page == where.page and one.bbox)
+    boxes = (
+        citation.bbox
+        for block in section.blocks
+        for citation in block.where
+        if citation.page == where.page and citation.bbox
+    )
     return where.bbox is not None and any(box[1] < where.bbox[3] <= box[3] for box in boxes)
 
 

@@ -120,7 +120,7 @@ def _group_spans(spans: Iterable[_Span], max_chars: int) -> Iterator[list[_Span]
     for span in spans:
         new_topic = span.is_heading and group and not group[-1].is_heading and length >= MIN_FILL * max_chars
         if group and (new_topic or length + len(span.text) > max_chars):
-            carried = list(takewhile(lambda one: one.introduces, reversed(group)))[::-1]
+            carried = list(takewhile(lambda earlier: earlier.introduces, reversed(group)))[::-1]
             if len(carried) == len(group) or _length(carried) + len(span.text) > max_chars:
                 carried = []
             yield group[: len(group) - len(carried)]

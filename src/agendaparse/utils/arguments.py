@@ -77,7 +77,7 @@ def _arguments(
     for name, value in signature.bind(*args, **kwargs).arguments.items():
         kind = signature.parameters[name].kind
         if kind is inspect.Parameter.VAR_POSITIONAL:
-            yield from ((name, one) for one in value)
+            yield from ((name, argument) for argument in value)
         elif kind is not inspect.Parameter.VAR_KEYWORD:
             yield name, value
 
@@ -98,7 +98,7 @@ def _fits(value: object, annotation: Any) -> bool:
     if origin in (Iterable, Collection, Sequence):
         elements = value if isinstance(value, list | tuple | set) else ()  # an iterator must not be consumed
         is_collection = isinstance(value, Iterable) and not isinstance(value, str | bytes)
-        return is_collection and all(_fits(one, arguments[0]) for one in elements)
+        return is_collection and all(_fits(element, arguments[0]) for element in elements)
     if annotation in _TESTS:
         return _TESTS[annotation](value)
     if Protocol in getattr(annotation, "__bases__", ()):  # `isinstance` would miss attributes that a proxy forwards

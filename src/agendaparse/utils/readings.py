@@ -73,11 +73,16 @@ def choose(
         objection: Why a reading cannot be right, or None. If the winner has one, the best reading without one wins.
     """
     readings = tuple(readings)
-    default, best = readings[0], max(readings, key=_by_score)
+    default = readings[0]
+    best = max(readings, key=_by_score)
     if best is not default and best.score - default.score < (lead(best.value) if callable(lead) else lead):
         best = default
     if objection(best) is not None:
-        readings = tuple(replace(one, objection=objection(one)) for one in readings)
-        best = max(readings, key=lambda one: (one.objection is None, one.score))
-    rivals = (one for one in readings if one is not best and not one.objection and key(one.value) != key(best.value))
+        readings = tuple(replace(reading, objection=objection(reading)) for reading in readings)
+        best = max(readings, key=lambda reading: (reading.objection is None, reading.score))
+    rivals = (
+        reading
+        for reading in readings
+        if reading is not best and not reading.objection and key(reading.value) != key(best.value)
+    )
     return Choice(best, max(rivals, key=_by_score, default=None), readings)
