@@ -65,7 +65,7 @@ class SeparatedText(NamedTuple):
     furniture: list[Furniture]
 
 
-class _LinePart(NamedTuple):
+class _LineSegment(NamedTuple):
     """A line, or one column of a line that has a stamp. `row` is the line's index, and `span` is its part of it."""
 
     line: TextLine
@@ -98,7 +98,7 @@ def separate_furniture(text: str) -> SeparatedText:
     return SeparatedText(_joined(_closed_up(rows, starts_paper)), _joined(rows), furniture)
 
 
-def _with_numbered_heads(found: dict[int, FurnitureText], parts: Sequence[_LinePart]) -> dict[int, FurnitureText]:
+def _with_numbered_heads(found: dict[int, FurnitureText], parts: Sequence[_LineSegment]) -> dict[int, FurnitureText]:
     """Add the words before each bare page number on its line, although they may resemble the title of a paper."""
     numbers = (index for index in found if index and parts[index].line.text.isdecimal())
     heads = {index - 1: FurnitureText("running_head") for index in numbers if parts[index - 1].row == parts[index].row}
@@ -109,7 +109,7 @@ def _joined(rows: Sequence[str]) -> str:
     return "\n".join(rows).replace("\n\f\n", "\f")
 
 
-def _parts(rows: Sequence[str]) -> Iterator[_LinePart]:
+def _parts(rows: Sequence[str]) -> Iterator[_LineSegment]:
     """Yield each line that has text, with what its markup and its neighbours show."""
     texts = [*map(str.strip, rows), ""]  # the last is also the neighbour of the first
     separators = ("", *_RULES)
@@ -136,7 +136,7 @@ def _parts(rows: Sequence[str]) -> Iterator[_LinePart]:
                 line = TextLine(
                     plain, is_paragraph, is_heading, _is_row(words), starts_page, follows_rule, is_off_margin
                 )
-                yield _LinePart(line, row, (start, end), page)
+                yield _LineSegment(line, row, (start, end), page)
                 starts_page = follows_rule = False
 
 
