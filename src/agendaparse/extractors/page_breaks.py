@@ -11,12 +11,14 @@ from agendaparse.models import SectionBlock
 def with_page_breaks(record: SectionBlock, parts: Sequence[tuple[str, Sequence[Block]]]) -> SectionBlock:
     """Fill in `page_breaks`. `parts` are the texts that its `full_text` ends with, each with its blocks."""
     full_text = record.full_text
-    starts, end = [], len(full_text)
+    starts = []
+    end = len(full_text)
     for text, blocks in reversed(parts):
         if text and (start := full_text.rfind(text, 0, end)) >= 0:
             starts += [(start + offset, page) for offset, page in _pages_from_end(text, blocks)]
             end = start
-    breaks, current = [], record.where[0].page
+    breaks = []
+    current = record.where[0].page
     for offset, page in reversed(starts):
         if page not in (current, None):
             breaks.append((offset, current := page))

@@ -41,7 +41,9 @@ def resolve_minutes(minutes: Minutes, meeting: Meeting | None) -> Minutes:
 
 def resolve_tables(tables: Sequence[RagTable], reports: Sequence[Report]) -> tuple[RagTable, ...]:
     """Give each RAG table the title of its report, if its item has only one report."""
-    titles = group_pairs((one.agenda_item, one.title) for one in reports if one.agenda_item and one.title)
+    titles = group_pairs(
+        (report.agenda_item, report.title) for report in reports if report.agenda_item and report.title
+    )
     unique = {item: found[0] for item, found in titles.items() if len(found) == 1}
     return tuple(
         table.model_copy(update={"report": unique.get(table.agenda_item or "", table.report)}) for table in tables

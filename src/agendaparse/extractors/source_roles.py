@@ -60,30 +60,33 @@ class SourceRoles:
 
     def add_front_sheet(self, front: FrontSheet) -> None:
         """Add the roles of the text around an agenda."""
-        values: list[tuple[RoleName, Iterable[Block]]] = [(RoleName.MEMBER, (one.line for one in front.members))]
+        values: list[tuple[RoleName, Iterable[Block]]] = [(RoleName.MEMBER, (member.line for member in front.members))]
         if (meeting := front.announcement) is not None:
             notices = (block for _, block in meeting.notices)
             self.assign(notices, Role(RoleName.NOTICE, "information for people who attend"))
-            values += [*meeting.evidence(), *((RoleName.SIGNATURE, one.lines) for one in meeting.signatures)]
+            values += [
+                *meeting.evidence(),
+                *((RoleName.SIGNATURE, signature.lines) for signature in meeting.signatures),
+            ]
         for name, lines in values:
             self.assign(sources_of(lines), Role(name, "read on the front sheet"))
 
     def add_minutes(self, outline: Outline) -> None:
         """Add the roles of a set of minutes."""
         self.add_copies(block for block in outline.blocks if block.has_role(RoleName.ITEM))
-        decisions = (one for item in outline.items for one in item.decisions)
-        decided = [block for one in decisions for block in (one.first, *one.continuation)]
+        decisions = (decision for item in outline.items for decision in item.decisions)
+        decided = [block for decision in decisions for block in (decision.first, *decision.continuation)]
         self.add_copies(block for block in decided if block.has_role(RoleName.DECISION))
         self.assign(sources_of(decided), _IN_DECISION)
         self.assign(sources_of(block for block in outline.blocks if block.has_role(RoleName.DECISION)), _NO_DECISION)
         self.add_copies(block for block in outline.blocks if not block.has_role(RoleName.DECISION))
         for attendee in outline.attendance.entries:
             self.assign(attendee.sources, Role(RoleName.ATTENDANCE, "names somebody who was present or absent"))
-        for declared in (one for item in outline.items for one in item.declarations):
+        for declared in (declaration for item in outline.items for declaration in item.declarations):
             self.assign(declared.sources, Role(RoleName.DECLARATION, "somebody declares an interest"))
 
     def add_report(self, report: ReportStructure, appendix_tables: Iterable[DataTable] = ()) -> None:
         """Add the roles of a report, and of the captions in its appendices."""
         self.add_copies(report.title_block.title_lines)
         self.add_copies(report.blocks)
-        self.add_copies(one.caption.title for one in appendix_tables if one.caption and one.caption.title)
+        self.add_copies(table.caption.title for table in appendix_tables if table.caption and table.caption.title)

@@ -206,7 +206,10 @@ def _is_unaddressed_officer_report(report: ReportStructure) -> bool:
         return False
     if block.wards or block.key_decision is not None:
         return True
-    if any(one.to or _ASKS_MEETING.match(one.lead_in or one.text) for one in report.recommendations):
+    if any(
+        recommendation.to or _ASKS_MEETING.match(recommendation.lead_in or recommendation.text)
+        for recommendation in report.recommendations
+    ):
         return True
     is_sent = any(starts_with_report_of(label) or fold(label) == "from" for label in block.header)
     return (is_sent or bool(report.recommendations)) and has_job_word(block.author or "")
@@ -218,15 +221,15 @@ def _is_second_subject(own: TitleBlock, cover: TitleBlock, item_title: str) -> b
     return bool(terms) and terms <= subject_of(item_title) - subject_of(cover.title or item_title)
 
 
-def _is_same_addressee(one: str, other: str) -> bool:
+def _is_same_addressee(name: str, other: str) -> bool:
     """Whether two names are of one body. "Cabinet Member for Sport" is not "Cabinet"."""
-    return same_body(one, other) and ("member" in fold(one).split()) == ("member" in fold(other).split())
+    return same_body(name, other) and ("member" in fold(name).split()) == ("member" in fold(other).split())
 
 
-def _has_same_form(one: TitleBlock, other: TitleBlock) -> bool:
+def _has_same_form(block: TitleBlock, other: TitleBlock) -> bool:
     """Whether two title blocks have the same author, or mostly the same labels."""
-    labels, others = set(map(fold, one.header)), set(map(fold, other.header))
-    return 2 * len(labels & others) > len(labels) or (one.author is not None and one.author == other.author)
+    labels, others = set(map(fold, block.header)), set(map(fold, other.header))
+    return 2 * len(labels & others) > len(labels) or (block.author is not None and block.author == other.author)
 
 
 def _is_listed(paper: Paper, block: TitleBlock, cover: ReportStructure) -> bool:

@@ -75,6 +75,7 @@ def check_readings(pack: AgendaPack, labelled: LabelledPack, ctx: Context) -> li
         found += about("agenda", check_outline(labelled.agenda.choice, front, ctx))
     for paper, outline in labelled.minutes:
         found += about("minutes", check_minute_headings(outline, paper, ctx), check_attendance(outline, paper, ctx))
-    for report in labelled.reports if pack.reports else ():
-        found += check_title_block(report.structure.title_choice, report.part, ctx)
+    if pack.reports:
+        for report in labelled.reports:
+            found += check_title_block(report.structure.title_choice, report.part, ctx)
     return found

@@ -124,7 +124,7 @@ def _reports(
     for source in labelled:
         part = replace(source.part, agenda_item=source.part.agenda_item or items.get(id(source.paper)))
         own, appended = (
-            [one for one in tables if not holds_status(one.table)]
+            [data_table for data_table in tables if not holds_status(data_table.table)]
             for tables in (source.structure.tables, source.appendix_tables)
         )
         report = ctx.guarded(extract_report, replace(source.structure, tables=own), part, appended, ctx)
@@ -138,10 +138,10 @@ def _with_report_titles(papers: Sequence[Paper], reports: Sequence[LabelledRepor
     from agendaparse.extractors.reports.records import report_title
 
     titles = {
-        id(one.paper): title
-        for one in reports
-        if not one.paper.bookmarked and (one.part is one.paper or _is_cover(one))
-        if (title := ctx.guarded(report_title, one.structure.title_block, one.paper))
+        id(report.paper): title
+        for report in reports
+        if not report.paper.bookmarked and (report.part is report.paper or _is_cover(report))
+        if (title := ctx.guarded(report_title, report.structure.title_block, report.paper))
     }
     return revise_papers(
         papers, lambda paper: replace(paper, title=titles[id(paper)]) if id(paper) in titles else paper
@@ -179,7 +179,9 @@ def _source(document: Document) -> models.Source:
 
 
 def _section(paper: Paper, joins: Mapping[int, Block], ctx: Context) -> models.Section:
-    watermarks = [one.text for page in paper.pages[:2] for one in page.furniture if one.kind == "watermark"]
+    watermarks = [
+        furniture.text for page in paper.pages[:2] for furniture in page.furniture if furniture.kind == "watermark"
+    ]
     return models.Section(
         kind=paper.kind,
         title=paper.title,

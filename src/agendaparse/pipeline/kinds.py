@@ -372,10 +372,12 @@ def _is_from_own_text(report: LabelledReport) -> bool:
     return report.part is paper and not (paper.bookmarked or paper.running_heads)
 
 
-def _is_same_paper(one: Paper, other: Paper) -> bool:
+def _is_same_paper(paper: Paper, other: Paper) -> bool:
     """Whether the split left the first pages as they were classified before it."""
-    same_pages = [page.number for page in one.pages if page.items] == [p.number for p in other.pages if p.items]
-    return same_pages and one.kind == other.kind and one.kind_probabilities.keys() == other.kind_probabilities.keys()
+    same_pages = [page.number for page in paper.pages if page.items] == [p.number for p in other.pages if p.items]
+    return (
+        same_pages and paper.kind == other.kind and paper.kind_probabilities.keys() == other.kind_probabilities.keys()
+    )
 
 
 def _is_uncertain(paper: Paper) -> bool:

@@ -93,8 +93,9 @@ class LabelledPack:
         roles.add_front_sheet(self.front)
         for _, outline in self.minutes:
             roles.add_minutes(outline)
-        for report in self.reports if reports else ():
-            roles.add_report(report.structure, report.appendix_tables)
+        if reports:
+            for report in self.reports:
+                roles.add_report(report.structure, report.appendix_tables)
         return roles
 
 
@@ -145,7 +146,7 @@ def _minutes(
 def label_reports(papers: Sequence[Paper], earlier: Sequence[LabelledReport], ctx: Context) -> list[LabelledReport]:
     """Label the reports among some papers, except those whose structure is in `earlier`."""
     children = group_pairs((paper.parent.place, paper) for paper in papers if paper.parent)
-    known = {id(one.part.items): one.structure for one in earlier}
+    known = {id(report.part.items): report.structure for report in earlier}
     found: list[LabelledReport] = []
     for paper in papers:
         if paper.kind == "report":
@@ -164,4 +165,6 @@ def _report(paper: Paper, part: Paper, appendices: Sequence[Paper], known: Repor
 
     listed_title = paper.listed_title if part is paper else None  # it names only one application of a schedule
     structure = known or label_report(part.items, part.running_heads, part.title if part.bookmarked else listed_title)
-    return LabelledReport(paper, part, structure, [table for one in appendices for table in label_tables(one.items)])
+    return LabelledReport(
+        paper, part, structure, [table for appendix in appendices for table in label_tables(appendix.items)]
+    )

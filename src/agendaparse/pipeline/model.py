@@ -86,7 +86,7 @@ def run_with_model(split: SplitPack, reader: ModelReader, parts: Collection[Part
     withheld = () if reader.selection.send_exempt else _withheld_pages(rules)
 
     starts = _ask_for_starts(reader, rules, withheld)
-    if any(one.code == "model-unanswered" for one in starts.diagnostics):  # the papers may still change
+    if any(diagnostic.code == "model-unanswered" for diagnostic in starts.diagnostics):  # the papers may still change
         reader = reader.without_asking()
     rules = rules.under(starts.kinds)
 
@@ -164,8 +164,9 @@ def _are_outdated(starts: Sequence[Start], recut: Mapping[range, bool], first_pa
 
 def _needs_starts(rules: _Rules) -> bool:
     """Whether a document may be several papers whose starts no publishing system has stamped, bookmarked and listed."""
-    layout, papers = rules.split.layout, [paper for paper in rules.split.papers if paper.kind != "blank"]
-    stamps = (one for page in layout.pages for one in page.furniture if one.kind == "page_stamp")
+    layout = rules.split.layout
+    papers = [paper for paper in rules.split.papers if paper.kind != "blank"]
+    stamps = (furniture for page in layout.pages for furniture in page.furniture if furniture.kind == "page_stamp")
     is_marked = any(stamps) and any(paper.bookmarked for paper in papers)
     if is_marked and any(item.pages for item in rules.pack.agenda):
         return False
@@ -174,7 +175,7 @@ def _needs_starts(rules: _Rules) -> bool:
     if not layout.paged:  # it can be cut only where the rules cut it
         # Stored answers about HTML have no starts, and a further request would make each such set incomplete.
         return len(papers) > 1 and layout.source.media_type != "text/html"
-    return len(papers) > 1 or (len(layout.pages) > WINDOW_PAGES and any(one.kind != "minutes" for one in papers))
+    return len(papers) > 1 or (len(layout.pages) > WINDOW_PAGES and any(paper.kind != "minutes" for paper in papers))
 
 
 def _ask_about_papers(
@@ -185,13 +186,16 @@ def _ask_about_papers(
     parts: Collection[PartName] | None,
 ) -> tuple[dict[Place, _Answered], list[Diagnostic]]:
     """Ask about each paper that may have records. Return the grounded answers, and why any are missing."""
-    layout, front = rules.split.layout, front_index(rules.pack)
+    layout = rules.split.layout
+    front = front_index(rules.pack)
     asked: list[tuple[Place, Section, Question]] = []
-    wanted, diagnostics = [], []
+    wanted = []
+    diagnostics = []
     for index, (paper, own) in enumerate(rules.papers()):
         if not _may_have_records(paper, own, parts, is_front=index == front, is_decided=paper.place in decided):
             continue
-        section, question = own.sections[0], _question(layout, rules.pack.source.sha256, index, paper)
+        section = own.sections[0]
+        question = _question(layout, rules.pack.source.sha256, index, paper)
         asked.append((paper.place, section, question))
         if reader.ask is None or not _is_selected(reader, section):
             continue
@@ -201,12 +205,15 @@ def _ask_about_papers(
             diagnostics.append(_diagnostic("model-withheld", message, section))
         else:
             wanted.append(question)
-    answers, cite = {}, context_of(layout).cite_each
+    answers = {}
+    cite = context_of(layout).cite_each
     outcomes = reader.answers([question for *_, question in asked], wanted)
     used: dict[Question, Answers] = {}
     for (place, section, question), outcome in zip(asked, outcomes, strict=True):
         used[question] = dict(zip(outcome.keys, outcome.answers, strict=True))
-        diagnostics += [one.model_copy(update={"where": section.where[:1]}) for one in outcome.diagnostics]
+        diagnostics += [
+            diagnostic.model_copy(update={"where": section.where[:1]}) for diagnostic in outcome.diagnostics
+        ]
         if outcome.answers:
             reading = ground_paper(outcome.answers, question, cite)
             is_enough = reading.kind == "report" or not outcome.is_excerpt
@@ -267,7 +274,8 @@ def _other_kinds(rules: _Rules, answers: Mapping[Place, _Answered], uses: Mappin
     uses = dict(uses)
     diagnostics = []
     for paper, own in rules.papers():
-        place, answer = paper.place, answers.get(paper.place)
+        place = paper.place
+        answer = answers.get(paper.place)
         if answer is not None and answer.reading is not None and (kind := is_other_kind(answer.reading, own)):
             kinds[place], uses[place] = kind, _with_parts(uses.get(place), answer.model, ["kind"])
             diagnostics.append(on_field("kind of paper", kind, paper.kind, own.sections[0].where[:1]))
@@ -278,21 +286,25 @@ def _merge(
     rules: _Rules, answers: Mapping[Place, _Answered], uses: Mapping[Place, ModelUse], diagnostics: Sequence[Diagnostic]
 ) -> AgendaPack:
     """Merge each paper's readings, and note on its section what the model chose."""
-    pack, cite = rules.unchecked.pack, context_of(rules.split.layout).cite_each
-    papers, found = [], list(diagnostics)
+    pack = rules.unchecked.pack
+    cite = context_of(rules.split.layout).cite_each
+    papers = []
+    found = list(diagnostics)
     warnings = by_section(warnings_in(rules.pack.diagnostics), rules.pack)
     for paper, own, own_warnings in zip(rules.split.papers, by_paper(pack), warnings, strict=True):
-        use, answer = uses.get(paper.place), answers.get(paper.place)
+        use = uses.get(paper.place)
+        answer = answers.get(paper.place)
         if answer is not None:
             use = _with_parts(use, answer.model, ())
         if answer is not None and answer.reading is not None and len(own.minutes) + len(own.reports) <= 1:
-            flagged = {part for one in own_warnings for part in CATALOGUE[one.code].parts}
+            flagged = {part for warning in own_warnings for part in CATALOGUE[warning.code].parts}
             merged = merge_paper(own, answer.reading, answer.text, cite, flagged)
-            own, use = merged.pack, _with_parts(use, answer.model, merged.parts)
+            own = merged.pack
+            use = _with_parts(use, answer.model, merged.parts)
             found += merged.diagnostics
         papers.append(own.model_copy(update={"sections": (own.sections[0].model_copy(update={"model": use}),)}))
     pack = joined(pack, papers)
-    kept = (one for one in pack.diagnostics if not _is_about_replaced_part(one, pack.sections))
+    kept = (diagnostic for diagnostic in pack.diagnostics if not _is_about_replaced_part(diagnostic, pack.sections))
     return pack.model_copy(update={"diagnostics": (*kept, *found)})
 
 

@@ -69,7 +69,7 @@ def only_parts(pack: AgendaPack, parts: tuple[PartName, ...] | None) -> AgendaPa
     emptied: dict[str, object] = {
         name: AgendaPack.model_fields[name].default for name in ALL_PARTS if name not in parts
     }
-    corrections = tuple(one for one in pack.corrections if one.path.startswith(parts))
+    corrections = tuple(correction for correction in pack.corrections if correction.path.startswith(parts))
     return pack.model_copy(update={**emptied, "corrections": corrections, "parts": parts})
 
 

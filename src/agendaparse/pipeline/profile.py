@@ -54,7 +54,7 @@ def with_profile_names(pack: AgendaPack, ctx: Context) -> AgendaPack:
     return pack.model_copy(
         update={
             "meeting": pack.meeting and _with_names(pack.meeting, ctx),
-            "minutes": tuple(_with_names(one, ctx) for one in pack.minutes),
+            "minutes": tuple(_with_names(minutes, ctx) for minutes in pack.minutes),
             "reports": tuple(_with_names(report, ctx, needs_council=is_standalone) for report in pack.reports),
         }
     )
@@ -66,7 +66,9 @@ def _without_ignored_people(value: Any) -> Any:
     They are dropped only now, because a list or a motion is read best with all its names in place.
     """
     if isinstance(value, tuple):
-        return tuple(kept for one in value if (kept := _without_ignored_people(one)) is not None or one is None)
+        return tuple(
+            kept for element in value if (kept := _without_ignored_people(element)) is not None or element is None
+        )
     person = getattr(value, "person", value)
     if isinstance(person, Person | Contact | Signatory) and any(
         getattr(person, name, None) in IGNORED_PEOPLE for name in ("name", "raw")

@@ -50,7 +50,9 @@ def _is_policy_with_advice(report: ReportStructure) -> bool:
     block = report.title_block
     if block.committee or block.author or not _POLICY_TITLE.search(block.title or ""):
         return False
-    return not any(one.to or _ASKS_FOR_DECISION.search(one.text) for one in report.recommendations)
+    return not any(
+        recommendation.to or _ASKS_FOR_DECISION.search(recommendation.text) for recommendation in report.recommendations
+    )
 
 
 def has_full_title_block(report: ReportStructure | None) -> bool:

@@ -115,11 +115,11 @@ class EntryClassifier:
         """Take the entries, the titles among them, and the index of the agenda's heading."""
         self.entries = entries
         self.series = series
-        self.numbers = {one.index: one for one in series}
+        self.numbers = {title.index: title for title in series}
         self.first, self.last = series[0].index, series[-1].index
         self.start = _list_start(entries, self.first, heading)
-        self.in_table = any(entries[one.index].position.table is not None for one in series)
-        self.titles = TitleStyle(entries, [one.index for one in series])
+        self.in_table = any(entries[title.index].position.table is not None for title in series)
+        self.titles = TitleStyle(entries, [title.index for title in series])
         self.mastheads = set(self._mastheads())
         self.has_contacts = any(names_contact(entry.text) for entry in entries[self.first : self.last])
         self.has_ranges = any(map(has_page_range, entries))  # from a publishing system, which numbers nearly all items
@@ -197,8 +197,8 @@ class EntryClassifier:
         """A number with a part ("5a", "5.1", "5(i)") is a sub-item, unless every number of the agenda has one."""
         if number.isdecimal() or "/" in number or not number[:1].isdecimal() or parse_range(number):
             return 0
-        has_integers = any(one.value.isdecimal() for one in self.series)
-        return 1 if has_integers or not all("." in one.value for one in self.series) else 0
+        has_integers = any(title.value.isdecimal() for title in self.series)
+        return 1 if has_integers or not all("." in title.value for title in self.series) else 0
 
     def _is_exclusion_motion(self, entry: Block) -> bool:
         """Whether a paragraph that is no item is the motion to exclude the public from the items after it."""
@@ -315,7 +315,8 @@ class EntryClassifier:
             return is_short(text, MAX_TITLE_WORDS) and not names_people and self._starts_list(entry)
         if not (_is_known_title(text) or self._may_be_new_business(index)):
             return False
-        styled, table = self._has_title_style(entry), entry.position.table
+        styled = self._has_title_style(entry)
+        table = entry.position.table
         if table is None:
             if index > self.last:  # "Date of next meeting"
                 return styled and _is_known_title(text)
@@ -328,7 +329,9 @@ class EntryClassifier:
     def _may_be_new_business(self, index: int) -> bool:
         """Whether an unnumbered title that most agendas do not have can still be an item."""
         entry = self.entries[index]
-        continues = any(one.sources is entry.sources for one in self.entries[index + 1 : index + 2])  # "MOTION: that"
+        continues = any(
+            following.sources is entry.sources for following in self.entries[index + 1 : index + 2]
+        )  # "MOTION: that"
         if continues or find_dates(entry.text, default_year=LEAP_YEAR):  # "Works Committee, 24 November", under minutes
             return False
         if is_short(entry.text, MAX_TITLE_WORDS) and (has_page_range(entry) or not self.has_ranges):
@@ -404,7 +407,7 @@ class EntryClassifier:
         """Whether an entry is a name with a job title under it."""
         entry = self.entries[index]
         name, *below = [line.text for line in entry.lines] or [entry.text]
-        below += [one.text for one in self.entries[index + 1 : index + 2]]
+        below += [following.text for following in self.entries[index + 1 : index + 2]]
         if (
             entry.label is not None
             or len(name) > MAX_NAME_CHARS

@@ -29,8 +29,11 @@ SIDE_COLUMNS_FROM = 0.4  # share of the text's width, right of which the pages a
 
 _SIDE_COLUMNS = ("pages", "contact", "other")
 _PAGES_PART = regex.compile(
-    r"[(\[]?\s*(?:pages?|pp?\.?|tudalen(?:nau)?)?\s*(?:\d{1,4}\s*)?(?:[-–—]|to|,|and)?\s*(?:\d{1,4})?\s*[)\]]?",
-    regex.IGNORECASE,
+    r"""[(\[]? \s* (?: pages? | pp?\.? | tudalen(?:nau)? )? \s*     # "(Pages"
+        (?: \d{1,4} \s* )? (?: [-–—] | to | , | and )? \s*          # "(Pages 5 -", "pp. 5 to"
+        (?: \d{1,4} )? \s* [)\]]?                                   # "24)"
+    """,
+    regex.IX,
 )
 _PAGE_SPAN = regex.compile(r"\d{1,4}\s*[-–—]\s*\d{1,4}")
 _TIME_CELL = regex.compile(r"(?:\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m\.?)?(?:\s*[-–]\s*)?){1,2}", regex.IGNORECASE)
@@ -91,7 +94,8 @@ def role_of_cell(cell: Cell, position: int, cells: Sequence[Cell], roles: dict[i
         cells: Those cells.
         roles: Roles of the headed columns.
     """
-    role, text = roles.get(cell.column), cell.text
+    role = roles.get(cell.column)
+    text = cell.text
     if position and is_column_heading(text) == "pages":  # repeated beside the heading of each part
         return "other"
     if role == "other" and _is_page_range(text):  # the pages share the margin with the wards

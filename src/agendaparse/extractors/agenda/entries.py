@@ -223,15 +223,16 @@ def _table_entries(table: Table, roles: dict[int, str], header_rows: set[int]) -
 
 def _split_at_numbers(cells: list[Cell]) -> list[list[Cell]]:
     """Split a row that has the numbers of several items in its first cell, each level with its title."""
-    numbers, blocks = cells[0].blocks, [block for cell in cells for block in cell.blocks]
+    numbers = cells[0].blocks
+    blocks = [block for cell in cells for block in cell.blocks]
     if (
         len(numbers) < 2
-        or not all(is_item_number(one.full_text) for one in numbers)
+        or not all(is_item_number(number.full_text) for number in numbers)
         or not all(b.lines for b in blocks)
     ):
         return [cells]
-    tops = [(one.lines[0].page, one.lines[0].box.top) for one in numbers[1:]]
-    row_of = {id(one): bisect(tops, (one.lines[0].page, one.lines[0].box.mid_y)) for one in blocks}
+    tops = [(number.lines[0].page, number.lines[0].box.top) for number in numbers[1:]]
+    row_of = {id(block): bisect(tops, (block.lines[0].page, block.lines[0].box.mid_y)) for block in blocks}
     return [
         [replace(cell, blocks=own) for cell in cells if (own := [b for b in cell.blocks if row_of[id(b)] == row])]
         for row in range(len(numbers))
@@ -260,8 +261,11 @@ def _row_entries(cells: Sequence[Cell], roles: dict[int, str], position: Positio
             continue
         entries.insert(0, replace(number.copy(position._replace(wide=False)), label=_number_text(number), text=""))
         for below in entries[1:2]:  # a lettered sub-item begins in the row of its number
-            below.sources, below.position = (*below.sources, number), position._replace(row_index=1)
-    for role in (RoleName.PAGES, RoleName.CONTACT) if entries else ():
+            below.sources = (*below.sources, number)
+            below.position = position._replace(row_index=1)
+    if not entries:
+        return entries
+    for role in (RoleName.PAGES, RoleName.CONTACT):
         entries[0].attach(role, *(block.copy() for block in by_role[role]))
         entries[0].sources += tuple(by_role[role])
     return entries
@@ -312,7 +316,7 @@ def _add_title(found: list[Block], block: Block, origin: Block, columns: LooseCo
         and block.label is None
         and is_next_line(before, block)
         and (columns.has_side_column or not is_own_line(before, block))
-        and not any(one is origin for one in before.sources)
+        and not any(source is origin for source in before.sources)
     ):
         found[-1] = in_place_of(before, make_block([*before.lines, *block.lines]))
         found[-1].sources += (origin,)
@@ -355,7 +359,9 @@ def _split_entry(entry: Block, below: Block | None) -> Iterator[Block]:
         block, point = tabbed_at(block, left) or (block, None)
     first, *others = split_by_style(block)
     yield entry if first is entry else in_place_of(entry, first)
-    for part in [*others, *([point] if point is not None else [])]:
+    if point is not None:
+        others.append(point)
+    for part in others:
         yield replace(
             part, role=None, sources=entry.sources, position=entry.position._replace(row_index=1), side_blocks=()
         )

@@ -48,7 +48,8 @@ def is_plain_heading(entry: Block) -> bool:
 
 def is_lettered_part(entries: Sequence[Block], index: int) -> bool:
     """Whether a lettered heading is followed by numbered items: "A. Formal Matters" / "1. Apologies"."""
-    entry, letter = entries[index], _PART_LETTER.match(entries[index].full_text)
+    entry = entries[index]
+    letter = _PART_LETTER.match(entries[index].full_text)
     below = (entries[index + 1].label or "") if index + 1 < len(entries) else ""
     if letter is None or entry.attached(RoleName.PAGES) or not below[:1].isdecimal():
         return False

@@ -66,8 +66,8 @@ class Agenda:
     @property
     def listed(self) -> list[ListedItem]:
         """Its items and sub-items in printed order, with those that its supplements add."""
-        own = [one for one in self.outline if isinstance(one, ListedItem)]
-        return reduce(with_late_items, (one.listed for one in self.supplements), own)
+        own = [item for item in self.outline if isinstance(item, ListedItem)]
+        return reduce(with_late_items, (supplement.listed for supplement in self.supplements), own)
 
     def is_read_from(self, items: Sequence[Item]) -> bool:
         """Whether it was read from exactly these blocks and tables."""
@@ -124,16 +124,18 @@ def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:
 
 def _lists_only_some(entries: Sequence[Block], series: Sequence[HeadingCandidate]) -> bool:
     """Whether a list is a supplement by its form: it does not start at 1, and every item has papers."""
-    return bool(series) and series[0].ordinal >= 2 and all(has_page_range(entries[one.index]) for one in series)
+    return bool(series) and series[0].ordinal >= 2 and all(has_page_range(entries[title.index]) for title in series)
 
 
 def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
     """Drop a second pass through the same items, such as the notes that follow a list of contents."""
-    printed = [(index, fold(one.full_text)) for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    printed = [
+        (index, fold(entry.full_text)) for index, entry in enumerate(entries) if (entry.label or "")[:1].isdecimal()
+    ]
     before: set[str] = set()
     for position, (index, text) in enumerate(printed):
         if text in before:
-            again = [one in before for _, one in printed[position:]]
+            again = [later_text in before for _, later_text in printed[position:]]
             return (
                 entries[:index]
                 if len(again) > MIN_TITLES and sum(again) >= MIN_REPEATED_SHARE * len(again)
@@ -145,7 +147,7 @@ def _without_repeat(entries: Sequence[Block]) -> Sequence[Block]:
 
 def _in_one_language(entries: Sequence[Block]) -> Sequence[Block]:
     """Keep the English half of an agenda that is printed once in Welsh and once in English."""
-    numbered = [index for index, one in enumerate(entries) if (one.label or "")[:1].isdecimal()]
+    numbered = [index for index, entry in enumerate(entries) if (entry.label or "")[:1].isdecimal()]
     halves = numbered[: len(numbered) // 2], numbered[len(numbered) // 2 :]
     first_labels, second_labels = ([entries[index].label for index in half] for half in halves)
     if len(numbered) <= 2 * MIN_TITLES or first_labels != second_labels:

@@ -48,10 +48,10 @@ def _end_of_indented_list(entries: Sequence[Block], candidates: Sequence[Heading
     item = candidates[start - 1]
     expected = {1.0}  # any other number is an item, on a page with another margin
     for position in range(start, len(candidates)):
-        one = candidates[position]
-        if one.ordinal not in expected or not is_indented(entries[one.index], entries[item.index]):
+        candidate = candidates[position]
+        if candidate.ordinal not in expected or not is_indented(entries[candidate.index], entries[item.index]):
             return position
-        expected.add(one.ordinal + 1)
+        expected.add(candidate.ordinal + 1)
     return len(candidates)
 
 
@@ -83,23 +83,29 @@ def with_misnumbered(
     entries: Sequence[Block], series: Sequence[HeadingCandidate], candidates: Sequence[HeadingCandidate]
 ) -> list[HeadingCandidate]:
     """Add the items that a series passes over because their numbers repeat or go back: "3, 3, 4", "1, 1, 1"."""
-    items = {one.index for one in series}
-    possible = (one for one in candidates if one.index in items or not _has_house_number(entries[one.index], one))
+    items = {title.index for title in series}
+    possible = (
+        candidate
+        for candidate in candidates
+        if candidate.index in items or not _has_house_number(entries[candidate.index], candidate)
+    )
     pairs = list(pairwise(possible))
     for above, below in reversed(pairs):
         is_twin = above.value == below.value and above.index < series[0].index
         if is_twin and below.index in items and _is_same_list(entries, above, below):
             items.add(above.index)
-    item_of_number = {one.value: entries[one.index] for one in series}
+    item_of_number = {title.value: entries[title.index] for title in series}
     for above, below in pairs:
         is_passed_over = above.index in items and below.index not in items
         if is_passed_over and _is_same_list(entries, above, below):
             item = item_of_number.get(below.value)
             if item is None or not _repeats_item(entries[below.index], item):
                 items.add(below.index)
-    found = [one for one in candidates if one.index in items]
-    if all(one.value == "1" for one in found):  # Markdown counts such a list itself
-        return [replace(one, number=one.number and replace(one.number, count=n)) for n, one in enumerate(found, 1)]
+    found = [candidate for candidate in candidates if candidate.index in items]
+    if all(title.value == "1" for title in found):  # Markdown counts such a list itself
+        return [
+            replace(title, number=title.number and replace(title.number, count=n)) for n, title in enumerate(found, 1)
+        ]
     return found
 
 

@@ -77,24 +77,25 @@ def list_items(entries: Sequence[Block]) -> list[ListedItem | Block]:
 
 def with_late_items(items: list[ListedItem], late: Sequence[ListedItem]) -> list[ListedItem]:
     """An agenda's items and the new ones of a supplement. One whose number is taken by other business loses it."""
-    merged, at = list(items), len(items)
+    merged = list(items)
+    at = len(items)
     known = {number: item for number, item in zip(full_numbers(items), items, strict=True) if number}
     for number, item in zip(full_numbers(late), late, strict=True):
         same = known.get(number or "")
         if same is None or set(folded_words(same.title)).isdisjoint(folded_words(item.title)):
-            same = next((one for one in items if folded_words(one.title) == folded_words(item.title)), None)
+            same = next((earlier for earlier in items if folded_words(earlier.title) == folded_words(item.title)), None)
         if same is None:
             same = replace(item, number=None) if number in known else item
             merged.insert(at if item.level else len(merged), same)
         at = merged.index(same) + 1
-        at += sum(1 for _ in takewhile(lambda one: one.level, merged[at:]))
+        at += sum(1 for _ in takewhile(lambda following: following.level, merged[at:]))
     return merged
 
 
 def _are_references(ranges: Sequence[PageRangeText | None]) -> bool:
     """Whether the numbers beside the items count their papers one by one, which page numbers never do for long."""
-    found = [one for one in ranges if one is not None]
-    numbers = [one.first for one in found if one.first is not None and one.raw.isdecimal()]
+    found = [pages for pages in ranges if pages is not None]
+    numbers = [pages.first for pages in found if pages.first is not None and pages.raw.isdecimal()]
     return len(found) == len(numbers) >= MIN_REFERENCES and all(b == a + 1 for a, b in pairwise(numbers))
 
 
@@ -160,7 +161,7 @@ def _page_range(group: Sequence[Block]) -> PageRangeText | None:
         *map(parse_pages_cell, [" ".join(beside), *beside]),  # a narrow column wraps "(Pages 5 -" / "24)"
         *(find_page_range(entry.text) for entry in under),
     )
-    return next((one for one in found if one is not None and one.first is not None), None)
+    return next((pages for pages in found if pages is not None and pages.first is not None), None)
 
 
 def _first_and_last(found: PageRangeText | None, starts: Sequence[int]) -> tuple[int, int] | None:

@@ -74,14 +74,20 @@ def item_series(
     """
     found, _ = find_series(candidates, sparse=supplement)
     while found:  # a list after the items may be longer: letters received, notes
-        before, score = find_series([one for one in candidates if one.index < found[0].index], sparse=supplement)
+        before, score = find_series(
+            [candidate for candidate in candidates if candidate.index < found[0].index], sparse=supplement
+        )
         if score < CERTAIN_SCORE:
             break
         found = before
     if found:
-        private = [one for one in candidates if one.index > found[-1].index and one.shape == "A#"]
+        private = [
+            candidate for candidate in candidates if candidate.index > found[-1].index and candidate.shape == "A#"
+        ]
         end = end_of(found, candidates)
-        found = with_gaps_filled(*([one for one in lines if one.index < end] for lines in (found, candidates)))
+        found = with_gaps_filled(
+            *([candidate for candidate in lines if candidate.index < end] for lines in (found, candidates))
+        )
         found = with_misnumbered(entries, found, candidates)
         if private and found[-1].shape != "A#" and private[0].value.endswith("1"):  # "P1" after "7", in private
             found += find_series(private)[0]
@@ -99,32 +105,36 @@ def other_series(
     """The strongest series before and after a given one, and all numbers that are set like its first."""
     if series:
         for outside in (
-            [one for one in candidates if one.index < series[0].index],
-            [one for one in candidates if one.index > series[-1].index],
+            [candidate for candidate in candidates if candidate.index < series[0].index],
+            [candidate for candidate in candidates if candidate.index > series[-1].index],
         ):
             yield list(_without_lists(with_gaps_filled(find_series(outside)[0], outside)))
-        yield [one for one in candidates if (one.column, one.emphasis) == (series[0].column, series[0].emphasis)]
+        yield [
+            candidate
+            for candidate in candidates
+            if (candidate.column, candidate.emphasis) == (series[0].column, series[0].emphasis)
+        ]
 
 
 def _without_lists(series: Sequence[HeadingCandidate]) -> Iterator[HeadingCandidate]:
     """Leave out a list that is indented under an item and has its own numbering: "(1)" or "1." under "8."."""
     above: HeadingCandidate | None = None
     nested = False
-    for one in series:
-        deeper = above is not None and one.left > above.left + EDGE_TOLERANCE
-        restarts = above is not None and one.ordinal < int(above.ordinal) and one.part <= above.part + 1
-        nested = above is not None and deeper and (nested or restarts or one.shape != above.shape)
+    for candidate in series:
+        deeper = above is not None and candidate.left > above.left + EDGE_TOLERANCE
+        restarts = above is not None and candidate.ordinal < int(above.ordinal) and candidate.part <= above.part + 1
+        nested = above is not None and deeper and (nested or restarts or candidate.shape != above.shape)
         if not nested:
-            above = one
-            yield one
+            above = candidate
+            yield candidate
 
 
 def label_unpunctuated_numbers(entries: Sequence[Block], series: Sequence[HeadingCandidate]) -> None:
     """Turn into labels the digits that only their series shows to be item numbers."""
-    for one in series:
-        entry = entries[one.index]
-        if one.number is not None and (entry.label is None or one.number.span > 1):
-            entry.label, entry.text = one.number.raw, entry.full_text[one.number.end :]
+    for title in series:
+        entry = entries[title.index]
+        if title.number is not None and (entry.label is None or title.number.span > 1):
+            entry.label, entry.text = title.number.raw, entry.full_text[title.number.end :]
 
 
 def _numbered(entries: Sequence[Block], parsed: Sequence[tuple[int, Label]]) -> list[HeadingCandidate]:
@@ -168,14 +178,14 @@ def _weighted(
 def _separate_lists(numbered: Sequence[HeadingCandidate]) -> list[list[HeadingCandidate]]:
     """Group numbers into lists. A new list starts where the count does not rise and no outer list resumes."""
     lists: list[list[HeadingCandidate]] = []
-    for one in numbered:
-        resumed = (listed for listed in reversed(lists) if _resumes(listed[-1], one, lists[-1][-1]))
+    for candidate in numbered:
+        resumed = (listed for listed in reversed(lists) if _resumes(listed[-1], candidate, lists[-1][-1]))
         if listed := next(resumed, None):
-            listed.append(one)
-        elif lists and one.ordinal > lists[-1][-1].ordinal:
-            lists[-1].append(one)
+            listed.append(candidate)
+        elif lists and candidate.ordinal > lists[-1][-1].ordinal:
+            lists[-1].append(candidate)
         else:
-            lists.append([one])
+            lists.append([candidate])
     return lists
 
 
@@ -185,12 +195,15 @@ def _is_notes(
     """Whether a list is probably notes: it has only sentences, or is a later list that a colon introduces."""
     above = listed[0].index - 1
     is_introduced = not is_first and above not in breaks and entries[above].text.endswith(":")
-    return is_introduced or all(_has_words_and_full_stop(entries[one.index].text) for one in listed)
+    return is_introduced or all(_has_words_and_full_stop(entries[candidate.index].text) for candidate in listed)
 
 
-def _resumes(last: HeadingCandidate, one: HeadingCandidate, previous: HeadingCandidate) -> bool:
+def _resumes(last: HeadingCandidate, candidate: HeadingCandidate, previous: HeadingCandidate) -> bool:
     """Whether a number continues an outer list after an indented one."""
-    return one.ordinal == last.ordinal + 1 and abs(one.left - last.left) <= EDGE_TOLERANCE < previous.left - one.left
+    return (
+        candidate.ordinal == last.ordinal + 1
+        and abs(candidate.left - last.left) <= EDGE_TOLERANCE < previous.left - candidate.left
+    )
 
 
 def _has_words_and_full_stop(text: str) -> bool:
@@ -234,7 +247,9 @@ def _letters_like_initials(entries: Sequence[Block]) -> None:
         if match is None:
             continue
         run = [*run, (entry, match)] if match["value"] == chr(ord("A") + len(run)) else []
-        for block, found in run if len(run) >= MIN_PLAIN_NUMBERS else ():
+        if len(run) < MIN_PLAIN_NUMBERS:
+            continue
+        for block, found in run:
             if block.label is None:
                 block.text = block.full_text[found.end() :]
             block.kind = "list_item"
@@ -264,7 +279,7 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
     """Split the first point from the number on its line: "8. a) Grants" above "b) ..."."""
     for index, entry in enumerate(entries):
         point = _FIRST_POINT.match(entry.text) if entry.label is not None and entry.label[0].isdecimal() else None
-        labels = (one.label for one in entries[index + 1 :] if one.label is not None)
+        labels = (later.label for later in entries[index + 1 :] if later.label is not None)
         below = takewhile(lambda label: not label[0].isdecimal(), labels)
         if point is not None and any(is_next_label(point[1].strip("("), label.strip("(")) for label in below):
             yield replace(entry, text="")
@@ -277,7 +292,7 @@ def _without_first_points(entries: Sequence[Block]) -> Iterator[Block]:
 def with_running_numbers(entries: Sequence[Block]) -> list[Block]:
     """Turn numbers that count up into labels, and join a lone number to the text beside it."""
     _letters_like_initials(entries)
-    parts = list(_without_first_points([part for one in entries for part in _counted_lines(one)]))
+    parts = list(_without_first_points([part for entry in entries for part in _counted_lines(entry)]))
     return join_numbers(parts, _is_lone_number, join=numbered_entry)
 
 

@@ -49,7 +49,7 @@ class AgendaReading(NamedTuple):
     @property
     def indices(self) -> frozenset[int]:
         """The positions of its titles."""
-        return frozenset(one.index for one in self.series)
+        return frozenset(title.index for title in self.series)
 
 
 def choose_items(
@@ -83,27 +83,33 @@ def choose_items(
     elif is_inner_list(series):
         series = _unnumbered(unnumbered_titles(entries, start, names_part)) or series
     rules = AgendaReading(RULES, series)
-    rivals = {one.indices: one for one in _challengers(entries, start, rules, candidates, names_part)}
-    by_example = propose_by_example(entries, lambda one: one.index < start)
-    readings = [rules, *(one for one in rivals.values() if _is_rival(entries, one, rules))]
+    rivals = {reading.indices: reading for reading in _challengers(entries, start, rules, candidates, names_part)}
+    by_example = propose_by_example(entries, lambda candidate: candidate.index < start)
+    readings = [rules, *(rival for rival in rivals.values() if _is_rival(entries, rival, rules))]
     readings += [
-        one for one in _example_readings(by_example, candidates) if not series or _is_rival(entries, one, rules)
+        reading
+        for reading in _example_readings(by_example, candidates)
+        if not series or _is_rival(entries, reading, rules)
     ]
     paged = [position for position, entry in enumerate(entries) if has_page_range(entry)]
 
     def lead_needed(rival: Sequence[HeadingCandidate]) -> float:
-        return MIN_LEAD_OF_SUPERSET if series and rules.indices < {one.index for one in rival} else MIN_LEAD
+        return MIN_LEAD_OF_SUPERSET if series and rules.indices < {title.index for title in rival} else MIN_LEAD
 
     def objection(reading: Reading[Sequence[HeadingCandidate]]) -> str | None:
         return "it is a list under one of the items" if is_inner_list(reading.value) else objection_to(reading)
 
-    scored = (_scored(entries, one, paged, by_example) for one in readings)
+    scored = (_scored(entries, reading, paged, by_example) for reading in readings)
     return choose(scored, lead=lead_needed, objection=objection)
 
 
 def _is_inner_list(entries: Sequence[Block], series: Sequence[HeadingCandidate], heading: int | None) -> bool:
     """Whether a plain series has no typical item, and the standing titles above it are not items of the same list."""
-    if not series or all(one.emphasis for one in series) or _typical_of_items(entries, (one.index for one in series)):
+    if (
+        not series
+        or all(title.emphasis for title in series)
+        or _typical_of_items(entries, (title.index for title in series))
+    ):
         return False
     above = range(0 if heading is None else heading + 1, series[0].index)
     standing = [index for index in above if is_standing_title(entries[index].text)]
@@ -120,7 +126,7 @@ def _without_cover(entries: Sequence[Block], start: int, candidates: list[Headin
     typical = _typical_of_items(entries, range(start, len(entries)))
     cover = cover_numbers(candidates, typical[0]) if len(typical) >= MIN_TYPICAL_AFTER_COVER else []
     under_heading = (start, start + 1) if start else ()
-    is_agenda = any(is_operative(one.title) or one.index in under_heading for one in cover[:2])
+    is_agenda = any(is_operative(candidate.title) or candidate.index in under_heading for candidate in cover[:2])
     return candidates if is_agenda else candidates[len(cover) :]
 
 
@@ -128,11 +134,11 @@ def _without_other_lists(
     entries: Sequence[Block], series: Sequence[HeadingCandidate], names_part: Callable[[Block], bool]
 ) -> list[HeadingCandidate]:
     """Where numbers restart, drop a run that is the members, an address, or guidance beside an agenda with papers."""
-    runs = group_consecutive(series, lambda run, one: one.ordinal >= floor(run[-1].ordinal))
-    has_papers = any(has_page_range(entries[one.index]) for one in series)
+    runs = group_consecutive(series, lambda run, title: title.ordinal >= floor(run[-1].ordinal))
+    has_papers = any(has_page_range(entries[title.index]) for title in series)
 
     def is_business(run: Sequence[HeadingCandidate]) -> bool:
-        titles = [entries[one.index] for one in run]
+        titles = [entries[candidate.index] for candidate in run]
         if 2 * sum(is_certain_member(title.text) for title in titles) > len(titles):
             return False
         if run is runs[0] and len(run) == 1 and run[0].ordinal > 1 and is_place(titles[0].full_text):
@@ -147,7 +153,7 @@ def _without_other_lists(
             or any(is_standing_title(t.text) for t in titles)
         )
 
-    return [one for run in runs if len(runs) == 1 or is_business(run) for one in run]
+    return [title for run in runs if len(runs) == 1 or is_business(run) for title in run]
 
 
 def _is_enough(
@@ -178,9 +184,9 @@ def _challengers(
 ) -> Iterator[AgendaReading]:
     for series in other_series(candidates, rules.series):
         yield AgendaReading("another series of numbers", series)
-    by_index = {one.index: one for one in candidates}
+    by_index = {candidate.index: candidate for candidate in candidates}
     for proposal in propose_by_style(entries):
-        indices = [one.index for one in proposal.headings if one.index >= start]
+        indices = [heading.index for heading in proposal.headings if heading.index >= start]
         if proposal.headings[0].number is not None:
             series = [by_index[position] for position in indices if position in by_index]
             if not _joins_two_lists(series, candidates):
@@ -203,9 +209,9 @@ def _challengers(
 
 def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[HeadingCandidate]) -> Iterator[AgendaReading]:
     """The lists of items that resemble a profile's examples."""
-    by_index = {one.index: one for one in candidates}
+    by_index = {candidate.index: candidate for candidate in candidates}
     for proposal in proposals:
-        indices = [one.index for one in proposal.headings]
+        indices = [heading.index for heading in proposal.headings]
         if proposal.headings[0].number is None:
             yield AgendaReading(BY_EXAMPLE, _unnumbered(indices))
         elif all(position in by_index for position in indices):
@@ -214,9 +220,9 @@ def _example_readings(proposals: Sequence[Proposal], candidates: Sequence[Headin
 
 def _joins_two_lists(series: Sequence[HeadingCandidate], candidates: Sequence[HeadingCandidate]) -> bool:
     """Whether a series passes over a number of its own style, as from "4" of one list to "5" of the next."""
-    styles = {(one.column, one.emphasis) for one in series}
-    within = (one for one in candidates if series and series[0].index < one.index < series[-1].index)
-    return any(one not in series and (one.column, one.emphasis) in styles for one in within)
+    styles = {(title.column, title.emphasis) for title in series}
+    within = (candidate for candidate in candidates if series and series[0].index < candidate.index < series[-1].index)
+    return any(candidate not in series and (candidate.column, candidate.emphasis) in styles for candidate in within)
 
 
 def _is_rival(entries: Sequence[Block], reading: AgendaReading, rules: AgendaReading) -> bool:
@@ -244,8 +250,8 @@ def _scored(
     entries: Sequence[Block], reading: AgendaReading, paged: Sequence[int], by_example: Sequence[Proposal]
 ) -> Reading[Sequence[HeadingCandidate]]:
     """Score a reading by its numbers, titles and style, and by the page ranges that it accounts for."""
-    headings = tuple(describe_heading(entries, one.index, numbered=bool(one.value)) for one in reading.series)
-    top_level = [head for head, one in zip(headings, reading.series, strict=True) if one.ordinal.is_integer()]
+    headings = tuple(describe_heading(entries, title.index, numbered=bool(title.value)) for title in reading.series)
+    top_level = [head for head, title in zip(headings, reading.series, strict=True) if title.ordinal.is_integer()]
     score = score_outline(entries, top_level or headings, is_usual_title=is_standing_title)
     if reading.source == RULES and headings and not reading.series[0].number:  # a list needs no text under its titles
         score = max(score, MIN_PLAUSIBLE_SCORE)

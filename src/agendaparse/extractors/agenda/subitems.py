@@ -46,12 +46,13 @@ def mark_sub_items(entries: Sequence[Block], *, partial: bool = False) -> None:
             items[-1].append(entry)
     for item in items:
         series = _lettered(item, partial=partial)
-        for index in series if series and _are_items(item, series) else ():
-            label = _label(item[index])
-            item[index].set_role(
-                Role(RoleName.SUB_ITEM, "is lettered, and could be an item of its own", RoleName.DESCRIPTION)
-            )
-            item[index].number = replace(label, depth=level_of(item[0]) + 1) if label else None
+        if series and _are_items(item, series):
+            for index in series:
+                label = _label(item[index])
+                item[index].set_role(
+                    Role(RoleName.SUB_ITEM, "is lettered, and could be an item of its own", RoleName.DESCRIPTION)
+                )
+                item[index].number = replace(label, depth=level_of(item[0]) + 1) if label else None
         _mark_by_number(item)
         _mark_by_own_series(item)
         _mark_by_pages(item)
@@ -69,9 +70,11 @@ def _mark_by_number(item: Sequence[Block]) -> None:
 def _mark_by_own_series(item: Sequence[Block]) -> None:
     """Mark the bold titles that have consecutive numbers of another kind, such as those of reports: "14/31"."""
     titles = (entry for entry in item if entry.bold and entry.has_role(RoleName.DESCRIPTION))
-    found = [(one, number) for one in titles if (number := parse_number(one.full_text)) and "/" in number.value]
+    found = [(title, number) for title in titles if (number := parse_number(title.full_text)) and "/" in number.value]
     sums = [sum(integers_in(number.value)) for _, number in found]
-    for entry, number in found if {b - a for a, b in pairwise(sums)} == {1} else ():
+    if {b - a for a, b in pairwise(sums)} != {1}:
+        return
+    for entry, number in found:
         entry.label, entry.text = number.raw, entry.full_text[number.end :]
         entry.set_role(Role(RoleName.SUB_ITEM, "is numbered in a series of its own", RoleName.DESCRIPTION))
         entry.number = item_number(number.value, level_of(item[0]) + 1)
@@ -129,7 +132,7 @@ def _lettered(entries: list[Block], *, partial: bool) -> list[int]:
 
 def _is_nested(entry: Block, above: Sequence[Block]) -> bool:
     """Whether a number is in a list from 1 that is indented under a point. `above` starts with that point."""
-    return is_indented(entry, above[0]) and any(one.numeral == "1" for one in (*above[1:], entry))
+    return is_indented(entry, above[0]) and any(block.numeral == "1" for block in (*above[1:], entry))
 
 
 def _has_own_pages(entries: Sequence[Block], points: Sequence[int]) -> bool:
@@ -189,5 +192,6 @@ def _moves_titles(lead_in: str, texts: Sequence[str]) -> bool:
 
 def _is_note(entry: Block) -> bool:
     """Whether a point is a long sentence; one with a number need not be long."""
-    ends, long = entry.text.rstrip().endswith("."), len(entry.text.split()) > MAX_TITLE_WORDS
+    ends = entry.text.rstrip().endswith(".")
+    long = len(entry.text.split()) > MAX_TITLE_WORDS
     return (ends or long) if (entry.label or "")[:1].isdecimal() else (ends and long)

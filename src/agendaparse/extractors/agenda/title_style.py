@@ -52,12 +52,13 @@ class TitleStyle:
         own_left, edge = text_left(entry), text_left(title)
         if own_left is None or edge is None or own_left >= edge - ALIGNED_PT:
             return False
-        described = (text_left(one) for one in self._listed if one.has_role(RoleName.DESCRIPTION))
+        described = (text_left(block) for block in self._listed if block.has_role(RoleName.DESCRIPTION))
         return round(own_left) not in {round(left) for left in described if left is not None}
 
     def is_at_right(self, entry: Block) -> bool:
         """Whether a paragraph starts right of the middle, like "For Decision" under its item."""
-        left, boxes = text_left(entry), [box for title in self._titles if (box := title.first_line_box) is not None]
+        left = text_left(entry)
+        boxes = [box for title in self._titles if (box := title.first_line_box) is not None]
         return left is not None and bool(boxes) and left > (min(b.x0 for b in boxes) + max(b.x1 for b in boxes)) / 2
 
     def belongs(self, index: int) -> bool:

@@ -21,7 +21,12 @@ MIN_PRESENTERS = 3  # that show names after titles to be a habit, rather than th
 MIN_RECURRING_NAMES = 2
 TAIL_WINDOW = 75  # characters at the end of a title in which its presenters are looked for
 
-_TAIL = regex.compile(r"\s?[-–—]\s(?P<tail>(?:[^–—()-]|-(?!\s)){4,70})$|(?:^|\s)\((?P<tail>[^()]{4,70})\)$")
+_TAIL = regex.compile(
+    r"""  \s? [-–—] \s (?P<tail> (?: [^–—()-] | -(?!\s) ){4,70} ) $     # "Pier repairs - Cllr Ash-Elm"
+        | (?:^|\s) \( (?P<tail> [^()]{4,70} ) \) $                     # "Pier repairs (Town Clerk)"
+    """,
+    regex.VERBOSE,
+)
 _BETWEEN_PEOPLE = regex.compile(r",\s|\s(?:and|&)\s|\s?/\s?")
 _DESCRIPTION = Role(RoleName.DESCRIPTION, "is printed beside the title")
 

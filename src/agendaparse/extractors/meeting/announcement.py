@@ -113,7 +113,8 @@ def find_announcement(
     committee = committee_of(front, council, title, chooser)
     if date is None and committee is None and council is None:
         return None
-    signatures, notices = signatures_of(front), notices_of(front)
+    signatures = signatures_of(front)
+    notices = notices_of(front)
     return Announcement(
         council=council,
         committee=committee,
@@ -150,7 +151,7 @@ def _kind(front: FrontMatter) -> MeetingKind | None:
 def _contact_lines(
     front: FrontMatter, signatures: Sequence[SummonsSignature], notices: Sequence[Block]
 ) -> list[ContactLine[Block]]:
-    signed = {id(one.lines[0]) for one in signatures}
+    signed = {id(signature.lines[0]) for signature in signatures}
     skipped = {id(block) for block in notices}
     texts: list[ContactLine[Block]] = []
     for line in front.column_order or front.lines:

@@ -74,7 +74,11 @@ SAME_SIZE_PT = 0.5
 _NAME = attrgetter("name")
 _SESSION = regex.compile(r"(?:ordinary|regular|extraordinary|special)\s+meeting\b(?!\s+of\b)", regex.IGNORECASE)
 _OWN_SESSION = regex.compile(
-    r"(?i)(?:minutes\sof\s(?:the|an?)\s)?(?:annual|budget|(?:extra)?ordinary|special)\smeeting(?:$|\s(?:held|on)\s)"
+    r"""(?: minutes \s of \s (?:the|an?) \s )?
+        (?: annual | budget | (?:extra)?ordinary | special ) \s meeting     # "Annual Meeting"
+        (?: $ | \s (?:held|on) \s )                                        # "Minutes of a special meeting held online"
+    """,
+    regex.IX,
 )
 
 
@@ -173,9 +177,9 @@ def _agreeing(candidates: list[_CommitteeCandidate], title: PackTitle | None) ->
     """The candidates that the document's title confirms: the same name, or else a name with a word in common."""
     if title is None:
         return candidates
-    same = [one for one in candidates if _name_key(one.body.name) == _name_key(title.committee)]
+    same = [candidate for candidate in candidates if _name_key(candidate.body.name) == _name_key(title.committee)]
     words = set(_name_key(title.committee).split()) - {"and", "the", "of"}
-    return same or [one for one in candidates if words & set(_name_key(one.body.name).split())]
+    return same or [candidate for candidate in candidates if words & set(_name_key(candidate.body.name).split())]
 
 
 def _ranked(candidates: Sequence[_CommitteeCandidate]) -> Iterator[NamedBody]:
@@ -193,9 +197,9 @@ def _ranked(candidates: Sequence[_CommitteeCandidate]) -> Iterator[NamedBody]:
 
 def _full_name(best: NamedBody, bodies: Sequence[NamedBody]) -> NamedBody:
     if not is_full_council(best.name):  # "Policy Committee" on a line of its own may end a longer name
-        best = next((one for one in bodies if fold(one.name).endswith(f" {fold(best.name)}")), best)
+        best = next((body for body in bodies if fold(body.name).endswith(f" {fold(best.name)}")), best)
     # "Ashby Council Policy Committee" above "Minutes of the Policy Committee"
-    return next((one for one in bodies if fold(best.name).endswith(f" council {fold(one.name)}")), best)
+    return next((body for body in bodies if fold(best.name).endswith(f" council {fold(body.name)}")), best)
 
 
 def _deciding_member(front: FrontMatter) -> NamedBody | None:
@@ -313,7 +317,11 @@ def _is_address(text: str) -> bool:
 
 
 def _in_sentences(front: FrontMatter) -> Iterator[_CommitteeCandidate]:
-    statements = (one for one in statements_of(front) if one.before_items and len(one.text) <= MAX_STATEMENT_CHARS)
+    statements = (
+        statement
+        for statement in statements_of(front)
+        if statement.before_items and len(statement.text) <= MAX_STATEMENT_CHARS
+    )
     for position, statement in enumerate(statements):
         later = LATER_PAGE if statement.lines[0].first_page != front.lines[0].first_page else 0.0
         if (addressed := addressed_body(statement.text)) is not None:

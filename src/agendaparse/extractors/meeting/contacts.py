@@ -24,9 +24,11 @@ _SWITCHBOARD = regex.compile(r"(?:switchboard|customer\s+services?|contact\s+cen
 
 def meeting_contacts(meeting: Announcement, ctx: Context) -> tuple[Contact, ...]:
     """Build the contacts on a front sheet, without the switchboard, a general mailbox or a mere signatory."""
-    signatories = {one.name.casefold() for one in meeting.signatures}
+    signatories = {signature.name.casefold() for signature in meeting.signatures}
     printed = read_contact_lines(line for line in meeting.contact_lines if not _SWITCHBOARD.fullmatch(line.text))
-    has_other_name = any(one.name and one.reachable and one.name.casefold() not in signatories for one in printed)
+    has_other_name = any(
+        contact.name and contact.reachable and contact.name.casefold() not in signatories for contact in printed
+    )
 
     def is_contact(found: ContactFields[Block]) -> bool:
         has_own_mailbox = found.email is not None and _GENERAL_MAILBOX.match(found.email) is None
@@ -38,5 +40,7 @@ def meeting_contacts(meeting: Announcement, ctx: Context) -> tuple[Contact, ...]
     contacts = list(filter(is_contact, printed))
     if not contacts:  # a notice may be the only place that says whom to ask
         in_notices = read_contact_lines(ContactLine(text, [block]) for text, block in meeting.notices)
-        contacts = [one for one in in_notices if one.name and one.reachable and not is_team(one.name)]
-    return tuple(build_contact(one, ctx) for one in contacts)
+        contacts = [
+            contact for contact in in_notices if contact.name and contact.reachable and not is_team(contact.name)
+        ]
+    return tuple(build_contact(contact, ctx) for contact in contacts)

@@ -62,7 +62,11 @@ _FULL_IN_PLACE = regex.compile(r"full\s\w+(?:\s(?:and|&)\s\w+)?\sparish\scouncil
 _COUNCIL_OF = regex.compile(r"council\s+of\s+the\s", regex.IGNORECASE)
 _BRACKETS = regex.compile(r"\([^()]*\)?")
 _CALLED_IN_WELSH = regex.compile(
-    r"\b(?:n?gh?yfarfod|cyfarfod|[cg]yn?h[ae]l\p{L}+|pwyllgor|dyddiad|rhaglen|cofnodion)\b", regex.IGNORECASE
+    r"""\b (?: n?gh?yfarfod | cyfarfod                       # meeting: "cyfarfod", "yng nghyfarfod"
+             | [cg]yn?h[ae]l \p{L}+                          # is held: "cynhelir", "a gynhaliwyd"
+             | pwyllgor | dyddiad | rhaglen | cofnodion      # committee, date, agenda, minutes
+           ) \b""",
+    regex.IX,
 )
 _CALLED_IN_ENGLISH = regex.compile(r"^(?:notice\s+of\s+meeting|minutes\s+of)\b", regex.IGNORECASE)
 _OWN_MINUTES = regex.compile(  # before the name of the council that confirms them
@@ -147,12 +151,12 @@ def _printed_council(front: FrontMatter) -> NamedBody | None:
 def _names_in_titles(front: FrontMatter) -> Iterator[NamedBody]:
     """Councils in the title or the summons, then other publishers at the top of the heading or in its running head."""
     titles = [
-        (one.text, one.lines)
-        for one in statements_of(front)
-        if one.before_items
-        and len(one.text) < MAX_TITLE_CHARS
-        and not front.lists_member(one.lines[0])
-        and not _represents(front, one.lines[0])
+        (statement.text, statement.lines)
+        for statement in statements_of(front)
+        if statement.before_items
+        and len(statement.text) < MAX_TITLE_CHARS
+        and not front.lists_member(statement.lines[0])
+        and not _represents(front, statement.lines[0])
     ]
     letterhead = [(line.text.strip(" .,:"), [line]) for line in front.before_items[:LETTERHEAD_LINES]]
     summons = [(text, lines) for text, lines in titles if any(bodies_that_meet(text))]
@@ -183,7 +187,9 @@ def _as_in_sentence(body: NamedBody, front: FrontMatter) -> NamedBody:
         if other is None:
             continue
         is_respaced = len(other.split()) < len(words) and fold(other).replace(" ", "") == "".join(words)
-        is_longer = fold(other).endswith(f" {fold(body.name)}") and any(one is body.lines[0] for one in statement.lines)
+        is_longer = fold(other).endswith(f" {fold(body.name)}") and any(
+            line is body.lines[0] for line in statement.lines
+        )
         is_wrapped = is_longer and any(name.startswith(other) for name in bodies_that_meet(statement.text))
         if is_respaced or is_wrapped:
             return NamedBody(other, "printed", statement.lines)
@@ -373,7 +379,8 @@ def _place_of(name: str) -> str:
 def _fits(name: str, domains: set[str]) -> bool:
     """Whether an e-mail domain holds the place in a council's name, or is its initials ("lbea.gov.uk")."""
     words = [word for word in name.split() if word not in ("of", "and", "the", "&")]
-    place, initials = _place_of(name), "".join(word[0] for word in words)
+    place = _place_of(name)
+    initials = "".join(word[0] for word in words)
     return any((len(place) > 3 and place in domain) or domain.startswith(f"{initials}.") for domain in domains)
 
 

@@ -77,8 +77,10 @@ _TITLE_IN_PACK = regex.compile(  # before the date of minutes: "Previous Minutes
     r"(?i)(?:\w+\s\w{1,2}\s?[:–-]\s)?(?:(?:previous|last)\s(?:meeting\s)?)?minutes(?:\sof)?[\s:,(–-]+"
 )
 _END_TIME = regex.compile(
-    r"\b(?:end(?:s|ing)?|finish\w*|close[sd]?|conclude\w*|until|till|no\s+later|register|by|before)\b[^.]{0,25}$",
-    regex.IGNORECASE,
+    r"""\b (?: end(?:s|ing)? | finish\w* | close[sd]? | conclude\w* | until | till     # "The meeting closed at"
+             | no \s+ later | register | by | before                                  # "Send your questions by"
+           ) \b [^.]{0,25} $""",
+    regex.IX,
 )
 _TIME_LABEL = regex.compile(
     rf"""
@@ -148,7 +150,7 @@ def find_meeting_dates(front: FrontMatter, properties: Mapping[str, str]) -> lis
     found = _weighted_dates(front)
     if found and found[0].weight >= OF_MEETING:
         return found
-    if timed := [one for one in _of_running_heads(front) if _is_followed_by_time(one)]:
+    if timed := [mention for mention in _of_running_heads(front) if _is_followed_by_time(mention)]:
         return [replace(timed[0], weight=OF_MEETING)]  # the heading is repeated above the list of items
     for mention in _weighted_dates(front, default_year=LEAP_YEAR):
         if mention.date.year_from != "default" or (found and mention.weight < OF_MEETING):
@@ -163,7 +165,9 @@ def announced(mentions: list[MeetingDate]) -> MeetingDate | None:
     """The date that a notice announces. Of dates on their own it is the latest, since a letter predates its meeting."""
     if not mentions or mentions[0].weight >= OF_MEETING:
         return mentions[0] if mentions else None
-    return max((one for one in mentions if one.weight == mentions[0].weight), key=lambda one: one.date.date)
+    return max(
+        (mention for mention in mentions if mention.weight == mentions[0].weight), key=lambda mention: mention.date.date
+    )
 
 
 def _of_running_heads(front: FrontMatter) -> Iterator[MeetingDate]:
@@ -243,7 +247,8 @@ def _weight(date: DateText, text: str, line: Block) -> float:
     sentence = last_sentence(before)
     if PUBLISHED.search(before) or _NEXT.search(sentence) or _REPLACED.search(sentence):
         return 0.0
-    titled, of_meeting = _TITLED.match(sentence) is not None, MEETING_WORDS.search(sentence) is not None
+    titled = _TITLED.match(sentence) is not None
+    of_meeting = MEETING_WORDS.search(sentence) is not None
     if titled and _PREDICATE.match(after):
         return 0.0
     if not (of_meeting or titled) and _OTHER_DATE.search(sentence):
@@ -273,7 +278,7 @@ def time_of(
     front: FrontMatter, mentions: list[MeetingDate], chosen: MeetingDate | None
 ) -> tuple[TimeText, Block] | None:
     """The start time of the meeting, and its line."""
-    same_date = [one for one in mentions if chosen is not None and one.date.date == chosen.date.date]
+    same_date = [mention for mention in mentions if chosen is not None and mention.date.date == chosen.date.date]
     preliminary = None  # if no other time is printed, the briefing or visit is the meeting
     for time, line in chain(_times_with_date(same_date), _labelled_times(front), _other_times(front, same_date)):
         if not is_preliminary(time, line.text):
@@ -291,7 +296,9 @@ def _times_with_date(mentions: list[MeetingDate]) -> Iterator[tuple[TimeText, Bl
 def _labelled_times(front: FrontMatter) -> Iterator[tuple[TimeText, Block]]:
     for line in front.before_items:
         label = _TIME_LABEL.match(line.text)
-        for text, value in front.values_of(line, label.end()) if label is not None else ():
+        if label is None:
+            continue
+        for text, value in front.values_of(line, label.end()):
             yield from ((time, value) for time in find_meeting_times(text) or find_meeting_times(f"at {text}"))
 
 
@@ -306,10 +313,12 @@ def _other_times(front: FrontMatter, mentions: list[MeetingDate]) -> Iterator[tu
         is_start = _ONLY_TIME.fullmatch(rest) or (len(rest) < MAX_SENTENCE_CHARS and _LEAD_TIME.search(rest))
         if is_start or _ONLY_MEETING.fullmatch(rest) or (index < len(under_date) and len(rest) < TIME_AFTER_CHARS):
             yield times[0], line
-    for one in statements_of(front):  # a sentence that wraps, under the date
-        if one.before_items and _HELD.match(one.text) and not find_dates(one.text):
-            times = find_meeting_times(one.text)[:1]
-            yield from ((time, one.lines[-1]) for time in times if not _END_TIME.search(one.text[: time.start]))
+    for statement in statements_of(front):  # a sentence that wraps, under the date
+        if statement.before_items and _HELD.match(statement.text) and not find_dates(statement.text):
+            times = find_meeting_times(statement.text)[:1]
+            yield from (
+                (time, statement.lines[-1]) for time in times if not _END_TIME.search(statement.text[: time.start])
+            )
 
 
 def _times_after(mention: MeetingDate) -> Iterator[TimeText]:

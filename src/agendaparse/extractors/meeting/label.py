@@ -55,9 +55,9 @@ def with_supplements(agenda: Agenda, papers: Sequence[Paper]) -> Agenda:
     if len(runs) < 2 or agenda.supplements:
         return agenda
     fronts = [label_front_sheet(sheets, {}) for sheets in runs]
-    own = [one.agenda for one in fronts if _is_same_meeting(one.announcement, fronts[0].announcement)]
-    main = min(own, key=lambda one: (not one.listed, one.supplement), default=agenda)
-    supplements = [one for one in own if one.supplement and one is not main]
+    own = [front.agenda for front in fronts if _is_same_meeting(front.announcement, fronts[0].announcement)]
+    main = min(own, key=lambda candidate: (not candidate.listed, candidate.supplement), default=agenda)
+    supplements = [candidate for candidate in own if candidate.supplement and candidate is not main]
     return replace(main, supplements=supplements) if supplements else agenda
 
 
@@ -74,7 +74,7 @@ def label_front_sheet(
     runs = _front_sheets(papers)  # that of the agenda, which a supplement may precede, or else the first
     sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(_items_of(run)), default=None)
     if not sheets:
-        top = (one.text for paper in papers[:1] for one in islice(blocks_in(paper.items), MAX_TITLE_BLOCKS))
+        top = (block.text for paper in papers[:1] for block in islice(blocks_in(paper.items), MAX_TITLE_BLOCKS))
         body = next((text for text in top if mentions_committee(text) and is_committee(text)), None)
         return FrontSheet(members=with_roles(_membership(None, papers), None, body))
     items = _items_of(sheets)

@@ -97,7 +97,10 @@ class FrontMatter:
     def heads(self) -> list[Furniture]:
         """The running heads of the first page, such as a letterhead that every paper repeats."""
         return [
-            one for page in self.pages[:1] for one in page.furniture if one.kind == "running_head" and one.rotation == 0
+            furniture
+            for page in self.pages[:1]
+            for furniture in page.furniture
+            if furniture.kind == "running_head" and furniture.rotation == 0
         ]
 
     @property
@@ -128,23 +131,23 @@ class FrontMatter:
     def right_of(self, line: Block) -> Block | None:
         """The line to the right of a line, such as the value beside a label."""
         in_row = [
-            one
-            for one in self.lines
-            if line.position.shares_row(one.position) and one.position.column > line.position.column
+            other
+            for other in self.lines
+            if line.position.shares_row(other.position) and other.position.column > line.position.column
         ]
         if in_row:
-            return min(in_row, key=lambda one: one.position.column)
+            return min(in_row, key=lambda other: other.position.column)
         if line.first_line_box is None:
             return self.after(line)
         found = min(filter(line.is_left_of, self.lines), key=lambda o: o.left, default=None)
         above = found  # a label may be vertically centred on its value
         while above is not None and self.left_of(above) in (None, line):
-            found, above = above, next((one for one in self.lines if is_directly_below(one, found)), None)
+            found, above = above, next((other for other in self.lines if is_directly_below(other, found)), None)
         return found
 
     def left_of(self, line: Block) -> Block | None:
         """The line to the left of a line, such as the label of a value."""
-        return next((one for one in self.lines if one.is_left_of(line)), None)
+        return next((other for other in self.lines if other.is_left_of(line)), None)
 
     def values_of(self, line: Block, end: int) -> Iterator[tuple[str, Block]]:
         """The candidate values of a label that ends at `end`: the rest of its line, else the text beside or below."""
@@ -152,7 +155,11 @@ class FrontMatter:
             labels = (label.start() for label in LABEL.finditer(rest) if ":" in label.group())
             yield rest[: next(labels, None)].rstrip(), line
         else:
-            yield from ((one.text, one) for one in (self.right_of(line), self.below(line)) if one is not None)
+            yield from (
+                (neighbour.text, neighbour)
+                for neighbour in (self.right_of(line), self.below(line))
+                if neighbour is not None
+            )
 
     def below(self, line: Block) -> Block | None:
         """The next line in the same column."""
@@ -160,23 +167,24 @@ class FrontMatter:
         if box is None:
             return self.after(line) if line.position.table is None else self._below_in_table(line)
         centred = ESTIMATED_CENTRE_PT if line.style is not None and line.style.font == GRID_FONT else ALIGNED_PT
-        lower = (one for one in self.lines if follows_below(line, one, MAX_STEP_LINES))
-        in_column = (one for one in lower if _same_column(box, one.lines[0].box, centred))
-        return min(in_column, key=lambda one: one.lines[0].box.top, default=None)
+        lower = (other for other in self.lines if follows_below(line, other, MAX_STEP_LINES))
+        in_column = (other for other in lower if _same_column(box, other.lines[0].box, centred))
+        return min(in_column, key=lambda other: other.lines[0].box.top, default=None)
 
     def _below_in_table(self, line: Block) -> Block | None:
         """The next line of a cell without geometry, or else the first line of the cell under it."""
-        position, following = line.position, self.after(line)
+        position = line.position
+        following = self.after(line)
         if following is not None and following.position == position:
             return following
-        in_table = (one for one in self.lines if one.position.table is position.table)
+        in_table = (other for other in self.lines if other.position.table is position.table)
         return next(
             (o for o in in_table if o.position.row > position.row and o.position.column == position.column), None
         )
 
     def after(self, line: Block) -> Block | None:
         """The next line in reading order."""
-        index = next((i for i, one in enumerate(self.lines) if one is line), None)
+        index = next((i for i, other in enumerate(self.lines) if other is line), None)
         if index is None or index + 1 >= len(self.lines):
             return None
         return self.lines[index + 1]
@@ -202,7 +210,8 @@ def front_matter(pages: Sequence[PageLayout], items: Iterable[Item], agenda: Age
     """
     blocks = list(with_positions(items))
     order = {id(block): index for index, (block, _) in enumerate(blocks)}
-    listed, used = agenda.item_blocks, agenda.used
+    listed = agenda.item_blocks
+    used = agenda.used
 
     def order_of(block: Block, line: int) -> tuple[int, float]:
         """The position of a block's line: on its page, or in reading order for a source without geometry."""
@@ -273,7 +282,7 @@ def _lines(block: Block, role: Role, position: Position) -> Iterator[Block]:
     parts: list[tuple[str, list[Line]]] = [] if block.lines else [(part.strip(), []) for part in text.split("\n")]
     for line in block.lines:
         segments = [part for segment in line.segments for part in cut_segment(segment, _starts_contact_label)]
-        parts += [(one.text, [line if len(segments) == 1 else Line(line.page, [one])]) for one in segments]
+        parts += [(segment.text, [line if len(segments) == 1 else Line(line.page, [segment])]) for segment in segments]
     for text, lines in parts:
         if text:
             copy = block.copy(position)

@@ -38,8 +38,8 @@ def extract_meeting(sheet: FrontSheet, ctx: Context) -> Meeting | None:
         supplement=found.supplement,
         contacts=meeting_contacts(found, ctx),
         signatories=tuple(
-            Signatory(name=one.name, role=one.role, where=ctx.where(one.lines))
-            for one in {one.name: one for one in found.signatures}.values()
+            Signatory(name=signature.name, role=signature.role, where=ctx.where(signature.lines))
+            for signature in {signature.name: signature for signature in found.signatures}.values()
         ),
         notices=tuple(text for text, _ in found.notices),
         where=tuple(sorted(evidence, key=lambda place: place.page or 0)),
@@ -58,7 +58,8 @@ def note_date(mention: MeetingDate, ctx: Context) -> None:
 
 def _date(found: Announcement, ctx: Context) -> dt.date | None:
     """The printed date, checked against its weekday and the document's title; otherwise the date in that title."""
-    title, mention = found.pack_title, found.date
+    title = found.pack_title
+    mention = found.date
     if mention is None:
         if title is not None:
             _note_property("date", title.date.isoformat(), ctx)

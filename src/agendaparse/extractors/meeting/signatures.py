@@ -16,7 +16,11 @@ from agendaparse.grammar.reports.contact_labels import BEFORE_NAME, is_contact_l
 from agendaparse.grammar.reports.contacts import find_telephones
 
 _SIGNED = regex.compile(
-    r"^(?:signed(?:\s+by)?|by\s+order(?:\s+of\s+the\s+council)?|llofnodwyd)\s*[:.…_\-]*\s*", regex.IGNORECASE
+    r"""^ (?: signed (?:\s+ by)?                                # "Signed:", "Signed by"
+            | by \s+ order (?: \s+ of \s+ the \s+ council )?    # "By order of the Council"
+            | llofnodwyd
+          ) \s* [:.…_\-]* \s*""",
+    regex.IX,
 )
 _CLOSES = regex.compile(r"yours\s+(?:sincerely|faithfully|truly)\b", regex.IGNORECASE)
 _PROPER = regex.compile(
@@ -39,15 +43,18 @@ class SummonsSignature(NamedTuple):
 
 def signatures_of(front: FrontMatter) -> list[SummonsSignature]:
     """The signatures after the items, at the end of a letter, or under a summons before the items."""
-    after = [one for line in front.after_items if (one := _signature(front, line)) is not None]
+    after = [signature for line in front.after_items if (signature := _signature(front, line)) is not None]
     if after or front.letter:
         return after
-    return [one for line in front.before_items if (one := _signature(front, line, summons=True)) is not None]
+    return [
+        signature for line in front.before_items if (signature := _signature(front, line, summons=True)) is not None
+    ]
 
 
 def _signature(front: FrontMatter, line: Block, *, summons: bool = False) -> SummonsSignature | None:
     """The signature that starts on a line. Without "Signed" or "Yours sincerely" it needs a job title."""
-    above, prefix = _above(front, line), _SIGNED.match(line.text)
+    above = _above(front, line)
+    prefix = _SIGNED.match(line.text)
     is_signed = prefix is not None or _CLOSES.match(above) is not None
     text = _without_dates(_DOTS.sub(" ", line.text[prefix.end() :] if prefix else line.text).strip(" .,:"))
     if (len(text) > MAX_LINE_CHARS and not prefix) or (is_contact_line(text) and not is_signed):
@@ -79,7 +86,7 @@ def _signatory(text: str, *, whole_line: bool) -> PersonText | None:
 
 def _above(front: FrontMatter, line: Block) -> str:
     """The line before a line, in reading order."""
-    index = next((index for index, one in enumerate(front.lines) if one is line), 0)
+    index = next((index for index, other in enumerate(front.lines) if other is line), 0)
     return front.lines[index - 1].text if index else ""
 
 

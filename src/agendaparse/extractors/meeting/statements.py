@@ -61,7 +61,8 @@ def _statements(front: FrontMatter) -> list[FrontStatement]:
     found: list[FrontStatement] = []
     last: Block | None = None
     for lines in front.blocks:
-        block, before_items = lines[0].sources[0], is_before_items(lines[0])
+        block = lines[0].sources[0]
+        before_items = is_before_items(lines[0])
         text = f"{block.label} {block.text}" if block.label else block.text
         if len(lines) > 1 and is_agenda_heading(lines[-1].text):  # set as the last line of the title
             text, lines = text.removesuffix(lines[-1].text).rstrip(), lines[:-1]

@@ -86,7 +86,12 @@ _CONNECTORS = regex.compile(
     """,
     regex.IGNORECASE | regex.VERBOSE,
 )
-_DANGLING = regex.compile(r"(?:,?\s(?:an?|(?i:the|and|or|of|for|to|with|by|at|on(?:\s\w+day)?|in))){1,3}$|\s\([^()]*$")
+_DANGLING = regex.compile(
+    r"""  (?: ,? \s (?: an? | (?i: the|and|or|of|for|to|with|by|at|on(?:\s\w+day)?|in ) ) ){1,3} $  # "Hall on Monday"
+        | \s \( [^()]* $                                                                        # "Hall (side door"
+    """,
+    regex.VERBOSE,
+)
 _INVITATION = regex.compile(  # after the place: "... and all are welcome"
     r"(?i)[ ,.;–-]{1,3}(?:(?:where|and(?=\s(?:all|\w+one|you|the|members|press|public|local|residents|parishioners)\b))"
     r"\s(?:\w+\s){1,4}|(?:all|everyone)\s)(?:is|are)\s(?:\w+\s)?(?:welcome|invited).*"
@@ -132,9 +137,11 @@ def venue_of(
         return found
     lines = front.before_items
     if found is not None and is_place(found[0]):  # a listed address above it and the date is that of the letterhead
-        stated = [*found[1], *(line for one in mentions[:1] for line in one.lines)]
+        stated = [*found[1], *(line for mention in mentions[:1] for line in mention.lines)]
         below = dropwhile(lambda line: line not in stated, lines)
-        lines = [one for one in below if one in stated or MEETING_WORDS.search(one.text) or not _VERB.search(one.text)]
+        lines = [
+            line for line in below if line in stated or MEETING_WORDS.search(line.text) or not _VERB.search(line.text)
+        ]
     return chooser.choose("venue", [find_known_venue(lines, found[0] if found else None), found], itemgetter(0))
 
 
@@ -155,9 +162,12 @@ def _venues(front: FrontMatter, mentions: Sequence[MeetingDate]) -> Iterator[tup
 
     That the meeting is online comes last, because one that also has a room is held there.
     """
-    yield from ((place, one.lines) for one in mentions for place in _in_sentence(one.text))
+    yield from ((place, mention.lines) for mention in mentions for place in _in_sentence(mention.text))
     yield from (
-        (join_line_texts(lines).strip(" ,.;"), lines) for one in mentions for lines in _near_date(front, one) if lines
+        (join_line_texts(lines).strip(" ,.;"), lines)
+        for mention in mentions
+        for lines in _near_date(front, mention)
+        if lines
     )
     for statement in statements_of(front):
         is_about_meeting = (MEETING_WORDS if statement.before_items else _HELD).search(statement.text)
@@ -173,10 +183,14 @@ def _labelled(front: FrontMatter, line: Block) -> tuple[str, list[Block]] | None
     label = _LABEL.match(line.text) or _LABEL_INSIDE.search(line.text)  # "Time: 7 pm Venue: Village Hall"
     if label is None or len(line.text) > MAX_VENUE_CHARS:
         return None
-    values = [one for one in front.values_of(line, label.end()) if one[1] is line or not _LABEL.match(one[0])]
+    values = [
+        candidate
+        for candidate in front.values_of(line, label.end())
+        if candidate[1] is line or not _LABEL.match(candidate[0])
+    ]
     if not values:
         return None
-    text, value = next((one for one in values if is_place(one[0])), values[0])
+    text, value = next((candidate for candidate in values if is_place(candidate[0])), values[0])
     lines = [value]
     while len(lines) < MAX_LINES and (below := front.below(lines[-1])) is not None and not _is_other_text(below.text):
         in_value_column = value is not line and _is_in_value_column(front, line, lines[-1], below)
@@ -269,7 +283,7 @@ def _near_date(front: FrontMatter, mention: MeetingDate) -> Iterator[list[Block]
         yield [replace(line, text=place)]
     yield _lines_from(front, front.below(line))
     yield _lines_from(front, _below_paragraph(front, line))
-    above = next((one for one in front.before_items if front.below(one) is line), None)
+    above = next((other for other in front.before_items if front.below(other) is line), None)
     if above is not None and (place := _place_on(above)):
         yield [replace(above, text=place)]
     if line.position.table is not None and (beside := front.right_of(line)) is not None:

@@ -20,7 +20,12 @@ from agendaparse.grammar.names.person import is_clerk, name_shaped
 from agendaparse.grammar.text import join_lines
 from agendaparse.utils.grouping import group_consecutive
 
-_SURNAME_FIRST = regex.compile(r"(?P<surname>\p{Lu}[\p{L}'’-]+), (?P<given>\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)?)(?=$| \()")
+_SURNAME_FIRST = regex.compile(
+    r"""(?P<surname> \p{Lu} [\p{L}'’-]+ ) ,\ (?P<given> \p{Lu}\p{Ll}+ (?: \ \p{Lu}\p{Ll}+ )? )   # "Ash, Mary Jo"
+        (?= $ | \ \( )                                                                          # "Elm, Tom (Chair)"
+    """,
+    regex.VERBOSE,
+)
 _NO_VALUE = regex.compile(r"(?i)^(?:n/a|none)$|\s*\(\d+\)$")  # and the number of seats in "Labour (3)"
 
 Row = list[TextCell]

@@ -112,7 +112,7 @@ class _MembershipSection:
         people = members_in(segment.text, office=self.office, trusted=self.trusted)
         if people or not self.has_surnames or self.office is not None:
             return people
-        return [replace(one, office=None) for one in members_in(segment.text, office="Councillor")]
+        return [replace(person, office=None) for person in members_in(segment.text, office="Councillor")]
 
 
 @dataclass(slots=True)
@@ -131,7 +131,7 @@ class _MembershipList:
         return bool(self.active) and all(section.role in CHAIR_ROLES for section in self.sections if section.rows)
 
     def section_at(self, segment: TextCell) -> _MembershipSection | None:
-        return next((one for one in reversed(self.active) if one.left <= segment.box.mid_x), None)
+        return next((section for section in reversed(self.active) if section.left <= segment.box.mid_x), None)
 
 
 def find_members(lines: Sequence[Block]) -> list[ListedMember]:
@@ -140,7 +140,7 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
     if len(parts) == 1 and (members := _list_alone(parts[0])):
         return members
     lists = (found for rows in parts for found in _read_lists(rows, _MembershipList()))
-    for found in sorted(lists, key=lambda one: not one.headed):
+    for found in sorted(lists, key=lambda candidate: not candidate.headed):
         members = _members(found)
         is_long_enough = len(members) >= (MIN_UNDER_HEADING if found.headed else MIN_WITHOUT_HEADING)
         has_ward = found.headed and any(member.ward for member in members)
@@ -184,8 +184,10 @@ def with_commas_restored(members: Sequence[ListedMember], blocks: Iterable[Block
 
 def with_roles(members: Sequence[ListedMember], council: str | None, body: str | None) -> list[ListedMember]:
     """The members with the roles that they have in the body that meets."""
-    roles = roles_at(council, body, [(one.person, one.role) for one in members])
-    return [one._replace(role=cast("MemberRole", role or "member")) for one, role in zip(members, roles, strict=True)]
+    roles = roles_at(council, body, [(member.person, member.role) for member in members])
+    return [
+        member._replace(role=cast("MemberRole", role or "member")) for member, role in zip(members, roles, strict=True)
+    ]
 
 
 def _is_plausible(found: _MembershipList, members: Sequence[ListedMember]) -> bool:
@@ -254,8 +256,8 @@ def _read_row(
     texts = (labels[index].rest if index in labels else segment.text for index, segment in enumerate(row))
     cells = [replace(segment, text=text) for segment, text in zip(row, texts, strict=True) if text]
     if found.headed and any(is_chair_by_surname(cell.text) for cell in cells):
-        for one in found.active:
-            one.has_surnames = True
+        for open_section in found.active:
+            open_section.has_surnames = True
     for section, group in groupby([(found.section_at(cell), cell) for cell in cells], key=lambda pair: pair[0]):
         if section is not None:
             _add_row(found, section, [cell for _, cell in group], below)
@@ -268,7 +270,7 @@ def _start_sections(found: _MembershipList, row: Sequence[TextCell], labels: dic
     found.headed = found.headed or any(label.is_heading for label in labels.values())
     started = [_new_section(found, label, row[index], row, len(labels)) for index, label in labels.items()]
     if started:
-        found.active = [one for one in found.active if _runs_beside(one, started, row)]
+        found.active = [section for section in found.active if _runs_beside(section, started, row)]
     for section in started:
         _activate(found, section)
 
@@ -316,12 +318,14 @@ def _runs_beside(section: _MembershipSection, started: Sequence[_MembershipSecti
 def _left_edge(found: _MembershipList, label: TextCell, row: Sequence[TextCell], labels_in_row: int) -> float:
     """Where the column of a label begins. The first label of a row takes all that is left of it too."""
     edge = label.box.x0 - SAME_EDGE
-    in_later_column = labels_in_row == 1 and any(abs(one.left - edge) <= SAME_EDGE for one in found.active if one.left)
+    in_later_column = labels_in_row == 1 and any(
+        abs(section.left - edge) <= SAME_EDGE for section in found.active if section.left
+    )
     return edge if label is not row[0] or in_later_column else 0.0
 
 
 def _activate(found: _MembershipList, section: _MembershipSection) -> None:
-    found.active = sorted([*found.active, section], key=lambda one: one.left)
+    found.active = sorted([*found.active, section], key=lambda active: active.left)
     if section not in found.sections:
         found.sections.append(section)
 
@@ -428,16 +432,23 @@ def _is_neutral(section: _MembershipSection, cells: Sequence[TextCell]) -> bool:
 
 def _members(found: _MembershipList) -> list[ListedMember]:
     members: dict[tuple[str, str], ListedMember] = {}
-    for section in sorted(found.sections, key=lambda one: one.order):
-        for member in _members_of(section) if section.role != "advising" else ():
+    for section in sorted(found.sections, key=lambda section: section.order):
+        if section.role == "advising":
+            continue
+        for member in _members_of(section):
             members.setdefault((fold(member.person.name), member.role), member)
     chairs = {name for name, role in members if role in CHAIR_ROLES}
     listed = [member for (name, role), member in members.items() if role != "member" or name not in chairs]
-    unchaired = listed if CHAIRS.added and all(one.role != "chair" for one in listed) else []
+    unchaired = listed if CHAIRS.added and all(member.role != "chair" for member in listed) else []
     holder = next(
-        (one for one in unchaired if is_chairs_post(one.person.position, one.person.office, *one.person.notes)), None
+        (
+            member
+            for member in unchaired
+            if is_chairs_post(member.person.position, member.person.office, *member.person.notes)
+        ),
+        None,
     )
-    return [one._replace(role="chair") if one is holder else one for one in listed]
+    return [member._replace(role="chair") if member is holder else member for member in listed]
 
 
 def _members_of(section: _MembershipSection) -> Iterator[ListedMember]:

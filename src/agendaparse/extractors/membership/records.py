@@ -17,7 +17,8 @@ def extract_membership(members: Iterable[ListedMember], ctx: Context) -> tuple[M
 
 
 def _member(listed: ListedMember, ctx: Context) -> Member:
-    where, text = ctx.where([listed.line]), listed.person
+    where = ctx.where([listed.line])
+    text = listed.person
     person = Person(
         name=normalise(text.name),
         office=text.office,

@@ -13,7 +13,8 @@ from agendaparse.models.common import same_number
 
 def with_documents(agenda: tuple[AgendaItem, ...], links: Sequence[ItemLink]) -> tuple[AgendaItem, ...]:
     """Return the agenda with each row's links on the item that was read from that row. Both are in printed order."""
-    items, start = list(agenda), 0
+    items = list(agenda)
+    start = 0
     for _, same in groupby(links, key=lambda link: (link.number, link.item_title)):
         row = list(same)
         index = next((index for index in range(start, len(items)) if _is_row_of(items[index], row[0])), None)

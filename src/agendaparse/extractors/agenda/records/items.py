@@ -42,7 +42,7 @@ class _Details:
 
 def extract_agenda(agenda: Agenda, ctx: Context) -> tuple[AgendaItem, ...]:
     """Build the items of a labelled agenda in printed order, each sub-item after its item."""
-    built = {key: item for one in (agenda, *agenda.supplements) for key, item in _items(one, ctx).items()}
+    built = {key: item for part in (agenda, *agenda.supplements) for key, item in _items(part, ctx).items()}
     pairs = ((listed, built.get(id(listed.entries))) for listed in agenda.listed)
     return tuple(item.model_copy(update={"number": listed.number}) for listed, item in pairs if item)
 
@@ -51,7 +51,8 @@ def _items(agenda: Agenda, ctx: Context) -> dict[int, AgendaItem]:
     """The items of one list, by the identity of their entries. Its parts and exclusions do not extend to another."""
     outline = agenda.outline
     details = [
-        None if isinstance(one, Block) else ctx.guarded(_read_details, one, ctx, about=one.blocks) for one in outline
+        None if isinstance(listed, Block) else ctx.guarded(_read_details, listed, ctx, about=listed.blocks)
+        for listed in outline
     ]
     business = list(map(_as_business, outline, details))
     exempt = find_exempt(business)
@@ -71,7 +72,7 @@ def _items(agenda: Agenda, ctx: Context) -> dict[int, AgendaItem]:
 
 def possibly_closed_items(agenda: Agenda) -> set[tuple[str | None, ...]]:
     """The numbers and titles of the items that the public may not hear, including those that are not clearly exempt."""
-    business = [_as_business(one, None) for one in agenda.outline]
+    business = [_as_business(listed, None) for listed in agenda.outline]
     own = {(*business[index].numbers, business[index].title) for index in find_possibly_closed(business)}
     return own.union(*map(possibly_closed_items, agenda.supplements))
 
@@ -179,7 +180,7 @@ def _note_gaps(agenda: Agenda, ctx: Context) -> None:
         between = agenda.entries[before.index : after.index]
         words = {word.strip(".:()") for entry in between for word in entry.full_text.split()}
         is_lost = len(missing) > MAX_SKIPPED_NUMBERS or not words.isdisjoint(missing)
-        cited = [agenda.entries[one.index] for one in (before, after)]
+        cited = [agenda.entries[neighbour.index] for neighbour in (before, after)]
         ctx.add_diagnostic("agenda-number-gap", message, cited, severity="warning" if is_lost else "info")
 
 
