@@ -6,12 +6,14 @@ import ast
 import re
 from dataclasses import fields
 from graphlib import TopologicalSorter
+from importlib import import_module
 from pathlib import Path
 
 import pytest
 
-from agendaparse.api import gather
+from agendaparse import api
 from agendaparse.document.texts import blocks_in
+from agendaparse.extractors import agenda, meeting, membership
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 from tests.source_files import existing_modules, module_names, source_nodes, source_trees
@@ -52,6 +54,13 @@ EXTRACTORS_USE = {  # besides `common`
     "minutes": {"meeting", "applications"},
     "reports": {"applications"},
 }
+EXTRACTOR_SUBJECTS = {
+    "membership": "membership",
+    "agenda": "agenda",
+    "minutes": "minutes",
+    "reports": "report",
+    "rag_tables": "rag_tables",
+}
 STYLE_ATTRIBUTES = {
     "bold", "italic", "underlined", "capitals", "centred", "indent", "lead", "bold_spans", "emphasis", "emphasised",
     "size", "number_left", "left", "top", "first_line_box", "drawings", "fill",
@@ -89,6 +98,28 @@ def test_extractors_import_each_other_in_one_order() -> None:
         if module and (others := imported(tree, "agendaparse.extractors") - {folder, "common"}):
             found.setdefault(folder, set()).update(others)
     assert found == EXTRACTORS_USE
+
+
+@pytest.mark.parametrize(("folder", "subject"), EXTRACTOR_SUBJECTS.items())
+def test_the_main_extractors_have_one_shape(folder: str, subject: str) -> None:
+    """Each exports `label_…` and `extract_…`, and its docstring lists the modules of its steps, up to `records`."""
+    package = import_module(f"agendaparse.extractors.{folder}")
+    for name, module in ((f"label_{subject}", "label"), (f"extract_{subject}", "records")):
+        assert name in package.__all__
+        assert f"`{name}`" in package.__doc__
+        assert getattr(package, name).__module__.startswith(f"{package.__name__}.{module}")
+    assert not hasattr(package, "extract_nothing")
+
+    first_modules = re.findall(r"^\d\. `(\w+)`", package.__doc__, re.MULTILINE)
+    assert first_modules[-1] == "records"
+    assert {f"{package.__name__}.{module}" for module in first_modules} <= module_names()
+
+
+def test_the_stages_can_be_imported_by_their_earlier_names() -> None:
+    assert (api.assemble, api.gather) == (api.parse_document, api.parse_layout)
+    assert api.read_layout is api.parse_layout_with_stages
+    assert meeting.label_agenda is agenda.label_agenda
+    assert membership.label.find_members is membership.label_membership
 
 
 def test_modules_that_are_named_in_strings_exist() -> None:
@@ -146,7 +177,7 @@ def state_of(layout):
 def test_the_stages_after_layout_leave_it_unchanged(file: str | None) -> None:
     layout = lay_out_pack(read(PACKS / file) if file else read(UNPAGED, form="markdown"))
     before = state_of(layout)
-    assert gather(layout).sections
+    assert api.parse_layout(layout).sections
     assert state_of(layout) == before
 
 

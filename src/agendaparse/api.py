@@ -243,7 +243,7 @@ class FileParser:
             if self.pages is None and self.corrections is None and reader is None and is_pdf(opened, self.form):
                 pack = self._parse_front(opened, lay_out_pages, is_merged=is_merged)
             if pack is None:
-                pack = self._parse_layout(lay_out_pages(self.pages), reader)
+                pack = self._parse_all_pages(lay_out_pages(self.pages), reader)
         if self.corrections is None:
             return pack
         from agendaparse.corrections import with_corrections
@@ -255,14 +255,14 @@ class FileParser:
     ) -> AgendaPack | None:
         """Parse only the first pages of a PDF, or return None if what the caller wants needs all of them."""
         if self.expected is None:
-            return parse_front(lay_out_pages, gather, self.parts, merged=is_merged)
+            return parse_front(lay_out_pages, parse_layout, self.parts, merged=is_merged)
         from agendaparse.readers.pdf.skimming import peek_page_count, skim_pages  # slow to import
 
         if self.expected not in FRONT_PARTS or peek_page_count(pdf, self.password) <= MAX_SHORT_PAGES:
             return None
         without_ocr = partial(lay_out_pages, None, skip_ocr=True) if self.ocr == "auto" else None
         long_pdf = LongPdf(lay_out_pages, partial(skim_pages, pdf, self.password), without_ocr)
-        return extract_front(long_pdf, gather, self.expected)
+        return extract_front(long_pdf, parse_layout, self.expected)
 
     def _lay_out(
         self,
@@ -282,7 +282,7 @@ class FileParser:
             _note_skipped_pages(document, self.pages)
         return _layout_of(document, table_reader)
 
-    def _parse_layout(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
+    def _parse_all_pages(self, layout: DocumentLayout, reader: ModelReader | None) -> AgendaPack:
         split = split_pack(layout)
         pack = _read_split(split, reader, self.parts).pack
         if self.expected is None:
@@ -298,19 +298,30 @@ def _merged(packs: Sequence[AgendaPack]) -> AgendaPack:
     return merge_packs(packs)
 
 
-def assemble(document: Document, second: TableReader | None = None) -> AgendaPack:
+def parse_document(document: Document, second: TableReader | None = None) -> AgendaPack:
     """Lay out and parse a document that has been read. `second` reads the cells of its tables again."""
-    return gather(_layout_of(document, second))
+    return parse_layout(_layout_of(document, second))
 
 
-def gather(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
+def parse_layout(layout: DocumentLayout, parts: tuple[PartName, ...] | None = None) -> AgendaPack:
     """Parse a document after layout, for the given parts or for all."""
     return run_stages(layout, parts).pack
 
 
-def read_layout(layout: DocumentLayout, reader: ModelReader | None, parts: Sequence[PartName] | None = None) -> Stages:
-    """Parse all of a document after layout. A model, if there is one, is asked about the papers that `parts` needs."""
+def parse_layout_with_stages(
+    layout: DocumentLayout, reader: ModelReader | None, parts: Sequence[PartName] | None = None
+) -> Stages:
+    """Parse all of a document after layout, and return the layout and the labelled papers with the pack.
+
+    A model, if there is one, is asked about the papers that `parts` needs.
+    """
     return _read_split(split_pack(layout), reader, parts)
+
+
+# Their names up to 0.12.
+assemble = parse_document
+gather = parse_layout
+read_layout = parse_layout_with_stages
 
 
 def _read_split(split: SplitPack, reader: ModelReader | None, parts: Sequence[PartName] | None) -> Stages:

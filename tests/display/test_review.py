@@ -15,7 +15,7 @@ import pytest
 from PIL import Image
 
 import agendaparse
-from agendaparse.api import gather
+from agendaparse.api import parse_layout
 from agendaparse.corrections import with_corrections
 from agendaparse.display.review.pages import page_blocks, page_images
 from agendaparse.document import Page
@@ -373,7 +373,7 @@ def test_a_page_is_drawn_in_the_orientation_in_which_it_was_read() -> None:
 @pytest.mark.extended
 def test_only_text_that_is_in_no_field_is_shaded() -> None:
     layout = lay_out_pack(read(PACK))
-    blocks = [block for page in page_blocks(layout, gather(layout)) for block in page["blocks"]]
+    blocks = [block for page in page_blocks(layout, parse_layout(layout)) for block in page["blocks"]]
     lost = {text for _, text, state in blocks if state == "unclaimed"}
     assert "(The public may attend while these items are considered)" in lost
     assert not lost & {"Membership:", "Pages", "(Pages 1 - 2)", "Answer", "THE MEETING WAS CONCLUDED AT 8.47 PM"}

@@ -16,7 +16,7 @@ from concurrent.futures import ProcessPoolExecutor
 from dataclasses import replace
 from typing import Literal
 
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.document import Document
 from agendaparse.readers import open_source, read
 from tests.corpus import has_text
@@ -67,7 +67,7 @@ def without_formatting(document: Document) -> Document:
 
 def evaluate_degraded(paper: Paper) -> Evaluation:
     """Parse a paper without its formatting and compare the result with its gold facts."""
-    found = json.loads(assemble(without_formatting(read(open_source(paper.path), ocr=False))).to_json())
+    found = json.loads(parse_document(without_formatting(read(open_source(paper.path), ocr=False))).to_json())
     return Evaluation({}, facts.count(paper.gold, facts.cued_only(paper.gold, found)), found)
 
 

@@ -69,7 +69,7 @@ def pdf_within_limits(file: Path, form: str) -> AgendaPack:
             run.underlined = run.underlined and not linked
 
     with patch.object(api, "lay_out_pack", reduced_layout), patch.object(stages, "decorate", decorate_within_limits):
-        return api.assemble(document)
+        return api.parse_document(document)
 
 
 def cells_in(layout: DocumentLayout) -> Iterator[Cell]:

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
 from fixtures.render.manifest import PACKS
@@ -31,7 +31,7 @@ def parse_without_metadata(file: Path) -> AgendaPack:
     document.outline, document.properties, document.language = [], {}, None
     for page in document.pages:
         page.links = []
-    return assemble(document)
+    return parse_document(document)
 
 
 def without_repair_warning(pack: AgendaPack) -> AgendaPack:
@@ -43,6 +43,6 @@ def without_repair_warning(pack: AgendaPack) -> AgendaPack:
 def test_a_reprint_gives_the_same_facts(file: Path, tmp_path: Path) -> None:
     reprint = tmp_path / file.name
     subprocess.run(["pdftocairo", "-pdf", file, reprint], check=True)
-    packs = (without_repair_warning(assemble(read(reprint))), parse_without_metadata(file))
+    packs = (without_repair_warning(parse_document(read(reprint))), parse_without_metadata(file))
     found, original = (plain_values(pack, NOT_COMPARED) for pack in packs)
     assert found == original

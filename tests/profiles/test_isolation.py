@@ -11,7 +11,7 @@ from threading import Barrier
 import pytest
 
 import agendaparse
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.grammar import vocabulary
 from agendaparse.readers import open_source, read
 from tests.conftest import FIXTURES
@@ -80,7 +80,7 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
 
     def record():
         frame = sys._getframe()
-        while (frame := frame.f_back).f_code is not assemble.__code__ and frame.f_code is not read.__code__:
+        while (frame := frame.f_back).f_code is not parse_document.__code__ and frame.f_code is not read.__code__:
             consulted_in.add(id(frame.f_code))
 
     class Spy:
@@ -96,7 +96,7 @@ def test_no_plain_cache_holds_a_result_that_depends_on_the_profile():
         cache.cache_clear()
     with vocabulary.using(Spy()):
         for source in (MINUTES, *(FIXTURES / name for name in SAMPLES)):
-            assemble(read(open_source(source), ocr=False))
+            parse_document(read(open_source(source), ocr=False))
     used = [cache for cache in plain_caches() if cache.cache_info().misses]
     assert len(used) > 10
     leaks = [f"{one.__module__}.{one.__name__}" for one in used if id(one.__wrapped__.__code__) in consulted_in]

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from agendaparse.api import gather
+from agendaparse.api import parse_layout
 from agendaparse.grammar.listed import HEADINGS
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.pipeline.profile import using_profile
@@ -26,7 +26,7 @@ def layout_of(path):
 
 def parse(path, **profile):
     with using_profile(profile):
-        return gather(layout_of(path))
+        return parse_layout(layout_of(path))
 
 
 def items(pack):

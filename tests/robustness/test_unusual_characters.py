@@ -9,7 +9,7 @@ import pytest
 
 import agendaparse
 from agendaparse import AgendaPack
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.readers import read
 from tests.conftest import FIXTURES
 from tests.corpus import fixture_pdfs, name_of, parsed
@@ -32,7 +32,7 @@ def failures(pack: AgendaPack) -> list[str]:
 def test_a_pdf_keeps_its_kinds_of_paper(path: Path) -> None:
     document = read(path, ocr=False)
     insert_unusual_characters(document, Random(path.name), SHARE)
-    pack = assemble(document)
+    pack = parse_document(document)
     assert not failures(pack)
     assert {section.kind for section in pack.sections} >= {section.kind for section in parsed(path).sections}
 
@@ -49,4 +49,4 @@ def test_a_text_file_is_still_parsed(path: Path) -> None:
 def test_nothing_fails_if_one_character_in_five_is_unusual(path: Path) -> None:
     document = read(path, ocr=False)
     insert_unusual_characters(document, Random(path.name), 0.2)
-    assert not failures(assemble(document))
+    assert not failures(parse_document(document))

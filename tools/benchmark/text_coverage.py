@@ -18,7 +18,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
 
-from agendaparse.api import gather
+from agendaparse.api import parse_layout
 from agendaparse.document import DocumentLayout, Table
 from agendaparse.document.texts import blocks_in
 from agendaparse.models import AgendaPack
@@ -64,7 +64,7 @@ def measure(path: Path) -> dict[str, Coverage] | None:
     if document.text_layer != "native":
         return None
     laid = lay_out_pack(document)
-    pack = gather(laid)
+    pack = parse_layout(laid)
     reference = Counter(words(_poppler_text(path)))
     expected = reference - Counter(words(" ".join(_furniture_and_struck(laid))))
     watermarks = " ".join(one.text for page in laid.pages for one in page.furniture if one.kind == "watermark")

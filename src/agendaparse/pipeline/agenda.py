@@ -6,10 +6,9 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from agendaparse.document import DocumentLayout
-from agendaparse.extractors.agenda import Agenda, ListedItem
+from agendaparse.extractors.agenda import Agenda, ListedItem, label_agenda
 from agendaparse.extractors.agenda.records.items import possibly_closed_items
 from agendaparse.extractors.common.context import Context
-from agendaparse.extractors.meeting import label_agenda
 from agendaparse.grammar.numbers.pages import says_attached
 from agendaparse.models.agenda import full_numbers
 from agendaparse.models.section import FRONT_KINDS

@@ -7,14 +7,12 @@ from dataclasses import replace
 
 from agendaparse import models
 from agendaparse.document import Block, Document, Table
-from agendaparse.extractors.agenda import Agenda
-from agendaparse.extractors.agenda.records import extract_agenda
+from agendaparse.extractors.agenda import Agenda, extract_agenda
 from agendaparse.extractors.agenda.records.documents import with_documents
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.meeting.records import extract_meeting
-from agendaparse.extractors.membership.records import extract_membership
-from agendaparse.extractors.rag_tables import label_rag_tables, status_test
-from agendaparse.extractors.rag_tables.records import extract_rag_tables
+from agendaparse.extractors.membership import extract_membership
+from agendaparse.extractors.rag_tables import extract_rag_tables, label_rag_tables, status_test
 from agendaparse.extractors.resolve import lacks_names, resolve_meeting, resolve_minutes, resolve_tables
 from agendaparse.extractors.section_text import extract_blocks, joins_among
 from agendaparse.extractors.work_plans import label_work_plans
@@ -95,7 +93,7 @@ def _meeting_of_notice(pack: models.AgendaPack, paper: Paper, ctx: Context) -> m
 
 
 def _minutes(labelled: LabelledPack, meeting: models.Meeting | None, ctx: Context) -> Iterator[models.Minutes]:
-    from agendaparse.extractors.minutes.records import extract_minutes
+    from agendaparse.extractors.minutes import extract_minutes
     from agendaparse.extractors.minutes.records.withdrawals import with_later_withdrawals
 
     extracted = []
@@ -115,7 +113,7 @@ def _reports(
     ctx: Context,
 ) -> Iterator[models.Report]:
     """Build each report, with the printed pages of its agenda item. The reports of one schedule share an item."""
-    from agendaparse.extractors.reports.records import extract_report
+    from agendaparse.extractors.reports import extract_report
 
     pages = {
         number_key(number): item.pages for number, item in zip(full_numbers(agenda), agenda, strict=True) if number

@@ -75,7 +75,7 @@ def only_parts(pack: AgendaPack, parts: tuple[PartName, ...] | None) -> AgendaPa
 
 def parse_front(
     lay_out_pages: Callable[[range], DocumentLayout],
-    gather: Callable[[DocumentLayout, tuple[PartName, ...] | None], AgendaPack],
+    parse_layout: Callable[[DocumentLayout, tuple[PartName, ...] | None], AgendaPack],
     parts: tuple[PartName, ...] | None,
     *,
     merged: bool,
@@ -84,7 +84,7 @@ def parse_front(
 
     Args:
         lay_out_pages: Reads and lays out some pages.
-        gather: Parses a layout, for some parts or for all.
+        parse_layout: Parses a layout, for some parts or for all.
         parts: The requested parts.
         merged: Whether the file will be merged with others, which compares their meetings and agendas.
     """
@@ -92,12 +92,14 @@ def parse_front(
         return None
     layout = _lay_out_front(lay_out_pages)
     if len(layout.source.pages) >= layout.source.page_count:
-        return gather(layout, None)
-    pack = gather(layout, (*parts, "meeting", "agenda") if merged else parts)
+        return parse_layout(layout, None)
+    pack = parse_layout(layout, (*parts, "meeting", "agenda") if merged else parts)
     return None if _needs_later_pages(pack) else pack.model_copy(update={"quality": None})  # unread pages may be wrong
 
 
-def extract_front(pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack], part: PartName) -> AgendaPack | None:
+def extract_front(
+    pdf: LongPdf, parse_layout: Callable[[DocumentLayout], AgendaPack], part: PartName
+) -> AgendaPack | None:
     """Parse the first pages of a long PDF for an `extract_` function, or return None if they do not settle its part.
 
     Unlike `parse_front`, this fills every part, because the sections show what each warning concerns.
@@ -109,7 +111,7 @@ def extract_front(pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack], 
             return None
         if front.last_page + PAGES_BEYOND <= count:
             layout.source.is_excerpt = True
-            pack = gather(layout)
+            pack = parse_layout(layout)
             if pack.meeting and pack.meeting.supplement:  # the main agenda may follow
                 return None
             if part == "membership" and pack.membership:
@@ -117,7 +119,7 @@ def extract_front(pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack], 
             if not pack.agenda:
                 return None
             if part == "membership":
-                return _with_later_members(pack, count, pdf, gather)
+                return _with_later_members(pack, count, pdf, parse_layout)
             return _unless_supplemented(pack, front.last_page, pdf)
     return None
 
@@ -140,12 +142,12 @@ def _unless_supplemented(pack: AgendaPack, front_pages: int, pdf: LongPdf) -> Ag
 
 
 def _with_later_members(
-    pack: AgendaPack, pages_read: int, pdf: LongPdf, gather: Callable[[DocumentLayout], AgendaPack]
+    pack: AgendaPack, pages_read: int, pdf: LongPdf, parse_layout: Callable[[DocumentLayout], AgendaPack]
 ) -> AgendaPack | None:
     """Add the members that a later paper, such as a forward plan, lists. Few do, so OCR is not worth its time."""
     if pdf.lay_out_without_ocr is None:
         return None
-    typed = gather(pdf.lay_out_without_ocr())
+    typed = parse_layout(pdf.lay_out_without_ocr())
     if typed.membership:
         about_members = tuple(diagnostic for diagnostic in typed.diagnostics if diagnostic.part == "membership")
         return typed.model_copy(update={"diagnostics": about_members})

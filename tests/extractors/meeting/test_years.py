@@ -2,7 +2,7 @@
 
 import pytest
 
-from agendaparse.api import gather
+from agendaparse.api import parse_layout
 from agendaparse.pipeline.layout import lay_out_pack
 from agendaparse.readers import read
 
@@ -35,4 +35,4 @@ RESOLVED that {} be signed.
 def test_the_date_of_the_file_counts_only_where_nothing_printed_contradicts_it(words, created, date):
     document = read(MINUTES.format(words).encode(), form="markdown")
     document.properties["CreationDate"] = f"D:{created}090000Z"
-    assert str(gather(lay_out_pack(document)).minutes[0].date) == date
+    assert str(parse_layout(lay_out_pack(document)).minutes[0].date) == date

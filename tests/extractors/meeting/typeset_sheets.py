@@ -6,7 +6,7 @@ from pathlib import Path
 
 import typst
 
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.models import AgendaPack
 from agendaparse.readers import read
 
@@ -25,7 +25,7 @@ def parse_pdf(pdf: bytes, *, tags: bool) -> AgendaPack:
     document = read(pdf)
     if not tags:
         document.tags = []
-    return assemble(document)
+    return parse_document(document)
 
 
 def facts(pack: AgendaPack) -> list[str]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from itertools import accumulate, pairwise
 
-from agendaparse.api import assemble
+from agendaparse.api import parse_document
 from agendaparse.document import Tag
 from tests.layout.build import document
 from tests.layout.tables.build import BOLD, PLAIN, Canvas
@@ -64,7 +64,7 @@ def parse_pages(canvases, roots=()):
     if not roots:
         for run in (run for canvas in canvases for run in canvas.page.runs):
             run.mcid = None
-    return assemble(document(*(canvas.page for canvas in canvases), tags=roots))
+    return parse_document(document(*(canvas.page for canvas in canvases), tags=roots))
 
 
 def parse_sheet(sheet: str, widths, lines: str = "none", *, tagged: bool = True):

@@ -15,7 +15,7 @@ from string import Template
 from typing import Unpack, cast
 
 from agendaparse import __version__
-from agendaparse.api import read_layout
+from agendaparse.api import parse_layout_with_stages
 from agendaparse.corrections import judge_all, load_corrections
 from agendaparse.corrections.find import split_path, steps_of
 from agendaparse.corrections.score import Verdict
@@ -94,7 +94,7 @@ def review(
             shown = pack
             traced = None
             if shown is None:
-                layout, _, shown = read_layout(layout, reader)
+                layout, _, shown = parse_layout_with_stages(layout, reader)
             elif not has_boxes(layout):
                 traced = run_stages(layout).pack
             parts.append(ReviewData(shown, page_blocks(layout, shown), images, traced))

@@ -1,9 +1,18 @@
 """The items of an agenda, their descriptions and the headings of its parts.
 
-The blocks and tables of a front sheet go in, and `AgendaItem` models come out of `records`. Start at `label`.
+`label_agenda` takes the papers of a pack, and `extract_agenda` makes `AgendaItem` models of its result. The steps are:
+
+1. `sheets` finds the front sheet. `label` runs the next five steps on its blocks and tables, in `read_agenda`.
+2. `entries` turns them into paragraphs, with `paragraphs` and `typed_rows`, and attaches the `columns` beside them.
+3. `readings` chooses the titles of the items. `numbers`, `list_order` and `unnumbered` propose them.
+4. `classify` gives the other entries their roles, with `headings` and `title_style`.
+5. `subitems` tells sub-items from clauses, and `profile` applies the headings that a profile lists.
+6. `listing` groups the entries into items, and `titles` takes times and presenters out of their titles.
+7. `records` builds the models.
 """
 
-from agendaparse.extractors.agenda.label import Agenda, read_agenda
+from agendaparse.extractors.agenda.label import Agenda, label_agenda, read_agenda
 from agendaparse.extractors.agenda.listing import ListedItem
+from agendaparse.extractors.agenda.records import extract_agenda
 
-__all__ = ["Agenda", "ListedItem", "read_agenda"]
+__all__ = ["Agenda", "ListedItem", "extract_agenda", "label_agenda", "read_agenda"]

@@ -19,6 +19,7 @@ from agendaparse.extractors.agenda.listing import ListedItem, list_items, with_l
 from agendaparse.extractors.agenda.numbers import label_unpunctuated_numbers, with_running_numbers
 from agendaparse.extractors.agenda.profile import with_listed_headings
 from agendaparse.extractors.agenda.readings import choose_items
+from agendaparse.extractors.agenda.sheets import front_sheets, is_supplement, items_of
 from agendaparse.extractors.agenda.subitems import mark_sub_items
 from agendaparse.extractors.common.outlines.candidates import HeadingCandidate
 from agendaparse.extractors.common.outlines.series import missing_between
@@ -32,6 +33,7 @@ from agendaparse.grammar.meetings.agenda_words import (
 from agendaparse.grammar.meetings.exclusions import excludes_named_items
 from agendaparse.grammar.names.parse import parse_standalone_name
 from agendaparse.grammar.text import fold, welsh_words
+from agendaparse.split import Paper
 from agendaparse.utils.readings import Choice
 
 MASTHEAD_ENTRIES = 15  # in which a supplement says that it is one
@@ -91,6 +93,12 @@ class Agenda:
             entry for entry in self.entries if entry.has_role(RoleName.ITEM, RoleName.SUB_ITEM, RoleName.DESCRIPTION)
         )
         return [block for entry in items for block in entry.sources]
+
+
+def label_agenda(papers: Sequence[Paper]) -> Agenda:
+    """Label the list of items on the first front sheet. The split needs its page ranges before it knows the rest."""
+    sheets = next(front_sheets(papers), [])
+    return read_agenda(items_of(sheets), supplement=is_supplement(sheets)) if sheets else Agenda()
 
 
 def read_agenda(items: Sequence[Item], *, supplement: bool = False) -> Agenda:

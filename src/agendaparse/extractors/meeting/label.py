@@ -5,20 +5,20 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
-from itertools import groupby, islice
+from itertools import islice
 
-from agendaparse.document import Block, Item, Table
+from agendaparse.document import Block, Table
 from agendaparse.document.texts import OPENING_BLOCKS, blocks_in
-from agendaparse.extractors.agenda import Agenda, read_agenda
+from agendaparse.extractors.agenda import Agenda, label_agenda
+from agendaparse.extractors.agenda.sheets import front_sheets, is_supplement, items_of
 from agendaparse.extractors.meeting.announcement import Announcement, find_announcement
 from agendaparse.extractors.meeting.council import name_of
 from agendaparse.extractors.meeting.lines import FrontMatter, front_matter, lines_of_items
-from agendaparse.extractors.membership.label import ListedMember, find_members, with_commas_restored, with_roles
+from agendaparse.extractors.membership import ListedMember, label_membership, with_commas_restored, with_roles
 from agendaparse.grammar.attendance.membership import read_list_label
 from agendaparse.grammar.dates import find_dates
 from agendaparse.grammar.meetings.bodies import is_committee
 from agendaparse.grammar.names.members import mentions_committee
-from agendaparse.models.section import FRONT_KINDS
 from agendaparse.split import Paper
 
 MAX_TITLE_BLOCKS = 4  # down to the label of a list of members that is published alone
@@ -39,18 +39,12 @@ class FrontSheet:
     members: Sequence[ListedMember] = ()
 
 
-def label_agenda(papers: Sequence[Paper]) -> Agenda:
-    """Label only the list of items. The split needs its page ranges before the other papers are known."""
-    sheets = next(_front_sheets(papers), [])
-    return read_agenda(_items_of(sheets), supplement=_is_supplement(sheets)) if sheets else Agenda()
-
-
 def with_supplements(agenda: Agenda, papers: Sequence[Paper]) -> Agenda:
     """The main agenda with the supplements that are bound before or behind its pack; `agenda` if there are none.
 
     A front sheet of another date or committee is an attachment, and adds nothing.
     """
-    runs = list(_front_sheets(papers))
+    runs = list(front_sheets(papers))
     runs[1:] = [sheets for sheets in runs[1:] if _dates_on(sheets) & _dates_on(runs[0])]  # cheaper than labelling them
     if len(runs) < 2 or agenda.supplements:
         return agenda
@@ -71,14 +65,14 @@ def label_front_sheet(
         properties: The file's document properties.
         agenda: An earlier result of `label_agenda`. It is reused if the front sheet still has the same content.
     """
-    runs = _front_sheets(papers)  # that of the agenda, which a supplement may precede, or else the first
-    sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(_items_of(run)), default=None)
+    runs = front_sheets(papers)  # that of the agenda, which a supplement may precede, or else the first
+    sheets = max(runs, key=lambda run: agenda is not None and agenda.is_read_from(items_of(run)), default=None)
     if not sheets:
         top = (block.text for paper in papers[:1] for block in islice(blocks_in(paper.items), MAX_TITLE_BLOCKS))
         body = next((text for text in top if mentions_committee(text) and is_committee(text)), None)
         return FrontSheet(members=with_roles(_membership(None, papers), None, body))
-    items = _items_of(sheets)
-    if agenda is None or not agenda.is_read_from(items) or (_is_supplement(sheets) and not agenda.supplement):
+    items = items_of(sheets)
+    if agenda is None or not agenda.is_read_from(items) or (is_supplement(sheets) and not agenda.supplement):
         agenda = label_agenda(sheets)
     pages = [page for paper in sheets for page in paper.pages]
     front = front_matter(pages, items, agenda, letter=sheets[0].kind == "supplement_letter")
@@ -91,21 +85,10 @@ def label_front_sheet(
     return FrontSheet(agenda, found, with_roles(members, name_of(found.council), name_of(found.committee)))
 
 
-def _front_sheets(papers: Sequence[Paper]) -> Iterator[list[Paper]]:
-    """Each run of front sheets and letters."""
-    printed = (paper for paper in papers if paper.kind != "blank")
-    runs = groupby(printed, lambda paper: paper.kind in FRONT_KINDS)
-    return (list(run) for is_front, run in runs if is_front)
-
-
-def _items_of(sheets: Sequence[Paper]) -> list[Item]:
-    return [item for paper in sheets for item in paper.items]
-
-
 def _dates_on(sheets: Sequence[Paper]) -> set[date]:
     return {
         found.date
-        for block in islice(blocks_in(_items_of(sheets)), OPENING_BLOCKS)
+        for block in islice(blocks_in(items_of(sheets)), OPENING_BLOCKS)
         for found in find_dates(block.full_text)
     }
 
@@ -118,13 +101,9 @@ def _is_same_meeting(a: Announcement | None, b: Announcement | None) -> bool:
     return a.date.date.date == b.date.date.date and same_body(name_of(a.committee), name_of(b.committee))
 
 
-def _is_supplement(sheets: Sequence[Paper]) -> bool:
-    return any(paper.kind == "supplement_letter" for paper in sheets)
-
-
 def _membership(front: FrontMatter | None, papers: Sequence[Paper]) -> Sequence[ListedMember]:
     """The members on the front sheet, or else those in a list that is a file of its own or in a forward plan."""
-    members = next(filter(None, map(find_members, _membership_sources(front, papers))), ())
+    members = next(filter(None, map(label_membership, _membership_sources(front, papers))), ())
     return with_commas_restored(members, (block for paper in papers for block in blocks_in(paper.items)))
 
 

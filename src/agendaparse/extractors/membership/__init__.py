@@ -1,4 +1,17 @@
 """The membership of a committee.
 
-The lines around the items of a front sheet go in, and `Member` models come out of `records`. Start at `label`.
+`label_membership` takes the lines around the items of a front sheet, and `extract_membership` makes `Member` models of
+its result. The steps are:
+
+1. `rows` arranges the lines in rows, and joins those that wrap.
+2. `columns` attaches the cells under headings such as "Ward" and "Party" to the names beside them.
+3. `label` divides the rows into lists and sections, and reads the members of the first plausible list.
+4. `records` builds the models.
+
+Before the last step, `label_front_sheet` applies `with_commas_restored` and `with_roles`, which need the whole pack.
 """
+
+from agendaparse.extractors.membership.label import ListedMember, label_membership, with_commas_restored, with_roles
+from agendaparse.extractors.membership.records import extract_membership
+
+__all__ = ["ListedMember", "extract_membership", "label_membership", "with_commas_restored", "with_roles"]

@@ -134,7 +134,7 @@ class _MembershipList:
         return next((section for section in reversed(self.active) if section.left <= segment.box.mid_x), None)
 
 
-def find_members(lines: Sequence[Block]) -> list[ListedMember]:
+def label_membership(lines: Sequence[Block]) -> list[ListedMember]:
     """Find the membership: the first list under a heading, or else the first run of councillors."""
     parts = [list(apply_headings(rows_of_lines(list(part)))) for _, part in groupby(lines, key=is_before_items)]
     if len(parts) == 1 and (members := _list_alone(parts[0])):
@@ -147,6 +147,9 @@ def find_members(lines: Sequence[Block]) -> list[ListedMember]:
         if (is_long_enough or has_ward) and _is_plausible(found, members):
             return members
     return []
+
+
+find_members = label_membership  # its name up to 0.12
 
 
 def _list_alone(rows: Sequence[list[TextCell]]) -> list[ListedMember]:

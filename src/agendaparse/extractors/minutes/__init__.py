@@ -1,14 +1,31 @@
 """Minutes: attendance, items, declarations, motions and decisions.
 
-A paper goes in, and `Minutes` comes out of `records`. Start at `label`, which runs these steps:
+`label_minutes` takes the blocks and tables of a paper, and `extract_minutes` makes `Minutes` of its result. `label`
+runs all but the last of these steps:
 
 1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
 2. `block_roles` gives each block a role, and `headings` chooses the item headings with fitted weights.
 3. `outline` groups the blocks into the preamble, the items and the closing words.
 4. `title_block` and `attendance` read the preamble. `body`, `debate` and `declarations` read each item.
+5. `records` builds the models.
 """
+
+from typing import TYPE_CHECKING
 
 from agendaparse.extractors.minutes.label import label_minutes
 from agendaparse.extractors.minutes.outline import Outline, OutlineItem
 
-__all__ = ["Outline", "OutlineItem", "label_minutes"]
+if TYPE_CHECKING:
+    from agendaparse.extractors.minutes.records import extract_minutes
+else:
+
+    def __getattr__(name: str) -> object:
+        """Import `records` on first use, because a paper may be labelled only to find its kind."""
+        if name != "extract_minutes":
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        from agendaparse.extractors.minutes.records import extract_minutes
+
+        return extract_minutes
+
+
+__all__ = ["Outline", "OutlineItem", "extract_minutes", "label_minutes"]

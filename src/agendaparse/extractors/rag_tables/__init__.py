@@ -1,5 +1,8 @@
 """RAG tables: scorecards, action plans, savings trackers and risk registers that rate their rows.
 
+`label_rag_tables` takes the papers of a pack, and `extract_rag_tables` makes `RagTable` models of its result. The steps
+are:
+
 1. `label` takes the papers of each agenda item, and `legend` reads their key. `papers` runs the next two steps.
 2. `cards` finds the records that are printed one at a time, and makes rows of them.
 3. `tables` takes the other tables, which `sections` splits, and `wide_sheets` and `continuation` join. `rows` and
@@ -14,5 +17,6 @@
 """
 
 from agendaparse.extractors.rag_tables.label import cell_roles, has_rag_table, label_rag_tables, status_test
+from agendaparse.extractors.rag_tables.records import extract_rag_tables
 
-__all__ = ["cell_roles", "has_rag_table", "label_rag_tables", "status_test"]
+__all__ = ["cell_roles", "extract_rag_tables", "has_rag_table", "label_rag_tables", "status_test"]
