@@ -166,7 +166,8 @@ def _role_from_position(block: Block) -> Role | None:
 
 def _is_signature(blocks: Sequence[Block], index: int) -> bool:
     """Whether "Chair" at the right margin signs the minutes, and does not own an action in the paragraph beside it."""
-    block, above = blocks[index], blocks[index - 1]
+    block = blocks[index]
+    above = blocks[index - 1]
     if not _SIGNER.fullmatch(block.text):
         return False
     if CONCLUDED.search(above.text):
@@ -227,10 +228,11 @@ def _introduces_sentence(blocks: Sequence[Block], index: int, end: int) -> bool:
 
 def _divides_business(blocks: Sequence[Block], index: int) -> bool:
     """Whether what was taken for an item is a heading such as "Private Business", directly above a numbered item."""
-    block, below = blocks[index], blocks[index + 1 : index + 2]
+    block = blocks[index]
+    below = blocks[index + 1 : index + 2]
     if not block.has_role(RoleName.ITEM) or block.number is not None or group_heading(block.text) is None:
         return False
-    return any(one.has_role(RoleName.ITEM) and one.number is not None for one in below)
+    return any(next_block.has_role(RoleName.ITEM) and next_block.number is not None for next_block in below)
 
 
 def _is_group_heading(blocks: Sequence[Block], index: int, *, started: bool) -> bool:

@@ -40,7 +40,14 @@ _MEMBER_HEADER = regex.compile(
 )
 _INTEREST_HEADER = regex.compile(r"interest|nature|reason|type|fuddiant|buddiant", regex.IGNORECASE)
 _BUSINESS_HEADING = regex.compile(
-    r"(?i)\W*+(?:(?:agenda|items?|min(?:ute)?s?|eitem|(?:planning\s)?application)\b|\S*\d)"
+    r"""
+    \W*+
+    (?: (?: agenda | items? | min(?:ute)?s? | eitem  # "Item 6 - The Pier"
+          | (?:planning\s)? application ) \b         # "Planning application for Mill Lane"
+      | \S* \d                                       # "31/0042/FUL Mill Lane"
+    )
+    """,
+    regex.IX,
 )
 _AN_INTEREST = regex.compile(r"(?i)(?:an?|another)\s(?:[\w-]+\s){0,4}interest\b")
 _SAME_BUSINESS = regex.compile(r"(?i)\b(?:same|this|that)\s(?:agenda\s)?(?:item|minute|application)\b")
@@ -130,7 +137,7 @@ class _Reader:
 
     def read_formal(self, block: Block) -> None:
         """Read a block of ordinary business, in which only "declared an interest" and its sequel count."""
-        may_leave = any(one.details.withdrew is False for one in self.declared)  # after speaking
+        may_leave = any(declaration.details.withdrew is False for declaration in self.declared)  # after speaking
         if block.table is not None or not (self._latest or may_leave or has_formal_declaration(block.text)):
             return
         count = len(self.declared)
@@ -243,8 +250,10 @@ class _Reader:
             else:
                 self._latest = []
         elif subject.kind in ("pronoun", "pronouns"):
-            declarers = dict.fromkeys((one.person, one.who) for one in self._latest)
-            self._latest = [self._record(*one, statement.interest, statement.details, sources) for one in declarers]
+            declarers = dict.fromkeys((declaration.person, declaration.who) for declaration in self._latest)
+            self._latest = [
+                self._record(*declarer, statement.interest, statement.details, sources) for declarer in declarers
+            ]
         elif statement.interest is None or statement.text.rstrip(" -–").endswith(":"):
             self._declare(statement if statement.details.items else replace(statement, interest=None), sources)
             self._owner = None if is_finished(statement.text) else (statement, sources)
@@ -253,7 +262,8 @@ class _Reader:
 
     def _is_declaration(self, statement: Statement, subject: Subject) -> bool:
         """Whether a statement declares an interest. The less the setting shows, the more its own words must."""
-        force, has_business = statement.force, names_business(statement.text)
+        force = statement.force
+        has_business = names_business(statement.text)
         if subject.kind in ("pronoun", "pronouns"):
             return force is Force.EXPLICIT and has_business and "declared" in statement.text
         if force is Force.ENTRY:
@@ -262,7 +272,7 @@ class _Reader:
             return subject.kind == "member" or statement.is_own
         if force is Force.TIE:
             return bool(subject.people) or (subject.kind == "holder" and has_business)
-        if force is not Force.REMARK or any(self._declared_by(one, one.raw) for one in subject.people):
+        if force is not Force.REMARK or any(self._declared_by(person, person.raw) for person in subject.people):
             return False
         if subject.kind == "member":
             return self._expects_entries
@@ -271,13 +281,14 @@ class _Reader:
 
     def _is_listed(self, entry: Statement, subject: Subject) -> bool:
         """Whether a name is in a list of declarers. "Ida Moss, 4 Mill Lane" may be the clerk's address."""
-        is_titled = starts_with_person(entry.who) or any(one.office or one.honorific for one in subject.people)
+        is_titled = starts_with_person(entry.who) or any(person.office or person.honorific for person in subject.people)
         starts_entry = subject.start == 0 or (subject.kind == "member" and entry.text.startswith(entry.who))
         is_likely = is_titled or self._lead_in is not None or (starts_entry and f"{entry.who}," not in entry.text)
         return entry.details.kind is not None or (self._expects_entries and is_likely)
 
     def _declare(self, statement: Statement, sources: Sources) -> None:
-        details, interest = statement.details, statement.interest
+        details = statement.details
+        interest = statement.interest
         if self._heading is not None and not details.items:
             details = details.completed_by(self._heading.details)
             if not details.items:
@@ -287,14 +298,23 @@ class _Reader:
         if self._lead_in is not None and not statement.is_formal:
             details = details.completed_by(self._lead_in.details)
         people = statement.subject.people if statement.subject else ()
-        declarers: list[tuple[PersonText | None, str]] = [(one, one.raw) for one in people] or [(None, statement.who)]
+        declarers: list[tuple[PersonText | None, str]] = [(person, person.raw) for person in people] or [
+            (None, statement.who)
+        ]
         shares = zip(declarers, details.divided(statement.text, len(declarers)), strict=True)
         self._latest = [self._record(person, who, interest, own, sources) for (person, who), own in shares]
 
     def _record(
         self, person: PersonText | None, who: str, interest: str | None, details: InterestDetails, sources: Sources
     ) -> DeclaredInterest:
-        own = next((one for one in self._declared_by(person, who)[-1:] if one.is_continued_by(interest, details)), None)
+        own = next(
+            (
+                declaration
+                for declaration in self._declared_by(person, who)[-1:]
+                if declaration.is_continued_by(interest, details)
+            ),
+            None,
+        )
         if own is None or (person and own.person and same_person(person, own.person) == "initials"):  # maybe two people
             own = DeclaredInterest(person, who, [], details, [], self._lead_in.interest if self._lead_in else None)
             self._by_surname.setdefault(surname(person.name) if person else who, []).append(own)
@@ -304,7 +324,11 @@ class _Reader:
 
     def _declared_by(self, person: PersonText | None, who: str) -> list[DeclaredInterest]:
         namesakes = self._by_surname.get(surname(person.name) if person else who, [])
-        return [one for one in namesakes if person is None or (one.person and same_person(person, one.person))]
+        return [
+            declaration
+            for declaration in namesakes
+            if person is None or (declaration.person and same_person(person, declaration.person))
+        ]
 
     def _follow_up(self, subject: Subject, details: InterestDetails, sources: Sources) -> None:
         """Add a later sentence, such as "She left the room", to the declarations that it is about."""
@@ -313,18 +337,26 @@ class _Reader:
                 self._latest = list(self.declared)
         elif subject.kind != "pronoun":
             own = (self._declared_by(person, person.raw) for person in subject.people)
-            self._latest = [one for all_own in own for one in (all_own if details.items else all_own[-1:])]
+            self._latest = [
+                declaration for all_own in own for declaration in (all_own if details.items else all_own[-1:])
+            ]
         if details == InterestDetails():
             return
-        for one in self._latest:
-            if not details.items or set(one.details.items) <= set(details.items):
-                one.add(None, details, sources)
-            elif set(details.items) < set(one.details.items):  # "She left for item 6", which is one of several
-                own_details = details.completed_by(one.details)
-                one.details = one.details._replace(
-                    items=tuple(at for at in one.details.items if at not in details.items)
+        for declaration in self._latest:
+            if not details.items or set(declaration.details.items) <= set(details.items):
+                declaration.add(None, details, sources)
+            elif set(details.items) < set(declaration.details.items):  # "She left for item 6", which is one of several
+                own_details = details.completed_by(declaration.details)
+                declaration.details = declaration.details._replace(
+                    items=tuple(at for at in declaration.details.items if at not in details.items)
                 )
-                self._record(one.person, one.who, "; ".join(one.interests), own_details, [*one.sources, *sources])
+                self._record(
+                    declaration.person,
+                    declaration.who,
+                    "; ".join(declaration.interests),
+                    own_details,
+                    [*declaration.sources, *sources],
+                )
 
     def _read_table(self, table: Table) -> None:
         """Read a declaration from each row if the members have a column, and otherwise the table's text."""

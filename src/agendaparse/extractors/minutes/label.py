@@ -103,7 +103,8 @@ def _label_item(
 def _assign_annex(outline: Outline, powers: BodyPowers) -> None:
     """Give the applications in a schedule after the last item to the item whose decision refers to it."""
     owner = next(
-        (item for item in outline.items[:-1] if any(refers_to_annex(one.text) for one in item.decisions)), None
+        (item for item in outline.items[:-1] if any(refers_to_annex(decision.text) for decision in item.decisions)),
+        None,
     )
     if owner is None:
         return
@@ -111,9 +112,16 @@ def _assign_annex(outline: Outline, powers: BodyPowers) -> None:
     annexed = label_applications(None, "", annexed_schedules([*last.body, *outline.closing]), (), powers)
     if not annexed:
         return
-    replaced = {None, *(one.reference for one in annexed)}
-    last.applications = [one for one in last.applications if one.reference is None or one.reference not in replaced]
-    owner.applications = [*(one for one in owner.applications if one.reference not in replaced), *annexed]
+    replaced = {None, *(application.reference for application in annexed)}
+    last.applications = [
+        application
+        for application in last.applications
+        if application.reference is None or application.reference not in replaced
+    ]
+    owner.applications = [
+        *(application for application in owner.applications if application.reference not in replaced),
+        *annexed,
+    ]
 
 
 def _mark_exempt(items: Sequence[OutlineItem]) -> None:

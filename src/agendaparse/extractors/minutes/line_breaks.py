@@ -71,8 +71,8 @@ def note_rows(blocks: Sequence[Block]) -> None:
 def _on_one_line(left: Block, right: Block) -> bool:
     if not _is_plain(left) or not _is_plain(right) or left.lines[0].page != right.lines[0].page:
         return False
-    one, other = left.lines[0].box, right.lines[0].box
-    return abs(one.bottom - other.bottom) < BASELINE_TOLERANCE and other.x0 > one.x1
+    left_box, right_box = left.lines[0].box, right.lines[0].box
+    return abs(left_box.bottom - right_box.bottom) < BASELINE_TOLERANCE and right_box.x0 > left_box.x1
 
 
 def _is_plain(block: Block) -> bool:

@@ -130,7 +130,8 @@ def find_outline(items: Sequence[Item]) -> Outline:
     assign_remaining_roles(blocks)
     number_items_from_text(blocks)
     outline = _group_blocks(blocks)
-    outline.scores, outline.blocks = scores, blocks
+    outline.scores = scores
+    outline.blocks = blocks
     _move_time_slots(outline.items)
     if not outline.items or _is_business_above(outline):
         _add_untitled_item(outline)
@@ -229,10 +230,14 @@ def _start_item(block: Block, title: str, rest: str, group: str | None) -> Outli
 def _move_time_slots(items: Sequence[OutlineItem]) -> None:
     """In a timetable, move each item's time from its number or title to its first paragraph."""
     as_numbers = are_times([item.number or "" for item in items])
-    for item in items if as_numbers or start_with_times([item.title or "" for item in items]) else ():
+    if not (as_numbers or start_with_times([item.title or "" for item in items])):
+        return
+    for item in items:
         printed = f"{item.number} {item.title or ''}" if as_numbers else item.title or ""
         if (slot := TIME_SLOT.match(printed)) is not None:
-            item.number, item.title = None if as_numbers else item.number, printed[slot.end() :] or None
+            if as_numbers:
+                item.number = None
+            item.title = printed[slot.end() :] or None
             time = Block(text=slot.group().strip(" -–—:"), sources=item.sources[0].sources)
             item.body.insert(0, replace(time, role=Role(RoleName.PARAGRAPH, "is printed beside the title")))
 

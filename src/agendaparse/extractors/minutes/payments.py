@@ -100,7 +100,7 @@ def mark_payment_lines(blocks: Sequence[Block]) -> None:
     priced = [index for index, block in enumerate(blocks) if block.table is None and has_money(block.full_text)]
     for run in group_consecutive(priced, lambda run, index: index - run[-1] <= MAX_BLOCKS_BETWEEN_ROWS):
         near = blocks[max(run[0] - MAX_BLOCKS_BETWEEN_ROWS, 0) : run[-1] + MAX_BLOCKS_IN_ROW]
-        if any(may_mention_payments(one.text) and subject_of(one.text) == "payments" for one in near):
+        if any(may_mention_payments(block.text) and subject_of(block.text) == "payments" for block in near):
             for block in _blocks_in_lists(_lines([block for block in near if block.table is None])):
                 if block.role is None:
                     block.set_role(Role(RoleName.PARAGRAPH, "is in a list of payments"))
@@ -116,15 +116,17 @@ def _blocks_in_lists(lines: Iterable[_Line]) -> Iterator[Block]:
             block = line.blocks[0]
             is_row = block.number is None or any(map(_is_amount, line.text.split("\t")))
             # A numbered line may be the next item, unless the line before is a row that is numbered like it.
-            like = [one for one in rows[-1:] if _list_style(one.blocks[0]) == _list_style(block)]
+            like = [previous for previous in rows[-1:] if _list_style(previous.blocks[0]) == _list_style(block)]
             for row in [line] if is_row else [*like, line] if like else []:
-                yield from (one for one in row.blocks if one is not heading.blocks[0])
-            rows, gap = [line], 0
+                yield from (row_block for row_block in row.blocks if row_block is not heading.blocks[0])
+            rows = [line]
+            gap = 0
         elif _is_header(line.text) or _leads_into_payments(line.text):
             heading = line
             rows = []
             gap = 0
-            yield from line.blocks if _is_header(line.text) else ()
+            if _is_header(line.text):
+                yield from line.blocks
         else:
             rows = []
             if " " in line.text:  # a single word may be a note in the margin
@@ -246,22 +248,22 @@ def _is_prose(block: Block) -> bool:
 def _cells_of(blocks: Sequence[Block]) -> Iterator[TextCell]:
     """The text cells of some blocks. A block beside one amount is a cell of that amount's row, even if it wraps."""
     printed = [  # an amount without a pound sign may have been taken for the number of the block beside it
-        (one, block) for block in blocks for one in (block.sources if has_money(block.label or "") else [block])
+        (source, block) for block in blocks for source in (block.sources if has_money(block.label or "") else [block])
     ]
-    amount_lines = (one.lines[0] for one, _ in printed if one.lines and _is_amount(one.full_text))
+    amount_lines = (source.lines[0] for source, _ in printed if source.lines and _is_amount(source.full_text))
     amounts = group_pairs((line.page, line.box) for line in amount_lines)
-    for one, block in printed:
+    for source, block in printed:
         beside: list[Box] = []
-        if len(one.lines) > 1 and len(one.pages) == 1 and len(one.text) <= MAX_CELL_CHARS:
-            top, bottom = one.lines[0].box.top, one.lines[-1].box.bottom
-            beside = [box for box in amounts[one.lines[0].page] if top < box.mid_y < bottom]
+        if len(source.lines) > 1 and len(source.pages) == 1 and len(source.text) <= MAX_CELL_CHARS:
+            top, bottom = source.lines[0].box.top, source.lines[-1].box.bottom
+            beside = [box for box in amounts[source.lines[0].page] if top < box.mid_y < bottom]
         if beside and max(box.top for box in beside) < min(box.mid_y for box in beside):
-            box = one.lines[0].box
+            box = source.lines[0].box
             yield TextCell(
-                one.full_text, one.lines[0].page, Box(box.x0, beside[0].top, box.x1, beside[0].bottom), block
+                source.full_text, source.lines[0].page, Box(box.x0, beside[0].top, box.x1, beside[0].bottom), block
             )
         else:
-            yield from (cell if one is block else replace(cell, block=block) for cell in printed_cells(one))
+            yield from (cell if source is block else replace(cell, block=block) for cell in printed_cells(source))
 
 
 def _lines_of_cells(cells: Iterable[TextCell]) -> Iterator[_Line]:
@@ -398,7 +400,8 @@ class _Reader:
         header, rest = split_header(text)
         if header and (self._subject == "payments" or names_payees([header]) or subject_of(header) == "payments"):
             self._read_header(line._replace(text=header))
-            heading, text = header, rest
+            heading = header
+            text = rest
         elif self._subject is None and has_money(text) and says_how_paid(text) and read_entries(text):
             self._subject = "payments"
             self._heading = ""
@@ -518,7 +521,8 @@ class _Reader:
         self._list.rows += entries
         self._list.blocks += blocks
         self._paid += [entry.pounds for entry in entries if _is_payment(entry)]
-        self._has_rows, self._gap = True, []
+        self._has_rows = True
+        self._gap = []
 
     def read_table(self, block: Block) -> None:
         printed = _printed_table(block)
@@ -528,7 +532,7 @@ class _Reader:
         if self._subject == "payments" and _needs_reading_by_line(block.table, text):
             for line in _lines_of_table(block.table):
                 self.read_line(line._replace(blocks=[block]))
-            if self._list is not None and any(one is block for one in self._list.blocks):
+            if self._list is not None and any(listed is block for listed in self._list.blocks):
                 return
         self._add_table(text, printed.blocks)
 
@@ -542,7 +546,8 @@ class _Reader:
             if sentence_on_money(text.title or "").rstrip(" :;-–") != self._heading:
                 self._set_subject(text.title or "", printed.blocks)
         elif names_payees(text.columns) and self._yields_to_payees:
-            self._subject, self._heading = "payments", ""
+            self._subject = "payments"
+            self._heading = ""
         elif self._heading and is_priced and not (self._in_title and text.title):
             text = text._replace(title=" – ".join(filter(None, (self._heading, text.title))))
         return text
@@ -559,13 +564,16 @@ class _Reader:
         self._paid += [cell.amount.number for row in money for cell in row if cell.payment and cell.amount]
         for row in text.rows:
             if subject := heading_subject(row):
-                self._subject, self._heading = subject, row[0]
-        self._has_rows, self._gap = True, []
+                self._subject = subject
+                self._heading = row[0]
+        self._has_rows = True
+        self._gap = []
         if not any(cell.payment for row in money for cell in row):
             self._close()
 
     def _close(self) -> None:
-        found, self._list = self._list, None
+        found = self._list
+        self._list = None
         if found is not None and (text := _fitted(found, found.table) if found.table else _laid_out(found)):
             heading = self._heading_blocks if self._heading and self._heading in (text.title or "") else ()
             blocks = {id(block): block for block in (*found.blocks, *heading)}  # the rows are cited first
@@ -581,15 +589,15 @@ def _is_payment(entry: MoneyEntry) -> bool:
 
 
 def _is_final_total(labels: Sequence[str]) -> bool:
-    return any(is_total_label(one) and "sub" not in one.casefold() for one in labels)
+    return any(is_total_label(label) and "sub" not in label.casefold() for label in labels)
 
 
 def _until_end_of_list(entries: Sequence[MoneyEntry]) -> list[MoneyEntry]:
     """The entries of a line before any balance, and up to the total of those before it."""
     rows: list[MoneyEntry] = []
-    for entry in takewhile(lambda one: not any(map(is_balance_label, one.before)), entries):
+    for entry in takewhile(lambda entry: not any(map(is_balance_label, entry.before)), entries):
         rows.append(entry)
-        if _is_final_total(entry.before) and is_sum_of_last(entry.pounds, [one.pounds for one in rows[:-1]]):
+        if _is_final_total(entry.before) and is_sum_of_last(entry.pounds, [row.pounds for row in rows[:-1]]):
             break
     return rows
 
@@ -604,7 +612,9 @@ def _entries_if_paid(table: TableText) -> list[MoneyEntry]:
 def _needs_reading_by_line(table: Table, text: TableText) -> bool:
     """Whether the rows of a table are not its payments: a cell has several amounts, or no cell has only an amount."""
     for cell in table.cells:
-        lines = [one for block in cell.blocks for one in [line.text for line in block.lines] or [block.text]]
+        lines = [
+            line_text for block in cell.blocks for line_text in [line.text for line in block.lines] or [block.text]
+        ]
         if sum(map(_is_amount, lines)) > 1:
             return True
     has_amounts = any(read_amount(cell) and (has_money(cell) or text.columns) for row in text.rows for cell in row)
@@ -692,7 +702,7 @@ def _fitted_row(entry: MoneyEntry, width: int, paid: int, of_words: Sequence[int
     """The cells of an entry in a table, given its column of amounts paid and its columns of words."""
     cells = [""] * width
     texts = [*entry.before, *entry.after]
-    others = [one for at, one in enumerate(entry.amounts) if at != entry.paid]
+    others = [amount for at, amount in enumerate(entry.amounts) if at != entry.paid]
     free = [column for column in range(width) if column != paid and column not in of_words]
     columns = of_words or free
     if others and len(others) <= len(free) and of_words:

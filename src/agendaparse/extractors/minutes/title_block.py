@@ -48,12 +48,20 @@ _OTHER_MEETING = regex.compile(  # "The minutes of 5 May were approved" is about
 )
 _APPROVAL = regex.compile(r"\b(?:approval|acceptance|confirmation|adoption|previous|last)\b", regex.IGNORECASE)
 _TITLE = regex.compile(
-    r"\b(?:minutes?|notes|record|cofnodion)\b.*\b(?:of|for|meeting|held)\b|\bmeeting\b.*\bheld\b", regex.IGNORECASE
+    r"""
+      \b (?:minutes?|notes|record|cofnodion) \b .* \b (?:of|for|meeting|held) \b  # "Minutes of the Cabinet"
+    | \b meeting \b .* \b held \b                                                 # "A meeting was held on 4 May"
+    """,
+    regex.IX,
 )
 _PAPER = regex.compile(r"\b(?:minutes|notes|record|decisions?|attendance|form)\b", regex.IGNORECASE)
 _MEETING_DETAIL = regex.compile(
-    r"time|venue|date|location|place|commenc|start|meeting\s+(?:open|start|comm)|the\s+meeting",
-    regex.IGNORECASE,
+    r"""
+      time | venue | date | location | place             # "Venue: Town Hall"
+    | commenc | start                                    # "Commenced at 7 pm"
+    | meeting \s+ (?:open|start|comm) | the \s+ meeting  # "Meeting opened at 7 pm"
+    """,
+    regex.IX,
 )
 _FROM_TO = regex.compile(  # "County Hall - 10.00 am - 11.15 am"
     r"\d\s*(?:[ap]\.?m\.?)?\s*(?:[-–—]|to|until)\s*\d{1,2}(?:[.:]\d\d)?\s*(?:[ap]\.?m|noon)\b", regex.IGNORECASE
@@ -68,8 +76,12 @@ _STARTED = regex.compile(
     regex.IGNORECASE | regex.VERBOSE,
 )
 _ENDED = regex.compile(
-    rf"\b(?:conclud|finish|clos|end|terminat)(?:e?d|ing|es|s)?\b(?:\s+(?:time|of\s+(?:the\s+)?meeting|at))*\s*{LABEL_MARK}?\s*$",
-    regex.IGNORECASE,
+    rf"""
+    \b (?:conclud|finish|clos|end|terminat) (?:e?d|ing|es|s)? \b
+    (?: \s+ (?: time | of \s+ (?:the\s+)? meeting | at ) )*  # "concluded at ", "End of the meeting: "
+    \s* {LABEL_MARK}? \s* $
+    """,
+    regex.IX,
 )
 _REPORT_OF_BODY = regex.compile(r"report of the (?!.*meeting)(?P<body>\D+)", regex.IGNORECASE)
 _NOT_A_NAME = regex.compile(
@@ -166,7 +178,8 @@ def _opening_of(outline: Outline) -> list[Item]:
     first_with_text = next((index for index, item in enumerate(outline.items) if item.body), 0)
     items = outline.items[: first_with_text + 1]
     blocks = [*outline.preamble, *(block for item in items for block in item.sources)]
-    blocks += items[-1].body[:OPENING_PARAGRAPHS] if items else []
+    if items:
+        blocks += items[-1].body[:OPENING_PARAGRAPHS]
     own = (block for block in blocks if len(block.text) > MAX_STATEMENT_CHARS or not _OTHER_MEETING.search(block.text))
     return _as_printed(own)
 
@@ -200,7 +213,9 @@ def _decision_taker(front: FrontMatter) -> NamedBody | None:
     """The body after a label of a decision notice: "Decision taken by: Cabinet"."""
     for line in front.lines:
         label = line.text.partition(":")[0]
-        for text, value in front.values_of(line, len(label) + 1) if label_field(label) == "committee" else ():
+        if label_field(label) != "committee":
+            continue
+        for text, value in front.values_of(line, len(label) + 1):
             if is_committee(text) and is_plausible_body(text):
                 return NamedBody(text, "printed", [value])
     return None
@@ -246,7 +261,10 @@ def _set_times(heading: MinutesHeading, front: FrontMatter, dates: Sequence[Meet
 
 def _is_draft(front: FrontMatter) -> bool:
     for page in front.pages:
-        texts = ("".join(one.text for one in page.furniture if one.kind == kind) for kind in DRAFT_FURNITURE)
+        texts = (
+            "".join(furniture.text for furniture in page.furniture if furniture.kind == kind)
+            for kind in DRAFT_FURNITURE
+        )
         if any("draft" in text.lower() for text in texts):  # a watermark may be drawn letter by letter
             return True
     return any(DRAFT.search(line.text) for line in front.lines[:DRAFT_LINES])

@@ -41,13 +41,20 @@ _DULY = regex.compile(  # "Cllr Ash was duly elected", under "Election of Chairm
     r"\b(?:was|and|being)\s+(?:\w+ly\s+)*(?:re-?)?(?:elected|appointed)(?!\s+(?:as|to)\b)", regex.IGNORECASE
 )
 _OF_TITLE = regex.compile(
-    rf"\b(?:elect|appoint|nominat)\w*\s+(?:(?:of|for)\s+)?(?:an?\s+|new\s+)*{_ROLE}(?P<rest>.*)|^{_ROLE}(?P<rest>)$",
-    regex.IGNORECASE,
+    rf"""
+      \b (?:elect|appoint|nominat) \w* \s+ (?:(?:of|for)\s+)? (?: an?\s+ | new\s+ )*
+      {_ROLE} (?P<rest>.*)    # "Election of a new Chair for the year"
+    | ^ {_ROLE} (?P<rest>) $  # "Vice-Chairman"
+    """,
+    regex.IX,
 )
 _TWO_ROLES = regex.compile(r"\b(?:and|&)\b.{0,20}\bvice|/\s*vice", regex.IGNORECASE)
 _MOVER = regex.compile(
-    rf"\b(?:by|proposed|seconded|nominated|proposer|seconder|moved)\s*{LABEL_MARK}?\s*(?:\S+\s+and\s+)?$",
-    regex.IGNORECASE,
+    rf"""
+    \b (?:by|proposed|seconded|nominated|proposer|seconder|moved) \s* {LABEL_MARK}? \s*  # "Proposer: "
+    (?: \S+ \s+ and \s+ )? $                                                             # "moved by Ash and "
+    """,
+    regex.IX,
 )
 _MOVES = regex.compile(r"\s*(?:proposed|nominated|seconded|moved)\b(?!\s+(?:by|and)\b)", regex.IGNORECASE)
 _AND_ROLE = regex.compile(rf"\s+(?:as\s+|to\s+be\s+)?{_ROLE}", regex.IGNORECASE)
@@ -81,7 +88,12 @@ _PRESIDED_BY = regex.compile(  # before a name; `(?r)` matches backwards
     (?: (?:the\s)? {VICE}{PRESIDER} ,?\s )?"""
 )
 _DID_NOT_PRESIDE = regex.compile(
-    rf"(?i)\b(?:declined|{DEFEATED}|if|(?:at|of|for)\sthe\s(?:last|previous|next)\s(?:\w+\s)?meeting)\b"
+    rf"""
+    \b (?: declined | {DEFEATED} | if  # "she declined", "this was lost", "if he is away"
+         | (?:at|of|for) \s the \s (?:last|previous|next) \s (?:\w+\s)? meeting  # "at the last Council meeting"
+       ) \b
+    """,
+    regex.IX,
 )
 _DEPUTY_PRESIDED = regex.compile(rf"(?i)\bthe\s{VICE}{CHAIR}\s(?:took\sthe\schair|chaired\sthe\smeeting|presided)")
 _CHAIR_LABEL = regex.compile(rf"(?:in\s+the\s+)?{CHAIR}\s*[:.-]*", regex.IGNORECASE)
@@ -101,10 +113,15 @@ def elections_in(heading: OutlineItem, roster: Roster) -> Iterator[Election]:
     title = None if title is not None and _TWO_ROLES.search(title["rest"]) else title
     texts = [block.text for block in heading.body if title or _mentions_chair(block.text)]
     known = roster.people if texts else []
-    found = [one for text in texts for _, sentence in sentences(text) for one in _in_sentence(sentence, title, known)]
+    found = [
+        election
+        for text in texts
+        for _, sentence in sentences(text)
+        for election in _in_sentence(sentence, title, known)
+    ]
     if title is not None and not found:
-        named = [one for text in texts for one in _nominated(text, known)]
-        if len({one.name for one in named}) == 1:  # nobody stood against them
+        named = [person for text in texts for person in _nominated(text, known)]
+        if len({person.name for person in named}) == 1:  # nobody stood against them
             found.extend(_election(named, title))
     yield from found
 
@@ -130,15 +147,15 @@ def _in_sentence(sentence: str, title: regex.Match[str] | None, known: Sequence[
     if not matches and duly is None:
         return
     people = find_known(sentence, known, find_people(sentence))
-    chosen = [one for one in people if not _is_mover(one, sentence)]
+    chosen = [person for person in people if not _is_mover(person, sentence)]
     for match in matches:
         start, end = match.span("who") if match["who"] else (0, match.start() + 1)
-        yield from _election([one for one in chosen if start <= one.start < end], match)
-        for one in people:  # "... and Cllr Elm Vice Chairman"
-            if one.start > match.end() and (second := _AND_ROLE.match(sentence, one.end)) is not None:
-                yield from _election([one], second)
+        yield from _election([person for person in chosen if start <= person.start < end], match)
+        for person in people:  # "... and Cllr Elm Vice Chairman"
+            if person.start > match.end() and (second := _AND_ROLE.match(sentence, person.end)) is not None:
+                yield from _election([person], second)
     if duly is not None and title is not None:
-        yield from _election([one for one in chosen if one.end <= duly.start()], title)
+        yield from _election([person for person in chosen if person.end <= duly.start()], title)
 
 
 def _is_mover(person: PersonText, sentence: str) -> bool:
@@ -152,19 +169,27 @@ def _election(people: Sequence[PersonText], role: regex.Match[str]) -> Iterator[
 
 def apply_body(council: str | None, body: str | None, roster: Roster) -> None:
     """Give the members the roles that they have in the body that met."""
-    entries = (one for one in roster.entries if not one.is_absent_chair)
-    members = [one for one in entries if one.role or (one.status == "present" and not one.person.role)]
-    for entry, role in zip(members, roles_at(council, body, [(one.person, one.role) for one in members]), strict=True):
+    entries = (attendee for attendee in roster.entries if not attendee.is_absent_chair)
+    members = [
+        attendee for attendee in entries if attendee.role or (attendee.status == "present" and not attendee.person.role)
+    ]
+    for entry, role in zip(
+        members, roles_at(council, body, [(attendee.person, attendee.role) for attendee in members]), strict=True
+    ):
         if role != entry.role:
-            entry.role, entry.person = role, replace(entry.person, role=role)
+            entry.role = role
+            entry.person = replace(entry.person, role=role)
 
 
 def remove_absent_chair(body: str | None, roster: Roster) -> None:
     """Take the role from an absent chair if another presided, or if they chair the council and a committee met."""
-    for entry in [one for one in roster.entries if one.is_absent_chair]:
+    for entry in [attendee for attendee in roster.entries if attendee.is_absent_chair]:
         chaired = (post["body"].lower() for block in entry.sources for post in CHAIR_OF.finditer(block.text))
-        if roster.has_presider or (mentions_committee(body) and any(one.startswith("council") for one in chaired)):
-            entry.role, entry.person = None, replace(entry.person, role=None)
+        if roster.has_presider or (
+            mentions_committee(body) and any(chaired_body.startswith("council") for chaired_body in chaired)
+        ):
+            entry.role = None
+            entry.person = replace(entry.person, role=None)
 
 
 def apply_elections(elections: Iterable[Election], roster: Roster) -> None:
@@ -236,22 +261,31 @@ def apply_chair_label(blocks: Sequence[Block], roster: Roster) -> None:
 
 def apply_listed_post(lists: Sequence[Block], roster: Roster) -> None:
     """If the minutes name no chair, take the attendee who holds a post that the profile lists as the chair's."""
-    for one in roster.entries if CHAIRS.added and not roster.has_presider else ():
-        posts = (one.position, one.person.office, *one.person.notes, *_words_beside(one.person, lists))
-        if one.status in ("present", "virtual") and is_chairs_post(*posts):
-            one.role = "chair"
+    if not CHAIRS.added or roster.has_presider:
+        return
+    for attendee in roster.entries:
+        posts = (
+            attendee.position,
+            attendee.person.office,
+            *attendee.person.notes,
+            *_words_beside(attendee.person, lists),
+        )
+        if attendee.status in ("present", "virtual") and is_chairs_post(*posts):
+            attendee.role = "chair"
             return
 
 
 def _words_beside(person: PersonText, lists: Sequence[Block]) -> Iterator[str]:
     """The label before a person and the words after their comma: "Mayor: Cllr Ash", "Cllr Ash, Mayor; Cllr Elm"."""
     for before, name, after in (block.text.partition(person.raw or person.name) for block in lists):
-        yield from (before, after.partition(";")[0] if after.startswith(",") else "") if name else ()
+        if name:
+            yield before
+            yield after.partition(";")[0] if after.startswith(",") else ""
 
 
 def apply_civic_office(roster: Roster) -> None:
     """At a meeting of the full council, take the mayor or speaker who is listed first as the chair."""
-    first = next((one for one in roster.entries if one.status != "officer"), None)
+    first = next((attendee for attendee in roster.entries if attendee.status != "officer"), None)
     if first is None or roster.has_presider:
         return
     offices = (first.position or "", first.person.office or "", *first.person.notes)

@@ -33,9 +33,11 @@ def attendance_list_indexes(blocks: Sequence[Block]) -> set[int]:
     in_list = False
     for at, block in enumerate(blocks):
         if is_label(block.text):
-            in_list, first = True, None
+            in_list = True
+            first = None
         elif block.label is None and (_is_label_with_name(block.text) or _is_list_between_labels(blocks, at)):
-            in_list, first = True, block
+            in_list = True
+            first = block
             found.add(at)
         elif in_list and first is None and _heads_department(blocks[at : at + 2]):
             found.add(at)
@@ -81,7 +83,7 @@ def _is_list_between_labels(blocks: Sequence[Block], at: int) -> bool:
     if not colon or len(words) > MAX_ENTRY_LENGTH or "," not in names or attendance_label(blocks[at].text):
         return False
     above, below = blocks[max(0, at - LABEL_DISTANCE) : at], blocks[at + 1 : at + 1 + LABEL_DISTANCE]
-    return all(any(attendance_label(one.text) for one in side) for side in (above, below)) and is_list(names)
+    return all(any(attendance_label(block.text) for block in side) for side in (above, below)) and is_list(names)
 
 
 def _is_entry(text: str) -> bool:

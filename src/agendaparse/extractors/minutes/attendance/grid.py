@@ -78,7 +78,8 @@ class GridCell:
     def append(self, line: ListSpan, row: int) -> None:
         """Add the next line of the cell."""
         self.span = replace(self.span.joined(line), right=max(self.span.right, line.right))
-        self.last_row, self.last_right = row, line.right
+        self.last_row = row
+        self.last_right = line.right
 
     def had_room_for(self, line: ListSpan) -> bool:
         """Whether the first word of a line would have fitted on the cell's last line, so that the break was manual."""
@@ -342,7 +343,8 @@ def _attach_posts(cells: Sequence[GridCell], described: set[int]) -> Iterator[Gr
         describes = beside and (_is_linked(names[-1], cell) or (is_description(text) and not is_prose(text)))
         is_alike = beside and _has_own_post(text) and _has_own_post(names[-1].span.text)
         if _is_standalone(cell, described) or is_alike or not (cell.column in described or describes):
-            cell.posts, pending = pending, []
+            cell.posts = pending
+            pending = []
             names.append(cell)
         elif beside:
             names[-1].posts.append(cell)
@@ -376,7 +378,7 @@ def _continue_post(names: list[GridCell], orphans: Sequence[GridCell]) -> None:
     """Descriptions in a row without a name continue the post above them, or else are lines of their own."""
     for cell in orphans:
         posts = names[-1].posts if names else []
-        above = next((one for one in posts if one.column == cell.column and one.last_row + 1 == cell.row), None)
+        above = next((post for post in posts if post.column == cell.column and post.last_row + 1 == cell.row), None)
         if above is None:
             names.append(cell)
         else:

@@ -71,7 +71,12 @@ _SUBSTITUTES = regex.compile(r"\breserves?\b|substitut|alternate|eilydd|membersh
 _MEMBERS = regex.compile(rf"{CLLRS}|members:", regex.IGNORECASE)
 _MINUTES = regex.compile(r"\bminutes\b|\bcofnodion\b", regex.IGNORECASE)
 _OPENING = regex.compile(
-    r"procedur|preliminar|introduct|welcome|housekeeping|opening|chair|to\s+order|quorum", regex.IGNORECASE
+    r"""
+      procedur | preliminar | introduct | welcome  # "Procedural matters", "Welcome and introductions"
+    | housekeeping | opening | chair               # "Chair's opening remarks"
+    | to \s+ order | quorum                        # "Call to order"
+    """,
+    regex.IX,
 )
 _COMMITTEE_CHAIR = regex.compile(rf"(?!{VICE})[\p{{L}} ]{{1,60}} chair\p{{L}}*+\s*[-–:]", regex.IGNORECASE)
 _RECORDS_ABSENCE = regex.compile(
@@ -80,12 +85,20 @@ _RECORDS_ABSENCE = regex.compile(
     | \b (?:substitut(?:e|ed|ing)|deputising) \s+ for \b"""
 )
 _CONTINUES_TITLE = regex.compile(
-    r"(?=(?-i:\p{Ll})|\w+ed\s(?:and|&)\s\w+ed\sfrom\s)|(?:this|these|they)\s+(?=(?:was|were|had)\b)", regex.IGNORECASE
+    r"""
+      (?= (?-i:\p{Ll})                                   # "were received from Cllr Ash"
+        | \w+ed \s (?:and|&) \s \w+ed \s from \s )       # "Received and accepted from Cllr Ash"
+    | (?:this|these|they) \s+ (?= (?:was|were|had) \b )  # "These were received from Cllr Ash"
+    """,
+    regex.IX,
 )
 _ARRIVAL = regex.compile(
-    r"(?P<who>[^.;:]{5,80}?)\s+(?:then\s+)?(?P<joined>joined\s+the\s+meeting)\b"
-    r"|\bwelcomed\s+(?P<who>(?-i:\p{Lu})[^.;:]{5,120})",
-    regex.IGNORECASE,
+    r"""
+      (?P<who> [^.;:]{5,80}? ) \s+ (?:then\s+)?
+      (?P<joined> joined \s+ the \s+ meeting ) \b            # "Ann Ash then joined the meeting"
+    | \b welcomed \s+ (?P<who> (?-i:\p{Lu}) [^.;:]{5,120} )  # "The Chair welcomed Ann Ash"
+    """,
+    regex.IX,
 )
 _VISITOR = regex.compile(  # "Ann Ash was attending the meeting as a former member"
     r"(?P<who>(?:\p{Lu}[\p{L}.'’\-]*\s+){2,5})(?:was|were)\s+(?:attending|in\s+attendance\s+at|present\s+at)\s+"
@@ -110,9 +123,12 @@ def label_attendance(outline: Outline, items: Sequence[Item] = ()) -> Roster:
 def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
     is_listing = any(is_label(block.text) for block in outline.preamble[-LABEL_BLOCKS:])
     misread = list(
-        takewhile(lambda one: _is_attendance_label(one) or (is_listing and _is_attendee(one)), outline.items)
+        takewhile(lambda item: _is_attendance_label(item) or (is_listing and _is_attendee(item)), outline.items)
     )
-    preamble = [*_below_letterhead(outline.preamble), *(one for item in misread for one in (*item.sources, *item.body))]
+    preamble = [
+        *_below_letterhead(outline.preamble),
+        *(block for item in misread for block in (*item.sources, *item.body)),
+    ]
     roster = _read_preamble(preamble, tables)
     elections: list[Election] = []
     for index, heading in enumerate(outline.items[len(misread) :]):
@@ -122,12 +138,12 @@ def _roster_of(outline: Outline, tables: Sequence[Table]) -> Roster:
             _read_item(heading, tables, roster, is_opening=may_list)
         _read_arrivals(heading.body, roster, is_opening=is_opening)
         elections.extend(elections_in(heading, roster))
-    if not any(one.status == "present" for one in roster.entries):
+    if not any(attendee.status == "present" for attendee in roster.entries):
         _read_list_at_end(outline, tables, roster)
     blocks = [*outline.preamble, *(block for heading in outline.items for block in heading.body)]
     restore_commas(blocks, roster)
     resolve_surnames(blocks, roster)
-    roster.set_entries([one for one in roster.entries if one.person.name not in IGNORED_PEOPLE])
+    roster.set_entries([attendee for attendee in roster.entries if attendee.person.name not in IGNORED_PEOPLE])
     _settle_chair(outline, elections, roster)
     return roster
 
@@ -137,7 +153,7 @@ def _settle_chair(outline: Outline, elections: Sequence[Election], roster: Roste
     body = name_of(outline.meeting.committee)
     apply_body(name_of(outline.meeting.council), body, roster)
     apply_elections(elections, roster)
-    opening = [one for heading in outline.items[:OPENING_ITEMS] for one in (*heading.sources, *heading.body)]
+    opening = [block for heading in outline.items[:OPENING_ITEMS] for block in (*heading.sources, *heading.body)]
     apply_chair_label(opening, roster)
     formalities = [block for item in outline.items[:OPENING_ITEMS] if _is_formality(item) for block in item.body]
     apply_chair_from_sentence([*outline.preamble, *formalities], roster)
@@ -165,14 +181,16 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
     """Whether an unnumbered first item is really a label of the attendance block with its names: "Officers"."""
     if heading.number is not None or not heading.title or _ABSENCE.search(heading.title):
         return False
-    is_own_line = [one.text.strip(" :") for one in heading.sources] == [heading.title]
+    is_own_line = [block.text.strip(" :") for block in heading.sources] == [heading.title]
     is_heading = is_label(f"{heading.title}:") or is_group_heading(heading.title) or is_titled(heading.title)
-    return is_own_line and is_heading and not any(has_verb(one.text) for one in heading.body[:1])
+    return is_own_line and is_heading and not any(has_verb(block.text) for block in heading.body[:1])
 
 
 def _has_missing_list(heading: OutlineItem, roster: Roster) -> bool:
     """Whether an item of any title holds the list of those present, or the apologies, that no earlier text gave."""
-    given = {one.listed_as for one in roster.entries} | {one.status for one in roster.entries if one.role is None}
+    given = {attendee.listed_as for attendee in roster.entries} | {
+        attendee.status for attendee in roster.entries if attendee.role is None
+    }
     wanted = {"present", "apologies"} - given
     labels = (attendance_label(block.text) or label_before_names(block.text) for block in heading.body if wanted)
     missing = {label[0] for label in labels if label is not None} & wanted
@@ -184,7 +202,7 @@ def _has_missing_list(heading: OutlineItem, roster: Roster) -> bool:
 def _is_of_another_meeting(heading: OutlineItem, roster: Roster) -> bool:
     """Whether a late item gives apologies for a second time, as a committee's minutes do that are printed in these."""
     title = heading.title or ""
-    is_repeated = any(one.status in ("apologies", "absent") for one in roster.entries)
+    is_repeated = any(attendee.status in ("apologies", "absent") for attendee in roster.entries)
     return is_repeated and _ABSENCE.search(title) is not None and not _SUBSTITUTES.search(title)
 
 
@@ -196,15 +214,17 @@ def _is_attendee(heading: OutlineItem) -> bool:
 
 def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster) -> None:
     """Read an attendance list that is printed after the last item."""
-    ending = [*(outline.items[-1].body if outline.items else ()), *outline.closing]
+    last_body = outline.items[-1].body if outline.items else []
+    ending = [*last_body, *outline.closing]
     start = next(
-        (at for at, one in enumerate(ending) if starts_present_list(one.text) and attendance_label(one.text)), None
+        (at for at, block in enumerate(ending) if starts_present_list(block.text) and attendance_label(block.text)),
+        None,
     )
     if start is not None:
         read_lists(choose_attendance(ending[start:], _tables_of(ending[start:], tables)).best.value.lines, roster)
     elif outline.items:
         last = outline.items[-1]
-        below_heading = max((at for at, one in enumerate(last.body, 1) if one.kind == "heading"), default=0)
+        below_heading = max((at for at, block in enumerate(last.body, 1) if block.kind == "heading"), default=0)
         if column := next(filter(_is_column_with_chair, (last.body, last.body[below_heading:])), None):
             _read_lists_in_item(last, column, tables, roster, "present")
 
@@ -212,8 +232,8 @@ def _read_list_at_end(outline: Outline, tables: Sequence[Table], roster: Roster)
 def _is_column_with_chair(blocks: Sequence[Block]) -> bool:
     """Whether some blocks start with a name on each line, the first marked as the chair."""
     first = people_listed(blocks[0].text) if len(blocks) >= MIN_COLUMN and starts_with_name(blocks[0].text) else []
-    is_column = all(starts_with_name(one.text) and not has_verb(one.text) for one in blocks[:MIN_COLUMN])
-    return is_column and any(one.role == "chair" for one in first)
+    is_column = all(starts_with_name(block.text) and not has_verb(block.text) for block in blocks[:MIN_COLUMN])
+    return is_column and any(person.role == "chair" for person in first)
 
 
 def _read_preamble(blocks: Sequence[Block], tables: Sequence[Table]) -> Roster:
@@ -237,7 +257,8 @@ def _below_letterhead(preamble: list[Block]) -> list[Block]:
     """The blocks from the title on. A clerk or chairman named in the letterhead does not attend by that."""
     title = next((at for at, block in enumerate(preamble) if _MINUTES.search(block.text)), 0)
     lists_above = any(
-        _ABSENCE.search(one.text) or _PRESENCE.search(one.text) or _starts_members(one) for one in preamble[:title]
+        _ABSENCE.search(block.text) or _PRESENCE.search(block.text) or _starts_members(block)
+        for block in preamble[:title]
     )
     return preamble if lists_above else preamble[title:]
 
@@ -274,7 +295,7 @@ def _read_opening_item(heading: OutlineItem, tables: Sequence[Table], roster: Ro
     parts = (part for block in _with_run_in(heading) for part in _split_before_lists(block))
     body = [replace(part, text=part.text.lstrip("*")) for part in parts]
     # Once those present are known, "Finance Chairman - Ann Ash" starts the members of a committee.
-    is_listed = sum(one.status == "present" for one in roster.entries) >= MIN_QUORUM
+    is_listed = sum(attendee.status == "present" for attendee in roster.entries) >= MIN_QUORUM
     if any(_starts_list(block) and not (is_listed and _COMMITTEE_CHAIR.match(block.text)) for block in body):
         _read_lists_in_item(heading, body, tables, roster)
     else:
@@ -286,7 +307,8 @@ def _read_opening_item(heading: OutlineItem, tables: Sequence[Table], roster: Ro
 def _read_attendance_item(heading: OutlineItem, tables: Sequence[Table], roster: Roster) -> None:
     """Read an item on apologies or attendance: names alone, lists under labels, or sentences."""
     title = heading.title or ""
-    is_absence, is_presence = _ABSENCE.search(title) is not None, _PRESENCE.search(title) is not None
+    is_absence = _ABSENCE.search(title) is not None
+    is_presence = _PRESENCE.search(title) is not None
     kind: AttendanceKind | None = None if is_absence == is_presence else "apologies" if is_absence else "present"
     body = list(heading.body)
     if is_absence:
@@ -344,7 +366,7 @@ def _read_arrivals(body: Sequence[Block], roster: Roster, *, is_opening: bool) -
         for match in _ARRIVAL.finditer(block.text):
             if match["joined"] is None and not is_opening:
                 continue
-            known = {surname(one.person.name) for one in roster.entries}
+            known = {surname(attendee.person.name) for attendee in roster.entries}
             for person in find_people(match["who"]):
                 if surname(person.name) not in known and (person.office is None or match["joined"] is None):
                     status = status_of(person, "also_present", among_councillors=True)

@@ -47,7 +47,12 @@ _PUBLIC_COUNT = regex.compile(
     ) \s+ (?:other\s+)? members? \s+ of \s+ (?:the\s+)? public \b (?:\s*\((?P<who>[^()]*)\))?"""
 )
 _CONTACT_DETAILS = regex.compile(
-    r"\s*(?:\b(?:e\W?mail|tel(?:ephone)?|phone|mobile)\b\s*[:.]|[(<]?(?<![\w.+\-])[\w.+\-]++@).*$", regex.IGNORECASE
+    r"""
+    \s* (?: \b (?: e\W?mail | tel(?:ephone)? | phone | mobile ) \b \s* [:.]  # "Email: clerk@example.org"
+          | [(<]? (?<![\w.+\-]) [\w.+\-]++ @                                 # "(clerk@example.org)"
+        ) .* $
+    """,
+    regex.IX,
 )
 _SENTENCE_AFTER_LIST = regex.compile(  # "PRESENT: Cllrs Ash and Elm. There were apologies from Cllr Fir."
     r"""(?ix) \b (?: apologies\b .{0,40} \bfrom | sent \s+ (?:\w+\s+)? apologies      # "Cllr Fir sent his apologies"
@@ -62,10 +67,21 @@ _SENTENCE_IN_BRACKETS = regex.compile(
     ) \)"""
 )
 _QUALIFIED_APOLOGY = regex.compile(
-    r"\b(?:late(?:ness)?|early|substitut\w+|deputis\w+|replac\w+|attend(?:ed|ing)|joined|in\s+place)\b"
+    r"""
+    \b (?: late(?:ness)? | early                     # "apologies for lateness"
+         | substitut\w+ | deputis\w+ | replac\w+     # "Cllr Elm deputising"
+         | attend(?:ed|ing) | joined | in \s+ place  # "Cllr Elm attended in her place"
+       ) \b
+    """,
+    regex.VERBOSE,
 )
 _ATTENDED_AS_VISITOR = regex.compile(
-    r"\b(?:also\s+attended|attended\s+(?:the\s+meeting\s+)?as\s+(?:an\s+)?observers?)\b"
+    r"""
+    \b (?: also \s+ attended                                                # "Councillor Ash also attended"
+         | attended \s+ (?:the\s+meeting\s+)? as \s+ (?:an\s+)? observers?  # "attended as an observer"
+       ) \b
+    """,
+    regex.VERBOSE,
 )
 _AND_THE_FOLLOWING = regex.compile(
     rf"""(?x) (?<!\s) [,;]? \s (?:and|(?:together\s)?with) \s the \s (?:following|undermentioned) \s
@@ -91,7 +107,15 @@ _BEFORE_COLON = regex.compile(r"(?P<words>\p{Lu}[\p{L}'’&/ \-]{2,40}?)\s*:(?=\
 _REPRESENTATIVE_OF = regex.compile(  # "Representative of the Harbour Users' Association: Cllr Elm"
     rf"^(?:The\s)?[Rr]epresentative\s(?:of|from)\s[^:]{{3,80}}:\s(?={ANY_TITLE}\b)"
 )
-_LAST_PHRASE = regex.compile(r"(?:^|[,;.]\s)(?P<words>\p{Lu}[\p{L} ]{0,40}?(?<=\b(?:of|the|for|[Ii]n|Also|Other)))$")
+_LAST_PHRASE = regex.compile(
+    r"""
+    (?: ^ | [,;.] \s )
+    (?P<words> \p{Lu} [\p{L} ]{0,40}?
+               (?<= \b (?:of|the|for|[Ii]n|Also|Other) )  # the start of a wrapped label: "Bo Elm. Apologies for"
+    ) $
+    """,
+    regex.VERBOSE,
+)
 _MEMBER_WORDS = regex.compile(
     rf"member|{ANY_CLLR}|nominee|representative|governor|\bward\b|group|party|mayor|clerk", regex.IGNORECASE
 )
@@ -149,7 +173,7 @@ def classify_lines(lines: Iterable[ListLine]) -> list[ListLine]:
             found.append(ListLine(line.block))
             continue
         is_entry = line.is_entry and label is None and not is_unknown_label(line.text)
-        near = (one.text for one in (*found[-1:], below) if one)
+        near = (neighbour.text for neighbour in (*found[-1:], below) if neighbour)
         is_entry |= label is None and bool(forename_last(line.text)) and any(map(forename_last, near))
         is_names = label is None and (is_entry or is_list(line.text))
         found.append(ListLine(line.block, label, is_names, is_entry, line.status))
@@ -229,7 +253,7 @@ def names_councillors(text: str) -> bool:
     """Whether a text starts with "Councillors" and names enough of them to need no label."""
     if _COUNCILLORS.match(text) is None:
         return False
-    return sum(one.office is not None for one in people_listed(text)) >= MIN_COUNCILLORS
+    return sum(person.office is not None for person in people_listed(text)) >= MIN_COUNCILLORS
 
 
 def names_chair_and_members(text: str) -> bool:
@@ -278,7 +302,7 @@ def is_list(text: str) -> bool:
     if sum(" " in person.name for person in people) >= MIN_FULL_NAMES or is_mostly_names(text, people):
         return True  # the rest may be their departments
     covered = sum(len(person.raw) + 2 for person in people)
-    covered += sum(len(one.position) for one in people if one.position and one.position not in one.raw)
+    covered += sum(len(person.position) for person in people if person.position and person.position not in person.raw)
     covered += _lead_length(text)
     headed = _COUNCILLORS.match(text) is not None and ": " in text[:OFFICE_LABEL_CHARS]
     return bool(people) and (headed or covered >= MIN_NAME_SHARE * len(text))
@@ -326,28 +350,29 @@ def _parts_of(line: str) -> Sequence[tuple[str, bool]]:
         rest = _PUBLIC_COUNT.sub("", text) if public else text
         rest = _SENTENCE_IN_BRACKETS.sub("", rest) if asides else rest
         rest = _CONTACT_DETAILS.sub("", rest) if "@" in rest else rest
-        texts = [*_split_sentences(rest), *(one["sentence"] for one in asides)]
+        texts = [*_split_sentences(rest), *(aside["sentence"] for aside in asides)]
         parts += [(part, False) for part in texts if part]
-        parts += [(f"Public: {one['who']}", True) for one in public if one["who"]]
+        parts += [(f"Public: {mention['who']}", True) for mention in public if mention["who"]]
     return parts
 
 
 def _labelled_parts(text: str) -> list[str]:
     parts = _AND_THE_FOLLOWING.split(join_scattered_label(text)) if ":" in text else []
-    *first, last = [part for one in parts for part in split_at_labels(one)] or [text]
-    return [one for part in (*first, *_BEFORE_LAST_LABEL.split(last)) for one in _split_at_statuses(part)]
+    *first, last = [part for section in parts for part in split_at_labels(section)] or [text]
+    return [segment for part in (*first, *_BEFORE_LAST_LABEL.split(last)) for segment in _split_at_statuses(part)]
 
 
 def _split_at_statuses(text: str) -> Iterator[str]:
     """Split a labelled list before further labels without a colon: "Present: Cllr Ash; apologies from Cllr Elm"."""
     start = 0
-    for status in _STATUS_IN_LIST.finditer(text) if attendance_label(text) or label_before_names(text) else ():
-        rest = text[status.end() : status.end() + MAX_LABEL_AND_NAME]
-        label = label_before_names(rest)
-        before = text[max(start, status.start() - MAX_LABEL_AND_NAME) : status.start()]
-        if label is not None and starts_with_name(rest[label[1] :]) and people_listed(before):
-            yield text[start : status.start()]
-            start = status.end()
+    if attendance_label(text) or label_before_names(text):
+        for status in _STATUS_IN_LIST.finditer(text):
+            rest = text[status.end() : status.end() + MAX_LABEL_AND_NAME]
+            label = label_before_names(rest)
+            before = text[max(start, status.start() - MAX_LABEL_AND_NAME) : status.start()]
+            if label is not None and starts_with_name(rest[label[1] :]) and people_listed(before):
+                yield text[start : status.start()]
+                start = status.end()
     yield text[start:]
 
 
@@ -383,7 +408,7 @@ def _is_stop_in_list(text: str, end: int) -> bool:
         return False
     if "," not in rest and _LOWER_CASE_WORD.search(without_brackets(rest)):
         return False
-    return any(one.end > end for one in people_listed(text)[:-1]) or starts_with_name(rest)
+    return any(person.end > end for person in people_listed(text)[:-1]) or starts_with_name(rest)
 
 
 def _label_without_colon(text: str) -> LabelMatch | None:

@@ -50,8 +50,13 @@ MIN_COLUMN = 5  # consecutive names, each with a title or initial, that are a li
 MAX_CHAIR_LINES = 3  # from the chair's line to the list of the other members
 _STATES_PRESENCE = regex.compile(r"present|attend|sederunt|presennol|chair", regex.IGNORECASE)
 _OFFICE_LABEL = regex.compile(
-    rf"(?:(?:county\s+borough|county|district|borough|city|unitary)\s+)?(?:{CLLRS}\.?|{CLLR}\.?(?=\(s\)|\s*:))",
-    regex.IGNORECASE,
+    rf"""
+    (?: (?: county \s+ borough | county | district | borough | city | unitary ) \s+ )?
+    (?: {CLLRS} \.?                     # "District Councillors", "Cllrs."
+      | {CLLR} \.? (?= \(s\) | \s* : )  # "Councillor(s)", "County Cllr:"
+    )
+    """,
+    regex.IX,
 )
 _CHAIR_LABEL = regex.compile(
     rf"(?i)(?:present\W+)?(?:in\s+the\s+chair|yn\s+y\s+gadair|presid|(?P<vice>{VICE}|is\s)?{CHAIR})"
@@ -85,14 +90,15 @@ class _ListReader:
         self._list = NameList(kind) if kind is not None else None
         self._heading: AttendanceKind | None = kind  # of a label that has sub-labels and no names of its own
         self._is_joint = False  # whether the members are listed by council
-        self._has_present_label = any(one.label is not None and one.label[0] == "present" for one in lines)
+        self._has_present_label = any(line.label is not None and line.label[0] == "present" for line in lines)
 
     def read(self) -> None:
         for at, line in enumerate(self._lines):
             label = line.label
             if label is not None and self._interrupts_list(line, label[1]):
                 self._flush()
-                interrupted, self._list = self._list, None
+                interrupted = self._list
+                self._list = None
                 self._open(line, *label)
                 self._close()
                 self._list = interrupted
@@ -200,7 +206,7 @@ class _ListReader:
     def _names_movers(self, at: int) -> bool:
         """Whether a line names the mover and seconder of the motion below it: "Cllrs Ash / Elm", "That ..."."""
         line, *below = self._lines[at : at + 2]
-        return _MOVERS.fullmatch(line.text) is not None and any(_MOTION.match(one.text) for one in below)
+        return _MOVERS.fullmatch(line.text) is not None and any(_MOTION.match(next_line.text) for next_line in below)
 
     def _add_or_close(self, current: NameList, at: int) -> None:
         """Add a line to the open list, or close the list if the line is a heading."""
@@ -263,7 +269,7 @@ class _ListReader:
             return not above.text.endswith(":")
         if not line.block.emphasised or above.block.emphasised or "," in line.text or not _is_untitled_name(line.text):
             return False
-        return not any(one.is_entry and one.block.emphasised for one in below)
+        return not any(next_line.is_entry and next_line.block.emphasised for next_line in below)
 
     def _starts_unlabelled_list(self, at: int) -> bool:
         """Whether members are listed with no label: marked, headed by their chair, or titled as councillors."""
@@ -275,8 +281,8 @@ class _ListReader:
         if not self._has_present_label and _starts_with_formal_names(self._lines[at : at + MIN_COLUMN]):
             return True
         lines = self._lines[at : at + MIN_COUNCILLORS]
-        one_to_a_line = all(one.is_entry for one in lines) and not self._has_present_label
-        return names_councillors(", ".join(one.text for one in lines) if one_to_a_line else lines[0].text)
+        one_to_a_line = all(list_line.is_entry for list_line in lines) and not self._has_present_label
+        return names_councillors(", ".join(list_line.text for list_line in lines) if one_to_a_line else lines[0].text)
 
     def _is_chair_above_list(self, at: int) -> bool:
         """Whether a line names the chair, the mayor or a deputy, and the list of the other members follows."""
@@ -284,11 +290,17 @@ class _ListReader:
         if not people or not all(map(_holds_office, people)):
             return False
         below = self._lines[at + 1 : at + 1 + MAX_CHAIR_LINES]
-        labels = (one.label[0] for one in below if one.label and not _STATES_PRESENCE.search(one.text[: one.label[1]]))
-        return "present" in labels or names_councillors(", ".join(one.text.partition("\t")[0] for one in below))
+        labels = (
+            list_line.label[0]
+            for list_line in below
+            if list_line.label and not _STATES_PRESENCE.search(list_line.text[: list_line.label[1]])
+        )
+        return "present" in labels or names_councillors(
+            ", ".join(list_line.text.partition("\t")[0] for list_line in below)
+        )
 
     def _members_present(self) -> int:
-        return sum(one.status == "present" and one.role is None for one in self._roster.entries)
+        return sum(attendee.status == "present" and attendee.role is None for attendee in self._roster.entries)
 
     def _only_chairs_so_far(self) -> bool:
         return bool(self._roster.entries) and all(entry.role is not None for entry in self._roster.entries)
@@ -306,8 +318,8 @@ class _ListReader:
 
 def _starts_with_formal_names(lines: Sequence[ListLine]) -> bool:
     """Whether some lines start with enough names that have a title or an initial, in a column or in running text."""
-    people = (one for line in takewhile(lambda line: line.is_names, lines) for one in people_listed(line.text))
-    return sum(one.office is not None or is_formal(one) for one in islice(people, MIN_COLUMN)) == MIN_COLUMN
+    people = (person for line in takewhile(lambda line: line.is_names, lines) for person in people_listed(line.text))
+    return sum(person.office is not None or is_formal(person) for person in islice(people, MIN_COLUMN)) == MIN_COLUMN
 
 
 def _holds_office(person: PersonText) -> bool:
@@ -320,7 +332,7 @@ def _introduces_substitutes(text: str) -> bool:
 
 
 def _has_names_beside(line: ListLine) -> bool:
-    return any(parse_people(one.text) or names_somebody(one.text) for one in line.block.attached(RoleName.VALUE))
+    return any(parse_people(block.text) or names_somebody(block.text) for block in line.block.attached(RoleName.VALUE))
 
 
 def _completes_line(line: ListLine, above: ListLine, *, has_office: bool) -> bool:

@@ -136,7 +136,10 @@ def _is_tick(span: ListSpan) -> bool:
 
 
 def _header_of(span: ListSpan, headers: Iterable[ListSpan]) -> ListSpan | None:
-    return next((one for one in headers if one.aligned_with(span) or one.left <= span.box.mid_x <= one.right), None)
+    return next(
+        (header for header in headers if header.aligned_with(span) or header.left <= span.box.mid_x <= header.right),
+        None,
+    )
 
 
 def _mark_in(span: ListSpan, key: MarkKey, headers: Sequence[ListSpan], *, in_words: bool) -> str:

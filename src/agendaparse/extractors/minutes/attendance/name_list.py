@@ -210,7 +210,11 @@ def _people_in(names: NameList, roster: Roster) -> Iterator[ListedPerson]:
 
 def _surnames(text: str, names: NameList, roster: Roster) -> list[PersonText]:
     """Read surnames without an office, "Ash, Elm (Chair) and Fir", in minutes that name nobody in any other way."""
-    if not names.label or not _SURNAMES.fullmatch(text) or any(" " in one.person.raw for one in roster.entries[1:]):
+    if (
+        not names.label
+        or not _SURNAMES.fullmatch(text)
+        or any(" " in attendee.person.raw for attendee in roster.entries[1:])
+    ):
         return []
     people = read_as_members(text)
     is_list = len(people) == len(_SURNAME.findall(text)) and len(people) + len(roster.entries) >= MIN_COUNCILLORS
@@ -222,10 +226,10 @@ def _with_run_ons_split(found: list[ListedPerson]) -> list[ListedPerson]:
 
     A name that is too long for one person and cannot be split is dropped, and so is reported as unaccounted for.
     """
-    split = [(one, lines) for person, lines in found for one in split_long_name(person)]
+    split = [(split_person, lines) for person, lines in found for split_person in split_long_name(person)]
     is_repeated = len(split) > max(MIN_FULL_NAMES, len(found) + 1)  # one long name among short ones may be real
     is_plausible = is_repeated and all(person.name.count(" ") < 2 for person, _ in split)
-    return split if is_plausible else [one for one in found if _own_words(one[0]) <= MAX_NAME_WORDS]
+    return split if is_plausible else [listed for listed in found if _own_words(listed[0]) <= MAX_NAME_WORDS]
 
 
 def _own_words(person: PersonText) -> int:
@@ -238,7 +242,7 @@ def _without_stray_words(found: list[ListedPerson]) -> list[ListedPerson]:
     """Drop a single word on a line of its own, such as a column heading, from a list of full names."""
     stray = [(person, lines) for person, lines in found if lines[0].is_entry and _is_unconfirmed_word(person)]
     full_names = sum(" " in person.name for person, _ in found)
-    return [one for one in found if one not in stray] if full_names > 2 * len(stray) else found
+    return [listed for listed in found if listed not in stray] if full_names > 2 * len(stray) else found
 
 
 def _is_unconfirmed_word(person: PersonText) -> bool:
@@ -273,8 +277,8 @@ def _resolve_attending(people: Sequence[PersonText], roster: Roster, has_present
     councillors = sum(person.office is not None for person in people)
     employees = sum(map(is_employee, people))
     is_only_list = not has_present_label and employees < len(people)
-    members_known = any(one.status == "present" and one.role is None for one in roster.entries)
-    anybody_present = any(one.status == "present" for one in roster.entries)
+    members_known = any(attendee.status == "present" and attendee.role is None for attendee in roster.entries)
+    anybody_present = any(attendee.status == "present" for attendee in roster.entries)
     if (not members_known and councillors >= MIN_COUNCILLORS) or (not anybody_present and is_only_list):
         return "present"
     return "officer" if 2 * employees >= len(people) - councillors else "attending"
@@ -285,11 +289,17 @@ def _starts_with_members(names: NameList, people: Sequence[PersonText], roster: 
 
     A community council's "Officers" are its chair, secretary and treasurer.
     """
-    if names.kind not in ("officer", "public", "apologies") or any(one.status == "present" for one in roster.entries):
+    if names.kind not in ("officer", "public", "apologies") or any(
+        attendee.status == "present" for attendee in roster.entries
+    ):
         return False
-    has_chair = any(one.role == "chair" for one in people[:1])
+    has_chair = any(person.role == "chair" for person in people[:1])
     if _MEMBERS_AND.match(names.label) is None:
-        return has_chair and names.kind == "officer" and any(HONORARY_POST.match(one.position or "") for one in people)
+        return (
+            has_chair
+            and names.kind == "officer"
+            and any(HONORARY_POST.match(person.position or "") for person in people)
+        )
     return has_chair or names.kind != "apologies"
 
 

@@ -99,12 +99,12 @@ def choose_attendance(
         read_lists(reading.lines, reading.roster, kind)
     others = OtherWords.of(non_names, readings[0].roster)
     choice = choose(
-        (Reading(one.name, one, score_reading(one.lines, one.roster, others)) for one in readings),
+        (Reading(reading.name, reading, score_reading(reading.lines, reading.roster, others)) for reading in readings),
         lead=lambda reading: REGROUPING_LEAD if reading.name in _REGROUPINGS else 0.0,
         key=lambda reading: statuses_in(reading.roster),
     )
     best = choice.best.value
-    close = (one.value.roster for one in choice.readings if choice.best.score - one.score < CLOSE_MARGIN)
+    close = (scored.value.roster for scored in choice.readings if choice.best.score - scored.score < CLOSE_MARGIN)
     best.roster.disputed = disputed_names(best.roster, close)
     best.roster.unaccounted = unaccounted_names(best.lines, best.roster, non_names)
     return choice
@@ -143,7 +143,9 @@ def _grid_readings(name: str, rows: Sequence[ListRow]) -> Iterator[AttendanceRea
     key, rows = take_key(rows)
     sections = sections_of(attach_marks(list(dropwhile(_is_title, rows)), key))
     yield _grid_reading(name, sections, key)
-    for other_name, regroup in _REGROUPINGS.items() if not key else ():
+    if key:
+        return
+    for other_name, regroup in _REGROUPINGS.items():
         if (regrouped := regroup(sections)) != sections:
             yield _grid_reading(other_name, regrouped, key)
 
@@ -265,7 +267,7 @@ def _split_marked_prose(cell: GridCell, key: MarkKey) -> Iterator[GridCell]:
     for text in _BETWEEN_NAMES.split(cell.span.text):
         moved = regex.sub(r"^(\p{L}+\.?:?\s+)([*†‡+#^])\s*", r"\2\1", text)  # "Councillors *Ash"
         span = split_mark(replace(cell.span, text=moved), key)
-        names = [one.raw for person in read_entry(span.text)[:1] for one in split_long_name(person)]
+        names = [split_person.raw for person in read_entry(span.text)[:1] for split_person in split_long_name(person)]
         if len(names) > 1 and moved.startswith(span.mark):  # "* Ann Ash Bo Elm": the second has no mark
             yield replace(cell, span=replace(span, text=names[0]))
             yield from (replace(cell, span=replace(span, text=name, mark="")) for name in names[1:])

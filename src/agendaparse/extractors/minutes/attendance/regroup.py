@@ -24,7 +24,9 @@ MIN_PAIRS = 2  # under one label
 
 def as_running_text(sections: Sequence[ListSection]) -> list[ListSection]:
     """Join the lines of each list into paragraphs, wherever in a name or a post they were broken."""
-    return [replace(one, rows=_paragraphs(one.rows)) if _may_be_broken(one) else one for one in sections]
+    return [
+        replace(section, rows=_paragraphs(section.rows)) if _may_be_broken(section) else section for section in sections
+    ]
 
 
 def _may_be_broken(section: ListSection) -> bool:
@@ -114,14 +116,16 @@ def with_labels_unstacked(sections: Sequence[ListSection]) -> list[ListSection]:
     )
     end = next((at for at in range(start, len(sections)) if sections[at].rows), start)
     stacked = sections[start : end + 1]
-    if len(stacked) < 2 or any(_kind_of(one) == "present" for one in stacked[1:]):
+    if len(stacked) < 2 or any(_kind_of(section) == "present" for section in stacked[1:]):
         return list(sections)
     rows = stacked[-1].rows
     paragraphs = rows if len(rows) == len(stacked) else _paragraphs(rows)
     if len(paragraphs) < len(stacked):
         return list(sections)
     shares = [*([row] for row in paragraphs[: len(stacked) - 1]), paragraphs[len(stacked) - 1 :]]
-    unstacked = (replace(one, rows=own, starts_beside_label=False) for one, own in zip(stacked, shares, strict=True))
+    unstacked = (
+        replace(section, rows=own, starts_beside_label=False) for section, own in zip(stacked, shares, strict=True)
+    )
     return [*sections[:start], *unstacked, *sections[end + 1 :]]
 
 

@@ -77,13 +77,16 @@ class Roster:
     @property
     def people(self) -> list[PersonText]:
         """Everybody named so far, each with the role they had at the meeting."""
-        roles = ((one.person, None if one.is_absent_chair else one.role or one.person.role) for one in self.entries)
+        roles = (
+            (attendee.person, None if attendee.is_absent_chair else attendee.role or attendee.person.role)
+            for attendee in self.entries
+        )
         return [person if role == person.role else replace(person, role=role) for person, role in roles]
 
     @property
     def has_presider(self) -> bool:
         """Whether somebody who attended is the chair."""
-        return any(one.role == "chair" and not one.is_absent_chair for one in self.entries)
+        return any(attendee.role == "chair" and not attendee.is_absent_chair for attendee in self.entries)
 
     def find(self, person: PersonText, status: AttendanceStatus | None = None) -> int | None:
         """The index of a person's entry, of any status or of one; None if there is none or several could be meant."""
@@ -94,9 +97,10 @@ class Roster:
 
     def set_entries(self, entries: Sequence[Attendee]) -> None:
         """Replace the entries, without merging any."""
-        self.entries, self._by_surname = [], {}
-        for one in entries:
-            self._append(one)
+        self.entries = []
+        self._by_surname = {}
+        for attendee in entries:
+            self._append(attendee)
 
     def _append(self, new: Attendee) -> None:
         self._by_surname.setdefault(surname(new.person.name), []).append(len(self.entries))
@@ -126,7 +130,8 @@ class Roster:
         known.role = "chair" if new.role == "chair" and not self.has_presider else known.role or new.role
         known.position = known.position or new.position
         if known.substituting_for is None and new.substituting_for is not None:
-            known.substituting_for, known.absent_sources = new.substituting_for, new.sources
+            known.substituting_for = new.substituting_for
+            known.absent_sources = new.sources
 
     def _is_namesake(self, new: Attendee, at: int, list_start: int | None) -> bool:
         """Whether two people only share a surname: they are in one list, or are a member and an officer."""
@@ -135,7 +140,9 @@ class Roster:
         if evidence != "name" and list_start is not None and at >= list_start:
             return new.person.name != known.person.name or evidence == "surname"
         pairs = ((known, new), (new, known))
-        return evidence != "name" and any(one.status == "officer" and other.person.office for one, other in pairs)
+        return evidence != "name" and any(
+            attendee.status == "officer" and other.person.office for attendee, other in pairs
+        )
 
     def add_substitute(self, person: PersonText, absent: PersonText | None, sources: list[Block]) -> None:
         """Record that a person attended as a substitute, and for whom if that is known."""
@@ -144,7 +151,8 @@ class Roster:
             status = status_of(person, "present", among_councillors=True)
             self._append(Attendee(person, status, None, person.position, absent, sources))
         elif absent is not None:
-            self.entries[at].substituting_for, self.entries[at].absent_sources = absent, sources
+            self.entries[at].substituting_for = absent
+            self.entries[at].absent_sources = sources
 
 
 def _contradict(a: AttendanceStatus, b: AttendanceStatus) -> bool:

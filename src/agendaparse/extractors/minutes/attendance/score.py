@@ -56,18 +56,20 @@ class OtherWords(NamedTuple):
     def of(cls, certain: Set[str], default: Roster) -> OtherWords:
         """Collect the words. The roster is that of the default reading, which follows the page most closely."""
         attendees = default.entries
-        in_posts = {word for one in attendees for word in (one.position or "").split()}
-        initials = {note for one in attendees for note in one.person.notes if is_key(note, one.person.name)}
+        in_posts = {word for attendee in attendees for word in (attendee.position or "").split()}
+        initials = {
+            note for attendee in attendees for note in attendee.person.notes if is_key(note, attendee.person.name)
+        }
         posts = {part.strip() for attendee in attendees for part in (attendee.position or "").split("/")}
         return cls(certain, posts, in_posts, initials)
 
 
 def score_reading(lines: Sequence[ListLine], roster: Roster, others: OtherWords) -> float:
     """Score the people that a reading found in its lines, and their statuses."""
-    names = [one.person.name for one in roster.entries]
+    names = [attendee.person.name for attendee in roster.entries]
     full_names = sum(" " in name for name in names) >= FULL_NAME_SHARE * len(names)
-    people = sum(_score(one, others, full_names=full_names) for one in roster.entries)
-    return people + MARK * sum(one.status is not None for one in lines) + _status_score(lines, roster)
+    people = sum(_score(attendee, others, full_names=full_names) for attendee in roster.entries)
+    return people + MARK * sum(line.status is not None for line in lines) + _status_score(lines, roster)
 
 
 def _status_score(lines: Sequence[ListLine], roster: Roster) -> float:
@@ -94,15 +96,20 @@ def _is_status_alone(line: ListLine) -> bool:
 def statuses_in(roster: Roster) -> dict[str, set[AttendanceStatus]]:
     """The statuses of each name. Officers count as also present, because few papers keep the two apart."""
     statuses: dict[str, set[AttendanceStatus]] = {}
-    for one in roster.entries:
-        statuses.setdefault(one.person.name, set()).add("also_present" if one.status == "officer" else one.status)
+    for attendee in roster.entries:
+        statuses.setdefault(attendee.person.name, set()).add(
+            "also_present" if attendee.status == "officer" else attendee.status
+        )
     return statuses
 
 
 def disputed_names(roster: Roster, rivals: Iterable[Roster]) -> list[str]:
     """The people of a roster to whom a rival gives only other statuses."""
-    own, others = statuses_in(roster), [statuses_in(rival) for rival in rivals]
-    return [name for name in own if any(name in one and own[name].isdisjoint(one[name]) for one in others)]
+    own = statuses_in(roster)
+    others = [statuses_in(rival) for rival in rivals]
+    return [
+        name for name in own if any(name in statuses and own[name].isdisjoint(statuses[name]) for statuses in others)
+    ]
 
 
 def _score(attendee: Attendee, others: OtherWords, *, full_names: bool) -> float:
@@ -149,9 +156,9 @@ def unaccounted_names(
 
     `started` says that a heading above the lines is their label.
     """
-    known = " ".join([*non_names, *(text for one in roster.entries for text in _texts_of(one))])
+    known = " ".join([*non_names, *(text for attendee in roster.entries for text in _texts_of(attendee))])
     known_words = {word.strip("(),;.*") for word in known.split()}
-    attendees = {one.person.name for one in roster.entries}
+    attendees = {attendee.person.name for attendee in roster.entries}
     found: list[str] = []
     for line in lines:
         label_end = line.label[1] if line.label else 0

@@ -62,11 +62,20 @@ def sections_of(rows: Sequence[ListRow]) -> list[ListSection]:
                 if at > 0 and not side_by_side and is_label(spans[at - 1].text) and _restates(spans[at - 1], span):
                     section.left = sections[-1].left
                 left = _open_to_left(open_sections, spans, at, side_by_side=side_by_side)
-                right = [one for one in open_sections[1:] if one.left > span.right and one.last_row >= index - 1]
-                open_sections = [*left, section, *(() if row.spaced and len(spans) == 1 else right)]
+                right = [
+                    open_section
+                    for open_section in open_sections[1:]
+                    if open_section.left > span.right and open_section.last_row >= index - 1
+                ]
+                open_sections = [*left, section]
+                if not (row.spaced and len(spans) == 1):
+                    open_sections += right
                 sections.append(section)
                 continue
-            section = next((one for one in open_sections[:0:-1] if span.left > one.left), open_sections[0])
+            section = next(
+                (open_section for open_section in open_sections[:0:-1] if span.left > open_section.left),
+                open_sections[0],
+            )
             if id(section) not in shares:
                 shares[id(section)] = ListRow([], row.spaced)
                 section.rows.append(shares[id(section)])
@@ -147,7 +156,11 @@ def _open_to_left(
         return []
     if is_label(spans[at - 1].text) and not side_by_side and not names_a_status(spans[at].text):
         return list(sections[:-1])  # "Present:   Councillors:   Ash, Elm"
-    return [one for one in sections if one.label is None or one.label.left < spans[at].left - COLUMN_TOLERANCE]
+    return [
+        section
+        for section in sections
+        if section.label is None or section.label.left < spans[at].left - COLUMN_TOLERANCE
+    ]
 
 
 def _split_label(span: ListSpan) -> Iterator[ListSpan]:
@@ -179,7 +192,8 @@ def _join_wrapped_labels(rows: Sequence[ListRow]) -> list[ListRow]:
 def _label_lines(rows: Sequence[ListRow]) -> int:
     """How many rows the label at the start of the first one takes; 1 if there is no wrapped label."""
     first = rows[0].spans[0]
-    text, lines = first.text, 1
+    text = first.text
+    lines = 1
     starts: list[str] = []  # the text up to each line break
     for count, row in enumerate(rows[1:], start=2):
         span = row.spans[0] if row.spans else None

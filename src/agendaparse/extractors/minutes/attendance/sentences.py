@@ -31,7 +31,13 @@ _REMOTE = regex.compile(
       | (?:via|by|over|on) \s+ (?:zoom|(?:ms\s+|microsoft\s+)?teams|video\s*(?:link|conference)?|telephone) ) \b"""
 )
 _ATTENDED = regex.compile(
-    r"\b(?:was|were|had)?\s*\b(?:attend\w*|present|join\w*|follow(?!ing)\w*|participat\w*|observed)\b", regex.IGNORECASE
+    r"""
+    \b (?:was|were|had)? \s*
+    \b (?: attend\w* | present | join\w*                # "was present online", "joined by video"
+         | follow(?!ing)\w* | participat\w* | observed  # "followed the meeting remotely"
+       ) \b
+    """,
+    regex.IX,
 )
 _ABSENT = regex.compile(
     r"""(?ix) \b (?:was|were) \s+ (?: (?:also\s+)? absent\b
@@ -85,15 +91,25 @@ _FROM = regex.compile(
     | \b leave \s+ of \s+ absence \s+ (?:(?:was|be)\s+)? granted \s+ to \s+"""
 )
 _REASON = regex.compile(
-    r"\s*,?\s+(?:who\s+(?:was|were|is|are|had|has)|due\s+to|because|owing\s+to|as\s+(?:he|she|they)\s)\b"
-    rf"[^,;()]*?(?=$|[,;]|\s+and\s+(?:from\s+)?{ANY_CLLR}\b)",
-    regex.IGNORECASE,
+    rf"""
+    \s* ,? \s+
+    (?: who \s+ (?:was|were|is|are|had|has)                            # "Cllr Ash, who was unwell"
+      | due \s+ to | because | owing \s+ to                            # "Cllr Ash due to illness"
+      | as \s+ (?:he|she|they) \s                                      # "Cllr Ash as she was away"
+    ) \b
+    [^,;()]*? (?= $ | [,;] | \s+ and \s+ (?:from\s+)? {ANY_CLLR} \b )  # up to the next name
+    """,
+    regex.IX,
 )
 _OWN_VERB = regex.compile(  # of a person who is the subject of a new clause
     r"\s+(?:then\s+)?(?:would|will|took|chaired|presided|presented|arrived|welcomed|(?:had\s+)?(?:advised|indicated))\b"
 )
 _SENT_APOLOGIES = regex.compile(
-    r"\s(?:had\s+)?(?:also\s+)?(?:sent|gave|given|tendered|submitted)\s+(?:his|her|their)\s+(?:apologies|regrets)\b"
+    r"""
+    \s (?:had\s+)? (?:also\s+)? (?:sent|gave|given|tendered|submitted)
+    \s+ (?:his|her|their) \s+ (?:apologies|regrets) \b  # "Cllr Ash had also sent her apologies"
+    """,
+    regex.VERBOSE,
 )
 _FIRST_VERB = regex.compile(r"\s(?!(?:and|van|von|der)\s)\p{Ll}{2,}\b(?![^()]{0,80}+\))")
 _REASON_FOR_ABSENCE = regex.compile(
@@ -102,7 +118,13 @@ _REASON_FOR_ABSENCE = regex.compile(
       | commit(?:ments?|ted) | unavailable | attend(?:ing)? ) ) \b"""
 )
 _CAME = regex.compile(
-    r"\b(?:late|delay|early|arriv|join|welcom|elect|co-?opt|appoint|chair|next|error|mistake)", regex.I
+    r"""
+    \b (?: late | delay | early | arriv | join | welcom  # "was delayed at work"
+         | elect | co-?opt | appoint | chair             # "was co-opted"
+         | next | error | mistake                        # "is away for the next meeting", "was listed in error"
+       )
+    """,
+    regex.IX,
 )
 _WHO = regex.compile(r",?\s(?:who|would|will)\s")
 _VERB = regex.compile(r"\b(?:had|has|have|sent|gave|tendered|submitted|apologi[sz]ed|was|were)\b")
@@ -114,9 +136,15 @@ _ALSO_PRESENT = regex.compile(
                                              | as\s+(?:an\s+)?observer | at\s+the\s+invitation ) ) ) \b )"""
 )
 _SUBSTITUTE_NOTE = regex.compile(
-    r"(?:with\s+)?(?P<who>.+?)\s+(?:substitut(?:ing|ed)|(?:attend\w+\s+)?as\s+substitute)"
-    rf"|(?:sub(?:stitute)?|(?:substituted|replaced|represented)\s+by)\b\s*{LABEL_MARK}?\s*(?P<who>.+)",
-    regex.IGNORECASE,
+    rf"""
+      (?:with\s+)? (?P<who>.+?) \s+
+      (?: substitut(?:ing|ed)                            # "with Cllr Elm substituting"
+        | (?:attend\w+\s+)? as \s+ substitute )          # "Cllr Elm attended as substitute"
+    | (?: sub(?:stitute)?                                # "Sub: Cllr Elm"
+        | (?:substituted|replaced|represented) \s+ by )  # "replaced by Cllr Elm"
+      \b \s* {LABEL_MARK}? \s* (?P<who>.+)
+    """,
+    regex.IX,
 )
 _CHAIRED = regex.compile(
     r"""(?ix) \b (?P<by> (?:chaired|presided\s+over) \s+ by \s+ | cymerwyd \s+ y \s+ gadair \s+ gan \s+ (?:y\s+)? )
@@ -192,7 +220,7 @@ def _read_substitutions(
 
 def _only_absentee(roster: Roster) -> list[PersonText]:
     """The person who sent apologies, if there is just one: "Cllr Elm attended as her substitute" refers to them."""
-    absent = [one.person for one in roster.entries if one.status == "apologies"]
+    absent = [attendee.person for attendee in roster.entries if attendee.status == "apologies"]
     return absent if len(absent) == 1 else []
 
 
@@ -209,11 +237,11 @@ def _excused(sentence: str, roster: Roster) -> list[PersonText]:
     verb = _FIRST_VERB.search(sentence) if starts_with_name(sentence) else None
     if verb is None or not _REASON_FOR_ABSENCE.match(sentence, verb.start()) or _CAME.search(sentence):
         return []
-    if not any(one.status == "present" for one in roster.entries):
+    if not any(attendee.status == "present" for attendee in roster.entries):
         return []
-    listed = {surname(one.person.name) for one in roster.entries}
+    listed = {surname(attendee.person.name) for attendee in roster.entries}
     people = people_listed(sentence[: verb.start()])
-    return [one for one in people if surname(one.name) not in listed and is_confirmed(one)]
+    return [person for person in people if surname(person.name) not in listed and is_confirmed(person)]
 
 
 def _add_people(
@@ -240,11 +268,11 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
     if verb is None and apologises:
         people = list(_apologies_from(sentence))
         if _LEAVE.search(sentence) and "apolog" not in sentence.lower():  # for those present it is for another day
-            people = [one for one in people if roster.find(one, "present") is None]
+            people = [person for person in people if roster.find(person, "present") is None]
         return "apologies", people
     if verb is None:
         verb = _ALSO_PRESENT.search(sentence)
-        members_known = any(one.status == "present" for one in roster.entries)
+        members_known = any(attendee.status == "present" for attendee in roster.entries)
         kind = "also_present" if verb is None or verb["plain"] is None or members_known else "present"
     if verb is None:
         return None
@@ -257,7 +285,7 @@ def _find_attendance(sentence: str, roster: Roster) -> tuple[AttendanceKind, lis
 
 def _apologies_from(sentence: str) -> Iterator[PersonText]:
     """The people who sent apologies for the whole meeting."""
-    for clause in dropwhile(lambda one: not _APOLOGY.search(one), _CLAUSE_BREAK.split(sentence)):
+    for clause in dropwhile(lambda clause: not _APOLOGY.search(clause), _CLAUSE_BREAK.split(sentence)):
         if (partly := _NOT_ABSENCE.search(without_brackets(clause))) is not None:
             yield from _apart_from_one(partly)
             continue
@@ -270,11 +298,11 @@ def _apologies_from(sentence: str) -> Iterator[PersonText]:
                 names = names[again.end() :]
             if people := people_listed(_REASON.sub("", names)):
                 yield people[0]
-                yield from (one for one in people[1:] if not _OWN_VERB.match(names.partition(one.raw)[2]))
+                yield from (person for person in people[1:] if not _OWN_VERB.match(names.partition(person.raw)[2]))
                 continue
         if sent is None and not NOBODY.search(clause):
             subject = _VERB.split(clause)[0]
-            named = (one for one in find_people(clause) if not is_job_title(one.name))
+            named = (person for person in find_people(clause) if not is_job_title(person.name))
             yield from parse_people(subject, listed=len(subject) < len(clause)) or named
 
 
@@ -284,9 +312,9 @@ def _apart_from_one(remark: regex.Match[str]) -> list[PersonText]:
     start = _FROM.search(clause, 0, remark.start())
     names = clause[start.end() :] if start is not None else ""
     people = people_listed(names)
-    before = [one for one in people if one.start < remark.start() - len(clause) + len(names)]
+    before = [person for person in people if person.start < remark.start() - len(clause) + len(names)]
     is_personal = before and (len(before) < len(people) or _WHO.match(names, before[-1].end))
-    return [one for one in people if one is not before[-1]] if is_personal else []
+    return [person for person in people if person is not before[-1]] if is_personal else []
 
 
 def _read_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
@@ -297,9 +325,9 @@ def _read_chair(sentence: str, sources: list[Block], roster: Roster) -> bool:
     who = sentence[chaired.end() :] if chaired["by"] else sentence
     people = find_known(who, roster.people, find_people(who))
     if chaired["by"]:
-        people = [one for one in people if one.start == 0] or parse_people(who, listed=True)[:1]
+        people = [person for person in people if person.start == 0] or parse_people(who, listed=True)[:1]
     elif len(people) > 1 or len(parse_people(sentence)) > 1:  # the chair is the one directly before the verb
-        subjects = [one for one in people if _BEFORE_VERB.fullmatch(sentence, one.end, chaired.start())]
+        subjects = [person for person in people if _BEFORE_VERB.fullmatch(sentence, person.end, chaired.start())]
         people = subjects if sentence[chaired.start() :][:2] != "in" else []
     role = None if _FOR_PART_OF_MEETING.match(sentence, chaired.end()) else "chair"
     for person in people[:1]:

@@ -75,7 +75,9 @@ class ListSpan:
     def joined(self, other: ListSpan, separator: str = " ") -> ListSpan:
         """This span with the text of another appended; it keeps its own position."""
         hyphenated = self.text.endswith("-") and self.text[-2:-1].isalpha() and separator == " "
-        sources = self.sources + tuple(one for one in other.sources if all(one is not own for own in self.sources))
+        sources = self.sources + tuple(
+            source for source in other.sources if all(source is not own for own in self.sources)
+        )
         return replace(self, text=f"{self.text}{'' if hyphenated else separator}{other.text}", sources=sources)
 
 
@@ -128,7 +130,7 @@ def cell_rows(blocks: Sequence[Block], tables: Iterable[Table]) -> list[ListRow]
         tables: The tables of the paper. Blocks outside them get a row each.
     """
     positions = {id(block): position for block, position in with_positions(tables)}
-    placed = [(one, positions.get(id(one), STANDALONE)) for one in printed_blocks(blocks) if one.text]
+    placed = [(block, positions.get(id(block), STANDALONE)) for block in printed_blocks(blocks) if block.text]
     rows: list[ListRow] = []
     last = STANDALONE
     for cells in group_into_rows(grid_cells(placed)):

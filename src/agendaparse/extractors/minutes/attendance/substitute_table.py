@@ -14,8 +14,12 @@ from agendaparse.grammar.names.entries import read_entry
 from agendaparse.grammar.names.titles import ANY_CLLR
 
 _SUBSTITUTE_HEADER = regex.compile(
-    rf"(?:(?:reserve|substitute|alternate)s?(?:\s+(?:members?|{ANY_CLLR}))?|substituted\s+by|temporary\s+appointment):?",
-    regex.IGNORECASE,
+    rf"""
+    (?: (?:reserve|substitute|alternate) s? (?: \s+ (?: members? | {ANY_CLLR} ) )?  # "Reserve Member"
+      | substituted \s+ by | temporary \s+ appointment                              # "Substituted by:"
+    ) :?
+    """,
+    regex.IX,
 )
 
 
@@ -55,11 +59,12 @@ def _substitute_header(row: ListRow) -> ListSpan | None:
 def _read_row(row: ListRow, header: ListSpan, roster: Roster, *, apologised: bool) -> bool:
     """Read a member and any substitute beside them. Return whether the row had a member."""
     names = [span for span in row.spans if is_name_cell(span.text)] if len(row.spans) <= 2 else []
-    absent = [one for span in names if not span.aligned_with(header) for one in read_entry(span.text)]
-    substitutes = [one for span in names if span.aligned_with(header) for one in read_entry(span.text)]
+    absent = [person for span in names if not span.aligned_with(header) for person in read_entry(span.text)]
+    substitutes = [person for span in names if span.aligned_with(header) for person in read_entry(span.text)]
     sources = [source for span in row.spans for source in span.sources]
-    for person in absent if apologised else ():
-        roster.add(Attendee(person, "apologies", sources=sources))
+    if apologised:
+        for person in absent:
+            roster.add(Attendee(person, "apologies", sources=sources))
     for substitute, replaced in zip(substitutes, absent, strict=False):
         roster.add_substitute(substitute, replaced, sources)
     return bool(absent)

@@ -52,12 +52,14 @@ def _entries_for(people: Sequence[PersonText], entry: Attendee) -> list[Attendee
 
 def resolve_surnames(blocks: Sequence[Block], roster: Roster) -> None:
     """Split the entries that hold several surnames, and drop places. `blocks` is the whole text of the minutes."""
-    members = [one for one in roster.entries if _has_office_alone(one.person)]
-    if 2 * sum(" " not in one.person.name for one in members) < len(members) - 1:
+    members = [attendee for attendee in roster.entries if _has_office_alone(attendee.person)]
+    if 2 * sum(" " not in attendee.person.name for attendee in members) < len(members) - 1:
         return  # the list gives first names or initials
     places = _places(members, blocks)
-    listed = {surname(one.person.name) for one in roster.entries}
-    roster.set_entries([part for one in roster.entries if one not in places for part in _split(one, listed, blocks)])
+    listed = {surname(attendee.person.name) for attendee in roster.entries}
+    roster.set_entries(
+        [part for attendee in roster.entries if attendee not in places for part in _split(attendee, listed, blocks)]
+    )
 
 
 def _has_office_alone(person: PersonText) -> bool:
@@ -77,9 +79,9 @@ def _split(member: Attendee, listed: Set[str], blocks: Sequence[Block]) -> list[
 
 def _places(members: Sequence[Attendee], blocks: Sequence[Block]) -> list[Attendee]:
     """The words after a complete list that are printed elsewhere without an office, or that end several lists."""
-    last = [one for before, one in pairwise(members) if _follows_list(before.person, one)]
-    last = [one for one in last if not _is_member(one.person.name, blocks)]
-    return [one for one in last if len(last) > 1 or _is_printed_again(one.person.name, blocks)]
+    last = [attendee for before, attendee in pairwise(members) if _follows_list(before.person, attendee)]
+    last = [attendee for attendee in last if not _is_member(attendee.person.name, blocks)]
+    return [attendee for attendee in last if len(last) > 1 or _is_printed_again(attendee.person.name, blocks)]
 
 
 def _follows_list(before: PersonText, member: Attendee) -> bool:
@@ -92,13 +94,13 @@ def _follows_list(before: PersonText, member: Attendee) -> bool:
 
 
 def _is_member(word: str, blocks: Sequence[Block]) -> bool:
-    people = (one for block in blocks if word in block.text for one in find_people(block.text))
-    return word in SURNAMES or any(one.name == word and one.office is not None for one in people)
+    people = (person for block in blocks if word in block.text for person in find_people(block.text))
+    return word in SURNAMES or any(person.name == word and person.office is not None for person in people)
 
 
 def _is_printed_again(word: str, blocks: Sequence[Block]) -> bool:
     """Whether a word that is no everyday word is printed twice, other than at the end of somebody's name."""
     texts = [block.text for block in blocks if word in block.text or word.upper() in block.text]
     uses = sum(text.count(word) + text.count(word.upper()) for text in texts)
-    is_name = any(one.name.endswith(word) for text in texts for one in find_people(text))
+    is_name = any(person.name.endswith(word) for text in texts for person in find_people(text))
     return uses > 1 and not is_name and word.lower() not in SURNAMES_TOO

@@ -45,7 +45,7 @@ def find_actions(body: Sequence[Block], attending: Sequence[PersonText]) -> list
         if is_below_action and (completed := with_fields(found[-1][0], block.text)) is not None:
             found[-1] = completed, [*found[-1][1], block]
             continue
-        actions = [_owned_by(who, *one) for one in _actions_at(block, above, labelled, attending)]
+        actions = [_owned_by(who, *printed) for printed in _actions_at(block, above, labelled, attending)]
         found += actions
         is_below_action = bool(actions)
     return found
@@ -68,7 +68,8 @@ def _with_labels(
             texts = [label._replace(text=block.text.lstrip("-– "))]
             last_task = block
         elif texts and not texts[-1].text and not _heads_column(texts[-1], block, above):
-            label, last_task = texts[-1], None
+            label = texts[-1]
+            last_task = None
         else:
             label = None
         yield block, above, texts
@@ -113,7 +114,8 @@ def _who_column(blocks: Sequence[Block]) -> Iterator[Block | None]:
     name: Block | None = None
     for block in blocks:
         if block.text.lower() == "who":
-            header, name = block, None
+            header = block
+            name = None
         elif header is not None and block.indent <= header.indent + COLUMN_EDGE_PT:
             name = block if owners_in(block.text) else None
         yield name
@@ -165,9 +167,11 @@ def _actions_at(
         yield ActionText(above.text, owner), [above, block]
         return
     if column := block.attached(RoleName.ACTION):
-        for action in column_actions("\n".join(one.text for one in column), block.text, attending):
+        for action in column_actions("\n".join(column_block.text for column_block in column), block.text, attending):
             yield action, column if action.printed else [block, *column]
-    for action in filter(None, (labelled_action(one, above.text if above else "", attending) for one in labelled)):
+    for action in filter(
+        None, (labelled_action(labelled_text, above.text if above else "", attending) for labelled_text in labelled)
+    ):
         if above is not None and action.text == above.text:  # "Action: Clerk"
             yield action._replace(printed=None), [above, block]
         else:

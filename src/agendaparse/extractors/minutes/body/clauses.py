@@ -34,7 +34,8 @@ def find_clauses(text: str, first: Block, continuation: Sequence[Block]) -> list
     opening = next((block for block in continuation if block.number is not None and block.label is not None), None)
     if opening is None or not starts_list(opening):  # the first clause may be in the block of the cue
         inline = [
-            DecisionClause(one.label, one.text, [first, *continuation], inline=True) for one in split_clauses(text)
+            DecisionClause(clause.label, clause.text, [first, *continuation], inline=True)
+            for clause in split_clauses(text)
         ]
         if inline:
             return inline

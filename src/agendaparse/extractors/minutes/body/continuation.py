@@ -105,7 +105,7 @@ class Continuation:
     @property
     def _completes_verb(self) -> bool:
         """Whether the text breaks off after "be", so that an "APPROVED" below is neither a cue nor a vote."""
-        return not any(one.text for one in self._unsure) and self._last_text.endswith(" be")
+        return not any(pending.text for pending in self._unsure) and self._last_text.endswith(" be")
 
     def _is_next_letter(self, block: Block) -> bool:
         """Whether a block has the next of the capitals that label clauses without a stop: "A Noted", "B Adopted"."""
@@ -148,7 +148,9 @@ class Continuation:
 
     def _ends_payments(self, block: Block) -> bool:
         """Whether a block under a list of payments is the heading of the receipts, a sentence or numbered business."""
-        is_priced = not self._labels and any(one.table or has_money(one.text) for one in self._blocks[-2:])
+        is_priced = not self._labels and any(
+            included.table or has_money(included.text) for included in self._blocks[-2:]
+        )
         if not is_priced or subject_of(self.inline_text) != "payments" or is_operative(block.text):
             return False
         if has_finite_verb(block.text) and is_finished(block.text):
@@ -185,7 +187,7 @@ class Continuation:
             return _Judgement.STOP
         announced = self._expects_more and "reason" in self._last_text.lower()
         is_of_condition = " shall " in self._last_text and any(
-            "condition" in text.lower() for text in (self.inline_text, *(one.text for one in self._blocks))
+            "condition" in text.lower() for text in (self.inline_text, *(included.text for included in self._blocks))
         )
         if announced or (is_of_condition and not self._unsure) or any(is_reason(above.text) for above in self._blocks):
             return _Judgement.INCLUDE
@@ -225,7 +227,7 @@ class Continuation:
             return True
         if not (in_series and self._blocks):
             return False
-        same_wording = all(starts_with_deciding_verb(one.text) for one in (self._blocks[0], block))
+        same_wording = all(starts_with_deciding_verb(clause.text) for clause in (self._blocks[0], block))
         is_own_list = self.intro.number is None and id(self._blocks[0]) in self.paragraph_starts
         return (
             same_wording or (is_own_list and not is_proceedings(block.text)) or (block.bold and self._blocks[-1].bold)
@@ -238,7 +240,9 @@ class Continuation:
 
     def _starts_next_part(self, block: Block) -> bool:
         """Whether a new list after a sub-heading or a lead-in belongs to the text."""
-        if not self._is_displayed or any(self.is_narrative(one.text) for one in self._unsure if one.table is None):
+        if not self._is_displayed or any(
+            self.is_narrative(pending.text) for pending in self._unsure if pending.table is None
+        ):
             return False
         lead = self._unsure[-1]
         if is_reason(lead.text) or self.is_aside(lead.text):
@@ -248,7 +252,7 @@ class Continuation:
         return _is_caption(lead) and not is_finished(self._last_text) and not self.is_narrative(block.text)
 
     def _judge_bullet(self, block: Block) -> _Judgement:
-        if self._unsure and any(one.text for one in self._unsure):
+        if self._unsure and any(pending.text for pending in self._unsure):
             lead = self._unsure[-1]
             introduced = len(self._unsure) == 1 and _is_caption(lead) and not is_finished(self._last_text)
             return _Judgement.INCLUDE if introduced else _Judgement.UNSURE
@@ -298,23 +302,28 @@ class Continuation:
             return True
         if not self._unsure and is_narrative(opening) and self._is_list_entry(block):
             return True
-        if any(one.emphasised for one in self._unsure[1:]):
+        if any(pending.emphasised for pending in self._unsure[1:]):
             return False
         return has_money(block.text) or ("condition" in opening.lower() and " shall " in block.text)
 
     def _is_list_entry(self, block: Block) -> bool:
         """Whether a block is one more line without a verb, in a list that has no labels, bullets or amounts."""
         is_sentence = has_finite_verb(block.text) or (is_finished(block.text) and bool(self._blocks))
-        is_cell = any(one.emphasised or one.word_count <= MAX_CELL_WORDS for one in self._blocks[-MAX_GAP:])
+        is_cell = any(
+            included.emphasised or included.word_count <= MAX_CELL_WORDS for included in self._blocks[-MAX_GAP:]
+        )
         if is_sentence or (block.emphasised and not is_cell):  # a heading, unless this is a table without rules
             return False
-        return not any(one.label or one.bullet or one.table or has_money(one.text) for one in self._blocks[-MAX_GAP:])
+        return not any(
+            included.label or included.bullet or included.table or has_money(included.text)
+            for included in self._blocks[-MAX_GAP:]
+        )
 
     def _is_value_of_caption(self, block: Block) -> bool:
         """Whether "To ..." under a caption such as "Purpose" is a field of its own, after a text worded otherwise."""
         if not (block.text.startswith("To ") and self._unsure and self._unsure[-1].text):
             return False
-        texts = (self.inline_text, *(one.text for one in self._blocks))
+        texts = (self.inline_text, *(included.text for included in self._blocks))
         has_infinitive = any(text.lower().startswith("to ") for text in texts)
         return _is_caption(self._unsure[-1]) and is_finished(self._last_text) and not has_infinitive
 
@@ -341,7 +350,7 @@ class Continuation:
 
     def _is_wrapped_line(self, block: Block) -> bool:
         """Whether a block is the rest of a sentence that a page break or a manual line break cut off."""
-        if any(one.text for one in self._unsure) or is_finished(self._last_text):
+        if any(pending.text for pending in self._unsure) or is_finished(self._last_text):
             return False
         if block.bold and self._blocks and not self._blocks[-1].bold:
             return False
@@ -374,7 +383,7 @@ class Continuation:
 
     def _is_plain_after_bold(self, block: Block) -> bool:
         """Whether a plain block follows a bold text. A bold caption above "That ..." is not yet the text."""
-        is_bold = bool(self._blocks) and all(one.bold for one in self._blocks if one.text)
+        is_bold = bool(self._blocks) and all(included.bold for included in self._blocks if included.text)
         return is_bold and not block.bold and not (self._has_only_caption and block.text.startswith("That "))
 
     @property
@@ -386,8 +395,8 @@ class Continuation:
         """Whether a block is in line with a text that is indented from `intro`."""
         if not self._blocks or not block.lines:
             return False
-        margin = min(one.left for one in self._blocks if one.lines or one is self._blocks[0])
-        deepest = max(one.indent for one in self._blocks)
+        margin = min(included.left for included in self._blocks if included.lines or included is self._blocks[0])
+        deepest = max(included.indent for included in self._blocks)
         indented = block.left > self.intro.left + INDENT_TOLERANCE
         return indented and margin - INDENT_TOLERANCE <= block.left <= deepest + INDENT_TOLERANCE
 
@@ -408,8 +417,10 @@ def is_next_line(above: Box, below: Box) -> bool:
 
 
 def _is_beside(left: Block, block: Block) -> bool:
-    one, other = left.first_line_box, block.first_line_box
-    is_level = one is not None and other is not None and abs(one.top - other.top) < one.height / 2
+    left_box, right_box = left.first_line_box, block.first_line_box
+    is_level = (
+        left_box is not None and right_box is not None and abs(left_box.top - right_box.top) < left_box.height / 2
+    )
     return block.position.follows_in_row or (is_level and left.pages == block.pages)
 
 

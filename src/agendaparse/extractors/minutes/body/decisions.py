@@ -52,7 +52,11 @@ from agendaparse.grammar.sentences import is_finished, is_unfinished, last_sente
 from agendaparse.models import ResolutionBasis
 
 _LEAD_IN_ONLY = regex.compile(
-    rf"(?:(?i:that|to|and|as\s+follows|the\s+following)\W*)*(?:(?:[Tt]he\s+)?{BODY}\s*[:;–—-]+)?\W*"
+    rf"""
+    (?: (?i: that | to | and | as \s+ follows | the \s+ following ) \W* )*  # "as follows:"
+    (?: (?:[Tt]he\s+)? {BODY} \s* [:;–—-]+ )? \W*                           # "That the Planning Committee:-"
+    """,
+    regex.VERBOSE,
 )
 _ONE_QUOTATION = regex.compile(r"[“\"](?P<text>[^“”\"]+)[”\"]\.?")
 _REFERENCE_ONLY = regex.compile(r"\([\p{Lu}\d /.-]{5,30}\)")  # "DECISION: (CAB 31/12)"
@@ -179,7 +183,8 @@ def _decision_of(motion: MotionBlock) -> Decision | None:
         first = next(block for block in motion.head if motion.cue.text in block.text)
         verb: Verb = "recommended" if motion.cue.text.lower().endswith("recommendation") else "resolved"
         verb = "resolved" if motion.cue.part is LinePart.ADVICE else verb
-        cue, wording = Cue(verb, 0, len(first.text), punctuated=True), motion.wording
+        cue = Cue(verb, 0, len(first.text), punctuated=True)
+        wording = motion.wording
         if (own := opening_cue_of(wording[0])) is not None and own.verb == "resolved" and not own.present_tense:
             return Decision(own, wording[0], wording[0].text[own.end :], motion.start, motion.end, wording[1:])
         return Decision(cue, first, "", motion.start, motion.end, wording)
@@ -335,7 +340,9 @@ def _listed_under_body(body: Sequence[Block], index: int, starts: Set[int]) -> D
     decides = starts_with_deciding_verb(entry[subject.end() if subject else 0 :])
     if not decides or not ((lead := _BODY_BEFORE_LIST.fullmatch(block.text)) or subject):
         return None
-    reader = Continuation(block, block.text if lead else "", starts, lambda one: one.label is None and _interrupts(one))
+    reader = Continuation(
+        block, block.text if lead else "", starts, lambda below: below.label is None and _interrupts(below)
+    )
     continuation = reader.read(body[index + 1 :])
     cue = Cue("resolved", 0, 0 if lead and lead["that"] else len(block.text), punctuated=True)
     return Decision(cue, block, block.text[cue.end :], index, index + 1 + len(continuation), continuation)

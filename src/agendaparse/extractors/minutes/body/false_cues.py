@@ -32,7 +32,7 @@ _NO_SUBJECT = regex.compile(r"it was|^agreed", regex.IGNORECASE)
 
 def without_false_cues(decisions: Sequence[Decision], body: Sequence[Block], context: ItemContext) -> list[Decision]:
     """Return the decisions of a minute without excerpts, those of other meetings, narrative and officers' advice."""
-    own = [one for one in _without_excerpts(decisions) if not _is_of_other_meeting(one, context)]
+    own = [decision for decision in _without_excerpts(decisions) if not _is_of_other_meeting(decision, context)]
     return _without_advice(_without_narrative(own, body), body)
 
 
@@ -42,36 +42,36 @@ def _is_of_other_meeting(decision: Decision, context: ItemContext) -> bool:
     if not decision.cue.start or " and " in cue:  # "In May the gate broke and it was RESOLVED"
         return False
     is_earlier = is_dated(cue) or (not decision.cue.punctuated and is_dated(decision.inline_text))
-    return is_earlier or any(context.is_other_council(one.body or "") for one in find_predicates(cue)[-1:])
+    return is_earlier or any(context.is_other_council(predicate.body or "") for predicate in find_predicates(cue)[-1:])
 
 
 def _without_excerpts(decisions: Sequence[Decision]) -> list[Decision]:
     """Drop a decision that a web page cuts short with an ellipsis, if the minute also has it in full."""
-    texts = [one.text for one in decisions]
+    texts = [decision.text for decision in decisions]
 
     def is_excerpt(text: str) -> bool:
         start = text.rstrip(".… ")
         return text.endswith(("...", "…")) and any(other != text and other.startswith(start) for other in texts)
 
-    return [one for one, text in zip(decisions, texts, strict=True) if not is_excerpt(text)]
+    return [decision for decision, text in zip(decisions, texts, strict=True) if not is_excerpt(text)]
 
 
 def _without_narrative(decisions: list[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop informal cues that only report the discussion: those before the minute's formal decision, or in a list."""
-    formal = [one for one in decisions if one.cue.verb == "resolved" and is_prominent(one)]
-    last_decided = max((one.start for one in decisions if not one.cue.in_text), default=-1)
+    formal = [decision for decision in decisions if decision.cue.verb == "resolved" and is_prominent(decision)]
+    last_decided = max((decision.start for decision in decisions if not decision.cue.in_text), default=-1)
 
-    def is_narrative(one: Decision) -> bool:
-        if one.cue.in_text:
-            introduces = len(body) - one.end > MAX_BLOCKS_AFTER_NOTING and " received " in one.inline_text
-            return one.start < last_decided or introduces
-        if _is_shared_opinion(one, body):
+    def is_narrative(decision: Decision) -> bool:
+        if decision.cue.in_text:
+            introduces = len(body) - decision.end > MAX_BLOCKS_AFTER_NOTING and " received " in decision.inline_text
+            return decision.start < last_decided or introduces
+        if _is_shared_opinion(decision, body):
             return True
-        if _is_formal(one) or not formal or mentions_move(one.first.text):
+        if _is_formal(decision) or not formal or mentions_move(decision.first.text):
             return False
-        return one.first.label is not None or one.start < formal[-1].start
+        return decision.first.label is not None or decision.start < formal[-1].start
 
-    return [one for one in decisions if not is_narrative(one)]
+    return [decision for decision in decisions if not is_narrative(decision)]
 
 
 def _is_shared_opinion(decision: Decision, body: Sequence[Block]) -> bool:
@@ -97,9 +97,9 @@ def _is_formal(decision: Decision) -> bool:
 def _without_advice(decisions: Sequence[Decision], body: Sequence[Block]) -> list[Decision]:
     """Drop the recommendations that were made to the meeting, which minutes copy from the report with their cue."""
     return [
-        one
-        for one, following in zip_longest(decisions, decisions[1:])
-        if not (one.cue.verb == "recommended" and following and _is_advice(one, following, body))
+        decision
+        for decision, following in zip_longest(decisions, decisions[1:])
+        if not (decision.cue.verb == "recommended" and following and _is_advice(decision, following, body))
     ]
 
 

@@ -191,7 +191,7 @@ class _MotionHead:
                 latest = LinePart.SECONDER if token.part is LinePart.SECONDER else latest
             if token.part is LinePart.NAME:
                 order = (latest or LinePart.MOVER, LinePart.MOVER, LinePart.SECONDER)
-                if (label := next((one for one in order if not self.names.get(one)), None)) is not None:
+                if (label := next((part for part in order if not self.names.get(part)), None)) is not None:
                     self.names[label] = token.text
 
 
@@ -236,7 +236,7 @@ def find_motion_blocks(
     rows = _rows(body, 0, len(body), attending)
     movers = parse_movers_heading(heading.text, attending) if heading is not None else None
     found = [_motion_under_heading(heading, movers, rows)] if heading is not None and movers is not None else []
-    at = free = sum(row.index < one.end for one in found for row in rows)  # `free` is the first row not yet taken
+    at = free = sum(row.index < motion.end for motion in found for row in rows)  # `free` is the first row not yet taken
     while at < len(rows):
         head = _MotionHead(rows, at) if rows[at].tokens else None
         motion = _motion(rows, head, free, attending) if head is not None and head.end > at else None
@@ -317,7 +317,8 @@ def _closes_business(rows: Sequence[_MotionRow], head: _MotionHead, free: int) -
     """Whether a head decides the text above it, as a complete sentence: "Resolved, proposed Ash, seconded Elm."."""
     if not (head.is_moved and head.start > free and is_finished(rows[head.end - 1].block.text)):
         return False
-    above, has_outcome = rows[head.start - 1], head.first(LinePart.OUTCOME) is not None
+    above = rows[head.start - 1]
+    has_outcome = head.first(LinePart.OUTCOME) is not None
     if any(_starts_with_that(row.block) for row in rows[head.end : head.end + 1]):
         return has_outcome and _starts_with_that(above.block)
     is_resolved = LinePart.CUE in rows[head.end - 1].parts
@@ -336,7 +337,8 @@ def _motion_under_heading(
 
 def _take_wording(motion: MotionBlock, rows: Sequence[_MotionRow], start: int, end: int) -> tuple[Token, ...]:
     """End a motion with some rows as its wording, and return the tokens after them in the same block."""
-    motion.wording, motion.end = [row.block for row in rows[start:end]], rows[end - 1].index + 1
+    motion.wording = [row.block for row in rows[start:end]]
+    motion.end = rows[end - 1].index + 1
     return rows[end].tokens if end < len(rows) and rows[end].index < motion.end else ()
 
 
@@ -387,7 +389,8 @@ def _wording_below(rows: Sequence[_MotionRow], start: int) -> tuple[int, bool]:
 
 def _is_between_clauses(rows: Sequence[_MotionRow], at: int) -> bool:
     """Whether a row is the vote on one clause, and the next clause is below it."""
-    above, below = rows[at - 1].block.number, rows[at + 1].block.number if at + 1 < len(rows) else None
+    above = rows[at - 1].block.number
+    below = rows[at + 1].block.number if at + 1 < len(rows) else None
     return above is not None and below is not None and follows(above, below) and is_vote_line(rows[at].block.text)
 
 
@@ -466,6 +469,6 @@ def _outcome_below(rows: Sequence[_MotionRow]) -> Outcome | None:
             return outcome_of(text)
         if row.parts & {*_LABELS, *_CAPTIONS, LinePart.SLASH} or has_move(text) or _is_note(text):
             break
-        if row.block.table is None and (outcome := next((one.outcome for one in find_results(text)), None)):
+        if row.block.table is None and (outcome := next((result.outcome for result in find_results(text)), None)):
             return outcome
     return None

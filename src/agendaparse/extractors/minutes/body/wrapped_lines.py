@@ -24,7 +24,13 @@ from agendaparse.utils.grouping import group_consecutive
 MIN_CLAUSE_WORDS = 6
 MIN_PROSE_WORDS = 10  # in a line of running text
 
-_SENTENCE_OPENER = regex.compile(r"(?:The|This|These|There|They|That|It|An?|He|She|We|All|No|To|In|As|Action)\b|\P{L}")
+_SENTENCE_OPENER = regex.compile(
+    r"""
+      (?:The|This|These|There|They|That|It|An?|He|She|We|All|No|To|In|As|Action) \b  # "There was no report"
+    | \P{L}                                                                          # "12 residents spoke"
+    """,
+    regex.VERBOSE,
+)
 _UNPARSED_LABEL = regex.compile(r"\w{1,4}[.)]\s|[b-z]\s")
 
 
@@ -41,8 +47,8 @@ def join_wrapped_lines(body: Sequence[Block], right_edge: float) -> list[Block]:
 
 
 def _joined(blocks: Sequence[Block]) -> Block:
-    joined = merge_blocks(blocks, " ".join(one.text for one in blocks))
-    return joined if all(one.lines for one in blocks) else replace(joined, lines=[])
+    joined = merge_blocks(blocks, " ".join(block.text for block in blocks))
+    return joined if all(block.lines for block in blocks) else replace(joined, lines=[])
 
 
 def _wraps(above: Block, below: Block, right_edge: float) -> bool:

@@ -61,7 +61,7 @@ def _has_names(division: Division) -> bool:
 
 def _is_same_division(first: Division, second: Division) -> bool:
     """Return whether one division gives the names and the other the counts of the same vote, in either order."""
-    sizes = [{reference.kind: side.size for reference, side in one.supporters} for one in (first, second)]
+    sizes = [{reference.kind: side.size for reference, side in division.supporters} for division in (first, second)]
     return _has_names(first) != _has_names(second) and sizes[0] == sizes[1]
 
 

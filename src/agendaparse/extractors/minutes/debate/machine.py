@@ -56,7 +56,8 @@ class Debate:
         for motion in motions:
             motion.text = motion.text or motion.statement
             if motion.conflicts or self._counts_contradict(motion):
-                motion.contradicted, motion.outcome = motion.outcome, None
+                motion.contradicted = motion.outcome
+                motion.outcome = None
         return motions
 
     def apply(self, event: Event) -> None:
@@ -78,7 +79,7 @@ class Debate:
                 ]
                 self._on_division(Division(supporters, sides.get("abstentions"), event.sources))
             case Ballot() if event.reference.every and event.outcome is not None:
-                for amendment in [one for one in self._pending if one.kind == "amendment"]:
+                for amendment in [question for question in self._pending if question.kind == "amendment"]:
                     amendment.sources += event.sources
                     self._decide(amendment, event.outcome)
             case Ballot():
@@ -98,7 +99,8 @@ class Debate:
         self._last_named = earlier or question
         if earlier is not None:
             earlier.proposer = earlier.proposer or question.proposer
-            earlier.seconder, earlier.text = earlier.seconder or question.seconder, earlier.text or question.text
+            earlier.seconder = earlier.seconder or question.seconder
+            earlier.text = earlier.text or question.text
             earlier.formal = earlier.formal or question.formal
             earlier.sources += question.sources
             return
@@ -111,7 +113,7 @@ class Debate:
     def _on_seconded(self, event: Seconded) -> None:
         """Give the seconder to the last motion that has none. If there is none, the minutes left out the moving."""
         new = event.question
-        unseconded = [one for one in reversed(self._pending) if one.proposer and one.seconder is None]
+        unseconded = [pending for pending in reversed(self._pending) if pending.proposer and pending.seconder is None]
         if not unseconded and self._last_moved is not None and self._last_moved.seconder is None:
             unseconded = [self._last_moved]  # its outcome was printed first
         if unseconded and not _is_same_person((question := unseconded[0]).proposer, new.seconder):
@@ -130,7 +132,7 @@ class Debate:
             question.sources += event.sources
 
     def _on_accepted(self, event: Accepted) -> None:
-        amendment = next((one for one in reversed(self._pending) if one.kind == "amendment"), None)
+        amendment = next((question for question in reversed(self._pending) if question.kind == "amendment"), None)
         if amendment is not None:
             amendment.sources += event.sources
             self._amend_main_motion(amendment)
@@ -181,14 +183,17 @@ class Debate:
         most = max(side.size for side in sides)
         leaders = [question for question, side in zip(rivals, sides, strict=True) if side.size == most]
         for question, side in zip(rivals, sides, strict=True):
-            question.tally = Tally({"ayes": side, "noes": reduce(add, (one for one in sides if one is not side))})
+            question.tally = Tally(
+                {"ayes": side, "noes": reduce(add, (other_side for other_side in sides if other_side is not side))}
+            )
             if event.abstentions is not None:
                 question.tally.sides["abstentions"] = event.abstentions
             question.sources += event.sources
             question.formal = question.in_division = True
             question.outcome = "lost" if question not in leaders else "carried" if len(leaders) == 1 else None
-        self._pending = [one for one in self._pending if one not in rivals or one.outcome is None]
-        self._tied, self._last_put = leaders if len(leaders) > 1 else [], leaders[0]
+        self._pending = [pending for pending in self._pending if pending not in rivals or pending.outcome is None]
+        self._tied = leaders if len(leaders) > 1 else []
+        self._last_put = leaders[0]
 
     def _on_resolved(self, event: Resolved) -> None:
         """A resolution shows that the pending motion was carried, unless it decides the opposite."""
@@ -238,11 +243,13 @@ class Debate:
 
     def _decide(self, question: Question, outcome: Outcome, *, inferred: bool = False) -> None:
         """Give a question its outcome, apply that to the questions below it, and take it off the stack."""
-        question.outcome, question.inferred = outcome, inferred
+        question.outcome = outcome
+        question.inferred = inferred
         if question in self._tied:  # the casting vote decides both sides of the division
             for rival in self._tied:
                 rival.outcome = rival.outcome or ("lost" if outcome == "carried" else "carried")
-            self._tied, self._pending = [], []
+            self._tied = []
+            self._pending = []
         if question not in self._pending:
             return
         below = self._pending[: self._pending.index(question)]
@@ -256,20 +263,20 @@ class Debate:
 
     def _amend_main_motion(self, amendment: Question) -> None:
         below = self._pending[: self._pending.index(amendment)]
-        if (main := next((one for one in reversed(below) if one.kind == "original"), None)) is not None:
+        if (main := next((question for question in reversed(below) if question.kind == "original"), None)) is not None:
             main.amended = True
 
     def _end_debate_on(self, question: Question) -> None:
         """A vote on a question shows that a closure motion still pending above it was carried."""
-        for closure in [one for one in self._pending if one is not question and _is_closure(one)]:
+        for closure in [pending for pending in self._pending if pending is not question and _is_closure(pending)]:
             self._decide(closure, "carried")
 
     def _substantive(self, ballot: Ballot) -> Question:
         """Return the substantive motion, which replaces the original one on the stack."""
-        main = next((one for one in reversed(self._pending) if one.kind in _MAIN), None)
+        main = next((question for question in reversed(self._pending) if question.kind in _MAIN), None)
         if main is not None and main.kind == "substantive":
             return main
-        self._pending = [one for one in self._pending if one.kind == "procedural"]
+        self._pending = [question for question in self._pending if question.kind == "procedural"]
         return self._push(Question("substantive", label=ballot.label))
 
     # Which question is meant
@@ -277,14 +284,18 @@ class Debate:
     def _decides_between_rivals(self, ballot: Ballot) -> bool:
         """Return whether "on a division the motion was carried by 4 votes to 3" also defeats a pending amendment."""
         motion_won = ballot.reference.kind == "motion" and ballot.outcome == ballot.tally.majority == "carried"
-        return ballot.on_division and motion_won and [one.kind for one in self._pending] == ["original", "amendment"]
+        return (
+            ballot.on_division
+            and motion_won
+            and [question.kind for question in self._pending] == ["original", "amendment"]
+        )
 
     def _question_resolved(self, text: str) -> Question | None:
         """Return the topmost pending question or, of rival motions such as nominations, the closest in wording."""
         return self._closest_in_wording(text) or next(iter(self._resolvable()), None)
 
     def _resolvable(self) -> list[Question]:
-        return [one for one in reversed(self._pending) if not (_is_closure(one) or one.unseconded)]
+        return [question for question in reversed(self._pending) if not (_is_closure(question) or question.unseconded)]
 
     def _defeats_amendment(self, ballot: Ballot) -> bool:
         """Return whether "the motion was lost" means the pending amendment, since the main motion is decided next."""
@@ -296,12 +307,15 @@ class Debate:
 
     def _closest_in_wording(self, resolution: str) -> Question | None:
         """Return the rival motion that is most like a resolution, or the motion that it repeats unamended."""
-        stack, words = self._resolvable(), set(folded_words(resolution))
+        stack = self._resolvable()
+        words = set(folded_words(resolution))
         if words and stack and stack[0].kind == "amendment":
-            return next((one for one in stack if one.kind == "original" and _words_of(one) == words), None)
-        if len(stack) < 2 or not all(one.kind == "original" and _words_of(one) for one in stack):
+            return next(
+                (question for question in stack if question.kind == "original" and _words_of(question) == words), None
+            )
+        if len(stack) < 2 or not all(question.kind == "original" and _words_of(question) for question in stack):
             return None
-        return max(stack, key=lambda one: len(words & _words_of(one)) / len(words | _words_of(one)))
+        return max(stack, key=lambda question: len(words & _words_of(question)) / len(words | _words_of(question)))
 
     def _question_put(self, ballot: Ballot) -> Question | None:
         """Return the question that a ballot is about; None if the ballot is not a vote on any.
@@ -314,12 +328,15 @@ class Debate:
         4. a new question without a mover, if a motion is declared carried or lost, or the votes are counted. A vote is
            stored on its motion, so "RESOLVED that ... 10 for, 2 against" gives one although no moving is reported.
         """
-        reference, last = ballot.reference, self._last_put
+        reference = ballot.reference
+        last = self._last_put
         if reference.part is not None and (ballot.tally or ballot.outcome):
             return self._push(Question("substantive", text=reference.part, label=ballot.label))
         if self._introduces_question(ballot):
             return self._question_without_mover(ballot)
-        question = next((one for one in self._candidates(ballot) if _is_consistent(one, ballot)), None)
+        question = next(
+            (candidate for candidate in self._candidates(ballot) if _is_consistent(candidate, ballot)), None
+        )
         under_debate = self._pending or (self._questions and (last is None or last.kind != "original"))
         if reference.kind == "substantive" and question is None and under_debate:
             return self._substantive(ballot) if ballot.put or ballot.tally or ballot.outcome else None
@@ -332,8 +349,8 @@ class Debate:
         """Return whether "A motion to defer was lost" is about none of the pending questions."""
         if ballot.unmoved is None or not ballot.unmoved.is_new:
             return False
-        fitting = (one for one in self._pending if _matches_reference(one, ballot.reference))
-        return not any(_may_be_worded(one, ballot.unmoved.wording) for one in fitting)
+        fitting = (question for question in self._pending if _matches_reference(question, ballot.reference))
+        return not any(_may_be_worded(question, ballot.unmoved.wording) for question in fitting)
 
     def _question_restated(self, ballot: Ballot) -> Question | None:
         """Return the question just resolved or put, if a ballot only adds its counts or outcome."""
@@ -358,7 +375,9 @@ class Debate:
         """Return whether a result is that of a further motion. "The motion was carried" may repeat an earlier one."""
         if ballot.unmoved is None:
             return False
-        return ballot.unmoved.is_new or not any(_matches_reference(one, ballot.reference) for one in self._questions)
+        return ballot.unmoved.is_new or not any(
+            _matches_reference(question, ballot.reference) for question in self._questions
+        )
 
     def _candidates(self, ballot: Ballot) -> Iterator[Question]:
         """Yield the questions that a ballot can be about, the most likely first."""
@@ -424,14 +443,18 @@ class Debate:
 
     def _question_in_division(self, reference: QuestionReference, assigned: list[Question]) -> Question:
         """Return one question of a division. The winner of one division takes part in the next."""
-        undecided = [*self._pending, *([self._last_put] if self._last_put else [])]
+        undecided = list(self._pending)
+        if self._last_put:
+            undecided.append(self._last_put)
         if reference.kind == "amendment":
-            fitting = [one for one in undecided if one.kind == "amendment"] or self._pending[:0:-1]
+            fitting = [candidate for candidate in undecided if candidate.kind == "amendment"] or self._pending[:0:-1]
         else:
-            mains = [one for one in undecided if one.kind in _MAIN]
-            fitting = mains[:1] if not any(one.kind == "amendment" for one in undecided) else mains[::-1]
+            mains = [candidate for candidate in undecided if candidate.kind in _MAIN]
+            fitting = mains[:1] if not any(candidate.kind == "amendment" for candidate in undecided) else mains[::-1]
             fitting += undecided[::-1]
-        question = next((one for one in [*self._named(reference), *fitting] if one not in assigned), None)
+        question = next(
+            (candidate for candidate in [*self._named(reference), *fitting] if candidate not in assigned), None
+        )
         question = question or self._push(Question("original"))
         question.kind = "amendment" if reference.kind == "amendment" else question.kind
         return question

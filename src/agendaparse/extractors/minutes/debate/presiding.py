@@ -21,7 +21,14 @@ _ELECTION_TITLE = regex.compile(  # of this meeting's own chair, not that of ano
       | (?!\s(?:of|to)\b|.*\b(?:{COMMITTEE}|group)) )""",
     regex.IX,
 )
-_ELECTED = regex.compile(r"\b(?:be|was|is)\s(?:\w{2,20}ly\s|hereby\s|declared\s){0,2}(?:re-?)?(?:elect|appoint)ed\b")
+_ELECTED = regex.compile(
+    r"""
+    \b (?:be|was|is) \s
+    (?: \w{2,20}ly \s | hereby \s | declared \s ){0,2}
+    (?:re-?)? (?:elect|appoint)ed \b  # "be appointed", "was declared duly re-elected"
+    """,
+    regex.VERBOSE,
+)
 _DECIDED = regex.compile(r"\b(?:resolved|agreed|(?<!not\s)carried|unanimous\w*|all\sin\sfavour)\b", regex.IX)
 _AGAIN = regex.compile(r"\bre-?(?:elect|appoint)", regex.IX)
 _CHANGE_OF_CHAIR = regex.compile(
@@ -52,11 +59,14 @@ class Presiding:
         for index, block in enumerate(item.body):
             text = block.text
             if is_election and (elected := self._elected(text)) is not None:
-                at, is_election = find_same(elected, self._in_office), False
+                at = find_same(elected, self._in_office)
+                is_election = False
                 if at is not None and self._in_office[at].role == "chair" and not _AGAIN.search(text):
                     changes[0] = _with_chair(self._in_office, None)  # the list does not say who the retiring chair is
                 self._in_office = self._now = changes[index + 1] = _with_chair(self._in_office, elected)
-            for change in _CHANGE_OF_CHAIR.finditer(text) if "chair" in text.lower() else ():
+            if "chair" not in text.lower():
+                continue
+            for change in _CHANGE_OF_CHAIR.finditer(text):
                 if (now := self._after(change, changes[max(changes)])) is not None:
                     is_after_motion = any(cue.start < change.start() for cue in find_move_cues(text))
                     changes[index + 1 if is_after_motion else index] = now
@@ -89,5 +99,5 @@ class Presiding:
 def _with_chair(attending: Sequence[PersonText], chair: PersonText | None) -> list[PersonText]:
     """Return the attendees with one as the chair; none is if that person is unknown."""
     at = None if chair is None else find_same(chair, attending)
-    people = [replace(one, role=None, position=None) if one.role == "chair" else one for one in attending]
-    return [replace(attending[index], role="chair") if index == at else one for index, one in enumerate(people)]
+    people = [replace(person, role=None, position=None) if person.role == "chair" else person for person in attending]
+    return [replace(attending[index], role="chair") if index == at else person for index, person in enumerate(people)]

@@ -73,8 +73,10 @@ class EventReader:
         context: ItemContext,
     ) -> None:
         """Index the paragraphs and decisions by block."""
-        self._body, self._context = body, context
-        self._attending_from, self._attending = attending, attending[0]
+        self._body = body
+        self._context = context
+        self._attending_from = attending
+        self._attending = attending[0]
         self._starts = paragraph_starts(paragraphs)
         self._labels = {id(block): paragraph.label for paragraph in paragraphs for block in paragraph.blocks}
         self._decision_at = {decision.start: decision for decision in decisions}
@@ -125,8 +127,9 @@ class EventReader:
             self._events.append(Ballot(tally=tally, outcome=outcome_of(stated), with_movers=True, sources=sources))
         elif is_approved and motion.outcome is None:
             self._events.append(Ballot(outcome="carried", with_movers=True))
-        for at in range(index, motion.end) if motion.outcome is None or not motion.is_moved else ():
-            self._read_decision(at, with_movers=False)
+        if motion.outcome is None or not motion.is_moved:
+            for at in range(index, motion.end):
+                self._read_decision(at, with_movers=False)
         return motion.end
 
     def _read_heading(self, heading: Block) -> int:
@@ -190,21 +193,29 @@ class EventReader:
 
     def _read_text(self, text: str, index: int) -> int:
         """Read the moves and results in a text from a block, and return the index after any wording below it."""
-        block, end = self._body[index], index + 1
+        block = self._body[index]
+        end = index + 1
         moves = find_moves(text, self._attending)
         is_clause = block.bullet or (id(block) in self._in_decision and is_operative(text))
         results = (
-            [] if is_clause and not moves else [one for one in find_results(text) if not _is_wording(one, moves, text)]
+            []
+            if is_clause and not moves
+            else [result for result in find_results(text) if not _is_wording(result, moves, text)]
         )
         before_moves = text[: moves[0].start] if moves else text
-        self._add_results([one for one in results if one.end <= len(before_moves)], before_moves, index)
+        self._add_results([result for result in results if result.end <= len(before_moves)], before_moves, index)
         free = 0  # the offset after the previous movers
         for move, following in zip_longest(moves, moves[1:]):
-            before, free = text[free : move.start], move.end
-            own = [one for one in results if move.start < one.end <= (following.start if following else len(text))]
+            before = text[free : move.start]
+            free = move.end
+            own = [
+                result for result in results if move.start < result.end <= (following.start if following else len(text))
+            ]
             end = max(end, self._add_move(move, index, before, is_last=following is None, voted=bool(own)))
             self._add_results(own, text, index, move)
-            if not any(one.outcome for one in own) and (outcome := self._implied_outcome(move, text, index, before)):
+            if not any(result.outcome for result in own) and (
+                outcome := self._implied_outcome(move, text, index, before)
+            ):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
             if following is not None and text == block.text:
                 self._read_decisions_between(move, following, index)
@@ -266,7 +277,8 @@ class EventReader:
             question.sources[:0] = sources_of([decision.first, *decision.continuation])
         elif (motion := motion_above(self._body, self._last_event + 1, index, self._attending)) is not None:
             question.kind = motion.kind if motion.kind == "amendment" else question.kind
-            _add_wording(question, motion.wording if question.text is None else ())
+            if question.text is None:
+                _add_wording(question, motion.wording)
 
     def _add_statement(self, question: Question, before: str, index: int) -> None:
         """Note the statement that movers are appended to: in the words before them, or else in the line above."""
@@ -322,10 +334,10 @@ class EventReader:
     def _add_results(self, results: Sequence[VoteResult], text: str, index: int, move: Move | None = None) -> None:
         block = self._body[index]
         sources = list(block.sources)
-        stated = text if move is None else " ".join(text[one.start : one.end] for one in results)
+        stated = text if move is None else " ".join(text[result.start : result.end] for result in results)
         if (results or "vot" in stated.lower()) and (divisions := _divisions(stated, sources)):
             self._events += divisions
-            results = [one for one in results if "casting" in text[one.start : one.end] and not one.vote]
+            results = [result for result in results if "casting" in text[result.start : result.end] and not result.vote]
         for result in results:
             if result.body and not (self._events or self._context.is_called(result.body)):
                 continue  # news of another body's vote
@@ -376,7 +388,7 @@ def _division(text: str, sources: Sequence[Block]) -> Division | None:
         return None
     vote = parse_vote(text)
     abstained = TallySide(vote.counts["abstentions"]) if vote and "abstentions" in vote.counts else None
-    return Division([(one.reference, TallySide(one.count)) for one in sides], abstained, list(sources))
+    return Division([(side.reference, TallySide(side.count)) for side in sides], abstained, list(sources))
 
 
 def _add_wording(question: Question, blocks: Sequence[Block]) -> None:

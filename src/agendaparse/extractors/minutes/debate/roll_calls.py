@@ -72,9 +72,9 @@ class Roll:
 
     def find(self, heading: SideText) -> RollSide | None:
         """Return the side that has the same heading, if any."""
-        same = (one for one in self.sides if one.heading.side == heading.side)
-        if heading.side == "ayes" and not any(one.heading.side == "noes" for one in self.sides):
-            same = (one for one in same if not _are_rivals(one.heading.reference, heading.reference))
+        same = (side for side in self.sides if side.heading.side == heading.side)
+        if heading.side == "ayes" and not any(side.heading.side == "noes" for side in self.sides):
+            same = (side for side in same if not _are_rivals(side.heading.reference, heading.reference))
         return next(same, None)
 
     def to_event(self, blocks: Sequence[Block]) -> Ballot | Division | None:
@@ -180,7 +180,8 @@ def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText
     end = start
     at = start
     while at + 1 < len(body):
-        name, is_beside = body[at], body[at + 1].left > body[at].left + COLUMN_TOLERANCE
+        name = body[at]
+        is_beside = body[at + 1].left > body[at].left + COLUMN_TOLERANCE
         side = parse_side(body[at + 1].text) if is_beside else None
         is_row = not side.names and side.count is None if side else at > start  # an absent member has no vote
         if not (is_row and (_is_voter(name.text, attending) or is_person_name(name.text))):
@@ -191,7 +192,7 @@ def _read_rows(body: Sequence[Block], start: int, attending: Sequence[PersonText
             end = at
     if end == start:
         return None
-    is_list = sum(len(one.votes.voters) for one in roll.sides) >= MIN_VOTERS_CALLED
+    is_list = sum(len(roll_side.votes.voters) for roll_side in roll.sides) >= MIN_VOTERS_CALLED
     event = roll.to_event(body[start:end]) if is_list else None
     return RollCall(event, end) if event is not None else None
 
@@ -248,8 +249,9 @@ def _are_new(roll: Roll, headings: Sequence[SideText]) -> bool:
 
 def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[PersonText]) -> RollSide:
     side = roll.side(heading)
-    side.block, side.mentions = block, side.mentions + 1
-    side.voters_before = sum(len(one.votes.voters) for one in roll.sides)
+    side.block = block
+    side.mentions = side.mentions + 1
+    side.voters_before = sum(len(roll_side.votes.voters) for roll_side in roll.sides)
     side.votes.add(block.sources, heading.count)
     add_voters(side.votes, heading.names, block.sources, attending)
     return side
@@ -257,7 +259,7 @@ def _add_side(roll: Roll, heading: SideText, block: Block, attending: Sequence[P
 
 def _side_above(roll: Roll, current: RollSide, block: Block) -> RollSide:
     """Return the side that a block of names belongs to: the last one headed, or of several in a row the one above."""
-    row = [(one.block.left, one) for one in roll.sides if one.block is not None and one.is_beside(current)]
+    row = [(side.block.left, side) for side in roll.sides if side.block is not None and side.is_beside(current)]
     if len({left for left, _ in row}) < 2 or block.table is not None:
         return current
     return min(row, key=lambda entry: (entry[0] > block.left + COLUMN_TOLERANCE, abs(entry[0] - block.left)))[1]

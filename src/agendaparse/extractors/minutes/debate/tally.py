@@ -92,7 +92,7 @@ class Tally:
         """Add the members who asked to be named, unless the vote names everyone."""
         if not self.sides.get("ayes", TallySide()).voters:
             for name, named in other.sides.items():
-                self.sides.setdefault(name, TallySide()).add(named.sources, voters=(one for one, _ in named.voters))
+                self.sides.setdefault(name, TallySide()).add(named.sources, voters=(voter for voter, _ in named.voters))
 
     def update(self, other: Tally) -> None:
         """Add what another tally says about the same vote."""

@@ -28,7 +28,8 @@ _CROSS = regex.compile(r"[xX×✗✘✕✖❌☒⨯ûýO\uf0fb\uf0fd]\ufe0f?")
 
 def read_vote_table(body: Sequence[Block], start: int, attending: Sequence[PersonText]) -> RollCall | None:
     """Read a table of votes that starts at a block: a real table, or marks aligned under "For" and "Against"."""
-    table, end = body[start].table, start + 1
+    table = body[start].table
+    end = start + 1
     if table is None:
         table, end = _aligned_marks(body, start)
     if table is None:
@@ -126,7 +127,8 @@ def _by_row(table: Table, attending: Sequence[PersonText]) -> Roll:
             continue
         ends = [at for at, cell in enumerate(cells) if _is_vote_in_words(cell)]
         for previous, at in pairwise([-1, *ends]):  # a row may hold several members
-            member, vote = _member_in(cells[previous + 1 : at], attending), _side_heading(cells[at].text)
+            member = _member_in(cells[previous + 1 : at], attending)
+            vote = _side_heading(cells[at].text)
             if member is not None and vote is not None:
                 roll.side(vote).votes.add([member[1], cells[at]], voters=[member[0]])
     known = sum(is_known(voter.name, attending) for side in roll.sides for voter, _ in side.votes.voters)
@@ -157,8 +159,8 @@ def _aligned_marks(body: Sequence[Block], start: int) -> tuple[Table | None, int
     rows = group_into_rows(TextCell(block.text, block.lines[0].page, block.lines[0].box, block) for block in blocks)
     while rows and len(rows[-1]) < 2:  # a member without a mark was out of the room
         rows.pop()
-    sides = [one.box for one in (rows[0] if rows else ()) if (side := parse_side(one.text)) and not side.names]
-    marked = any(_TICK.fullmatch(one.text or "✓") or _CROSS.fullmatch(one.text) for row in rows[1:] for one in row)
+    sides = [cell.box for cell in (rows[0] if rows else ()) if (side := parse_side(cell.text)) and not side.names]
+    marked = any(_TICK.fullmatch(cell.text or "✓") or _CROSS.fullmatch(cell.text) for row in rows[1:] for cell in row)
     if not marked or len(sides) < max(2, len(rows[0]) - 1):
         return None, start
     columns = [Box(0.0, 0.0, max(0.0, sides[0].x0 - NAME_COLUMN_GAP), 0.0), *sides]

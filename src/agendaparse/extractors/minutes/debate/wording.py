@@ -91,8 +91,8 @@ def _states_business(sentence: str) -> bool:
     """Return whether a sentence says what the meeting approved, and names no movers of its own."""
     if has_move(sentence) or _ONLY_OUTCOME.fullmatch(sentence):
         return False
-    verbs = (one for one in find_predicates(sentence, past_only=True) if one.verb in _APPROVING)
-    return any(one.agent != "other" and not is_dated(sentence, one) for one in verbs)
+    verbs = (predicate for predicate in find_predicates(sentence, past_only=True) if predicate.verb in _APPROVING)
+    return any(predicate.agent != "other" and not is_dated(sentence, predicate) for predicate in verbs)
 
 
 def listed_above(body: Sequence[Block], index: int) -> Sequence[Block]:
@@ -106,9 +106,10 @@ def approved_before(text: str) -> bool:
     """Return whether the last sentence before some movers says that the meeting approved something."""
     sentence = _sentence_before(text)
     return sentence.lower().strip(".") == "carried" or any(
-        one.status == "stated" or (one.status, one.form) == ("earlier", "fragment")  # "Minutes agreed on 4 May"
-        for one in find_predicates(sentence, past_only=True)
-        if one.verb in _APPROVING and one.is_narrated and one.agent != "other"
+        predicate.status == "stated"
+        or (predicate.status, predicate.form) == ("earlier", "fragment")  # "Minutes agreed on 4 May"
+        for predicate in find_predicates(sentence, past_only=True)
+        if predicate.verb in _APPROVING and predicate.is_narrated and predicate.agent != "other"
     )
 
 
@@ -134,7 +135,8 @@ def wording_below(body: Sequence[Block], index: int, starts: Set[int], *, announ
     """
     if index + 1 >= len(body):
         return []
-    intro, first = body[index] if index >= 0 else Block(), body[index + 1]
+    intro = body[index] if index >= 0 else Block()
+    first = body[index + 1]
     if not starts_quotation(first) and (_interrupts(first) or not _starts_wording(intro, first, announced=announced)):
         return []
     if (end := quotation_end(body, index + 1)) > index + 1:

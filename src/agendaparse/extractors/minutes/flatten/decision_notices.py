@@ -220,13 +220,15 @@ def _subject_heading(blocks: Sequence[Block], number: Label | None = None) -> Bl
     if number is None and len(texts) > 1 and (number := parse_lone_number(texts[0])) is not None:
         del texts[0]
     elif number is None and (blocks[0].label or "").endswith("."):
-        number, texts[0] = working_copy(blocks[0]).number, blocks[0].text
+        number = working_copy(blocks[0]).number
+        texts[0] = blocks[0].text
     heading = Block("heading", " ".join(texts).strip(), pages=blocks[0].pages, sources=tuple(blocks), bold=True)
     heading.style = blocks[-1].style
     heading.capitals = blocks[-1].capitals
     heading.indent = blocks[-1].indent
     heading.position = HANGING._replace(number_left=blocks[0].number_left)
-    heading.label, heading.number = number.raw if number else None, number
+    heading.label = number.raw if number else None
+    heading.number = number
     heading.set_role(SUBJECT)
     return heading
 
@@ -236,7 +238,8 @@ def _value_blocks(blocks: Sequence[Block], label: str | None) -> list[Block]:
     copies = [working_copy(block) for block in blocks]
     is_decision = label is not None and _DECISION.fullmatch(label) is not None
     for copy in copies:
-        copy.kind, copy.bold = "paragraph", False
+        copy.kind = "paragraph"
+        copy.bold = False
         if is_decision and not is_nil_value(copy.text):
             copy.set_role(DECIDED)
     if label and copies and not is_decision:
@@ -280,7 +283,7 @@ class NoticeColumns:
         captions = tuple(cell.text.strip() for cell in row)
         labels = [_AND_STATUS.sub("", _COLUMN_NUMBER.sub("", caption)) for caption in captions]
         patterns = (_DECISION, _DECISION_COLUMN)
-        decision = next((at for one in patterns for at, text in enumerate(labels) if one.fullmatch(text)), 0)
+        decision = next((at for pattern in patterns for at, text in enumerate(labels) if pattern.fullmatch(text)), 0)
         subjects = [column for column, text in enumerate(labels[:decision]) if _SUBJECT.fullmatch(text)]
         if not subjects:
             return None

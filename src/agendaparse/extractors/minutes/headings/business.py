@@ -154,8 +154,10 @@ def _declared_business(blocks: Sequence[Block]) -> Iterator[int]:
     for index, (block, below) in enumerate(pairwise(blocks)):
         if block.emphasised:
             heading = block.text
-        elif "item" in (block.label or "").lower() and DECLARATIONS_TITLE.search(heading):
-            yield from [index] if has_formal_declaration(below.text) else []
+            continue
+        names_item = "item" in (block.label or "").lower()
+        if names_item and DECLARATIONS_TITLE.search(heading) and has_formal_declaration(below.text):
+            yield index
 
 
 def _lists_of_attendees(blocks: Sequence[Block], first_business: int) -> Iterator[int]:
@@ -185,17 +187,23 @@ def _within_motions(blocks: Sequence[Block], outcomes: set[int]) -> set[int]:
     """The blocks that motions quote, in minutes that set each motion out from its movers to a line with its outcome."""
     spans: list[range] = []
     start: int | None = None
-    has_wording, unclosed = False, 0
+    has_wording = False
+    unclosed = 0
     for index, block in enumerate(blocks if outcomes else ()):
         if index in outcomes or _ends_with_outcome(block):
-            spans += [] if start is None else [range(start + 1, index)]
-            start, has_wording = None, False
+            if start is not None:
+                spans.append(range(start + 1, index))
+            start = None
+            has_wording = False
         elif len(block.text) <= MAX_MOVERS_CHARS and _moves(block):
             if has_wording:
                 unclosed += 1
-            start, has_wording = index, False
+            start = index
+            has_wording = False
         elif _WORDING.match(block.text) and (start is not None or block.label is None):
-            start, has_wording = index if start is None else start, True
+            if start is None:
+                start = index
+            has_wording = True
     is_habit = len(spans) >= max(2, MIN_CLOSED_SHARE * (len(spans) + unclosed))
     return {index for span in spans for index in span} if is_habit else set()
 
@@ -337,7 +345,7 @@ def _next_item(blocks: Sequence[Block], start: int, end: int) -> int:
     if first == end or (number := blocks[first].number) is None:
         return end
     above = (blocks[index] for index in reversed(range(start)))
-    last = next((one.number for one in above if one.number and one.emphasis == blocks[first].emphasis), None)
+    last = next((block.number for block in above if block.number and block.emphasis == blocks[first].emphasis), None)
     is_next = last is not None and step_between(last, number) == 1 and not number.is_under(last)
     return first if is_next else end
 
@@ -349,7 +357,7 @@ def _cover(blocks: Sequence[Block], end: int) -> list[int]:
     if first is None or any(is_narrative(block.text) for block in blocks[first:opening]):
         return []
     numbered = [describe_heading(blocks, index) for index, block in enumerate(blocks) if block.number]
-    return [one.index for one in cover_numbers(numbered, opening)]
+    return [heading.index for heading in cover_numbers(numbered, opening)]
 
 
 def _opens_meeting(block: Block) -> bool:

@@ -71,8 +71,8 @@ class HeadingScores:
     @property
     def confidence(self) -> float:
         """The F1 that the chosen headings have if the probabilities are right; 1 if there is no candidate."""
-        chosen = [one.probability for one in self.candidates if one.chosen]
-        total = len(chosen) + sum(one.probability for one in self.candidates)
+        chosen = [candidate.probability for candidate in self.candidates if candidate.chosen]
+        total = len(chosen) + sum(candidate.probability for candidate in self.candidates)
         return 2 * sum(chosen) / total if total else 1.0
 
 
@@ -97,18 +97,18 @@ def mark_headings(blocks: Sequence[Block]) -> HeadingScores:
     for index in groups:
         blocks[index].set_role(Role(RoleName.GROUP_HEADING, "is directly above a plainer heading", RoleName.ITEM))
         del chance[index]
-    chosen = {one.index: one for one in found if one.index not in groups} | {
+    chosen = {heading.index: heading for heading in found if heading.index not in groups} | {
         index: replace(describe_heading(blocks, index), number=block.number) for index, block in stated.items()
     }
     for index in chosen.keys() - stated.keys():
         set_heading_number(blocks[index], chosen[index].number)
         blocks[index].set_role(Role(RoleName.ITEM, "scored as a likely heading", RoleName.PARAGRAPH))
     listed, ignored = apply_listed_headings(blocks, chosen.keys(), chance.keys(), business)
-    chosen = {index: one for index, one in (chosen | listed).items() if index not in ignored}
+    chosen = {index: heading for index, heading in (chosen | listed).items() if index not in ignored}
     chance |= dict.fromkeys(listed, 1.0)
     vetoes = business.not_headings | dict.fromkeys(ignored, IGNORED)
-    for one in _with_levels([chosen[index] for index in sorted(chosen)]):
-        blocks[one.index].level = one.level
+    for heading in _with_levels([chosen[index] for index in sorted(chosen)]):
+        blocks[heading.index].level = heading.level
     lettered = lettered_business(blocks, sorted(chosen), business) - vetoes.keys()
     _mark_sub_items(blocks, lettered)
     chance |= dict.fromkeys(lettered, 1.0)
@@ -131,28 +131,28 @@ def score(candidates: Sequence[Candidate]) -> dict[int, float]:
         return {}
     fitted = weights()
     add_word_features(candidates, fitted.words)
-    first = [fitted.first_pass.probability(one.features) for one in candidates]
+    first = [fitted.first_pass.probability(candidate.features) for candidate in candidates]
     contexts = context_features(candidates, first, MIN_FOR_SECOND_PASS)
     return {
-        index: fitted.second_pass.probability(one.features | contexts[index]) if index in contexts else 0.0
-        for index, one in ((one.heading.index, one) for one in candidates)
+        index: fitted.second_pass.probability(candidate.features | contexts[index]) if index in contexts else 0.0
+        for index, candidate in ((candidate.heading.index, candidate) for candidate in candidates)
     }
 
 
 def _choose(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
     """The likely candidates, and those that the sequence search finds in the gaps between their numbers."""
-    series = [one.index for one in best_series(candidates, chance) if chance[one.index] >= MIN_IN_SERIES]
+    series = [heading.index for heading in best_series(candidates, chance) if chance[heading.index] >= MIN_IN_SERIES]
     likely = [index for index in series if chance[index] >= LIKELY]
     between = {index for index in series if likely[0] < index < likely[-1]} if likely else set()
     chosen = {index for index, value in chance.items() if value >= LIKELY} | between
     chosen |= {*_opening_items(candidates, chance), *_repeated_numbers(candidates, chance)}
     chosen = chosen.union(_shared_headings(candidates, chance)).difference(_stray_paragraphs(candidates, chosen))
-    return [one.heading for one in candidates if one.heading.index in chosen]
+    return [candidate.heading for candidate in candidates if candidate.heading.index in chosen]
 
 
 def _opening_items(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
     """A title such as "Welcome" above the first likely item, if neither has a number."""
-    possible = (one.heading for one in candidates if chance[one.heading.index] >= POSSIBLE)
+    possible = (candidate.heading for candidate in candidates if chance[candidate.heading.index] >= POSSIBLE)
     for above, below in pairwise(possible):
         if chance[above.index] >= LIKELY:
             return
@@ -163,7 +163,11 @@ def _opening_items(candidates: Sequence[Candidate], chance: Mapping[int, float])
 
 def _repeated_numbers(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
     """The titles that were given the number of the item above by mistake: the second 3 in "3, 3, 4"."""
-    numbered = [one.heading for one in candidates if one.heading.number and one.heading.value.isdecimal()]
+    numbered = [
+        candidate.heading
+        for candidate in candidates
+        if candidate.heading.number and candidate.heading.value.isdecimal()
+    ]
     for before, heading, after in zip(numbered, numbered[1:], numbered[2:], strict=False):
         is_repeated = heading.value == before.value != "1" and _is_next(heading, after)
         is_between_items = min(chance[before.index], chance[after.index]) >= LIKELY
@@ -173,18 +177,20 @@ def _repeated_numbers(candidates: Sequence[Candidate], chance: Mapping[int, floa
 
 def _shared_headings(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> Iterator[int]:
     """The likelier of a title and the plainer one below it, where either may head the item and neither is likely."""
-    for above, below in pairwise(one.heading for one in candidates):
+    for above, below in pairwise(candidate.heading for candidate in candidates):
         is_pair = below.index == above.index + 1 and below.number is None and below.emphasis < above.emphasis
-        if is_pair and all(POSSIBLE <= chance[one.index] < LIKELY for one in (above, below)):
+        if is_pair and all(POSSIBLE <= chance[heading.index] < LIKELY for heading in (above, below)):
             yield max(above.index, below.index, key=chance.__getitem__)
 
 
 def _stray_paragraphs(candidates: Sequence[Candidate], chosen: Set[int]) -> Iterator[int]:
     """The numbered paragraphs without a title whose numbers count among others that are mostly not chosen."""
-    sizes = Counter(one.chain for one in candidates)
-    taken = Counter(one.chain for one in candidates if one.heading.index in chosen)
+    sizes = Counter(candidate.chain for candidate in candidates)
+    taken = Counter(candidate.chain for candidate in candidates if candidate.heading.index in chosen)
     return (
-        one.heading.index for one in candidates if not one.heading.title and 2 * taken[one.chain] < sizes[one.chain]
+        candidate.heading.index
+        for candidate in candidates
+        if not candidate.heading.title and 2 * taken[candidate.chain] < sizes[candidate.chain]
     )
 
 
@@ -222,16 +228,16 @@ def _group_headings(
     blocks: Sequence[Block], candidates: Sequence[Candidate], headings: Sequence[HeadingCandidate]
 ) -> set[int]:
     """The positions of the lines that are set like an earlier unnumbered item, but only head plainer ones."""
-    unnumbered = {one.index for one in headings if one.number is None}
+    unnumbered = {heading.index for heading in headings if heading.number is None}
     item_styles: set[Hashable] = set()
     found: set[int] = set()
-    for one in candidates:
-        index = one.heading.index
-        is_bare = one.style in item_styles and one.heading.title == blocks[index].text
+    for candidate in candidates:
+        index = candidate.heading.index
+        is_bare = candidate.style in item_styles and candidate.heading.title == blocks[index].text
         if is_bare and index + 1 in unnumbered and blocks[index + 1].emphasis < blocks[index].emphasis:
             found.add(index)
         elif index in unnumbered:
-            item_styles.add(one.style)
+            item_styles.add(candidate.style)
     return found
 
 
@@ -242,13 +248,15 @@ def _with_exclusions(candidates: Sequence[Candidate], chance: dict[int, float]) 
     """
     found = dict(chance)
     above: HeadingCandidate | None = None
-    for one in (candidate.heading for candidate in candidates):
-        is_like_item = above is not None and one.number is None and one.emphasis and one.style == above.style
-        if above and is_like_item and heads_exclusion(one.title) and not heads_exclusion(above.title):
-            is_between_text = one.index > above.index + 1 and chance.get(one.index + 1, 0.0) < LIKELY
-            found[one.index] = 1.0 if is_between_text else chance[one.index]
-        if found[one.index] >= LIKELY:
-            above = one
+    for heading in (candidate.heading for candidate in candidates):
+        is_like_item = (
+            above is not None and heading.number is None and heading.emphasis and heading.style == above.style
+        )
+        if above and is_like_item and heads_exclusion(heading.title) and not heads_exclusion(above.title):
+            is_between_text = heading.index > above.index + 1 and chance.get(heading.index + 1, 0.0) < LIKELY
+            found[heading.index] = 1.0 if is_between_text else chance[heading.index]
+        if found[heading.index] >= LIKELY:
+            above = heading
     return found
 
 
@@ -325,17 +333,20 @@ def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]
     """Mark as sub-items the headings whose numbers extend that of the item above them, or count afresh under it."""
     found: list[HeadingCandidate] = []
     parent: HeadingCandidate | None = None
-    for at, one in enumerate(headings):
-        if parent is None or one.number is None:
+    for at, heading in enumerate(headings):
+        if parent is None or heading.number is None:
             is_part = False
-        elif found[-1].level and _counts_on(found[-1], one) and not _extends(found[-1], parent):
-            is_part = not _is_next(parent, one) or (one.column, one.emphasis) != (parent.column, parent.emphasis)
+        elif found[-1].level and _counts_on(found[-1], heading) and not _extends(found[-1], parent):
+            is_part = not _is_next(parent, heading) or (heading.column, heading.emphasis) != (
+                parent.column,
+                parent.emphasis,
+            )
         else:
-            is_part = _extends(one, parent) or (
+            is_part = _extends(heading, parent) or (
                 _counts_afresh(parent, headings[at:]) and not _is_taken_first(parent, headings)
             )
-        found.append(replace(one, level=1 if is_part else 0))
-        parent = parent if is_part or one.number is None else one
+        found.append(replace(heading, level=1 if is_part else 0))
+        parent = parent if is_part or heading.number is None else heading
     return found
 
 
@@ -343,20 +354,20 @@ def _counts_on(before: HeadingCandidate, after: HeadingCandidate) -> bool:
     return continuity(before.number, after.number) >= SMALL_GAP
 
 
-def _extends(one: HeadingCandidate, parent: HeadingCandidate) -> bool:
+def _extends(heading: HeadingCandidate, parent: HeadingCandidate) -> bool:
     """Whether a number is like "6.1" or "6a" under "6"."""
-    is_under = one.number is not None and parent.number is not None and one.number.is_under(parent.number)
-    return is_under and one.value.startswith(parent.value.removesuffix(".0"))
+    is_under = heading.number is not None and parent.number is not None and heading.number.is_under(parent.number)
+    return is_under and heading.value.startswith(parent.value.removesuffix(".0"))
 
 
 def _counts_afresh(parent: HeadingCandidate, following: Sequence[HeadingCandidate]) -> bool:
     """Whether the next heading starts a series inside an item, rather than the items of another part of the meeting."""
-    one = following[0]
-    if "#" not in one.shape:
-        return one.shape != parent.shape
-    if one.value != "1":
+    heading = following[0]
+    if "#" not in heading.shape:
+        return heading.shape != parent.shape
+    if heading.value != "1":
         return False
-    if one.shape != parent.shape or one.index == parent.index + 1 or one.emphasis < parent.emphasis:
+    if heading.shape != parent.shape or heading.index == parent.index + 1 or heading.emphasis < parent.emphasis:
         return True
     for before, after in pairwise(following):  # the list ends where the items resume
         if _is_next(parent, after) and not _is_next(before, after):

@@ -94,9 +94,9 @@ def find_candidates(blocks: Sequence[Block], business: Business) -> list[Candida
     margin = _text_margin(blocks)
     ruled_out = business.not_headings.keys() | {at for at, block in enumerate(blocks) if _has_other_role(block)}
     headings = [_as_heading(block, at, is_ruled_out=at in ruled_out) for at, block in enumerate(blocks)]
-    styles = [_style_key(block, one) for block, one in zip(blocks, headings, strict=True)]
+    styles = [_style_key(block, heading) for block, heading in zip(blocks, headings, strict=True)]
     first_words = [next(iter(words_in(block.text[:20])), "") for block in blocks]
-    looks = [_look(block, one, body, margin, business) for block, one in zip(blocks, headings, strict=True)]
+    looks = [_look(block, heading, body, margin, business) for block, heading in zip(blocks, headings, strict=True)]
     gaps = _gaps(blocks)
     nothing = dict.fromkeys(_OF_NEIGHBOURS, -1.0)
     candidates = []
@@ -150,7 +150,8 @@ def _as_heading(block: Block, index: int, *, is_ruled_out: bool) -> HeadingCandi
     if block.number is None and (number := parse_number(block.full_text)) is not None:
         block = block.copy(block.position)
         set_heading_number(block, number)
-    number, emphasis = block.number, emphasis_of(block)
+    number = block.number
+    emphasis = emphasis_of(block)
     title = "" if is_ruled_out else block.text[: title_end(block, emphasis)]
     bold = "bold" in emphasis
     underlined = "underlined" in emphasis
@@ -179,7 +180,9 @@ def _style_key(block: Block, heading: HeadingCandidate) -> Hashable:
 
 def _text_margin(blocks: Sequence[Block]) -> float:
     """The left edge that most of the text has."""
-    return commonest(((round(one.left), len(one.text) if one.table is None else 0) for one in blocks), default=0)
+    return commonest(
+        ((round(block.left), len(block.text) if block.table is None else 0) for block in blocks), default=0
+    )
 
 
 def _gaps(blocks: Sequence[Block]) -> list[float]:
@@ -269,9 +272,9 @@ def words_in(text: str) -> list[str]:
 
 def add_word_features(candidates: Sequence[Candidate], odds: WordOdds) -> None:
     """Add what the words of each candidate suggest, and those of the candidates in its style."""
-    for one in candidates:
-        first, last, above, below, *inside = [odds.get(key, 0.0) for key in one.words]
-        one.features |= {
+    for candidate in candidates:
+        first, last, above, below, *inside = [odds.get(key, 0.0) for key in candidate.words]
+        candidate.features |= {
             "first word": first,
             "last word": last,
             "word above": above,
@@ -283,29 +286,29 @@ def add_word_features(candidates: Sequence[Candidate], odds: WordOdds) -> None:
     for name, groups in _groupings(candidates).items():
         feature = f"{name}: words"
         for group in groups:
-            mean = _mean(one.features["first word"] + one.features["mean word"] for one in group)
-            for one in group:
-                one.features[feature] = mean
+            mean = _mean(member.features["first word"] + member.features["mean word"] for member in group)
+            for candidate in group:
+                candidate.features[feature] = mean
 
 
 def _add_positions(candidates: Sequence[Candidate], blocks: Sequence[Block], business: Business) -> None:
     """Add where each candidate is in the meeting, and how often its title recurs."""
     attendance = next((index for index in range(len(blocks)) if starts_attendance(blocks, index)), None)
     closings = [index for index, block in enumerate(blocks) if block.has_role(RoleName.CLOSING)]
-    titles = Counter(one.heading.title.lower() for one in candidates)
-    openings = Counter((one.words[0], one.style) for one in candidates)
+    titles = Counter(candidate.heading.title.lower() for candidate in candidates)
+    openings = Counter((candidate.words[0], candidate.style) for candidate in candidates)
     has_forms = any(block.has_role(RoleName.ITEM) for block in blocks)
-    for one in candidates:
-        index = one.heading.index
-        one.features |= {
+    for candidate in candidates:
+        index = candidate.heading.index
+        candidate.features |= {
             "position": round(index / len(blocks), 2),
             "blocks above": min(index, 20),
             "blocks below": min(len(blocks) - index, 20),
             "after attendance": 0 if attendance is None else max(-5, min(index - attendance, 20)),
             "after closing": bool(closings) and business.end <= closings[-1] < index,
             "to business": min(business.first_after(index) - index, 20) if index < business.end else FAR,
-            "title repeats": titles[one.heading.title.lower()] - 1 if one.heading.title else 0,
-            "first word repeats": openings[one.words[0], one.style] - 1,
+            "title repeats": titles[candidate.heading.title.lower()] - 1 if candidate.heading.title else 0,
+            "first word repeats": openings[candidate.words[0], candidate.style] - 1,
             "among forms": has_forms,
             "stated": blocks[index].has_role(RoleName.ITEM),
         }
@@ -315,28 +318,31 @@ def _add_chains(candidates: Sequence[Candidate]) -> None:
     """Link each number to the nearest one that it continues, preferring its own style, and add its place."""
     open_ends: dict[Hashable, list[Candidate]] = defaultdict(list)
     latest: dict[tuple[int, ...], Candidate] = {}
-    for one in candidates:
-        one.features |= {"step": FAR, "next step": FAR, "parent emphasis": -1, "has parts": False}
-        if (number := one.heading.number) is None:
+    for candidate in candidates:
+        candidate.features |= {"step": FAR, "next step": FAR, "parent emphasis": -1, "has parts": False}
+        if (number := candidate.heading.number) is None:
             continue
         if (parent := latest.get(number.parts[:-1])) is not None:
-            one.features["parent emphasis"], parent.features["has parts"] = parent.features["emphasis"], True
+            candidate.features["parent emphasis"] = parent.features["emphasis"]
+            parent.features["has parts"] = True
         if number.kind not in ("letter", "roman"):
-            latest[number.parts] = one
+            latest[number.parts] = candidate
         ends = open_ends[number.shape, len(number.parts) if number.kind == "decimal" else 0]
         links = [
-            (_difference(end.heading, one.heading) + step, -end.heading.index, step, end)
+            (_difference(end.heading, candidate.heading) + step, -end.heading.index, step, end)
             for end in ends[-LOOK_BACK:]
-            if 0 < (step := _step(end.heading, one.heading)) <= (MAX_CHAIN_STEP if end.style == one.style else 1)
+            if 0
+            < (step := _step(end.heading, candidate.heading))
+            <= (MAX_CHAIN_STEP if end.style == candidate.style else 1)
         ]
         if links:
             _, _, step, before = min(links)
-            one.chain = before.chain
-            one.features["step"] = step
+            candidate.chain = before.chain
+            candidate.features["step"] = step
             before.features["next step"] = step
-            if before.style == one.style:
+            if before.style == candidate.style:
                 ends.remove(before)
-        ends.append(one)
+        ends.append(candidate)
 
 
 def _difference(a: HeadingCandidate, b: HeadingCandidate) -> int:
@@ -369,17 +375,21 @@ def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], busine
     offsets = [0, *accumulate(len(block.text) for block in blocks)]
     length = offsets[-1] or 1
     for name, groups in _groupings(candidates).items():
-        most_usual = max((sum(one.features["usual words"] for one in group) for group in groups), default=0)
+        most_usual = max((sum(candidate.features["usual words"] for candidate in group) for group in groups), default=0)
         longest = max((len(group) for group in groups if group[0].heading.number), default=0)
-        own_business, to_next = f"{name}: own business", f"{name}: to next"
+        own_business = f"{name}: own business"
+        to_next = f"{name}: to next"
         full_name = cache(partial("{}: {}".format, name))  # most groups have one member, so the names cost the most
         for group in groups:
-            size, indices = len(group), [one.heading.index for one in group]
+            size = len(group)
+            indices = [candidate.heading.index for candidate in group]
             decided = business.under(indices)
-            rows = [_group_features(one.features) for one in group]
+            rows = [_group_features(candidate.features) for candidate in group]
             totals = dict(zip(_OF_GROUPS, rows[0] if size == 1 else map(sum, zip(*rows, strict=True)), strict=True))
             totals["decided"] = len(decided)
-            totals["counting"] = sum(min(one.features["step"], one.features["next step"]) == 1 for one in group)
+            totals["counting"] = sum(
+                min(candidate.features["step"], candidate.features["next step"]) == 1 for candidate in group
+            )
             means = totals if size == 1 else {key: round(total / size, 2) for key, total in totals.items()}
             values = means | {
                 "size": size,
@@ -389,10 +399,10 @@ def _add_groups(candidates: Sequence[Candidate], blocks: Sequence[Block], busine
                 "usual lead": totals["usual words"] - most_usual,
             }
             shared = dict(zip(map(full_name, values), values.values(), strict=True))
-            for one, following in zip(group, [*indices[1:], len(blocks)], strict=True):
-                one.features |= shared
-                one.features[own_business] = one.heading.index in decided
-                one.features[to_next] = min(following - one.heading.index, 20)
+            for candidate, following in zip(group, [*indices[1:], len(blocks)], strict=True):
+                candidate.features |= shared
+                candidate.features[own_business] = candidate.heading.index in decided
+                candidate.features[to_next] = min(following - candidate.heading.index, 20)
 
 
 def _mean(values: Iterable[float]) -> float:
@@ -409,27 +419,29 @@ def context_features(
         The features of each candidate that has at least the `minimum` probability, by its position among the blocks.
     """
     pairs = zip(candidates, probabilities, strict=True)
-    chance = {one.heading.index: max(value, one.features["stated"]) for one, value in pairs}
-    likely = [one for one in candidates if chance[one.heading.index] >= LIKELY]
+    chance = {candidate.heading.index: max(value, candidate.features["stated"]) for candidate, value in pairs}
+    likely = [candidate for candidate in candidates if chance[candidate.heading.index] >= LIKELY]
     series = best_series(candidates, chance)
-    outline = series if 2 * len(series) > len(likely) else [one.heading for one in likely]
-    indices = [one.index for one in outline]
-    in_series = {one.index for one in series}
-    styles = Counter(one.style for one in likely)
-    usual = max(likely, key=lambda one: styles[one.style], default=None)
-    likely_indices = [one.heading.index for one in likely]
-    numbers = {(one.shape, one.value): one.index for one in outline if one.number}
+    outline = series if 2 * len(series) > len(likely) else [candidate.heading for candidate in likely]
+    indices = [heading.index for heading in outline]
+    in_series = {heading.index for heading in series}
+    styles = Counter(candidate.style for candidate in likely)
+    usual = max(likely, key=lambda candidate: styles[candidate.style], default=None)
+    likely_indices = [candidate.heading.index for candidate in likely]
+    numbers = {(heading.shape, heading.value): heading.index for heading in outline if heading.number}
     whole = {
         "likely headings": len(likely),
-        "likely numbered": _mean(one.heading.number is not None for one in likely),
-        "likely emphasised": _mean(bool(one.heading.emphasis) for one in likely),
+        "likely numbered": _mean(candidate.heading.number is not None for candidate in likely),
+        "likely emphasised": _mean(bool(candidate.heading.emphasis) for candidate in likely),
         "best probability": max(probabilities, default=0.0),
     }
     found: dict[int, Features] = {}
-    for one in compress(candidates, (value >= minimum for value in probabilities)):
-        heading, index = one.heading, one.heading.index
+    for candidate in compress(candidates, (value >= minimum for value in probabilities)):
+        heading = candidate.heading
+        index = candidate.heading.index
         start, end = bisect_left(indices, index), bisect_right(indices, index)
-        before, after = outline[start - 1] if start else None, outline[end] if end < len(outline) else None
+        before = outline[start - 1] if start else None
+        after = outline[end] if end < len(outline) else None
         above, below = bisect_left(likely_indices, index), bisect_right(likely_indices, index)
         following = likely_indices[below] if below < len(likely) else index + FAR
         found[index] = whole | {
@@ -441,9 +453,9 @@ def context_features(
             **_against_neighbours(heading, before, after),
             "from likely": min(index - likely_indices[above - 1], 20) if above else FAR,
             "to likely": min(following - index, 20) if below < len(likely) else FAR,
-            "own business": one.features["to business"] < min(following - index, FAR),
-            "likely in style": round(styles[one.style] / (len(likely) or 1), 2),
-            **_against_usual(one, usual),
+            "own business": candidate.features["to business"] < min(following - index, FAR),
+            "likely in style": round(styles[candidate.style] / (len(likely) or 1), 2),
+            **_against_usual(candidate, usual),
         }
     _add_group_probabilities(found, candidates, chance)
     return found
@@ -467,16 +479,16 @@ def _against_neighbours(
     }
 
 
-def _against_usual(one: Candidate, usual: Candidate | None) -> Features:
+def _against_usual(candidate: Candidate, usual: Candidate | None) -> Features:
     """How a candidate differs from a likely heading in the commonest style."""
-    heading = one.heading
+    heading = candidate.heading
     return {
         "shape as usual": usual is not None and heading.shape == usual.heading.shape,
         "emphasis lacking": len(usual.heading.emphasis - heading.emphasis) if usual else -1,
         "emphasis extra": len(heading.emphasis - usual.heading.emphasis) if usual else -1,
         "size against usual": heading.style.size - usual.heading.style.size if usual else 0,
         "left against usual": round((heading.left - usual.heading.left) / 6) if usual else 0,
-        "gap against usual": round(one.features["gap above"] - usual.features["gap above"], 1) if usual else 0,
+        "gap against usual": round(candidate.features["gap above"] - usual.features["gap above"], 1) if usual else 0,
     }
 
 
@@ -485,12 +497,12 @@ def _add_group_probabilities(
 ) -> None:
     """Add how likely the other candidates of each group are, and how the group compares with the best."""
     for name, groups in _groupings(candidates).items():
-        totals = [sum(chance[one.heading.index] for one in group) for group in groups]
+        totals = [sum(chance[candidate.heading.index] for candidate in group) for group in groups]
         greatest = max(totals, default=0.0) or 1.0
         for group, total in zip(groups, totals, strict=True):
-            for one in [one for one in group if one.heading.index in found]:
-                others = (total - chance[one.heading.index]) / (len(group) - 1) if len(group) > 1 else -1.0
-                found[one.heading.index] |= {
+            for candidate in [candidate for candidate in group if candidate.heading.index in found]:
+                others = (total - chance[candidate.heading.index]) / (len(group) - 1) if len(group) > 1 else -1.0
+                found[candidate.heading.index] |= {
                     f"{name}: probability": round(others, 2),
                     f"{name}: against best": round(total / greatest, 2),
                 }
@@ -499,9 +511,9 @@ def _add_group_probabilities(
 def best_series(candidates: Sequence[Candidate], chance: Mapping[int, float]) -> list[HeadingCandidate]:
     """The sequence search: the numbers that count up best, each with a weight from -2 to 2 by its probability."""
     numbered = [
-        replace(one.heading, weight=4 * chance[one.heading.index] - 2)
-        for one in candidates
-        if one.heading.number is not None and chance[one.heading.index] >= UNLIKELY
+        replace(candidate.heading, weight=4 * chance[candidate.heading.index] - 2)
+        for candidate in candidates
+        if candidate.heading.number is not None and chance[candidate.heading.index] >= UNLIKELY
     ]
     series, total = find_series(numbered)
     return series if total > 0 else []

@@ -128,7 +128,9 @@ def number_titles(blocks: Sequence[Block]) -> None:
             by_style[style_of(title)].append(HeadingCandidate(index, number, title.text, style_of(title), title.indent))
     for sequence, _ in (find_series(titles, ascending=True) for titles in by_style.values()):
         if len(sequence) >= MIN_PLAIN_NUMBERS and _are_unnumbered(sequence, blocks):
-            _move_numbers_up([(blocks[one.index], blocks[one.index + 1], one.number) for one in sequence])
+            _move_numbers_up(
+                [(blocks[heading.index], blocks[heading.index + 1], heading.number) for heading in sequence]
+            )
 
 
 def number_items_from_text(blocks: Sequence[Block]) -> None:
@@ -162,7 +164,7 @@ def _is_subdivision(block: Block) -> bool:
 
 def _are_unnumbered(titles: Sequence[HeadingCandidate], blocks: Sequence[Block]) -> bool:
     """Whether most of some titles have no number of their own; "14 Orchard Way" only seems to have one."""
-    return 2 * sum(blocks[one.index].label is None for one in titles) > len(titles)
+    return 2 * sum(blocks[title.index].label is None for title in titles) > len(titles)
 
 
 def _move_numbers_up(found: Sequence[tuple[Block, Block, Label | None]]) -> None:
@@ -215,5 +217,6 @@ def _set_number(block: Block, number: Label) -> None:
     if block.number is None or block.number.value != number.value:  # the label may be only "03.18" of "03.18 03"
         start = len(block.full_text) - len(block.text)
         block.text, block.lead = block.full_text[number.end :], block.lead[max(0, number.end - start) :]
-        block.label, number = number.value, replace(number, kind="reference", raw=number.value, depth=0)
+        block.label = number.value
+        number = replace(number, kind="reference", raw=number.value, depth=0)
     block.number = number

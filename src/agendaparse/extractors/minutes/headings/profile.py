@@ -39,20 +39,24 @@ def with_examples(
     """Raise the probabilities of the headings that are like an example, to 1 if the weights have missed their style."""
     if not active().item_examples:
         return chance
-    likely = [one.heading for one in candidates if chance[one.heading.index] >= LIKELY]
+    likely = [candidate.heading for candidate in candidates if chance[candidate.heading.index] >= LIKELY]
     start = _title_block_end(blocks, likely[0].index if likely else len(blocks))
-    possible = {one.heading.index: one.heading for one in candidates if one.heading.index >= start and _is_title(one)}
-    proposals = propose_by_example(blocks, lambda one: one.index not in possible)
-    outlines = ([one for one in proposal.headings if one.index in possible] for proposal in proposals)
-    like = max(outlines, key=lambda found: sum(chance[one.index] for one in found), default=[])
-    raised = {one.index: _with_odds(chance[one.index], EXAMPLE_ODDS) for one in like}
+    possible = {
+        candidate.heading.index: candidate.heading
+        for candidate in candidates
+        if candidate.heading.index >= start and _is_title(candidate)
+    }
+    proposals = propose_by_example(blocks, lambda heading: heading.index not in possible)
+    outlines = ([heading for heading in proposal.headings if heading.index in possible] for proposal in proposals)
+    like = max(outlines, key=lambda found: sum(chance[heading.index] for heading in found), default=[])
+    raised = {heading.index: _with_odds(chance[heading.index], EXAMPLE_ODDS) for heading in like}
     if _is_missed_style(blocks, like, likely, chance):
-        subheadings = [one.index for one in likely if one.number is None]
-        is_outline = len(like) >= len(likely) and all(like[0].index <= one.index for one in likely)
+        subheadings = [heading.index for heading in likely if heading.number is None]
+        is_outline = len(like) >= len(likely) and all(like[0].index <= heading.index for heading in likely)
         raised = dict.fromkeys(subheadings if is_outline else (), 0.0) | dict.fromkeys(raised, 1.0)
-    found = {EXAMPLE_TITLES.get(one.title) for one in likely}
-    missed = (one for one in possible.values() if EXAMPLE_TITLES.get(one.title) not in found)
-    printed = (one.index for one in missed if _is_example(blocks[one.index], one))
+    found = {EXAMPLE_TITLES.get(heading.title) for heading in likely}
+    missed = (heading for heading in possible.values() if EXAMPLE_TITLES.get(heading.title) not in found)
+    printed = (heading.index for heading in missed if _is_example(blocks[heading.index], heading))
     return chance | raised | dict.fromkeys(printed, 1.0)
 
 
@@ -60,9 +64,9 @@ def _with_odds(probability: float, factor: float) -> float:
     return factor * probability / (factor * probability + 1 - probability)
 
 
-def _is_title(one: Candidate) -> bool:
-    return bool(one.heading.title) and not (
-        one.features["quoted in a motion"] or is_label_within_item(one.heading.title)
+def _is_title(candidate: Candidate) -> bool:
+    return bool(candidate.heading.title) and not (
+        candidate.features["quoted in a motion"] or is_label_within_item(candidate.heading.title)
     )
 
 
@@ -80,8 +84,8 @@ def _is_missed_style(
     chance: Mapping[int, float],
 ) -> bool:
     """Whether most lines like an example are unlikely, although they cannot be a list or subheadings within an item."""
-    printed = [one for one in like if one.title in EXAMPLE_TITLES] or like
-    if 2 * sum(chance[one.index] >= LIKELY for one in printed) >= len(printed):
+    printed = [heading for heading in like if heading.title in EXAMPLE_TITLES] or like
+    if 2 * sum(chance[heading.index] >= LIKELY for heading in printed) >= len(printed):
         return False
     is_distinct = printed is not like and (like[0].emphasis or like[0].number) and len(like) > len(likely)
     comes_first = not likely or like[0].index <= likely[0].index
@@ -97,7 +101,9 @@ def _title_block_end(blocks: Sequence[Block], first_item: int) -> int:
 
 def _clauses(blocks: Sequence[Block], records: Set[int]) -> Iterator[int]:
     """The positions of the plain lettered or bulleted points that a motion or decision introduces with a colon."""
-    points = {at for at, one in enumerate(blocks) if one.label and not (one.emphasised or integers_in(one.label))}
+    points = {
+        at for at, block in enumerate(blocks) if block.label and not (block.emphasised or integers_in(block.label))
+    }
     for lead_in in (at for at in records if ends_with_colon(blocks[at].text)):
         yield from takewhile(points.__contains__, count(lead_in + 1))
 

@@ -122,7 +122,8 @@ def emphasis_of(block: Block) -> frozenset[str]:
 
 def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
     """The length in characters of the title that a block starts with, or 0. Pass its `emphasis_of` if that is known."""
-    text, is_emphasised = block.text, bool(emphasis_of(block) if emphasis is None else emphasis)
+    text = block.text
+    is_emphasised = bool(emphasis_of(block) if emphasis is None else emphasis)
     if item_reference(text) is not None or (is_emphasised and PAGE_REFERENCE.search(text)):  # "Apologies (Item 1)"
         end = len(text)
     elif is_emphasised:
@@ -136,7 +137,8 @@ def title_end(block: Block, emphasis: frozenset[str] | None = None) -> int:
 def split_heading(block: Block, *, is_whole: bool = False) -> tuple[str, str]:
     """The title of an item's heading, and the text that runs on after it. A profile's title outranks the found one."""
     end = len(block.text) if is_whole else title_end(block)
-    found, listed = _split_at(block, end), listed_title_end(block) or _unmarked_end(block, end)
+    found = _split_at(block, end)
+    listed = listed_title_end(block) or _unmarked_end(block, end)
     example = listed_title_end(block, EXAMPLE_TITLES)
     if listed and (any(map(str.isalnum, block.text[end:listed])) or found[0] not in HEADINGS):
         found = _split_at(block, listed)

@@ -90,9 +90,9 @@ def _minute_item(heading: OutlineItem, outline: Outline, ctx: Context) -> Minute
         exempt=heading.exempt,
         level=heading.level,
         paragraphs=tuple(
-            MinuteParagraph(label=one.label, text=one.text, where=cite(one.blocks, ctx))
-            for one in paragraphs
-            if one.text or one.label
+            MinuteParagraph(label=paragraph.label, text=paragraph.text, where=cite(paragraph.blocks, ctx))
+            for paragraph in paragraphs
+            if paragraph.text or paragraph.label
         ),
         declarations=extract_declarations(heading.declarations, ctx),
         motions=extract_motions(heading.motions, decisions, ctx),

@@ -22,20 +22,21 @@ def extract_declarations(declared: Iterable[DeclaredInterest], ctx: Context) -> 
     """Build one record for each interest that was declared under an item."""
     return tuple(
         Declaration(
-            person=make_person(one.person, one.sources, ctx) if one.person else None,
-            who=" ".join(one.who.split()) or None,
-            interest="; ".join(one.interests) or one.lead_in,
-            kind=one.details.kind,
-            items=one.details.items,
-            withdrew=one.details.withdrew,
-            where=ctx.where(one.sources),
+            person=make_person(declaration.person, declaration.sources, ctx) if declaration.person else None,
+            who=" ".join(declaration.who.split()) or None,
+            interest="; ".join(declaration.interests) or declaration.lead_in,
+            kind=declaration.details.kind,
+            items=declaration.details.items,
+            withdrew=declaration.details.withdrew,
+            where=ctx.where(declaration.sources),
         )
-        for one in declared
+        for declaration in declared
     )
 
 
 def _attendance(attendee: Attendee, ctx: Context) -> Attendance:
-    person, absent = attendee.person, attendee.substituting_for
+    person = attendee.person
+    absent = attendee.substituting_for
     where = ctx.where(attendee.sources, text=" ".join(person.raw.split()) or person.name)
     return Attendance(
         person=make_person(person, attendee.sources, ctx, where=where),

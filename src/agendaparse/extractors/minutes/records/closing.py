@@ -25,7 +25,15 @@ MAX_CLOSING_CHARS = 300  # of a block that gives the end time
 BLOCKS_WITH_DATE = 3  # from the label "Date of next meeting", which may hold the date
 
 _CLOSING_TITLE = regex.compile(r"clos|duration|meeting (?:was )?(?:concluded|ended|adjourned)", regex.IGNORECASE)
-_THIS_MEETING = regex.compile(r"(?i)(?:^\W?|, |\bthe (?:council )?)meeting\b(?! of\b)|^closed|^(?:the )?\w+ rose\b")
+_THIS_MEETING = regex.compile(
+    r"""
+      (?: ^ \W? | ,\  | \b the\ (?:council\ )? )
+      meeting \b (?! \ of \b )    # "Meeting closed at 9 pm", "the council meeting ended"
+    | ^ closed                    # "Closed at 9 pm"
+    | ^ (?:the\ )? \w+ \ rose \b  # "The Committee rose at 9 pm"
+    """,
+    regex.IX,
+)
 
 
 @dataclass(slots=True)
@@ -68,7 +76,8 @@ def _titled(outline: Outline, title: regex.Pattern[str]) -> list[Block]:
 
 def _times(blocks: Sequence[Block]) -> Closing:
     """The first start time and the first end time that some blocks give. A body that rose may have sat again."""
-    found, is_over = Closing(), False
+    found = Closing()
+    is_over = False
     texts = [block.text for block in blocks if len(block.text) < MAX_CLOSING_CHARS]
     for text, below in zip_longest(texts, texts[1:], fillvalue=""):
         found.commenced = found.commenced or start_time(text)

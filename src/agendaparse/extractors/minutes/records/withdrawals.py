@@ -17,11 +17,17 @@ _VERBS = ("left", "withdrew", "remained", "stayed")
 
 def with_later_withdrawals(minutes: Minutes) -> Minutes:
     """Fill in `withdrew` where it is minuted under the item concerned, and cite that paragraph too."""
-    if all(one.withdrew is not None for item in minutes.items for one in item.declarations):
+    if all(declaration.withdrew is not None for item in minutes.items for declaration in item.declarations):
         return minutes
     completed = dict(pair for item in minutes.items for pair in _completed(minutes, item))
     items = (
-        item.model_copy(update={"declarations": RecordTuple(completed.get(one, one) for one in item.declarations)})
+        item.model_copy(
+            update={
+                "declarations": RecordTuple(
+                    completed.get(declaration, declaration) for declaration in item.declarations
+                )
+            }
+        )
         for item in minutes.items
     )
     return minutes.model_copy(update={"items": RecordTuple(items)}) if completed else minutes
@@ -36,11 +42,18 @@ def _completed(minutes: Minutes, item: MinuteItem) -> Iterator[tuple[Declaration
         for statement in find_statements(paragraph.text)
         if statement.subject and statement.details.withdrew is not None and contains_any(statement.text, _REASONS)
     ]
-    for one in minutes.declarations_for(item) if movements else ():
-        if one.person is None or one.withdrew is not None or len(one.items) > 1 or one in item.declarations:
+    if not movements:
+        return
+    for declaration in minutes.declarations_for(item):
+        if (
+            declaration.person is None
+            or declaration.withdrew is not None
+            or len(declaration.items) > 1
+            or declaration in item.declarations
+        ):
             continue
         for people, withdrew, paragraph in movements:
-            if find_same(PersonText(one.person.name), people) is not None:
-                pages = {cited.page for cited in one.where}
-                where = (*one.where, *(cited for cited in paragraph.where if cited.page not in pages))
-                yield one, one.model_copy(update={"withdrew": withdrew, "where": where})
+            if find_same(PersonText(declaration.person.name), people) is not None:
+                pages = {cited.page for cited in declaration.where}
+                where = (*declaration.where, *(cited for cited in paragraph.where if cited.page not in pages))
+                yield declaration, declaration.model_copy(update={"withdrew": withdrew, "where": where})

@@ -32,24 +32,26 @@ def all_decisions(item: OutlineItem) -> list[Decision]:
     found = _linked(item.decisions, motions, set())
     found = found or list(set_out_after_votes(item, motions))
     narrated = list(narrated_decisions(replace(item, decisions=found), motions))
-    found += _linked(narrated, motions, {one.motion_index for one in found})
+    found += _linked(narrated, motions, {decision.motion_index for decision in found})
     found.sort(key=position)
     found += list(carried_motions(item, motions, found))
     if item.context.reports_other_meeting:
-        found = [one for one in found if one.basis == "cue" or _ON_THE_REPORT.search(one.text)]
-    titled = (with_title(one, item) for one in sorted(found, key=position) if not one.is_ignored)
-    return [one for one in titled if not one.is_ignored]
+        found = [decision for decision in found if decision.basis == "cue" or _ON_THE_REPORT.search(decision.text)]
+    titled = (with_title(decision, item) for decision in sorted(found, key=position) if not decision.is_ignored)
+    return [decision for decision in titled if not decision.is_ignored]
 
 
 def _linked(decisions: Sequence[Decision], motions: Sequence[PrintedMotion], taken: Set[int | None]) -> list[Decision]:
     """Return the decisions with the indexes of their motions, other than those that are taken."""
     if not (decisions and motions):
         return list(decisions)
-    free = [one._replace(outcome=None) if index in taken else one for index, one in enumerate(motions)]
-    indexes = pair_resolutions(free, [PrintedResolution(one.start, one.end - 1, one.text) for one in decisions])
+    free = [motion._replace(outcome=None) if index in taken else motion for index, motion in enumerate(motions)]
+    indexes = pair_resolutions(
+        free, [PrintedResolution(decision.start, decision.end - 1, decision.text) for decision in decisions]
+    )
     return [
-        replace(one, motion_index=index) if index is not None and _is_about(one, motions[index]) else one
-        for one, index in zip(decisions, indexes, strict=True)
+        replace(decision, motion_index=index) if index is not None and _is_about(decision, motions[index]) else decision
+        for decision, index in zip(decisions, indexes, strict=True)
     ]
 
 

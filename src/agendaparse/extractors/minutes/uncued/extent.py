@@ -36,14 +36,15 @@ def position(decision: Decision) -> tuple[int, int]:
 
 def near(decisions: Sequence[Decision], index: int) -> Sequence[Decision]:
     """Return the few decisions around a block, of some that are in printed order."""
-    at = bisect_left(decisions, index, key=lambda one: one.start)
+    at = bisect_left(decisions, index, key=lambda decision: decision.start)
     return decisions[max(0, at - NEARBY_DECISIONS) : at + NEARBY_DECISIONS]
 
 
 def with_start(decision: Decision, body: Sequence[Block]) -> Decision:
     """Extend a decision back over a line break in its sentence, or over the payments that are "all approved"."""
     while decision.start and not decision.cue.start:
-        above, text = body[decision.start - 1], decision.inline_text
+        above = body[decision.start - 1]
+        text = decision.inline_text
         if above.table is not None or above.emphasised or not above.text or has_past_form(last_sentence(above.text)):
             break
         is_wrapped = text[0].islower() and decision.first.label is None and not ends_clause(above.text)
@@ -84,7 +85,8 @@ def with_antecedent(decision: Decision, body: Sequence[Block]) -> Decision:
 
 def _extended_back(decision: Decision, body: Sequence[Block]) -> Iterator[tuple[str, Decision]]:
     """Yield each earlier sentence that names some business, with the decision that would start at it."""
-    text, is_named = decision.inline_text, False
+    text = decision.inline_text
+    is_named = False
     for index in range(decision.start, -1, -1):
         block = body[index]
         if block.table is not None or cues_in(block):
@@ -96,6 +98,7 @@ def _extended_back(decision: Decision, body: Sequence[Block]) -> Iterator[tuple[
             if len(text) > MAX_ANTECEDENT_CHARS or (is_named and (find_results(sentence) or approved_before(sentence))):
                 return
             if names_business(sentence):
-                cue, is_named = Cue("resolved", window + offset, window + offset), True
+                cue = Cue("resolved", window + offset, window + offset)
+                is_named = True
                 sources = list(sources_of(body[index : decision.end])) if index < decision.start else []
                 yield sentence, replace(decision, cue=cue, first=block, inline_text=text, start=index, sources=sources)

@@ -37,8 +37,13 @@ _PUT_FORWARD = regex.compile(  # "Cllr Ash was nominated" does not say that she 
     r"(?!(?i:that|to)\s).{2,80}\s(?:was|were)\s(?:\w+\s)?(?:nominated|proposed)(?:$|\s(?:as|for|to)\s)"
 )
 _OUTCOME_AT_END = regex.compile(
-    r"(?ir)(?:\s[-–]|,(?: and)?)\s"
-    rf"(?:this (?:\w+ )?was |all )?(?:unanimously )?{CARRIED}(?: unanimously)?\.?$"
+    rf"""
+    (?r)                                                      # searched from the end
+    (?: \s [-–] | , (?:\ and)? ) \s
+    (?: this\ (?:\w+\ )? was\  | all\  )? (?:unanimously\ )?  # ", and this motion was carried."
+    {CARRIED} (?:\ unanimously)? \.? $                        # " - agreed unanimously"
+    """,
+    regex.IX,
 )
 
 
@@ -49,21 +54,23 @@ def printed_motions(item: OutlineItem) -> list[PrintedMotion]:
     # Blocks that were split from one source share it.
     indexes = {id(source): index for index, block in enumerate(item.body) for source in (block, *block.sources)}
     printed = []
-    for one in item.motions:
-        places = [indexes[id(source)] for source in one.sources if id(source) in indexes] or [-1]
-        last = max(places) if one.resolved_at is None else one.resolved_at
-        printed.append(PrintedMotion(min(places), last, one.kind, one.outcome, one.text, one.proposer is not None))
+    for motion in item.motions:
+        places = [indexes[id(source)] for source in motion.sources if id(source) in indexes] or [-1]
+        last = max(places) if motion.resolved_at is None else motion.resolved_at
+        printed.append(
+            PrintedMotion(min(places), last, motion.kind, motion.outcome, motion.text, motion.proposer is not None)
+        )
     return printed
 
 
 def set_out_after_votes(item: OutlineItem, motions: Sequence[PrintedMotion]) -> Iterator[Decision]:
     """Yield the wording that is printed without a cue under the vote that carried it: "That it be refused"."""
     carried = {motions[index].last: index for index in deciding_motions(motions)}
-    in_motions = {index for one in motions for index in range(one.first, one.last + 1)}
+    in_motions = {index for motion in motions for index in range(motion.first, motion.last + 1)}
     for index, (above, block) in enumerate(pairwise(item.body), 1):
         if not block.text.startswith("That ") or index in in_motions:
             continue
-        if [one.outcome for one in find_results(above.text) if one.outcome][-1:] != ["carried"]:
+        if [result.outcome for result in find_results(above.text) if result.outcome][-1:] != ["carried"]:
             continue
         if not any(has_move(below.text) and not find_results(below.text) for below in item.body[index : index + 2]):
             motion_index = carried.get(index - 1)
@@ -81,18 +88,18 @@ def carried_motions(
     item: OutlineItem, motions: Sequence[PrintedMotion], found: Sequence[Decision]
 ) -> Iterator[Decision]:
     """Yield a decision for each carried motion that no other decision records."""
-    linked = {one.motion_index for one in found}
+    linked = {recorded.motion_index for recorded in found}
     first_in_block = {motion.first: index for index, motion in reversed(list(enumerate(motions)))}
     for index in deciding_motions(motions) or _replacing_amendment(motions, found):
         motion = motions[index]
-        if index in linked or any(_may_record(one, motion) for one in near(found, motion.last)):
+        if index in linked or any(_may_record(recorded, motion) for recorded in near(found, motion.last)):
             continue
         after = index - first_in_block[motion.first]
         decision = None if _is_worded(motion) else _record_of(motion, item.body, after)
         decision = decision or (_wording(motion, item) if motion.text else None)
         if decision is None or is_conduct_of_debate(decision.text) or _is_of_committee(item, motion):
             continue
-        if not any(_adds_nothing(decision, one) for one in near(found, decision.start)):
+        if not any(_adds_nothing(decision, recorded) for recorded in near(found, decision.start)):
             yield replace(
                 decision, motion_index=index, basis="motion", sources=[*decision.sources, *item.motions[index].sources]
             )
@@ -100,7 +107,7 @@ def carried_motions(
 
 def _replacing_amendment(motions: Sequence[PrintedMotion], found: Sequence[Decision]) -> list[int]:
     """The index of a carried amendment that ends the item with no motion left to amend, and so is the decision."""
-    if not motions or found or any(one.kind != "amendment" and one.outcome != "withdrawn" for one in motions):
+    if not motions or found or any(motion.kind != "amendment" and motion.outcome != "withdrawn" for motion in motions):
         return []
     return [len(motions) - 1] if motions[-1].outcome == "carried" and is_operative(motions[-1].text or "") else []
 
@@ -115,7 +122,9 @@ def _adds_nothing(record: Decision, other: Decision) -> bool:
 def _is_of_committee(item: OutlineItem, motion: PrintedMotion) -> bool:
     text = "".join(block.text for block in item.body[motion.last : motion.last + 1])
     results = find_results(text)
-    return bool(results) and all(item.context.is_vote_of_committee(text[one.start : one.end]) for one in results)
+    return bool(results) and all(
+        item.context.is_vote_of_committee(text[result.start : result.end]) for result in results
+    )
 
 
 def _is_worded(motion: PrintedMotion) -> bool:
@@ -130,7 +139,8 @@ def _is_worded(motion: PrintedMotion) -> bool:
 
 
 def _wording(motion: PrintedMotion, item: OutlineItem) -> Decision:
-    start, text = max(0, motion.first), _OUTCOME_AT_END.sub("", motion.text or "", count=1)
+    start = max(0, motion.first)
+    text = _OUTCOME_AT_END.sub("", motion.text or "", count=1)
     block = (item.body or item.sources)[start]
     offset = max(0, block.text.find(text))
     clauses = find_clauses(text, block, ())
@@ -144,7 +154,7 @@ def _record_of(motion: PrintedMotion, body: Sequence[Block], after: int) -> Deci
     """
     indexes = range(max(0, motion.first), motion.last + 1)
     for records in (has_move, find_results):
-        found = [(index, *one) for index in indexes for one in _sentences_with(records, body[index].text)]
+        found = [(index, *sentence) for index in indexes for sentence in _sentences_with(records, body[index].text)]
         if len(found) > after:
             index, start, text = found[after]
             return with_antecedent(Decision(Cue("resolved", start, start), body[index], text, index, index + 1), body)
@@ -158,7 +168,8 @@ def _sentences_with(records: Callable[[str], object], text: str) -> list[tuple[i
 
 def _may_record(decision: Decision, motion: PrintedMotion) -> bool:
     """Whether a decision may be the record of a motion that it is not linked to."""
-    is_unlinked, is_inside = decision.motion_index is None, motion.first <= decision.start <= motion.last
+    is_unlinked = decision.motion_index is None
+    is_inside = motion.first <= decision.start <= motion.last
     if not (motion.text and names_business(motion.text)):
         is_formal = is_prominent(decision) and (is_unlinked or decision.start >= motion.last)
         is_above = (

@@ -120,7 +120,7 @@ def _unclaimed_sentences(item: OutlineItem, index: int, wording: str) -> Iterato
 
 def _is_only_moved(sentence: str, context: ItemContext) -> bool:
     """Whether the only verb of deciding in a sentence is in the wording of a motion: "... and permission granted"."""
-    wordings = [one.text for one in find_moves(sentence) if one.formal and " be " in (one.text or "")]
+    wordings = [move.text for move in find_moves(sentence) if move.formal and " be " in (move.text or "")]
     is_unvoted = bool(wordings) and not find_results(sentence) and "agreed" not in sentence
     return is_unvoted and not any(find_decision_sentences(sentence.replace(wordings[0] or "", ""), context))
 
@@ -135,7 +135,8 @@ def _goes_on(sentence: str, below: Sequence[Block]) -> bool:
 
 def _settled(item: OutlineItem) -> set[int]:
     """The blocks of the discussion that a formal resolution settles, and of the reasons that are given for it."""
-    body, settled = item.body, set[int]()
+    body = item.body
+    settled = set[int]()
     for decision in item.decisions:
         if is_prominent(decision):
             for index in range(decision.start, -1, -1):
