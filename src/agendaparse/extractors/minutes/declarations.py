@@ -298,23 +298,17 @@ class _Reader:
         if self._lead_in is not None and not statement.is_formal:
             details = details.completed_by(self._lead_in.details)
         people = statement.subject.people if statement.subject else ()
-        declarers: list[tuple[PersonText | None, str]] = [(person, person.raw) for person in people] or [
-            (None, statement.who)
-        ]
+        declarers: list[tuple[PersonText | None, str]] = [(person, person.raw) for person in people]
+        if not declarers:
+            declarers = [(None, statement.who)]
         shares = zip(declarers, details.divided(statement.text, len(declarers)), strict=True)
         self._latest = [self._record(person, who, interest, own, sources) for (person, who), own in shares]
 
     def _record(
         self, person: PersonText | None, who: str, interest: str | None, details: InterestDetails, sources: Sources
     ) -> DeclaredInterest:
-        own = next(
-            (
-                declaration
-                for declaration in self._declared_by(person, who)[-1:]
-                if declaration.is_continued_by(interest, details)
-            ),
-            None,
-        )
+        last = self._declared_by(person, who)[-1:]
+        own = next((declaration for declaration in last if declaration.is_continued_by(interest, details)), None)
         if own is None or (person and own.person and same_person(person, own.person) == "initials"):  # maybe two people
             own = DeclaredInterest(person, who, [], details, [], self._lead_in.interest if self._lead_in else None)
             self._by_surname.setdefault(surname(person.name) if person else who, []).append(own)

@@ -173,9 +173,8 @@ def apply_body(council: str | None, body: str | None, roster: Roster) -> None:
     members = [
         attendee for attendee in entries if attendee.role or (attendee.status == "present" and not attendee.person.role)
     ]
-    for entry, role in zip(
-        members, roles_at(council, body, [(attendee.person, attendee.role) for attendee in members]), strict=True
-    ):
+    roles = roles_at(council, body, [(attendee.person, attendee.role) for attendee in members])
+    for entry, role in zip(members, roles, strict=True):
         if role != entry.role:
             entry.role = role
             entry.person = replace(entry.person, role=role)

@@ -188,9 +188,8 @@ def _is_attendance_label(heading: OutlineItem) -> bool:
 
 def _has_missing_list(heading: OutlineItem, roster: Roster) -> bool:
     """Whether an item of any title holds the list of those present, or the apologies, that no earlier text gave."""
-    given = {attendee.listed_as for attendee in roster.entries} | {
-        attendee.status for attendee in roster.entries if attendee.role is None
-    }
+    statuses = {attendee.status for attendee in roster.entries if attendee.role is None}
+    given = {attendee.listed_as for attendee in roster.entries} | statuses
     wanted = {"present", "apologies"} - given
     labels = (attendance_label(block.text) or label_before_names(block.text) for block in heading.body if wanted)
     missing = {label[0] for label in labels if label is not None} & wanted

@@ -289,9 +289,9 @@ def _starts_with_members(names: NameList, people: Sequence[PersonText], roster: 
 
     A community council's "Officers" are its chair, secretary and treasurer.
     """
-    if names.kind not in ("officer", "public", "apologies") or any(
-        attendee.status == "present" for attendee in roster.entries
-    ):
+    if names.kind not in ("officer", "public", "apologies"):
+        return False
+    if any(attendee.status == "present" for attendee in roster.entries):
         return False
     has_chair = any(person.role == "chair" for person in people[:1])
     if _MEMBERS_AND.match(names.label) is None:

@@ -97,9 +97,8 @@ def statuses_in(roster: Roster) -> dict[str, set[AttendanceStatus]]:
     """The statuses of each name. Officers count as also present, because few papers keep the two apart."""
     statuses: dict[str, set[AttendanceStatus]] = {}
     for attendee in roster.entries:
-        statuses.setdefault(attendee.person.name, set()).add(
-            "also_present" if attendee.status == "officer" else attendee.status
-        )
+        status: AttendanceStatus = "also_present" if attendee.status == "officer" else attendee.status
+        statuses.setdefault(attendee.person.name, set()).add(status)
     return statuses
 
 

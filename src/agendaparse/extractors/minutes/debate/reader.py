@@ -213,9 +213,8 @@ class EventReader:
             ]
             end = max(end, self._add_move(move, index, before, is_last=following is None, voted=bool(own)))
             self._add_results(own, text, index, move)
-            if not any(result.outcome for result in own) and (
-                outcome := self._implied_outcome(move, text, index, before)
-            ):
+            has_outcome = any(result.outcome for result in own)
+            if not has_outcome and (outcome := self._implied_outcome(move, text, index, before)):
                 self._events.append(Ballot(outcome=outcome, with_movers=True))
             if following is not None and text == block.text:
                 self._read_decisions_between(move, following, index)

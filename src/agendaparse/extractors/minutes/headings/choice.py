@@ -337,10 +337,8 @@ def _with_levels(headings: Sequence[HeadingCandidate]) -> list[HeadingCandidate]
         if parent is None or heading.number is None:
             is_part = False
         elif found[-1].level and _counts_on(found[-1], heading) and not _extends(found[-1], parent):
-            is_part = not _is_next(parent, heading) or (heading.column, heading.emphasis) != (
-                parent.column,
-                parent.emphasis,
-            )
+            is_like_parent = (heading.column, heading.emphasis) == (parent.column, parent.emphasis)
+            is_part = not _is_next(parent, heading) or not is_like_parent
         else:
             is_part = _extends(heading, parent) or (
                 _counts_afresh(parent, headings[at:]) and not _is_taken_first(parent, headings)

@@ -500,7 +500,7 @@ def _add_group_probabilities(
         totals = [sum(chance[candidate.heading.index] for candidate in group) for group in groups]
         greatest = max(totals, default=0.0) or 1.0
         for group, total in zip(groups, totals, strict=True):
-            for candidate in [candidate for candidate in group if candidate.heading.index in found]:
+            for candidate in [member for member in group if member.heading.index in found]:
                 others = (total - chance[candidate.heading.index]) / (len(group) - 1) if len(group) > 1 else -1.0
                 found[candidate.heading.index] |= {
                     f"{name}: probability": round(others, 2),
