@@ -8,7 +8,7 @@ from agendaparse.checks.completeness.findings import implausible
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.field_types import is_plausible_name
 from agendaparse.grammar.meetings.names import names_function
-from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN
+from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_ACRONYMS
 from agendaparse.grammar.names.known import may_lack_comma
 from agendaparse.grammar.names.parse import PersonText, starts_with_person
 from agendaparse.grammar.names.person import is_listed_member
@@ -32,7 +32,8 @@ _NOT_IN_BODY_NAME = regex.compile(
 )
 _BODY_WORD = regex.compile(  # or anything else that may meet or decide
     rf"""(?ix) {ANY_BODY_NOUN}|c[oy]mmitt|party|meeting|scrutiny|trust|member|leader|mayor|holder|decision|court
-    | conference|body|hearing|association|district|area|corporation|coiste|comhairle|consortium|fund|sacre\b"""
+    | conference|body|hearing|association|district|area|corporation|coiste|comhairle|consortium|fund
+    | (?:{"|".join(BODY_ACRONYMS)})\b"""
 )
 _SUBJECTS = regex.compile(r"\s(?:and|&)\s", regex.IGNORECASE)  # "Finance and General Purposes"
 _NOT_A_TITLE = regex.compile(

@@ -27,6 +27,10 @@ DECIDING_NOUN = any_title_case(DECIDING_NOUNS)
 # These also name parties and firms, so they count only where a body is expected.
 ANY_BODY_NOUN = any_title_case((*DECIDING_NOUNS, "group", "partnership", "trustees"))
 
+# These name a body without any noun. Each English education authority has a Standing Advisory Council on Religious
+# Education.
+BODY_ACRONYMS = ("sacre",)
+
 SERVICE_WORDS = frozenset(  # the name of a department or a committee may have only these: "Finance and Resources"
     """and adult children city civic commercial commissioning communities corporate culture customer democratic
     development economy economic education enterprise environment environmental families finance governance growth

@@ -12,7 +12,14 @@ from agendaparse.grammar.field_types import names_member
 from agendaparse.grammar.label_ends import LABEL_MARK
 from agendaparse.grammar.meetings.bodies import has_name_form, is_committee, is_council_name
 from agendaparse.grammar.meetings.names import main_part, may_be_name
-from agendaparse.grammar.meetings.nouns import ANY_BODY_NOUN, BODY_NOUN, COMMITTEE, COMMITTEE_NOUNS, SERVICE_WORDS
+from agendaparse.grammar.meetings.nouns import (
+    ANY_BODY_NOUN,
+    BODY_ACRONYMS,
+    BODY_NOUN,
+    COMMITTEE,
+    COMMITTEE_NOUNS,
+    SERVICE_WORDS,
+)
 from agendaparse.grammar.names.parse import starts_with_person
 from agendaparse.grammar.names.posts import has_job_word, is_name, split_name_and_post
 from agendaparse.grammar.names.titles import CABINET_MEMBER, CHAIR, CLLR, CLLRS, RANK
@@ -41,7 +48,6 @@ post; "person" only has the shape of a name. "subject" is anything else.
 """
 
 _NAMELESS_BODIES = (*COMMITTEE_NOUNS, "committees", "authority", "pwyllgor")
-_SACRE = "SACRE"  # the Standing Advisory Council on Religious Education, which each English education authority has
 _MAX_LINE_CHARS = 300
 _MAX_BODY_WORDS = 10
 _MAX_SHORT_NAME_WORDS = 5  # of a body whose name has no word such as "Committee"
@@ -274,7 +280,7 @@ def body_before_month(text: str) -> str | None:
 
 
 def _names_committee(text: str) -> bool:
-    if text == _SACRE:
+    if text.isupper() and text.lower() in BODY_ACRONYMS:
         return True
     name = title_case(_PANEL_LETTER.sub("", text))
     if fold(name) in _NAMELESS_BODIES or not is_committee(name) or is_council_name(text) or _names_person(text):
