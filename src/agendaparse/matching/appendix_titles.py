@@ -32,6 +32,12 @@ def listed_titles(entries: Sequence[str], appendices: Sequence[AppendixTop]) -> 
     return [None if entry is None or entry in found[:at] else entries[entry] for at, entry in enumerate(found)]
 
 
+def entry_with_label(entries: Sequence[str], label: str) -> str | None:
+    """The entry that gives the subject of the appendix with a label, such as "b"; None unless exactly one does."""
+    found = [entry for entry in entries if (listed := listed_appendix(entry)).label == label and listed.terms]
+    return found[0] if len(found) == 1 else None
+
+
 def is_only_label(title: str | None) -> bool:
     """Whether a title is missing, or has no subject: "Appendix 1"."""
     return not subject_of(title or "")

@@ -10,7 +10,7 @@ from typing import Any
 
 from agendaparse.checks.quality import merged_quality
 from agendaparse.extractors.resolve import resolve_minutes
-from agendaparse.matching.appendix_titles import AppendixTop, is_only_label, listed_titles
+from agendaparse.matching.appendix_titles import entry_with_label, is_only_label
 from agendaparse.matching.copies import MIN_SAME_TEXT, Copy, describe, find_copies
 from agendaparse.matching.editions import Edition, Kind, MeetingFile, agendas_in_order
 from agendaparse.matching.notices import change_in, notice_in, with_status
@@ -96,7 +96,7 @@ def _with_listed_titles(merged: AgendaPack) -> tuple[Section, ...]:
         for section in index.appendices_of(report):
             label = label_in(spaced_stem(file_of(section) or "")) or label_in(section.title or "")
             if label and is_only_label(section.title):
-                [title] = listed_titles(report.appendices, [AppendixTop(f"Appendix {label.upper()}")])
+                title = entry_with_label(report.appendices, label)
                 titled[id(section)] = section.model_copy(update={"title": title or section.title})
     return tuple(titled.get(id(section), section) for section in merged.sections)
 
