@@ -7,6 +7,7 @@ from typing import Literal
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_owners import OPEN_STATUS
 from agendaparse.grammar.names.titles import ANY_CLLR
+from agendaparse.grammar.tables.colours import GRADES
 from agendaparse.grammar.text import lower_case_words
 
 MAX_HEADER_CHARS = 40
@@ -56,8 +57,8 @@ _EARLIER_ACTIONS = regex.compile(
 _CARRIED_FORWARD = regex.compile(r"(?i)\b(?:brought|carried)\sforward\b|\boutstanding\b")
 _STARTS_OPEN = regex.compile(rf"(?:still\s)?(?:{OPEN_STATUS})\b", regex.IX)
 _CLOSED = regex.compile(
-    r"""
-      ^(?:action\s)? (?:completed?|done|red|amber|green) \b                  # Done 4 June
+    rf"""
+      ^(?:action\s)? (?:completed?|done|{regex.any_of(GRADES)}) \b  # Done 4 June
     | \b(?:action\sclosed|actioned)\b | [.–-]\s(?:completed?|done|closed)\W*$  # In hand. Action closed
     """,
     regex.IX,
