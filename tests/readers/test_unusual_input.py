@@ -138,6 +138,7 @@ def test_a_web_page_named_as_a_pdf_is_reported(tmp_path: Path) -> None:
     assert "not-as-named" in codes(agendaparse.parse(path))
 
 
+@pytest.mark.crashes
 def test_a_failure_in_one_minute_loses_only_that_minute(monkeypatch: pytest.MonkeyPatch) -> None:
     read = minutes_label.group_paragraphs
 
