@@ -8,6 +8,7 @@ import agendaparse
 from agendaparse import AgendaPack, Application, MinuteItem, Motion, Resolution
 from agendaparse.corrections import correct
 from agendaparse.matching.deferrals import are_deferred, reads_as_deferred
+from agendaparse.models import ResolutionClause
 from tests.archive.papers import minutes
 from tests.corrections.changes import change
 from tests.model_reader import samples
@@ -173,3 +174,9 @@ def test_the_displays_mark_a_deferred_item():
     pack = parsed(DEFERRED)
     assert "Pier Lease (deferred)" in pack._repr_html_()
     assert "Pier Lease · deferred" in pack.minutes[0].items[1]._repr_html_()
+
+
+def test_a_clause_with_only_a_label_is_passed_over():
+    clauses = [ResolutionClause(label="a", text=""), ResolutionClause(label="b", text="the item be deferred.")]
+    decision = Resolution(kind="resolved", text="that (a) (b) the item be deferred.", clauses=clauses)
+    assert reads_as_deferred(MinuteItem(number="4", title="Pier", resolutions=[decision]))

@@ -22,7 +22,7 @@ _WORDS_OF_ANY_DEFERRAL = terms_of("next future meeting agenda")
 
 def with_deferrals(pack: AgendaPack) -> AgendaPack:
     """Set `deferred` on every minute of a pack."""
-    return pack.model_copy(update={"minutes": tuple(map(_with_deferrals, pack.minutes))}) if pack.minutes else pack
+    return pack.model_copy(update={"minutes": tuple(map(_with_deferrals, pack.minutes))})
 
 
 def _with_deferrals(minutes: Minutes) -> Minutes:
@@ -56,13 +56,14 @@ def reads_as_deferred(item: MinuteItem) -> bool:
 def _clauses(decisions: Sequence[Resolution]) -> Iterator[str]:
     """The text of each decision or, where it has clauses, its opening words and each clause that does not just note."""
     for decision in decisions:
-        if not decision.clauses:
+        clauses = [clause for clause in decision.clauses if clause.text]  # a label may have nothing beside it
+        if not clauses:
             yield decision.text
             continue
-        lead_in = decision.text.partition(decision.clauses[0].text)[0]
+        lead_in = decision.text.partition(clauses[0].text)[0]
         if first_verb(lead_in):
             yield lead_in
-        yield from (clause.text for clause in decision.clauses if clause.kind != "noted")
+        yield from (clause.text for clause in clauses if clause.kind != "noted")
 
 
 def _defers_formally(item: MinuteItem, clauses: Sequence[str]) -> bool:

@@ -15,7 +15,6 @@ from agendaparse.extractors.agenda import Agenda
 from agendaparse.extractors.common.context import Context
 from agendaparse.extractors.common.line_citations import LineIndex
 from agendaparse.extractors.meeting import FrontSheet
-from agendaparse.matching.deferrals import with_deferrals
 from agendaparse.models import AgendaPack, Diagnostic, PartName, SectionKind
 from agendaparse.models.section import FRONT_KINDS
 from agendaparse.pipeline.agenda import AgendaIndex, index_agenda
@@ -183,7 +182,10 @@ def check_pack(stages: Stages) -> Stages:
     ctx = context_of(stages.layout)
     pack = with_profile_names(stages.pack, ctx)
     pack = ctx.guarded(with_meeting_status, pack, stages.labelled, ctx.fresh()) or pack
-    pack = ctx.guarded(with_deferrals, pack) or pack
+    if pack.minutes:
+        from agendaparse.matching.deferrals import with_deferrals  # an agenda loads no rules for minutes
+
+        pack = ctx.guarded(with_deferrals, pack) or pack
     return stages._replace(pack=checked(pack, stages.labelled, ctx, is_excerpt=stages.layout.source.is_excerpt))
 
 
