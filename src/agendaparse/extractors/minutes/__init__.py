@@ -6,8 +6,9 @@ runs all but the last of these steps:
 1. `flatten` turns the paper into one list of blocks, in which each heading is one block with its number.
 2. `block_roles` gives each block a role, and `headings` chooses the item headings with fitted weights.
 3. `outline` groups the blocks into the preamble, the items and the closing words.
-4. `title_block` and `attendance` read the preamble. `body`, `debate` and `declarations` read each item.
-5. `records` builds the models.
+4. `title_block` and `attendance` read the preamble. `opening_business` and `closing_actions` add unnumbered items.
+5. `body`, `debate` and `declarations` read each item.
+6. `records` builds the models.
 """
 
 from typing import TYPE_CHECKING

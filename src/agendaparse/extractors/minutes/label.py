@@ -18,6 +18,7 @@ from agendaparse.extractors.minutes.body.action_choice import ItemActions, choos
 from agendaparse.extractors.minutes.body.decisions import find_decisions
 from agendaparse.extractors.minutes.body.motion_blocks import find_motion_blocks, join_movers
 from agendaparse.extractors.minutes.body.paragraphs import footnotes_last, group_paragraphs
+from agendaparse.extractors.minutes.closing_actions import add_closing_actions
 from agendaparse.extractors.minutes.debate import label_debate
 from agendaparse.extractors.minutes.debate.presiding import Presiding
 from agendaparse.extractors.minutes.declarations import label_declarations
@@ -53,6 +54,7 @@ def label_minutes(
     committee = name_of(outline.meeting.committee)
     powers = powers_of(council, committee, outline.preamble)
     add_opening_business(outline)
+    add_closing_actions(outline)
     attendees = [entry.person for entry in outline.attendance.entries]
     actions: list[tuple[OutlineItem, ItemActions]] = []
     parent_title = ""

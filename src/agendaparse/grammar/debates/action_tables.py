@@ -54,6 +54,14 @@ _EARLIER_ACTIONS = regex.compile(
     """,
     regex.IX,
 )
+_SUMMARY_HEADING = regex.compile(
+    r"""
+      (?:summary|list) \s of \s (?:\w+\s)? action(?:s|\spoints)   # "Summary of outstanding actions"
+    | actions? \s (?:(?:points?|list)\s)? (?:summary|list|log)     # "Action List Summary", "Action log"
+    | actions \s for \s follow[\s-]up (?:\s\w+){0,4}               # "Actions for follow-up at next meeting"
+    """,
+    regex.IX,
+)
 _CARRIED_FORWARD = regex.compile(r"(?i)\b(?:brought|carried)\sforward\b|\boutstanding\b")
 _STARTS_OPEN = regex.compile(rf"(?:still\s)?(?:{OPEN_STATUS})\b", regex.IX)
 _CLOSED = regex.compile(
@@ -96,6 +104,17 @@ def names_other_contents(header: str) -> bool:
 def reviews_earlier_actions(title: str) -> bool:
     """Whether a title is about what an earlier meeting assigned, and does not say that it is still to be done."""
     return _EARLIER_ACTIONS.search(title) is not None and _CARRIED_FORWARD.search(title) is None
+
+
+def heads_summary_of_actions(text: str) -> bool:
+    """Whether a line is the heading of the actions of a whole meeting. A bare "Actions" may be for one minute."""
+    return _SUMMARY_HEADING.fullmatch(text.strip(" :")) is not None
+
+
+def is_about_actions(title: str) -> bool:
+    """Whether the title of an item shows that a list of actions is its own business: "Review of actions"."""
+    words = set(lower_case_words(title))
+    return "arising" in words or not words.isdisjoint(_ACTION_WORDS)
 
 
 def is_still_open(status: str) -> bool:
