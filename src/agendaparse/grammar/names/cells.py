@@ -191,7 +191,7 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
         return not (_ROLE_BEFORE_NAME.match(below) and _ROLE_BEFORE_NAME.match(above))
     if surname_first(above) is not None or (is_titled_as_chair(above) and is_titled(below) and not is_prose(above)):
         return above.endswith((" and", " &"))
-    if _has_office_after_name(above):
+    if has_office_after_name(above):
         return False
     if _TITLE_AT_END.search(above) and (is_name_cell(below) or is_prose(above)):
         return is_prose(above) or not is_titled(below)
@@ -202,7 +202,7 @@ def _continues_by_wording(above: str, below: str) -> bool | None:
     return not above.endswith((".", ":", ":-")) if _is_prose_and_not_names(above) else None
 
 
-def _has_office_after_name(line: str) -> bool:
+def has_office_after_name(line: str) -> bool:
     """Whether a line is a whole entry such as "Ann Ash, County Councillor", whose office is no title of the next."""
     entry = _NAME_AND_OFFICE.fullmatch(line)
     if entry is None or not is_name_cell(entry["name"]):

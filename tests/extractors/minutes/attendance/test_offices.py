@@ -22,6 +22,12 @@ def test_an_office_stays_with_the_name_that_it_follows(separator, office):
     assert found[2][1] is None
 
 
+def test_a_name_with_an_office_after_it_is_no_heading():
+    club = "Joanna Larch and Alan Rowan - Quay Rowing Club"
+    found = offices("Ida Box", club, "#Tom Reed – County Councillor", "Una Fir - District Councillor", "Al Yew - Clerk")
+    assert "Tom Reed" in [name for name, _ in found]
+
+
 def test_an_office_at_the_end_of_a_line_of_titled_names_is_the_next_persons():
     found = offices("County Councillor Tom Reed, District Councillor", "Una Fir")
     assert found == [("Tom Reed", "County Councillor"), ("Una Fir", "District Councillor")]

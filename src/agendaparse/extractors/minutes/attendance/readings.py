@@ -39,7 +39,7 @@ from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan, c
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.attendance.labels import LABEL_WORDS, AttendanceKind, attendance_label
 from agendaparse.grammar.names.attendees import people_listed, split_long_name
-from agendaparse.grammar.names.cells import is_one_person, is_prose, is_titled_as_chair
+from agendaparse.grammar.names.cells import has_office_after_name, is_one_person, is_prose, is_titled_as_chair
 from agendaparse.grammar.names.entries import read_entry
 from agendaparse.grammar.names.parse import is_job_title, parse_role
 from agendaparse.grammar.names.person import OFFICE_ALONE
@@ -175,9 +175,9 @@ def _posts_and_organisations(cells: Sequence[GridCell]) -> Iterator[str]:
 
 
 def _bold_among_plain(cells: Sequence[GridCell]) -> list[str]:
-    """The bold lines after the first of a list that is mostly plain. They are headings."""
+    """The bold lines after the first of a mostly plain list. They are headings, unless an office follows a name."""
     bold = [cell.span.text for cell in cells[1:] if cell.span.bold and "(" not in cell.span.text]
-    return bold if 2 * len(bold) < len(cells) else []
+    return [text for text in bold if not has_office_after_name(text)] if 2 * len(bold) < len(cells) else []
 
 
 def _is_title(row: ListRow | Block) -> bool:
