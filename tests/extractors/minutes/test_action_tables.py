@@ -58,6 +58,14 @@ def test_a_row_without_an_owner_does_not_take_the_one_above():
     assert [owner for owner, _, _ in actions_of(table(["Who", "What"], *rows))] == ["AA", None, "Clerk", "Fire Service"]
 
 
+def test_without_rules_a_name_in_the_first_column_heads_the_rows_below():
+    rows = [["AA", "Oil the gate"], ["", "Clerk to pay"], ["", "Buy nails"], ["BE", "Test the pump"]]
+    found = actions_of(table(["Who", "What"], *rows, ruled=False))
+    assert [owner for owner, _, _ in found] == ["AA", "Clerk", "AA", "BE"]
+    found = actions_of(table(["What", "Who"], *(row[::-1] for row in rows), ruled=False))
+    assert [owner for owner, _, _ in found] == ["AA", "Clerk", None, "BE"]
+
+
 def test_a_merged_cell_owns_each_of_its_rows():
     grid = table(["Who", "What"], ["AA", "Oil the gate"], ["", "Buy nails"], ["", "Paint it"])
     grid.cells[2].rowspan = 2
@@ -85,6 +93,18 @@ def test_a_table_continues_on_the_next_page_without_its_header(page, expected):
     first = Table(table(["Who", "What"], ["AA", "Oil the gate"]).cells, "source", pages=(1,))
     second = Table(table(["Clerk", "Pay the smith"]).cells, "source", pages=(page,))
     assert actions_of(first, second) == expected
+
+
+@pytest.mark.parametrize(
+    ("page", "row", "is_part"),
+    [(2, ["Clerk", "Pay the smith"], True), (1, ["Clerk", "Pay the smith"], False), (2, ["Bo", "Al", "Cy"], False)],
+)
+def test_a_borderless_table_continues_on_the_next_page(page, row, is_part):
+    first = Table(table(["Who", "What"], ["AA", "Oil the gate"], ruled=False).cells, "source", False, pages=(1,))
+    second = Table(table(row, ruled=False).cells, "source", False, pages=(page,))
+    assert actions_of(first, second) == ([OIL, PAY] if is_part else [OIL])
+    item = minutes_of(OPENING, f"**2. Repairs**\n{FILLER}", first, second).items[-1]
+    assert any(row[0] in str(found.rows) for found in item.tables) == is_part
 
 
 REVIEW = table(
@@ -137,6 +157,33 @@ def test_a_summary_adds_only_what_the_text_does_not_mark():
     summary = table(["Who", "What"], ["Ann Ash", "Order new hinges"], ["BE", "Order more hinges"], list(PAY[:2]))
     found = actions_of("Action: AA to order hinges for the gate.\n**3. Summary**", summary)
     assert [owner for owner, _, _ in found] == ["AA", "BE", "Clerk"]
+
+
+def test_a_marked_action_replaces_the_row_that_is_most_like_it():
+    summary = table(["Who", "What"], ["BE", "Order paint"], ["Ann Ash", "Order gate hinges"])
+    found = actions_of("Action: AA to order hinges for the gate.\n**3. Summary**", summary)
+    assert [owner for owner, _, _ in found] == ["AA", "BE"]
+
+
+def test_a_long_row_is_no_repeat_of_a_short_action_about_the_same_place():
+    summary = table(["Who", "What"], ["BE", "Circulate the survey results from Hazelmoor Quay among berth holders"])
+    found = actions_of("Action: AA to sweep Hazelmoor Quay.\n**3. Summary**", summary)
+    assert [owner for owner, _, _ in found] == ["AA", "BE"]
+
+
+def test_a_name_that_is_centred_beside_a_list_owns_all_of_it():
+    lines = [
+        (72, 760, "Minutes of the Harbour Committee held on 4 May 2031"),
+        (72, 735, "Present: Cllrs Ash and Elm"),
+        *((72, 710, "1. Apologies"), (72, 690, "There were none."), (72, 665, "2. Repairs")),
+        (72, 645, "The gate is broken."),
+        *((76, 606, "Who"), (156, 606, "What")),
+        *((156, 586, "- Oil the gate"), (76, 570, "Ann"), (156, 570, "- Buy nails"), (156, 554, "- Paint it")),
+    ]
+    text = "".join(f"BT /F1 10 Tf {left} {top} Td ({words}) Tj ET " for left, top, words in lines)
+    rules = "72 600 80 20 re 152 600 250 20 re 72 545 80 55 re 152 545 250 55 re S"
+    item = agendaparse.parse(pdf_of(text + rules), ocr=False).minutes[0].items[-1]
+    assert [action.owner for action in item.actions] == ["Ann"] * 3
 
 
 def test_position_decides_the_column_where_only_the_header_has_vertical_rules():

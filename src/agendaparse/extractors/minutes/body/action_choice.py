@@ -16,6 +16,7 @@ from agendaparse.runtime.deadline import checkpoint
 STEM_CHARS = 5  # words that start alike are the same: "circulate", "circulation"
 MIN_TOPIC_WORD_CHARS = 4
 REWORDED_SHARE = 0.5  # of the words of the shorter of two wordings of one task, which the other has too
+MIN_ROW_SHARE = 0.3  # of the words of a row; a short action may share only the names of places with a long row
 
 
 class ItemActions(NamedTuple):
@@ -54,16 +55,26 @@ def choose_actions(items: Sequence[ItemActions]) -> list[list[PrintedAction]]:
 
 def _without_repeats(rows: Sequence[PrintedAction], unmatched: list[set[str]]) -> list[PrintedAction]:
     """Drop each row that rewords another action, and remove the words of that action from `unmatched`."""
-    found = []
-    for action, blocks in rows:
+    pairs = []
+    for row, (action, _) in enumerate(rows):
         checkpoint()
         words = _topic_words(action)
-        shares = [len(words & other) / (min(len(words), len(other)) or 1) for other in unmatched]
-        if shares and max(shares) >= REWORDED_SHARE:
-            del unmatched[shares.index(max(shares))]
-        else:
-            found.append((action, blocks))
-    return found
+        shares = (_likeness(words, other) for other in unmatched)
+        pairs += [(-share, row, other) for other, share in enumerate(shares) if share >= REWORDED_SHARE]
+    repeats: set[int] = set()
+    matched: set[int] = set()
+    for _, row, other in sorted(pairs):  # the closest wordings first
+        if row not in repeats and other not in matched:
+            repeats.add(row)
+            matched.add(other)
+    unmatched[:] = [words for other, words in enumerate(unmatched) if other not in matched]
+    return [printed for row, printed in enumerate(rows) if row not in repeats]
+
+
+def _likeness(row: set[str], other: set[str]) -> float:
+    """The share of the shorter wording that both have, or 0 if that is only a small part of the row."""
+    shared = len(row & other)
+    return shared / min(len(row), len(other)) if shared > MIN_ROW_SHARE * len(row) else 0.0
 
 
 def _topic_words(action: ActionText) -> set[str]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from agendaparse.document import Block, Cell, Table
@@ -41,11 +41,13 @@ class _Row(NamedTuple):
         blocks: Its paragraphs, by the kind of their column.
         is_numbered: Whether a number shows that it is one action.
         has_owners: Whether its table has a column of owners. If not, a task must name its own.
+        owners_above: The names that head its group of rows. They own a task that has no other owner.
     """
 
     blocks: Mapping[ColumnKind | None, Sequence[Block]]
     is_numbered: bool
     has_owners: bool
+    owners_above: Sequence[Block] = ()
 
     def of(self, kind: ColumnKind) -> Sequence[Block]:
         return self.blocks.get(kind, ())
@@ -106,7 +108,9 @@ def _action_tables(title: str, body: Sequence[Block]) -> list[tuple[str, list[_R
             if not columns:
                 continue
             tables.append((caption, []))
-        tables[-1][1].extend(_read_rows(rows, columns))
+        read = _read_rows(rows, columns)
+        is_grouped = columns[0].kind == "owner" and not block.table.ruled
+        tables[-1][1].extend(_with_owners_above(read) if is_grouped else read)
     return tables
 
 
@@ -158,6 +162,14 @@ def _read_rows(rows: Sequence[Sequence[Cell]], columns: Sequence[_Column]) -> It
         yield _Row(blocks, is_numbered, _has_owners(columns))
 
 
+def _with_owners_above(rows: Iterable[_Row]) -> Iterator[_Row]:
+    """Without rules between the rows, a name in the first column also heads the rows below it that have none."""
+    heading: Sequence[Block] = ()
+    for row in rows:
+        heading = row.of("owner") or heading
+        yield row._replace(owners_above=heading)
+
+
 def _kind_of(block: Block, cell: Cell, columns: Sequence[_Column]) -> ColumnKind | None:
     """The kind of a paragraph's column. Where only the header has vertical rules, its position decides."""
     if cell.colspan > 1 and block.lines:
@@ -178,7 +190,12 @@ def _actions_in(row: _Row, attending: Sequence[PersonText]) -> Iterator[tuple[Pr
         if not (row.has_owners or is_assignment(_text_of(task), attending)):
             continue
         owner, due, status = (_beside(task, tasks, row.of(kind)) for kind in ("owner", "due", "status"))
+        if len(row.of("owner")) == 1 and task[0].bullet:  # a name may be centred beside its list
+            owner = row.of("owner")
         action = row_action(_text_of(task), _owners_of(owner), _text_of(due), attending)
+        if action is not None and action.owner is None and not row.of("owner") and row.owners_above:
+            owner = row.owners_above
+            action = row_action(_text_of(task), _owners_of(owner), _text_of(due), attending)
         if action is not None and column_kind(action.text) != "task":  # not the header again
             yield (action, [*task, *owner, *due]), _text_of(status)
 

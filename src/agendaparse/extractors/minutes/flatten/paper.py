@@ -94,12 +94,13 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
     is_notice = _is_notice(tables, total - _title_block_chars(items)) and not _lists_outcomes(tables[0], items)
     among_forms = has_forms(tables)
     columns: NoticeColumns | None = None
+    action_lists = _action_lists(items, total)
     for item in items:
         if isinstance(item, Block):
             yield working_copy(item)
             continue
         columns = (NoticeColumns.of(item) or columns) if is_notice else None
-        borderless = not item.ruled and item.method != "aligned" and not _stays_table(item, total)
+        borderless = not item.ruled and item.method != "aligned" and not (id(item) in action_lists or holds_data(item))
         if is_notice and (motions := read_motions(item)) is not None:
             yield from motions
         elif columns is not None and columns.fits(item):
@@ -113,9 +114,21 @@ def _flattened(items: Sequence[Item], body: BlockStyle) -> Iterator[Block]:
             yield table_block(item)
 
 
-def _stays_table(table: Table, total: int) -> bool:
-    """Whether a table holds data or actions. A list of actions that is much of the paper is the minutes."""
-    return holds_data(table) or (lists_actions(table) and len(table.text) < MIN_TEXT_SHARE * total)
+def _action_lists(items: Sequence[Item], total: int) -> set[int]:
+    """The identities of borderless tables of actions and their parts overleaf, unless they are much of the paper."""
+    found: set[int] = set()
+    for above, item in zip([None, *items], items, strict=False):
+        if not isinstance(item, Table) or item.ruled:
+            continue
+        is_overleaf = (
+            isinstance(above, Table)
+            and id(above) in found
+            and above.width == item.width
+            and above.pages[-1:] != item.pages[:1]
+        )
+        if (is_overleaf or lists_actions(item)) and len(item.text) < MIN_TEXT_SHARE * total:
+            found.add(id(item))
+    return found
 
 
 def _resolutions_in(table: Table) -> Iterator[Block]:
