@@ -110,3 +110,15 @@ def test_an_equality_question_loses_only_its_letter():
     )
     found = build.report(f"{HEAD}# Equality Impacts\n{rows}")
     assert [row.question for row in found.equality] == ["Is it fair?", "Who gains (or loses)?"]
+
+
+def test_the_lines_of_a_budget_are_not_implications():
+    rows = "| Policy | Close the depot | -40.0 | 12.5 |\n" * 3
+    found = build.report(f"{HEAD}# Savings\n| Category | Saving | 2031 | 2032 |\n{rows}")
+    assert not found.implications
+    assert len(found.tables) == 1
+
+
+def test_an_implication_in_a_table_may_refer_to_a_paragraph():
+    rows = "".join(f"| {kind} | None arise. | 4.1 |\n" for kind in ("Policy", "Legal", "Financial"))
+    assert len(build.report(f"{HEAD}# Savings\n| Area | Comments | Paragraph |\n{rows}").implications) == 3

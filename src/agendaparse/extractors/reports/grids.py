@@ -295,9 +295,17 @@ def _has_header(rows: Rows) -> bool:
 
 
 def lists_implications(table: Table) -> bool:
-    """Whether a table is a list of implications, with their kinds in the first column."""
-    firsts = [cells[0].text for cells in table.rows if cells and cells[0].column == 0 and cells[0].text]
-    return sum(map(is_implication_kind, firsts)) >= max(_MIN_IMPLICATION_ROWS, len(firsts) / 2)
+    """Whether a table is a list of implications, with their kinds in the first column.
+
+    A row with several figures is a line of a budget, whose category may be "Policy" or "Financing".
+    """
+    rows = [cells for cells in table.rows if cells and cells[0].column == 0 and cells[0].text]
+    count = sum(is_implication_kind(cells[0].text) and not _has_figures(cells) for cells in rows)
+    return count >= max(_MIN_IMPLICATION_ROWS, len(rows) / 2)
+
+
+def _has_figures(row: Sequence[Cell]) -> bool:
+    return sum(FIGURE.fullmatch(cell.text) is not None for cell in row) > 1
 
 
 def _is_text_in_columns(table: Table, rows: Rows) -> bool:
