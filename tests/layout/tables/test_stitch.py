@@ -351,3 +351,11 @@ def test_sentences_in_several_columns_are_a_row_of_their_own():
     ]
     (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
     assert texts_of(found) == rows
+
+
+def test_a_centred_title_on_the_next_page_does_not_continue_a_cell():
+    texts = ["Policy", "Roads", "Mend fewer potholes in the side roads", "40.0"]
+    cells = [Cell(row, column, [block(text)], page=1) for row in range(3) for column, text in enumerate(texts)]
+    cells += [Cell(3, 0, [], page=2), Cell(3, 1, [], page=2), Cell(3, 2, [block("SAVINGS")], colspan=2, page=2)]
+    (found,) = stitch([Table(cells, "ruled", True, (1, 2))])
+    assert texts_of(found)[2] == texts

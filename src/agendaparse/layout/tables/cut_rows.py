@@ -131,10 +131,11 @@ class _RowContent:
     def _heads_group(self, row: int) -> bool:
         """Whether a row is the heading of a group, or the title of a box above the columns of its figures.
 
-        Its first cell spans columns that the row before has apart, or is alone in a table that has such headings.
+        Its first text spans columns that the row before has apart, or is alone in a table that has such headings.
         """
         above, filled = self._filled[row - 1], self._filled[row]
-        spanned = range(1, filled[0].colspan) if 0 in filled else ()
+        first = min(filled, default=0)
+        spanned = range(first + 1, first + filled[first].colspan) if filled else ()
         if self._is_heading[row] or not above.keys().isdisjoint(spanned):
             return True
         return self._has_plain_headings and filled.keys() == {0} and not filled[0].text[0].islower()
