@@ -184,3 +184,12 @@ def test_an_officer_may_give_the_address_of_a_colleague_who_gives_it_too():
 def test_an_officer_keeps_an_address_with_the_long_form_of_their_name():
     lines = "Jo Fir, Engineer\njoanna.fir@example.org\nJoanna Fir, Surveyor"
     assert report(f"{TOP}# Contact details\n{lines}").contact_officers[0].email == "joanna.fir@example.org"
+
+
+def test_an_officer_keeps_the_number_below_their_name_if_the_address_above_it_is_anothers():
+    lines = "Jo Fir, Engineer\nCorporate Directors\njo.fir@example.org\nSam Ash, Surveyor\n01632 960111"
+    found = report(f"{TOP}# Contact details\n{lines}").contact_officers
+    assert [(contact.name, contact.telephone, contact.email) for contact in found] == [
+        ("Jo Fir", None, "jo.fir@example.org"),
+        ("Sam Ash", "01632 960111", None),
+    ]

@@ -73,6 +73,7 @@ class ContactFields(Generic[T]):
     telephone: str | None = None
     email: str | None = None
     sources: list[T] = field(default_factory=list)
+    has_email_first: bool = field(default=False, compare=False)  # whether only the address is above the name
 
     def cite(self, sources: Iterable[T]) -> None:
         """Add sources that are not cited yet."""
@@ -354,7 +355,10 @@ class _ContactReader(Generic[T]):
             if last is not None and last is self.signatory and is_near:
                 self.letterheads.append((last, self.found[-1]))
         self.signatory = self.last if line.kind == "signed" else None
-        self._set(self.found[-1], "name", name, line)
+        contact = self.found[-1]
+        if contact.name is None:
+            contact.has_email_first = contact.email is not None and contact.telephone is None
+        self._set(contact, "name", name, line)
 
     def _set(self, contact: ContactFields[T], kind: str, value: str, line: ContactLine[T]) -> None:
         setattr(contact, kind, value)

@@ -49,7 +49,8 @@ def _with_details_named(found: list[ContactFields[Block]]) -> list[ContactFields
 def _with_own_addresses(found: list[ContactFields[Block]]) -> Iterator[ContactFields[Block]]:
     """Give an address that spells another officer's name to that officer, as when two columns were read as one.
 
-    The telephone number that was read with it may be either's, so it is left without a name.
+    The telephone number that was read with it may be either's, so it is left without a name, unless the officer's
+    name is printed between them.
     """
     moved = []
     for contact in found:
@@ -58,6 +59,9 @@ def _with_own_addresses(found: list[ContactFields[Block]]) -> Iterator[ContactFi
             yield contact
             continue
         moved.append(ContactFields(owner.name, email=contact.email, sources=[*contact.sources]))
+        if contact.has_email_first:
+            yield replace(contact, email=None)
+            continue
         if contact.telephone:
             moved.append(ContactFields(telephone=contact.telephone, sources=[*contact.sources]))
         if contact.name:
