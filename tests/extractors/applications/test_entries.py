@@ -300,3 +300,26 @@ def test_rows_that_ran_together_keep_only_their_references(rest, site):
 
 def test_the_type_in_a_number_shows_that_a_minute_is_on_planning():
     assert summary("Proposal: Porch\nSupport", title="Reference: 31/00412/HFUL") == ["31/00412/HFUL||Porch|Support"]
+
+
+NUMBERS = ["31/0412/F", "31/0500/F", "31/0501/F"]
+DESCRIPTIONS = [
+    f"{house} Mill Lane - Rear extension - No objection" for house in ("Ivy Cottage,", "Oak Farm,", "Elm House,")
+]
+
+
+def test_a_column_of_references_above_all_the_descriptions_takes_none_of_them():
+    numbered = [entry for entry in fields("\n".join(NUMBERS + DESCRIPTIONS)) if entry[0]]
+    assert numbered == [(number, None, None, None) for number in NUMBERS]
+
+
+@pytest.mark.parametrize(
+    "lines",
+    [
+        NUMBERS + DESCRIPTIONS[:1],
+        NUMBERS[:1] + DESCRIPTIONS,
+        [f"{number} {DESCRIPTIONS[0]}" for number in NUMBERS] + DESCRIPTIONS,
+    ],
+)
+def test_references_that_are_no_such_column_keep_their_site(lines):
+    assert fields("\n".join(lines))[0][:2] == (NUMBERS[0], "Ivy Cottage, Mill Lane")

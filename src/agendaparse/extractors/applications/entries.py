@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
-from itertools import takewhile, zip_longest
+from itertools import groupby, pairwise, takewhile, zip_longest
 
 from agendaparse.document import Block
 from agendaparse.extractors.applications.headings import (
@@ -44,6 +44,9 @@ from agendaparse.grammar.applications.works import names_building_works
 from agendaparse.grammar.numbers.labels import is_next_label
 from agendaparse.grammar.sentences import first_sentence
 
+MIN_STACKED_REFERENCES = 3  # two in a row are more often linked applications
+
+_ALL_DETAILS = ("site", "proposal", "comment")
 _DASH = regex.compile(r" [-–—] ")
 _NEIGHBOURS = regex.compile(r"\b(?:residents?|neighbours?)\b", regex.IGNORECASE)
 _SERIAL = regex.compile(r"\d+|\p{L}+")
@@ -108,7 +111,13 @@ def split_entries(
     references = list(map(heading_references, lines))
     order = ListOrder({}) if is_titled else find_order(lines, references)
     leading = {index - offset - 1 for index, above in order.leading.items() for offset in range(len(above))}
+    stacked = _stacked_references(lines, references) if is_list else set()
     for index, (line, below) in enumerate(zip_longest(lines, lines[1:])):
+        if index in stacked:
+            number = line._replace(text=line.text[: references[index][-1].end])
+            entries += [ApplicationEntry([classify(number, references[index])], _ALL_DETAILS), ApplicationEntry()]
+            seen = _Seen()
+            continue
         introduced = _introduced(line, references[index], seen, is_titled=is_titled)
         if not introduced and seen.remarks > 1 and _continues_discussion(line, is_list=is_list):
             part = ClassifiedLine(line, [], frozenset(), has_remark=True)
@@ -134,6 +143,21 @@ def split_entries(
     return list(map(_without_mixed_details, entries)) if is_list else entries
 
 
+def _stacked_references(lines: Sequence[FieldLine], references: Sequence[list[ApplicationNumber]]) -> set[int]:
+    """The indexes of a column of references that a converter put above the descriptions of all its rows."""
+    runs = [list(run) for _, run in groupby(range(len(lines)), key=lambda index: bool(references[index]))]
+    stacked: set[int] = set()
+    for run, below in pairwise(runs):
+        if len(run) < MIN_STACKED_REFERENCES or not references[run[0]]:
+            continue
+        if any(classify(lines[index], references[index]).details for index in run[:-1]):
+            continue  # layout may join only the last reference to the first description
+        described = sum(classify(lines[index], []).details >= SUBJECT for index in below)
+        if described >= MIN_STACKED_REFERENCES:
+            stacked.update(run)
+    return stacked
+
+
 def _without_mixed_details(entry: ApplicationEntry) -> ApplicationEntry:
     """Keep only the references of rows that ran together: several numbers, and then an address for each."""
     for index, part in enumerate(entry.parts):
@@ -146,7 +170,7 @@ def _without_mixed_details(entry: ApplicationEntry) -> ApplicationEntry:
         above_works = takewhile(lambda later: "proposal" not in later.details, entry.parts[index:])
         sites = [above.line.text for above in above_works if above.details == {"site"} and is_address(above.line.text)]
         if sum(starts_site(site) or names_street(site) for site in sites) > 1:
-            return ApplicationEntry([part], unclear=("site", "proposal", "comment"))
+            return ApplicationEntry([part], unclear=_ALL_DETAILS)
     return entry
 
 
