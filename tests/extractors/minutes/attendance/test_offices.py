@@ -3,9 +3,6 @@
 import pytest
 
 import agendaparse
-from agendaparse.extractors.minutes.attendance.regroup import as_running_text
-from agendaparse.extractors.minutes.attendance.sections import ListSection
-from agendaparse.extractors.minutes.attendance.spans import ListRow, ListSpan
 from tests.extractors.minutes.attendance.build import minutes_from_diagram
 
 PRESENT = "Present: Councillors Ann Ash (Chair), Bo Elm (Vice-Chair) and Cy Oak-Yew"
@@ -58,11 +55,3 @@ def test_a_typographic_hyphen_is_a_hyphen(hyphen, form):
         ("Bo Elm", "vice_chair"),
         ("Cy Oak-Yew", None),
     ]
-
-
-@pytest.mark.parametrize(("below", "paragraphs"), [("Tom Reed – County Councillor", 2), ("and Social Society", 1)])
-def test_a_name_with_its_office_does_not_continue_the_post_above(below, paragraphs):
-    lines = ["Gil Moss and Roy Lark - Overton Cricket Club", below]
-    rows = [ListRow([ListSpan(line, 0, 300, ())]) for line in lines]
-    (section,) = as_running_text([ListSection(ListSpan("In attendance:", 0, 80, ()), rows=rows)])
-    assert len(section.rows) == paragraphs

@@ -14,13 +14,7 @@ from agendaparse.extractors.minutes.attendance.sections import ListSection
 from agendaparse.extractors.minutes.attendance.spans import COLUMN_TOLERANCE, ListRow, ListSpan
 from agendaparse.grammar.attendance.labels import AttendanceKind, attendance_label, split_at_labels
 from agendaparse.grammar.names.attendees import people_listed
-from agendaparse.grammar.names.cells import (
-    forename_last,
-    has_office_after_name,
-    is_description,
-    is_one_person,
-    is_titled,
-)
+from agendaparse.grammar.names.cells import forename_last, is_description, is_one_person, is_titled
 from agendaparse.grammar.names.columns import is_column_header
 from agendaparse.grammar.names.person import ends_with_member
 from agendaparse.grammar.sentences import has_open_bracket, starts_in_brackets
@@ -75,7 +69,7 @@ def _runs_on(above: str, row: ListRow, *, is_last: bool) -> bool:
         return True
     if above.endswith((")", ".", ";")) or is_titled(text) or (is_one_person(above) and " " in above and " " in text):
         return False
-    if (text[:1].isupper() and ends_with_member(above)) or has_office_after_name(text):
+    if text[:1].isupper() and ends_with_member(above):
         return False
     return " " in text or is_last or " " not in above  # otherwise a single word starts the next paragraph
 
