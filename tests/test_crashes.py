@@ -40,6 +40,7 @@ def test_after_a_crash():
 def test_a_contained_crash_fails_its_own_test_unless_that_is_marked(tmp_path):
     (tmp_path / "test_some.py").write_text(TESTS)
     command = [sys.executable, "-m", "pytest", "-qc", "pyproject.toml", "-p", "tests.conftest", tmp_path]
+    command += ["-p", "no:cacheprovider"]  # or its failures would be recorded as ours
     output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True).stdout
     failed = [line.partition("::")[2].split()[0] for line in output.splitlines() if line.startswith("FAILED")]
     assert failed == ["test_in_the_test", "test_in_a_fixture"]
