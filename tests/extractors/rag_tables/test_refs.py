@@ -67,6 +67,11 @@ def test_references_before_the_titles() -> None:
     ]
 
 
+@pytest.mark.parametrize(("first", "expected"), [("Ai", "A1"), ("Al", "A1"), ("As", "As"), ("I", "I")])
+def test_a_digit_that_was_misread_as_a_letter_is_repaired(first: str, expected: str) -> None:
+    assert repaired(first, "A2", "A3", "A4") == [expected, "A2", "A3", "A4"]
+
+
 @pytest.mark.parametrize("word", ["New", "TBC", "n/a", "-"])
 def test_a_word_in_place_of_a_reference_is_kept(word: str) -> None:
     assert repaired("HP 1", "HP 2", word, "HP 4", word) == ["HP 1", "HP 2", word, "HP 4", word]

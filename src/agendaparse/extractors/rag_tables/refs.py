@@ -30,6 +30,7 @@ _NUMBERED = regex.compile(
 NUMBERED_SHARE = 0.7  # of the titles must begin with a reference; one alone may be a name such as "A20 junction"
 _STAMP = regex.compile(rf"\b{STAMP_WORDS}\s*\d+[a-z]?\b", regex.IGNORECASE)
 _SUBDIVIDED = regex.compile(r"\d(?:\p{L}|[ .]?\(\p{L}{1,3}\)|[ .]\p{Ll})\.?$")  # "2.2a", "4 (ii)"
+_MISREAD_DIGITS = str.maketrans("ilI|OoZSsB", "1111002558")  # the letters that OCR gives for digits
 _DIGITS = regex.compile(r"\d+")
 
 
@@ -100,6 +101,14 @@ def _only_possibility(text: str, expected: Sequence[_Ref]) -> _Ref | None:
     last_number = _DIGITS.findall(text)[-1:]
     if last_number:
         fitting = {ref for ref in expected if ref.number > 0 and last_number == [str(ref.number)]}
-    else:  # "HP" is what remains of "HP 4", but "New" and "TBC" are printed in place of a reference
-        fitting = {ref for ref in expected if ref.number > 0 and text.casefold() in ref.prefix.casefold()}
+    else:
+        fitting = {ref for ref in expected if ref.number > 0 and _may_be_damaged(text, ref)}
     return fitting.pop() if len(fitting) == 1 and (text or len(expected) == 2) else None
+
+
+def _may_be_damaged(text: str, ref: _Ref) -> bool:
+    """Whether a text without digits may be this reference: "HP" for "HP 4", or "Ai" for "A1", but not "New"."""
+    if text.casefold() in ref.prefix.casefold():
+        return True
+    number = text.removeprefix(ref.prefix).translate(_MISREAD_DIGITS)
+    return text.startswith(ref.prefix) and number == str(ref.number)
