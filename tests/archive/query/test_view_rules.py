@@ -61,7 +61,7 @@ def test_a_plan_whose_title_is_only_the_name_of_a_body_is_of_that_body():
 def test_a_title_with_exactly_the_lowest_score_matches(monkeypatch):
     monkeypatch.setattr(plans, "MIN_SCORE", 1.0)
     item = {"title": "Tree Strategy", "council": None, "committee": "Cabinet"}
-    assert plans._on_date(plans._Entry(item, "Cabinet"), [item]) is item
+    assert plans._on_date(plans._PlanEntry(item, "Cabinet"), [item]) is item
 
 
 @pytest.mark.extended
