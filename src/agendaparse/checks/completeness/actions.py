@@ -10,6 +10,7 @@ from agendaparse.checks.completeness.findings import quoted
 from agendaparse.checks.completeness.printed import Blocks, key_of, without_ignored
 from agendaparse.grammar import lazy_regex as regex
 from agendaparse.grammar.debates.action_tables import MAX_HEADER_CHARS, column_kind, reviews_earlier_actions
+from agendaparse.grammar.names.titles import SHORT_CLLR
 from agendaparse.grammar.text import contains_any
 from agendaparse.grammar.values import has_digits
 from agendaparse.models import Diagnostic, Evidence, Minutes, SectionBlock, Table
@@ -35,7 +36,7 @@ _ASSIGNMENT = regex.compile(
     (?: (?:was\ )? (?:agreed|asked|offered)\  )? (?:to|will)\ \p{Ll}     # Cllr Ash and the Clerk to write
     """
 )
-_OWNER = regex.compile(r"(?:\p{Lu}{2,3}|Clerk|Cllr)\b")
+_OWNER = regex.compile(rf"(?:\p{{Lu}}{{2,3}}|Clerk|{SHORT_CLLR})\b")
 
 
 class _PrintedAction(NamedTuple):

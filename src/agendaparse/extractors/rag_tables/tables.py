@@ -24,6 +24,7 @@ from agendaparse.grammar.tables.columns import column_role, names_subject
 from agendaparse.grammar.tables.stated import heading_status
 from agendaparse.grammar.tables.status import rag_grade, read_status
 from agendaparse.grammar.tables.status_keys import KEY_HEADING
+from agendaparse.grammar.values import has_digits
 from agendaparse.split import Paper
 
 _CAPTION = regex.compile(r"(?:table|tabl)\s+\d", regex.IGNORECASE)
@@ -272,7 +273,7 @@ def _could_be_furniture(block: Block) -> bool:
 def _is_plain_title(block: Block, candidate: _TableGroup) -> bool:
     """Whether a phrase is unlike a page header: it has no number, names no body, and was not above an earlier part."""
     earlier = (other.text for group in (candidate, *candidate.later) for other in (*group.between, *group.headings))
-    return not (any(map(str.isdigit, block.text)) or mentions_issuer(block.text) or block.text in earlier)
+    return not (has_digits(block.text) or mentions_issuer(block.text) or block.text in earlier)
 
 
 def _may_head_group(block: Block) -> bool:

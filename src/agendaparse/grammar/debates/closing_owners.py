@@ -9,7 +9,7 @@ from agendaparse.grammar.debates.action_owners import is_certain_owner, is_owner
 from agendaparse.grammar.debates.actions import ActionText, assigns_task, attends
 from agendaparse.grammar.names.known import find_known
 from agendaparse.grammar.names.parse import PersonText
-from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS
+from agendaparse.grammar.names.titles import ANY_CLLR, CHAIR, CLLRS, SHORT_TITLE
 from agendaparse.grammar.names.words import HONORARY
 
 _OWN_POST = regex.compile(
@@ -19,8 +19,8 @@ _OWN_POST = regex.compile(
 )
 _COUNCILLOR = regex.compile(rf"(?i:{ANY_CLLR})\.?\s\p{{Lu}}")
 _OWNERS_LAST = regex.compile(
-    r"""(?r) (?<=[.!?)]\s) (?<!\b(?:\p{Lu}|Cllr|Mrs?)\.\s)            # after a sentence, not within "Cllr. A. Ash"
-    \p{Lu}\p{L}{1,7} (?:\s?[/,&]\s?\p{Lu}\p{L}{1,7}){0,5} $          # Clerk; AA/BE
+    rf"""(?r) (?<=[.!?)]\s) (?<!\b(?:\p{{Lu}}|{SHORT_TITLE})\.\s)      # after a sentence, not within "Cllr. A. Ash"
+    \p{{Lu}}\p{{L}}{{1,7}} (?:\s?[/,&]\s?\p{{Lu}}\p{{L}}{{1,7}}){{0,5}} $    # Clerk; AA/BE
     """,
     regex.VERBOSE,
 )
